@@ -2,36 +2,36 @@
 
 use std::sync::Arc;
 
-use crate::account::{Accounts, Reports};
-use crate::admin::{Administration, Dependencies};
-use crate::applications::{Monitor, Registry};
-use crate::audit::AuditLog;
-use crate::backend::{Adapters, Backend, Settings};
-use crate::clients::Clients;
-use crate::deletion::AccountDeletion;
-use crate::directory::DirectorySync;
-use crate::email::EmailQueue;
-use crate::factors::email::EmailCodes;
-use crate::factors::hotp::HotpService;
-use crate::factors::recovery::RecoveryCodeService;
-use crate::factors::totp::TotpService;
-use crate::factors::webauthn::SecurityKeys;
-use crate::gate::Gate;
-use crate::hardware_tokens::HardwareTokens;
-use crate::maintenance::{Certificates, Maintenance, OpenError, StoreIdentity, open_store};
-use crate::oidc::Provider;
-use crate::radius::Radius;
-use crate::sample_company::{SampleCompany, UseCases};
-use crate::session::{Notes, Submissions};
-use crate::setup::Setup;
-use crate::sign_in::SignIn;
-use crate::upkeep::Upkeep;
-use crate::users::{ActivityLog, ApiKeys, FactorMethod, People, UserRepository, Users};
-use crate::walkthrough::Demo;
+use postern_account::{Accounts, Reports};
+use postern_admin::upkeep::Upkeep;
+use postern_admin::{Administration, Dependencies};
+use postern_backup::{Certificates, Maintenance, OpenError, StoreIdentity, open_store};
 use postern_core::factor::{Factor, Factors};
 use postern_core::model::FactorStrength;
 use postern_core::port::StoreError;
 use postern_core::seal::MasterBytes;
+use postern_demo::sample_company::{SampleCompany, UseCases};
+use postern_demo::walkthrough::Demo;
+use postern_directory::DirectorySync;
+use postern_identity::applications::{Monitor, Registry};
+use postern_identity::audit::AuditLog;
+use postern_identity::backend::{Adapters, Backend, Settings};
+use postern_identity::deletion::AccountDeletion;
+use postern_identity::email::EmailQueue;
+use postern_identity::hardware_tokens::HardwareTokens;
+use postern_identity::users::{ActivityLog, ApiKeys, FactorMethod, People, UserRepository, Users};
+use postern_mfa_api::Clients;
+use postern_setup::Setup;
+use postern_sign_in::SignIn;
+use postern_sign_in::factors::email::EmailCodes;
+use postern_sign_in::factors::hotp::HotpService;
+use postern_sign_in::factors::recovery::RecoveryCodeService;
+use postern_sign_in::factors::totp::TotpService;
+use postern_sign_in::factors::webauthn::SecurityKeys;
+use postern_sso::gate::Gate;
+use postern_sso::oidc::Provider;
+use postern_sso::radius::Radius;
+use postern_web::session::{Notes, Submissions};
 
 /// The services of one portal, for the code that wires the process together. No feature depends on this type.
 pub struct Services {

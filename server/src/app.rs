@@ -10,17 +10,10 @@ use axum::Router;
 use axum::middleware::map_response;
 use axum::response::Response;
 use futures::FutureExt as _;
+use postern_admin::status_api::{AdminState, BackupStatus, Operators, Process};
+use postern_admin::{Admin, AdminAuthenticator, LogFilters};
 use postern_app::Services;
-use postern_app::admin::status_api::{AdminState, BackupStatus, Operators, Process};
-use postern_app::admin::{Admin, AdminAuthenticator, LogFilters};
-use postern_app::backend::{Adapters, Settings};
-use postern_app::factors::{self, FactorModule};
-use postern_app::maintenance::{self, OpenError, StoreState};
-use postern_app::quorum::Streams;
-use postern_app::radius::REQUESTS_METRIC;
-use postern_app::session::{EncryptedSessionStore, Sessions};
-use postern_app::ui::factor::FactorCatalog;
-use postern_app::vault::{Vaults, sweep_vaults};
+use postern_backup::{OpenError, StoreState};
 use postern_backup_files::{BackupSchedule, BackupSource, VaultReader, newest_backup};
 use postern_cli::OperatorServices;
 use postern_config::{AdminCredentials, BackupSettings, CertificateSource, Config, Mail};
@@ -30,6 +23,7 @@ use postern_core::port::{Clock, Entropy, MailServer, Mailer, Store, StoreMemory,
 use postern_core::seal::MasterBytes;
 use postern_edge::headers;
 use postern_edge::health::{Health, StoreHealth};
+use postern_identity::backend::{Adapters, Settings};
 use postern_ldap::{LdapReader, ReadLimits};
 use postern_listener::acme::{self, AcmeClient};
 use postern_listener::{
@@ -39,8 +33,14 @@ use postern_mail::{Outbox, Queue, QueueOptions, QueuedEmails, ReloadableTranspor
 use postern_platform::telemetry::{Logger, metrics};
 use postern_platform::workers::Workers;
 use postern_platform::{SystemClock, SystemEntropy};
+use postern_quorum::Streams;
+use postern_sign_in::factors::{self, FactorModule};
+use postern_sso::radius::REQUESTS_METRIC;
 use postern_store::OpenStore;
 use postern_tasks::{Tasks, applications, audit, directory, logout, upkeep};
+use postern_vault::{Vaults, sweep_vaults};
+use postern_web::session::{EncryptedSessionStore, Sessions};
+use postern_web::ui::factor::FactorCatalog;
 use tokio::net::TcpListener;
 use tokio::sync::Notify;
 use tokio::time::sleep;
@@ -335,7 +335,7 @@ async fn load_or_generate_keys(config: &Config, store: &OpenStore, platform: &Pl
     if let Some(keys) = config.existing_master_keys()? {
         return Ok(keys);
     }
-    match maintenance::check(&*store.store(), &[], None, platform.clock.now()).await {
+    match postern_backup::check(&*store.store(), &[], None, platform.clock.now()).await {
         Ok(_) => Ok(config.master_keys(&*platform.entropy)?),
         Err(OpenError::NoMasterKey) => Err(config.missing_master_key_error().into()),
         Err(error) => Err(error.into()),
@@ -392,7 +392,7 @@ async fn open_services(
 pub async fn open_for_command(config: &Config) -> Result<Arc<Services>> {
     let keys = config.existing_master_keys()?.ok_or_else(|| config.missing_master_key_error())?;
     let store = config.store().open().await?;
-    if let StoreState::Empty = maintenance::check(&*store.store(), &keys, None, SystemClock.now()).await? {
+    if let StoreState::Empty = postern_backup::check(&*store.store(), &keys, None, SystemClock.now()).await? {
         bail!("the store is empty; start the server first");
     }
     open_services_on_store(config, &store, &keys).await

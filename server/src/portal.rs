@@ -2,14 +2,14 @@
 
 use anyhow::Result;
 use async_trait::async_trait;
-use postern_app::maintenance::Restorer;
-use postern_app::vault::Vaults;
+use postern_backup::Restorer;
 use postern_cli::{OperatorServices, Portal};
 use postern_config::{Config, ConfigSources};
 use postern_core::model::Timestamp;
 use postern_core::seal::MasterBytes;
 use postern_platform::telemetry::Logger;
 use postern_store::OpenStore;
+use postern_vault::Vaults;
 
 use crate::app::{self, Platform};
 use crate::serve;

@@ -5,20 +5,23 @@ use std::sync::Arc;
 use axum::response::Redirect;
 use axum::routing::get;
 use axum::{Json, Router};
-use postern_app::admin::status_api::{Operators, Process};
-use postern_app::api::Description;
-use postern_app::gate::{self, api::ForwardAuth};
-use postern_app::quorum::{self, Quorum, Streams};
-use postern_app::session::Sessions;
-use postern_app::ui::factor::FactorCatalog;
-use postern_app::ui::path::Page;
-use postern_app::ui::{Routes, Site, SiteData};
-use postern_app::vault::{self, Vaults};
-use postern_app::{Services, account, admin, clients, oidc, reference, sample_company, setup, sign_in, walkthrough};
+use postern_admin::status_api::{Operators, Process};
+use postern_app::Services;
 use postern_config::{Config, FrontPage};
 use postern_core::rules::features::Availability;
+use postern_demo::{sample_company, walkthrough};
 use postern_edge::network::Proxies;
 use postern_edge::{Edge, health, proxy_report, trailing_slash};
+use postern_quorum::{Quorum, Streams};
+use postern_sso::gate::api::ForwardAuth;
+use postern_sso::{gate, oidc};
+use postern_vault::Vaults;
+use postern_web::api::Description;
+use postern_web::reference;
+use postern_web::session::Sessions;
+use postern_web::ui::factor::FactorCatalog;
+use postern_web::ui::path::Page;
+use postern_web::ui::{Routes, Site, SiteData};
 use serde_json::json;
 use tower_http::CompressionLevel;
 use tower_http::compression::CompressionLayer;
@@ -52,23 +55,27 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
     let unless_off = |availability, routes| if availability == Availability::Off { Routes::new() } else { routes };
     let routes = Routes::from_iter([
         Routes::new().merge_guarded(factors.routes(&services.users, features.walkthrough)),
-        sign_in::routes(services.sign_in.clone(), services.security_keys.clone(), factors),
-        account::routes(
+        postern_sign_in::routes(services.sign_in.clone(), services.security_keys.clone(), factors),
+        postern_account::routes(
             &services.accounts,
             services.reports.clone(),
             services.notes.clone(),
             services.gate.clone(),
             services.radius.clone(),
         ),
-        account::invitation_routes(services.accounts.clone(), services.sign_in.clone()),
-        account::hardware_token_routes(services.hardware_tokens.clone()),
+        postern_account::invitation_routes(services.accounts.clone(), services.sign_in.clone()),
+        postern_account::hardware_token_routes(services.hardware_tokens.clone()),
         gate::routes(services.gate.clone()),
         oidc::routes(services.oidc.clone()),
-        admin::routes(&services.admin, Arc::clone(&dependencies.process)),
-        setup::routes(services.setup.clone(), Arc::clone(&dependencies.process)),
-        unless_off(features.clients, clients::routes(clients, services.email_codes.clone())),
-        unless_off(features.vault, vault::routes(dependencies.vaults.clone(), postern_assets::text("vault-worker.js"))),
-        unless_off(features.quorum, quorum::routes(quorum, dependencies.streams.clone())),
+        postern_admin::routes(&services.admin, Arc::clone(&dependencies.process)),
+        postern_console::routes(&services.admin, Arc::clone(&dependencies.process)),
+        postern_setup::routes(services.setup.clone(), Arc::clone(&dependencies.process)),
+        unless_off(features.clients, postern_mfa_api::routes(clients, services.email_codes.clone())),
+        unless_off(
+            features.vault,
+            postern_vault::routes(dependencies.vaults.clone(), postern_assets::text("vault-worker.js")),
+        ),
+        unless_off(features.quorum, postern_quorum::routes(quorum, dependencies.streams.clone())),
         walkthrough::routes(services.users.clone(), features.walkthrough),
     ]);
     let routes = if services.backend.settings.is_demo { with_demo(routes, services) } else { routes };
@@ -95,13 +102,17 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let proxies = Proxies::new(&config.trusted_proxies);
     let forward_auth = Arc::new(ForwardAuth { gate, site: site.clone(), proxies: Box::new(proxies.clone()) });
     let mut openapi = Description::new(&site.origin, config.quorum_max_shares);
-    let vault_api = (features.vault != Availability::Off).then(|| vault::api::routes().with_state(vaults));
+    let vault_api = (features.vault != Availability::Off).then(|| postern_vault::api::routes().with_state(vaults));
     let routes = vault_api
         .map(|routes| openapi.register(routes))
         .unwrap_or_default()
         .merge(openapi.register(gate::api::routes().with_state(forward_auth)))
         .merge(openapi.register(routes.into_router()))
-        .merge(operators.map(|operators| openapi.register(admin::status_api::routes(operators))).unwrap_or_default())
+        .merge(
+            operators
+                .map(|operators| openapi.register(postern_admin::status_api::routes(operators)))
+                .unwrap_or_default(),
+        )
         .merge(openapi.register(health::routes(health)))
         .merge(asset_routes)
         .merge(well_known(&site.origin))
@@ -119,10 +130,10 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
 
 /// Serves the W3C well-known URLs that direct password managers to the account's sign-in methods.
 fn well_known(origin: &str) -> Router<Site> {
-    let enroll = format!("{origin}{}", Page::AddPasskey);
-    let manage = format!("{origin}{}", Page::Security);
+    let enroll = format!("{origin}{}", Page::ADD_PASSKEY);
+    let manage = format!("{origin}{}", Page::SECURITY);
     let endpoints = Json(json!({ "enroll": enroll, "manage": manage }));
     Router::new()
         .route("/.well-known/passkey-endpoints", get(async move || endpoints.clone()))
-        .route("/.well-known/change-password", get(async || Redirect::to(Page::Security.path())))
+        .route("/.well-known/change-password", get(async || Redirect::to(Page::SECURITY.path())))
 }

@@ -10,6 +10,8 @@ mod harness;
 mod i18n;
 mod identity;
 mod mfa_api;
+#[cfg(debug_assertions)]
+mod pages;
 mod quorum;
 mod sign_in;
 mod sso;

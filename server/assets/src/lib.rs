@@ -14,8 +14,8 @@ use axum::routing::get;
 use data_encoding::HEXLOWER;
 use flate2::read::GzDecoder;
 use http::{HeaderMap, HeaderName, HeaderValue, header};
-use postern_app::branding::{Accent, Branding};
-use postern_app::ui::{Assets, Script};
+use postern_identity::branding::{Accent, Branding};
+use postern_web::ui::{Assets, Script};
 use sha2::{Digest, Sha256};
 
 /// A file that `build.rs` prepared.

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use futures::stream::{BoxStream, StreamExt as _, TryStreamExt as _};
-use postern_app::maintenance::{BackupSealer, Maintenance, Restorer};
+use postern_backup::{BackupSealer, Maintenance, Restorer};
 use postern_core::engine::{InternalError, Result};
 use postern_core::port::{Clock as _, StoredValue};
 use postern_platform::SystemClock;

@@ -14,7 +14,7 @@ use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use postern_app::maintenance::{BackupSealer, MAX_COMMIT_DISTANCE};
+use postern_backup::{BackupSealer, MAX_COMMIT_DISTANCE};
 use postern_core::model::Timestamp;
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;

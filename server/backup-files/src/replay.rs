@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::path::Path;
 
-use postern_app::maintenance::{MAX_COMMIT_DISTANCE, is_unique_key};
+use postern_backup::{MAX_COMMIT_DISTANCE, is_unique_key};
 use postern_core::model::Timestamp;
 use postern_core::port::{Content, Key, LoadedRecord, LogEntry, Revision, StoredValue};
 use postern_store::Change;

@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use http::Method;
-use postern_app::admin::DirectoryDetails;
-use postern_app::directory::{Outcome, Run};
-use postern_app::users::tables;
+use postern_admin::DirectoryDetails;
 use postern_core::engine::records;
 use postern_core::model::{Secret, User};
 use postern_core::port::{Clock as _, Content, Key, Revision, Scope};
 use postern_core::seal::Sealer;
+use postern_directory::{Outcome, Run};
+use postern_identity::users::tables;
 use postern_platform::SystemClock;
 use serde_json::{Value, json};
 use testkit::browser::Browser;

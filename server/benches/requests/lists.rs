@@ -4,11 +4,11 @@ use std::ops::RangeInclusive;
 use std::time::Instant;
 
 use futures::TryStreamExt as _;
+use postern_admin::{AccountQuery, AuditQuery, ExportFormat};
 use postern_app::Services;
-use postern_app::admin::{AccountQuery, AuditQuery, ExportFormat};
-use postern_app::audit::{Action, AuditEvent, Subject};
 use postern_core::model::UserId;
 use postern_core::port::Entropy;
+use postern_identity::audit::{Action, AuditEvent, Subject};
 use postern_platform::SystemEntropy;
 use testkit::operator::{ADA, Postern};
 

@@ -5,7 +5,7 @@ use std::io;
 use std::path::Path;
 
 use anyhow::{Context as _, Result, ensure};
-use postern_app::maintenance::{self, StoreState};
+use postern_backup::StoreState;
 use postern_config::{Config, Mail};
 use postern_core::port::Clock as _;
 use postern_listener::Certificate;
@@ -59,11 +59,11 @@ pub async fn probe_store(config: &Config) -> Result<String> {
     let now = SystemClock.now();
     let expected = postern_store::read_marker(&config.data_dir)?;
     if config.is_demo() {
-        maintenance::check_not_portal(&*open_store.store(), now).await?;
+        postern_backup::check_not_portal(&*open_store.store(), now).await?;
     } else {
-        maintenance::check_not_demo(&*open_store.store(), now).await?;
+        postern_backup::check_not_demo(&*open_store.store(), now).await?;
     }
-    let state = maintenance::check(&*open_store.store(), &master_keys, expected.as_deref(), now).await?;
+    let state = postern_backup::check(&*open_store.store(), &master_keys, expected.as_deref(), now).await?;
     let status = open_store.status().await;
     let kind = if status.is_shared { "Redis" } else { "the embedded store" };
     let version = status.version.map(|version| format!(" {version}")).unwrap_or_default();
@@ -80,7 +80,7 @@ pub async fn probe_store(config: &Config) -> Result<String> {
 /// portal is running.
 async fn check_running_portal(config: &Config) -> Result<Option<String>> {
     let master_keys = config.existing_master_keys()?.unwrap_or_default();
-    let canary = maintenance::seal_canary(&master_keys, &SystemEntropy);
+    let canary = postern_backup::seal_canary(&master_keys, &SystemEntropy);
     let Some(connection) = Connection::open(&config.data_dir).await? else { return Ok(None) };
     connection.send(&Request::CheckConfig { canary }, |_| Ok(())).await.context("the running portal")?;
     Ok(Some(format!("the portal running in {} responds and has the same master key", config.data_dir.display())))

@@ -4,19 +4,19 @@ use std::sync::Arc;
 
 use anyhow::Result;
 use async_trait::async_trait;
-use postern_app::admin::Administration;
-use postern_app::audit::AuditLog;
-use postern_app::backend::Backend;
-use postern_app::clients::Clients;
-use postern_app::directory::DirectorySync;
-use postern_app::maintenance::{Maintenance, Restorer};
-use postern_app::setup::Setup;
-use postern_app::upkeep::Upkeep;
+use postern_admin::Administration;
+use postern_admin::upkeep::Upkeep;
+use postern_backup::{Maintenance, Restorer};
 use postern_backup_files::BackupSource;
 use postern_config::{Config, ConfigSources};
 use postern_core::model::Timestamp;
 use postern_core::seal::MasterBytes;
+use postern_directory::DirectorySync;
+use postern_identity::audit::AuditLog;
+use postern_identity::backend::Backend;
+use postern_mfa_api::Clients;
 use postern_platform::telemetry::Logger;
+use postern_setup::Setup;
 use postern_store::OpenStore;
 
 /// Assembles the portal for a command. A command runs on the main thread, so its future need not be `Send`.

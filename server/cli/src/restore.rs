@@ -6,13 +6,13 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use clap::Args;
-use postern_app::audit::Action;
-use postern_app::maintenance::{OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, is_unconverted, undo_move};
+use postern_backup::{OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, is_unconverted, undo_move};
 use postern_backup_files::{Decoder, Header, Replay};
 use postern_config::Config;
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock as _, Store, StoredValue};
 use postern_core::seal::MasterBytes;
+use postern_identity::audit::Action;
 use postern_platform::{SystemClock, process};
 use postern_store::{EmbeddedStore, OpenStore};
 

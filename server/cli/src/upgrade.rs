@@ -2,7 +2,6 @@
 //! nothing to migrate.
 
 use anyhow::{Result, ensure};
-use postern_app::maintenance;
 use postern_config::Config;
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
@@ -19,7 +18,7 @@ pub async fn run(config: &Config, prints_json: bool) -> Result<()> {
     ensure!(config.store().exists(), "there is no store in {}; check data_dir", config.data_dir.display());
 
     let store = config.store().open().await?;
-    maintenance::check_layout(&*store.store(), SystemClock.now()).await?;
+    postern_backup::check_layout(&*store.store(), SystemClock.now()).await?;
 
     if prints_json {
         outln!("{}", json!({ "upgraded": false, "backup": null, "problems": [], "excluded": [] }));

@@ -2,9 +2,9 @@
 
 use std::path::PathBuf;
 
-use postern_app::applications::{Application, ApplicationFields, Source};
-use postern_app::settings::{ConfigErrors, ParseResult, expected};
 use postern_core::model::Secret;
+use postern_identity::applications::{Application, ApplicationFields, Source};
+use postern_identity::settings::{ConfigErrors, ParseResult, expected};
 use toml::de::{DeTable, DeValue};
 
 use super::files::{TomlFile, read_secret};

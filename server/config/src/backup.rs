@@ -3,8 +3,8 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
-use postern_app::settings;
-use postern_app::settings::{Field, ParseResult, expected, optional, setting};
+use postern_identity::settings;
+use postern_identity::settings::{Field, ParseResult, expected, optional, setting};
 use url::Url;
 
 use super::parse;

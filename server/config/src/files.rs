@@ -6,8 +6,8 @@ use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::{Path, PathBuf};
 
 use nix::fcntl::OFlag;
-use postern_app::settings::{ConfigErrors, ParseResult, Source};
 use postern_core::model::Secret;
+use postern_identity::settings::{ConfigErrors, ParseResult, Source};
 use toml::de::{DeInteger, DeTable};
 
 const MAX_SECRET_BYTES: u64 = 64 * 1024;

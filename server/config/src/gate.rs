@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use postern_app::applications::{GateSettings, RemoteUser};
-use postern_app::settings;
-use postern_app::settings::{Field, ParseResult, Reader, expected, list, max_session_lifetime, optional, setting};
 use postern_core::rules::gate::{
     Access, HostPattern, InvalidPrefix, Member, Method, PathPrefix, Requirement, Rule, Rules, is_within,
 };
+use postern_identity::applications::{GateSettings, RemoteUser};
+use postern_identity::settings;
+use postern_identity::settings::{Field, ParseResult, Reader, expected, list, max_session_lifetime, optional, setting};
 use toml::de::{DeTable, DeValue};
 
 use super::files::TomlFile;

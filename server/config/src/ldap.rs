@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use fred::rustls_native_certs::load_native_certs;
-use postern_app::directory::{DirectorySettings, GroupMapping};
-use postern_app::settings;
-use postern_app::settings::{Field, ParseResult, Reader, Secrecy, expected, optional, setting};
 use postern_core::model::{GroupName, Secret};
+use postern_directory::{DirectorySettings, GroupMapping};
+use postern_identity::settings;
+use postern_identity::settings::{Field, ParseResult, Reader, Secrecy, expected, optional, setting};
 use rustls::RootCertStore;
 use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject as _;

@@ -32,14 +32,15 @@ use std::time::Duration;
 use std::{fs, io};
 
 use ipnet::IpNet;
-use postern_app::applications::{Declarations, GateSettings};
-use postern_app::branding::{Accent, Branding, Logo};
-use postern_app::settings;
-pub use postern_app::settings::{ConfigErrors, Secrecy, Setting};
-use postern_app::settings::{RawValues, Settings, Source, computed, list, optional, setting};
+use postern_identity::applications::{Declarations, GateSettings};
+use postern_identity::branding::{Accent, Branding, Logo};
+use postern_identity::settings;
+
 use postern_core::model::Secret;
 use postern_core::port::Entropy;
 use postern_core::seal::{MasterBytes, PasswordHash};
+pub use postern_identity::settings::{ConfigErrors, Secrecy, Setting};
+use postern_identity::settings::{RawValues, Settings, Source, computed, list, optional, setting};
 use postern_platform::telemetry::LogFormat;
 use postern_store::{RedisSettings, StoreConfig};
 

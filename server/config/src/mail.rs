@@ -5,9 +5,9 @@ use std::net::IpAddr;
 use lettre::message::Mailbox;
 use lettre::transport::smtp::client::Certificate;
 use percent_encoding::percent_decode_str;
-use postern_app::settings;
-use postern_app::settings::{Field, ParseResult, Reader, Secrecy, expected, optional};
 use postern_core::model::{EmailAddress, Secret};
+use postern_identity::settings;
+use postern_identity::settings::{Field, ParseResult, Reader, Secrecy, expected, optional};
 use url::Url;
 
 use super::origin::{listen_address, public_origin};

@@ -6,10 +6,10 @@ use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::{Path, PathBuf};
 
 use data_encoding::{BASE64, HEXLOWER};
-use postern_app::settings::{ParseResult, Reader};
 use postern_core::model::Secret;
 use postern_core::port::Entropy;
 use postern_core::seal::MasterBytes;
+use postern_identity::settings::{ParseResult, Reader};
 
 use super::origin::public_origin;
 

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::net::SocketAddr;
 
-use postern_app::settings::{Reader, expected};
+use postern_identity::settings::{Reader, expected};
 use url::Url;
 
 /// Returns the public origin for validating other settings, or `None` if it is invalid.

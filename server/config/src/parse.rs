@@ -5,11 +5,14 @@ use std::path::PathBuf;
 
 use fred::rustls_native_certs::load_native_certs;
 use ipnet::IpNet;
-use postern_app::branding::{Accent, Logo};
-pub(super) use postern_app::settings::parse::{days, duration, from_str, integer, line, name, one_of, zero_disables};
-use postern_app::settings::{ParseResult, expected};
+use postern_identity::branding::{Accent, Logo};
+
 use postern_core::model::Secret;
 use postern_core::seal::PasswordHash;
+pub(super) use postern_identity::settings::parse::{
+    days, duration, from_str, integer, line, name, one_of, zero_disables,
+};
+use postern_identity::settings::{ParseResult, expected};
 
 pub(super) const NO_SYSTEM_ROOTS: &str =
     "cannot load the system's CA certificates for TLS; install the package ca-certificates or set SSL_CERT_FILE";

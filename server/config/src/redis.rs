@@ -3,9 +3,9 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
-use postern_app::settings;
-use postern_app::settings::{Field, ParseResult, expected, optional, setting};
 use postern_core::model::Secret;
+use postern_identity::settings;
+use postern_identity::settings::{Field, ParseResult, expected, optional, setting};
 use postern_store::{RedisSettings, without_tls};
 
 use super::parse::{self, duration, integer};

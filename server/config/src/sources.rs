@@ -3,7 +3,7 @@
 use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 
-use postern_app::settings::{ParseResult, Reader, Secrecy, Setting, Source, VARIABLE_PREFIX};
+use postern_identity::settings::{ParseResult, Reader, Secrecy, Setting, Source, VARIABLE_PREFIX};
 use toml::de::{DeTable, DeValue};
 
 use super::files::{TomlFile, decimal, read_secret};

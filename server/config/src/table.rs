@@ -2,7 +2,7 @@
 
 use std::fmt::Display;
 
-use postern_app::settings::{ConfigErrors, ParseResult};
+use postern_identity::settings::{ConfigErrors, ParseResult};
 use toml::Spanned;
 use toml::de::DeValue;
 

@@ -3,9 +3,9 @@
 use std::net::SocketAddr;
 use std::path::PathBuf;
 
-use postern_app::settings;
-use postern_app::settings::{Field, Reader, optional, setting};
 use postern_core::model::EmailAddress;
+use postern_identity::settings;
+use postern_identity::settings::{Field, Reader, optional, setting};
 
 use super::origin::public_origin;
 use super::parse;

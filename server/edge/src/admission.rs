@@ -5,12 +5,12 @@ use std::time::{Duration, Instant};
 
 use axum::response::{IntoResponse as _, Response};
 use http::{StatusCode, header};
-use postern_app::api::{InternalErrorKind, Problem, problem_kind};
-use postern_app::oidc::OAuthError;
 use postern_core::model::Network;
 use postern_core::rules::quota::{Permit, Quota};
 use postern_listener::IPV6_48_MULTIPLIER;
 use postern_platform::telemetry::RateLimit;
+use postern_sso::oidc::OAuthError;
+use postern_web::api::{InternalErrorKind, Problem, problem_kind};
 
 use super::errors::ErrorFormat;
 

@@ -12,9 +12,9 @@ use axum::response::{IntoResponse, Response};
 use futures::StreamExt as _;
 use http::request::Parts;
 use http::{HeaderMap, Method, StatusCode, header};
-use postern_app::api::{Problem, problem_kind};
 use postern_core::model::Network;
 use postern_core::rules::quota::{Permit, Quota};
+use postern_web::api::{Problem, problem_kind};
 use tokio::sync::Semaphore;
 use tokio::time::timeout;
 

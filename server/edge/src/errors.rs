@@ -4,10 +4,10 @@ use std::any::Any;
 
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, Uri, header};
-use postern_app::api::{InternalErrorKind, InternalErrorReport, Problem, REFERENCE, ToProblem as _, next_reference};
-use postern_app::oidc::{self, OAuthError};
-use postern_app::ui::{ErrorPage, Site, error_reply, other_host, path};
 use postern_core::engine::InternalError;
+use postern_sso::oidc::{self, OAuthError};
+use postern_web::api::{InternalErrorKind, InternalErrorReport, Problem, REFERENCE, ToProblem as _, next_reference};
+use postern_web::ui::{ErrorPage, Site, error_reply, other_host, path};
 
 use crate::health;
 

@@ -3,11 +3,11 @@
 use axum::response::{IntoResponse, Redirect, Response};
 use http::request::Parts;
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
-use postern_app::oidc;
-use postern_app::ui::Assets;
 use postern_config::PublicOrigin;
 use postern_listener::FORWARD_AUTH_PATHS;
 use postern_platform::telemetry::RateLimit;
+use postern_sso::oidc;
+use postern_web::ui::Assets;
 
 use super::errors::ErrorFormat;
 use crate::health;

@@ -2,10 +2,10 @@
 
 use axum::response::Response;
 use http::{HeaderMap, HeaderName, HeaderValue, header};
-use postern_app::oidc;
-use postern_app::ui::KeepOpener;
-use postern_app::ui::path::{API_REFERENCE, Page, VAULT_OFFLINE, VAULT_WORKER};
 use postern_listener::FORWARD_AUTH_PATHS;
+use postern_sso::oidc;
+use postern_web::ui::KeepOpener;
+use postern_web::ui::path::{API_REFERENCE, Page, VAULT_OFFLINE, VAULT_WORKER};
 
 const DEFAULT_CSP: HeaderValue = HeaderValue::from_static(
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
@@ -28,15 +28,15 @@ const VAULT_CSP: HeaderValue = HeaderValue::from_static(
 
 /// Paths served with [`FETCH_CSP`].
 const FETCH_PATHS: [&str; 11] = [
-    Page::SecurityKeys.path(),
-    Page::Security.path(),
-    Page::AddFactor.path(),
-    Page::AddPasskey.path(),
-    Page::UpcomingLevel.path(),
-    Page::PasskeyOffer.path(),
-    Page::SignIn.path(),
-    Page::StepUp.path(),
-    Page::SetupPasskey.path(),
+    Page::SECURITY_KEYS.path(),
+    Page::SECURITY.path(),
+    Page::ADD_FACTOR.path(),
+    Page::ADD_PASSKEY.path(),
+    Page::UPCOMING_LEVEL.path(),
+    Page::PASSKEY_OFFER.path(),
+    Page::SIGN_IN.path(),
+    Page::STEP_UP.path(),
+    Page::SETUP_PASSKEY.path(),
     VAULT_WORKER,
     API_REFERENCE,
 ];
@@ -93,11 +93,11 @@ pub fn add(response: &mut Response, path: &str, https: bool) {
 fn keeps_opener(response: &Response, path: &str) -> bool {
     response.extensions().get::<KeepOpener>().is_some()
         || oidc::path::BROWSER.contains(&path)
-        || path == Page::Authorization.path()
+        || path == Page::AUTHORIZATION.path()
 }
 
 fn csp_for(path: &str) -> HeaderValue {
-    if [Page::Vault.path(), VAULT_OFFLINE].contains(&path) {
+    if [Page::VAULT.path(), VAULT_OFFLINE].contains(&path) {
         VAULT_CSP
     } else if FETCH_PATHS.contains(&path) || path.starts_with(QUORUM_PREFIX) {
         FETCH_CSP

@@ -3,9 +3,9 @@
 use http::request::Parts;
 use http::uri::PathAndQuery;
 use http::{Method, Uri};
-use postern_app::i18n::Locale;
-use postern_app::session::browser;
-use postern_app::ui::path::{QUERY_PARAMETERS, is_local};
+use postern_identity::i18n::Locale;
+use postern_web::session::browser;
+use postern_web::ui::path::{QUERY_PARAMETERS, is_local};
 
 /// Returns the locale of a request. Loading the session of an account changes its language.
 pub fn locale(request: &Parts, https: bool) -> Locale {

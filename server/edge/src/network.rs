@@ -9,10 +9,10 @@ use http::request::Parts;
 use http::{HeaderName, header};
 use ipnet::IpNet;
 use metrics::counter;
-use postern_app::gate::api::ProxyTrust;
 use postern_listener::{Client, FORWARDED_FOR, TrustedProxies};
 use postern_platform::telemetry::RateLimit;
 use postern_platform::telemetry::metrics::UNKNOWN_CLIENTS;
+use postern_sso::gate::api::ProxyTrust;
 
 use crate::health;
 

@@ -7,7 +7,7 @@ use axum::extract::{ConnectInfo, State};
 use axum::{Extension, Json};
 use data_encoding::BASE64URL_NOPAD;
 use http::{HeaderMap, HeaderName, StatusCode};
-use postern_app::maintenance::Maintenance;
+use postern_backup::Maintenance;
 use postern_core::model::Network;
 use postern_listener::{FORWARDED_FOR, TrustedProxies};
 use serde::{Deserialize, Serialize};

@@ -3,9 +3,9 @@
 use std::collections::HashMap;
 
 use ldap3::ldap_escape;
-use postern_app::directory::{Entry, GroupMapping, ReadError, ReadErrorKind};
 use postern_config::LdapSettings;
 use postern_core::model::Timestamp;
+use postern_directory::{Entry, GroupMapping, ReadError, ReadErrorKind};
 use uuid::Uuid;
 
 use super::attributes::Attributes;

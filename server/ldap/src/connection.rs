@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use ldap3::adapters::PagedResults;
 use ldap3::{Ldap, LdapConnAsync, LdapConnSettings, LdapError, LdapResult, Scope, SearchResult};
-use postern_app::directory::{ReadError, ReadErrorKind};
 use postern_config::LdapSettings;
+use postern_directory::{ReadError, ReadErrorKind};
 use postern_platform::tls_error;
 use rustls::ClientConfig;
 

@@ -21,13 +21,12 @@ mod people;
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_app::directory::{DirectoryReader, Entry, ReadError, ReadErrorKind};
+use connection::Connection;
 use postern_config::{LdapKind, LdapSettings};
+use postern_directory::{DirectoryReader, Entry, ReadError, ReadErrorKind};
 use tokio::task::coop::unconstrained;
 use tokio::time::timeout;
 use tokio_util::task::AbortOnDropHandle;
-
-use connection::Connection;
 
 /// The bounds of one read.
 #[derive(Clone, Copy, Debug)]

@@ -2,9 +2,9 @@
 
 use std::collections::HashMap;
 
-use postern_app::directory::Entry;
 use postern_config::distinguished_name::Dn;
 use postern_core::model::GroupName;
+use postern_directory::Entry;
 
 /// The position of a person in [`People`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -18,7 +18,7 @@ use instant_acme::{
     Account, AuthorizationStatus, BodyWrapper, BytesResponse, CertificateIdentifier, ChallengeType, HttpClient,
     Identifier, NewAccount, NewOrder, Order, OrderStatus, RetryPolicy, SuggestedWindow,
 };
-use postern_app::maintenance::{AcmeAccount, Certificates, IssuedCertificate};
+use postern_backup::{AcmeAccount, Certificates, IssuedCertificate};
 use postern_config::{AcmeSettings, PublicOrigin};
 use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Clock as _, Entropy as _};

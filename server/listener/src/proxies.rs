@@ -8,8 +8,8 @@ use std::sync::Arc;
 
 use http::{HeaderMap, HeaderName};
 use ipnet::IpNet;
-use postern_app::gate::api::{AUTH_REQUEST, FORWARD_AUTH};
 use postern_core::model::Network;
+use postern_sso::gate::api::{AUTH_REQUEST, FORWARD_AUTH};
 use strum::IntoStaticStr;
 
 pub const FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");

@@ -14,11 +14,11 @@ use lettre::transport::smtp::client::AsyncSmtpConnection;
 use lettre::transport::smtp::commands::{self, Data, Rcpt};
 use lettre::transport::smtp::extension::{ClientId, Extension, MailBodyParameter, MailParameter};
 use lettre::{Address, Message};
-use postern_app::email::{self, Sender};
-use postern_app::i18n;
 use postern_config::{Config, Mail, SmtpEncryption, SmtpServer, SmtpSettings};
 use postern_core::model::{Email, EmailAddress, Language, Timestamp};
 use postern_core::port::{DeliveryError, Entropy, MailServer, Mailer};
+use postern_identity::email::{self, Sender};
+use postern_identity::i18n;
 use tokio::time::{Instant, timeout};
 
 use super::auth::authenticate;

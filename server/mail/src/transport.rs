@@ -4,9 +4,9 @@ use std::io::{self, Write as _};
 use std::sync::{Arc, PoisonError, RwLock};
 
 use async_trait::async_trait;
-use postern_app::email::DemoOutbox;
 use postern_core::model::Email;
 use postern_core::port::{DeliveryError, MailServer, Mailer};
+use postern_identity::email::DemoOutbox;
 
 /// A [`Mailer`] with a health check.
 #[async_trait]

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use postern_app::applications::{Monitor, Registry, Warning};
-use postern_app::settings::Settings;
 use postern_core::metrics::best_effort;
+use postern_identity::applications::{Monitor, Registry, Warning};
+use postern_identity::settings::Settings;
 use tokio::time::sleep;
 
 use crate::tasks::Tasks;

@@ -2,8 +2,8 @@
 
 use std::time::{Duration, Instant};
 
-use postern_app::audit::AuditLog;
 use postern_core::engine::InternalError;
+use postern_identity::audit::AuditLog;
 use postern_platform::telemetry::RateLimit;
 use postern_store::OpenStore;
 use tokio::time::{sleep, timeout};

@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use futures::{StreamExt as _, stream};
 use http::StatusCode;
-use postern_app::oidc::{DeliveryFailure, Logout, LogoutQueue, Provider};
 use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
+use postern_sso::oidc::{DeliveryFailure, Logout, LogoutQueue, Provider};
 use reqwest::Client;
 use reqwest::redirect::Policy;
 use tokio::sync::{OnceCell, OwnedSemaphorePermit, Semaphore};

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use postern_app::maintenance::Maintenance;
-use postern_app::upkeep::Upkeep;
+use postern_admin::upkeep::Upkeep;
+use postern_backup::Maintenance;
 use postern_core::metrics::best_effort;
 use postern_platform::telemetry::RateLimit;
 use tokio::time::{sleep, timeout};

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_app::directory::{DirectoryReader, DirectorySettings, DirectorySync, Entry, GroupMapping, ReadError};
+use postern_directory::{DirectoryReader, DirectorySettings, DirectorySync, Entry, GroupMapping, ReadError};
 use tokio::sync::watch;
 
 /// The time between the scheduled runs of [`settings`].

@@ -7,15 +7,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use data_encoding::{BASE32_NOPAD, BASE64};
-use postern_app::backend::{Adapters, Settings};
-use postern_app::email::CodeForm;
-use postern_app::sign_in::SignInOutcome;
-use postern_app::{Services, factors};
+use postern_app::Services;
 use postern_core::factor::totp::{Setting, State};
 use postern_core::model::{Browser, BrowserName, Code, Network, Secret, SessionContext, Timestamp};
 use postern_core::port::{Clock, Lane, Store};
 use postern_core::rules::sign_up::AllowListEntry;
+use postern_identity::backend::{Adapters, Settings};
+use postern_identity::email::CodeForm;
 use postern_platform::{SystemClock, SystemEntropy};
+use postern_sign_in::{SignInOutcome, factors};
 use postern_testing::InlinePool;
 
 use crate::phone::Phone;

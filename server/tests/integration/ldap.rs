@@ -3,8 +3,8 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use postern_app::directory::{DirectoryReader as _, ReadErrorKind};
 use postern_config::{Config, ConfigSources};
+use postern_directory::{DirectoryReader as _, ReadErrorKind};
 use postern_ldap::{LdapReader, ReadLimits};
 use testkit::wait::within;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};

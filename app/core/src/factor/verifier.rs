@@ -69,6 +69,7 @@ pub trait Factor: Send + Sync + 'static {
 
 /// A type that adds pages or use cases to a [`Factor`], and is that factor in every other respect.
 pub trait FactorWrapper: Send + Sync + 'static {
+    /// Returns the wrapped factor.
     fn factor(&self) -> &dyn Factor;
 }
 

@@ -6,6 +6,7 @@ pub struct StoreStatus {
     pub is_shared: bool,
     /// The version of redb or Redis, if it responds.
     pub version: Option<String>,
+    /// Whether the store responds.
     pub is_up: bool,
 }
 

@@ -1,11 +1,11 @@
 //! Converting a visitor session into an account that keeps the selected factors.
 
-use postern_app::backend::Settings;
-use postern_app::users::SignedIn;
 use postern_core::engine::Result;
 use postern_core::factor::{email_code, hotp as token, totp as app};
 use postern_core::model::{FactorId, Refusal};
 use postern_core::rules::sign_up::SignUp;
+use postern_identity::backend::Settings;
+use postern_identity::users::SignedIn;
 
 use crate::harness::accounts::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, email_account, totp};
 use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor, concurrently};
@@ -88,7 +88,7 @@ async fn selected_factors_must_be_verified_within_ten_minutes() {
     assert_eq!(create_account(&visitor, &[id]).await.refusal(), Refusal::NotRecentlyVerified);
     let state = app.portal.users.load_session_state(&visitor.context).await.done();
     let freshness: Vec<_> =
-        postern_app::account::ClaimableFactor::list(&state).into_iter().map(|claimed| claimed.is_fresh).collect();
+        postern_account::ClaimableFactor::list(&state).into_iter().map(|claimed| claimed.is_fresh).collect();
     assert_eq!(freshness, [true, false]);
     visitor.submit_current_totp(&phone).await.done();
     create_account(&visitor, &[id]).await.done();

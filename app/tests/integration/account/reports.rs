@@ -1,10 +1,10 @@
 //! "This wasn't me" links: revoking sessions, suspending factors and reverting email address changes.
 
-use postern_app::account::RestoreRequirement;
-use postern_app::email::ReportEffects;
+use postern_account::RestoreRequirement;
 use postern_core::engine::Result;
 use postern_core::factor::{self, security_key};
 use postern_core::model::{EventKind, Refusal};
+use postern_identity::email::ReportEffects;
 use postern_testing::Authenticator;
 
 use crate::harness::accounts::{

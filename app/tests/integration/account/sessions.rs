@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use postern_app::email::CodeForm;
 use postern_core::factor::totp::Setting;
 use postern_core::factor::{hotp, recovery_codes};
 use postern_core::model::{DeviceHandle, FactorId, Refusal};
+use postern_identity::email::CodeForm;
 
 use crate::harness::accounts::{BOB, HOUR, MILLISECOND, MINUTE, email_account, totp, with_key, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};

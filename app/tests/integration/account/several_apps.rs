@@ -1,10 +1,10 @@
 //! Accounts with multiple named authenticator apps.
 
-use postern_app::factors::totp::TotpEnrolment;
 use postern_core::engine::Result;
 use postern_core::factor::hotp;
 use postern_core::factor::totp::{KIND, Setting};
 use postern_core::model::{Hint, Refusal};
+use postern_sign_in::factors::totp::TotpEnrolment;
 
 use crate::harness::accounts::{MINUTE, with_totp};
 use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor};

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use postern_app::backend::Settings;
 use postern_core::rules::session_timeouts::SessionTimeouts;
+use postern_identity::backend::Settings;
 
 use crate::harness::accounts::{HOUR, MINUTE, email_account, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};

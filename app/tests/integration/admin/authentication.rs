@@ -4,7 +4,7 @@ use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_app::admin::{Admin, AdminAuthenticator, Login};
+use postern_admin::{Admin, AdminAuthenticator, Login};
 use postern_core::model::{Network, Refusal};
 use postern_core::port::Clock as _;
 use postern_core::seal::PasswordHash;

@@ -1,11 +1,11 @@
 //! Actions on several people, and reminders.
 
-use postern_app::admin::{
+use postern_admin::{
     AccountQuery, BulkAction, EmailRefusal, GroupRefusal, InvitationRefusal, MAX_BULK, Reminder, RequestRefusal,
     Selection, Skip,
 };
-use postern_app::users::Invitee;
 use postern_core::model::{GroupName, Language, Refusal, UserId};
+use postern_identity::users::Invitee;
 
 use crate::harness::accounts::{BOB, HOUR, email_account, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp};

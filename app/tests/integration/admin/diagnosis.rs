@@ -3,15 +3,13 @@
 
 use std::time::Duration;
 
-use postern_app::admin::{
-    EmailCode, Invitation, Passkey, Reason, RecoveryCode, RecoveryLink, SecondFactor, SignInMethod,
-};
-use postern_app::backend::Settings;
-use postern_app::users::Invitee;
+use postern_admin::{EmailCode, Invitation, Passkey, Reason, RecoveryCode, RecoveryLink, SecondFactor, SignInMethod};
 use postern_core::factor::{security_key, totp};
 use postern_core::model::{FactorKind, Language, Refusal, Role, SendLimit};
 use postern_core::port::DeliveryError;
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
+use postern_identity::backend::Settings;
+use postern_identity::users::Invitee;
 use postern_testing::Authenticator;
 
 use super::roles::operator;

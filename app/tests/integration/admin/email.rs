@@ -4,11 +4,11 @@ use std::sync::Mutex;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use postern_app::admin::{EmailRefusal, EmailStatus, LastEmail, MailStatus};
-use postern_app::email::CodeForm;
-use postern_app::users::{Invitee, tables};
+use postern_admin::{EmailRefusal, EmailStatus, LastEmail, MailStatus};
 use postern_core::model::{Email, EmailKind, Language};
 use postern_core::port::{DeliveryError, Mailer, Store};
+use postern_identity::email::CodeForm;
+use postern_identity::users::{Invitee, tables};
 
 use crate::harness::{ADA, ResultExt, TestApp, address};
 

@@ -2,11 +2,11 @@
 
 use std::net::IpAddr;
 
-use postern_app::admin::{AccountQuery, AdminError, InvitationRefusal, InvitationReport};
-use postern_app::backend::Settings;
-use postern_app::ui::decode_text;
+use postern_admin::{AccountQuery, AdminError, InvitationRefusal, InvitationReport};
 use postern_core::model::{Language, Refusal};
 use postern_core::rules::sign_up::SignUp;
+use postern_identity::backend::Settings;
+use postern_web::ui::decode_text;
 
 use crate::harness::accounts::{BOB, HOUR, email_account, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp};

@@ -1,9 +1,9 @@
 //! Invited accounts, and what ends with the operator who issued it (rule 16 of the account policy).
 
-use postern_app::admin::{Administration, AuditQuery, InvitationRefusal, Reason, RequestRefusal};
-use postern_app::backend::Settings;
-use postern_app::users::{AccountState, Invitee};
+use postern_admin::{Administration, AuditQuery, InvitationRefusal, Reason, RequestRefusal};
 use postern_core::model::{Language, Network, Refusal, Role, Secret};
+use postern_identity::backend::Settings;
+use postern_identity::users::{AccountState, Invitee};
 
 use super::roles::operator;
 use crate::harness::accounts::{BOB, HOUR, MINUTE, link_token_sent_to, with_totp};

@@ -1,8 +1,8 @@
 //! Disabling accounts, and what owners may change themselves.
 
-use postern_app::admin::{Reason, RequestRefusal};
-use postern_app::backend::Settings;
+use postern_admin::{Reason, RequestRefusal};
 use postern_core::model::{Network, Refusal};
+use postern_identity::backend::Settings;
 
 use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account, totp, with_key, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp};

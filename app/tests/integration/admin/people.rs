@@ -1,9 +1,9 @@
 //! The list of people: complete, searchable, sorted and counted.
 
 use futures::TryStreamExt as _;
-use postern_app::admin::{AccountPage, AccountQuery, ListedPerson, RequestRefusal};
-use postern_app::users::{Invitee, StatusFilter};
+use postern_admin::{AccountPage, AccountQuery, ListedPerson, RequestRefusal};
 use postern_core::model::Language;
+use postern_identity::users::{Invitee, StatusFilter};
 
 use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp};

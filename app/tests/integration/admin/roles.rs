@@ -1,6 +1,6 @@
 //! When a role works, the last administrator, and admin tokens.
 
-use postern_app::admin::{
+use postern_admin::{
     AccessRefusal, AccountRefusal, Administration, AuditQuery, Authorizer, NewAdminToken, RequestRefusal,
 };
 use postern_core::factor::security_key;

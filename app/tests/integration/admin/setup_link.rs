@@ -2,15 +2,15 @@
 
 use std::time::Duration;
 
-use postern_app::admin::{AccountQuery, AuditQuery};
-use postern_app::backend::Settings;
-use postern_app::setup::NewAdministrator;
-use postern_app::users::Invitee;
+use postern_admin::{AccountQuery, AuditQuery};
 use postern_core::engine::Result;
 use postern_core::factor::security_key::RegistrationResponse;
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::{KeyResponseError, Language, Refusal, Role};
 use postern_core::rules::sign_up::SignUp;
+use postern_identity::backend::Settings;
+use postern_identity::users::Invitee;
+use postern_setup::NewAdministrator;
 use postern_testing::Authenticator;
 use serde_json::{Value, json};
 

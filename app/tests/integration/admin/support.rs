@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use postern_app::admin::{AccountQuery, AccountSummary, Reason, RequestRefusal};
-use postern_app::backend::Settings;
-use postern_app::sign_in::SignInOutcome;
-use postern_app::users::Invitee;
+use postern_admin::{AccountQuery, AccountSummary, Reason, RequestRefusal};
 use postern_core::model::{BrowserName, Language, NextAttempt, Refusal, SendLimit};
 use postern_core::rules::sign_up::SignUp;
+use postern_identity::backend::Settings;
+use postern_identity::users::Invitee;
+use postern_sign_in::SignInOutcome;
 
 use crate::harness::accounts::with_totp;
 use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor, address};

@@ -1,13 +1,13 @@
 //! Sibling modules do not import each other, directly or through other siblings.
 //!
-//! An import counts at the level where the two paths part: if `vault/page/mod.rs` imports `crate::ui::form`, then `vault`
-//! imports `ui`. Only the `use` declarations at the top level of a file are read.
+//! An import counts at the level where the two paths part: if `oidc/page.rs` imports `crate::gate::api`, then `oidc`
+//! imports `gate`. Only the `use` declarations at the top level of a file are read.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::product_code;
 
-/// The siblings that each module imports. Modules are named by their path, such as `app/src/vault/page`.
+/// The siblings that each module imports. Modules are named by their path, such as `app/vault/src/page`.
 type Imports = BTreeMap<String, BTreeSet<String>>;
 
 /// Returns what follows `use` in each declaration that is not indented.
@@ -101,7 +101,7 @@ fn cycles(files: &[(String, String)]) -> Vec<String> {
 fn modules_do_not_import_each_other() {
     let files = product_code();
     let imports = read_imports(&files);
-    for package in ["app/src/", "app/core/src/", "server/src/"] {
+    for package in ["app/web/src/", "app/core/src/", "server/src/"] {
         assert!(imports.keys().any(|module| module.starts_with(package)), "no imports were seen in {package}");
     }
     let cycles = cycles(&files);

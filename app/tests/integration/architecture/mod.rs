@@ -86,29 +86,26 @@ fn code(text: &str) -> String {
     text[..end].lines().map(uncommented).collect::<Vec<_>>().join("\n")
 }
 
-/// Returns the source directories of the two library crates.
-fn libraries() -> [PathBuf; 2] {
-    ["core/src", "src"].map(|dir| Path::new(env!("CARGO_MANIFEST_DIR")).join(dir))
+/// Returns the path and the code of each source file of the crates in `app/`.
+fn app_code() -> impl Iterator<Item = (String, String)> {
+    product_code().into_iter().filter(|(file, _)| file.starts_with("app/"))
 }
 
+/// These pace background work or polling with timers. No rule depends on them.
+const FILES_WITH_TIMERS: [&str; 5] = [
+    "app/admin/src/directory/run/background.rs",
+    "app/directory/src/active_run.rs",
+    "app/quorum/src/pages/events.rs",
+    "app/vault/src/maintenance.rs",
+    "app/web/src/ui/submission.rs",
+];
+
 #[test]
-fn libraries_do_no_io_and_read_no_clock() {
-    for library in libraries() {
-        for file in sources(&library) {
-            let code = code(&read(&library.join(&file)));
-            for name in IO_NAMES {
-                // These pace background work or polling with timers. No rule depends on them.
-                let with_timers = [
-                    "admin/directory/run/background.rs",
-                    "directory/active_run.rs",
-                    "quorum/pages/events.rs",
-                    "ui/submission.rs",
-                    "vault/maintenance.rs",
-                ];
-                let has_timer = with_timers.iter().any(|name| file.ends_with(name));
-                let is_allowed = name == "tokio::time" && has_timer;
-                assert!(is_allowed || !code.contains(name), "{} uses {name} instead of a port", file.display());
-            }
+fn app_crates_do_no_io_and_read_no_clock() {
+    for (file, code) in app_code() {
+        for name in IO_NAMES {
+            let is_allowed = name == "tokio::time" && FILES_WITH_TIMERS.contains(&file.as_str());
+            assert!(is_allowed || !code.contains(name), "{file} uses {name} instead of a port");
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Leptos does not escape the content of HTML raw text elements, so our code must.
 
-use super::{code, libraries, read, sources};
+use super::app_code;
 
 /// Elements whose children the renderer does not escape.
 const RAW_TEXT: [&str; 3] = ["textarea", "style", "script"];
@@ -35,13 +35,10 @@ fn is_escaped(content: &str) -> bool {
 #[test]
 fn raw_text_elements_hold_only_escaped_text() {
     let mut element_count = 0;
-    for dir in libraries().into_iter().filter(|dir| dir.ends_with("src")) {
-        // Skips test files, which contain these tags in string literals.
-        for file in sources(&dir).into_iter().filter(|file| !file.to_string_lossy().ends_with("tests.rs")) {
-            for content in raw_text_contents(&code(&read(&dir.join(&file)))) {
-                assert!(is_escaped(&content), "{}: {content:?} is not escaped", file.display());
-                element_count += 1;
-            }
+    for (file, code) in app_code() {
+        for content in raw_text_contents(&code) {
+            assert!(is_escaped(&content), "{file}: {content:?} is not escaped");
+            element_count += 1;
         }
     }
     assert!(element_count >= 3, "{element_count} elements were seen");

@@ -11,8 +11,8 @@ const EXEMPT: [&str; 7] = [
     "app/core/src/engine/context.rs",
     "app/core/src/engine/record_key.rs",
     "app/core/src/port/store.rs",
-    "app/src/backend.rs",
-    "app/src/maintenance/",
+    "app/identity/src/backend.rs",
+    "app/backup/",
     "server/store/",
 ];
 

@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use futures::TryStreamExt as _;
-use postern_app::maintenance::{OLD_KEY_GRACE_PERIOD, OpenError, RotationCounts};
-use postern_app::users::Invitee;
+use postern_backup::{OLD_KEY_GRACE_PERIOD, OpenError, RotationCounts};
 use postern_core::model::Language;
+use postern_identity::users::Invitee;
 
 use crate::harness::{ADA, Options, TestApp, address, masters};
 

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use postern_app::admin::AccountQuery;
-use postern_app::maintenance::Snapshot;
-use postern_app::users::{AccountState, Invitee, tables};
+use postern_admin::AccountQuery;
+use postern_backup::Snapshot;
 use postern_core::model::{Language, Refusal, Secret, UserId};
+use postern_identity::users::{AccountState, Invitee, tables};
 use postern_testing::MemoryStore;
 
 use crate::harness::accounts::{BOB, MINUTE, email_account};

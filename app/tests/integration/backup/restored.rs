@@ -3,19 +3,19 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_app::admin::AccountSummary;
-use postern_app::applications::{Declarations, GateSettings};
-use postern_app::backend::Settings;
-use postern_app::gate::AppPasswordRequest;
-use postern_app::maintenance::{RestoreReport, Snapshot};
-use postern_app::sign_in::SignInOutcome;
-use postern_app::users::Invitee;
+use postern_admin::AccountSummary;
+use postern_backup::{RestoreReport, Snapshot};
 use postern_core::engine::records;
 use postern_core::factor::hotp;
 use postern_core::model::{Language, Secret, SessionContext, User};
 use postern_core::port::{Expect, Key, PORTAL_SLOT, Store as _, Write};
 use postern_core::rules::gate::{Access, HostPattern, Requirement, Rule, Rules};
 use postern_core::seal::Sealer;
+use postern_identity::applications::{Declarations, GateSettings};
+use postern_identity::backend::Settings;
+use postern_identity::users::Invitee;
+use postern_sign_in::SignInOutcome;
+use postern_sso::gate::AppPasswordRequest;
 use postern_testing::{MemoryStore, SeededEntropy};
 
 use crate::harness::restore::{back_up, restore_over};
@@ -43,7 +43,7 @@ async fn accounts(app: &TestApp) -> Vec<AccountSummary> {
 }
 
 fn user_key(person: &Visitor) -> Key {
-    postern_app::users::tables::user(person.context.session.user).untyped()
+    postern_identity::users::tables::user(person.context.session.user).untyped()
 }
 
 async fn factor_states(app: &TestApp, key: &Key) -> Vec<Vec<u8>> {

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_app::backend::Settings;
-use postern_app::maintenance::{NotReady, OpenError};
+use postern_backup::{NotReady, OpenError};
 use postern_core::port::{Expect, Key, Store, Write};
+use postern_identity::backend::Settings;
 use postern_testing::{ManualClock, MemoryStore};
 
 use crate::harness::{ADA, Options, ResultExt, TestApp, concurrently, masters};

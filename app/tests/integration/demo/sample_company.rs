@@ -5,13 +5,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::TryStreamExt as _;
-use postern_app::admin::{AccountQuery, AuditQuery, ExportFormat, GroupFields};
-use postern_app::applications::ApplicationFields;
-use postern_app::backend::Settings;
-use postern_app::maintenance::{NotReady, OpenError};
-use postern_app::sample_company::{CompanyRefusal, UseCaseError};
-use postern_app::users::Invitee;
+use postern_admin::{AccountQuery, AuditQuery, ExportFormat, GroupFields};
+use postern_backup::{NotReady, OpenError};
 use postern_core::model::{Language, Timestamp};
+use postern_demo::sample_company::{CompanyRefusal, UseCaseError};
+use postern_identity::applications::ApplicationFields;
+use postern_identity::backend::Settings;
+use postern_identity::users::Invitee;
 use postern_testing::MemoryStore;
 use serde_json::Value;
 

@@ -1,8 +1,8 @@
 //! Entries with the address of an existing account, and who may decide about them.
 
-use postern_app::admin::{Administration, Authorizer, DirectoryRequest, NewAdminToken, RequestRefusal};
-use postern_app::directory::{ChangeKind, ConflictKind, Entry, Outcome, Report};
+use postern_admin::{Administration, Authorizer, DirectoryRequest, NewAdminToken, RequestRefusal};
 use postern_core::model::{Network, Permission, Refusal, Role};
+use postern_directory::{ChangeKind, ConflictKind, Entry, Outcome, Report};
 
 use super::{account, connect, count_accounts, follow_ada_and_bob, groups_of, is_disabled, kinds, link};
 use crate::admin::roles::operator;

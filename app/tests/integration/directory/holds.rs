@@ -1,7 +1,7 @@
 //! A mistake never locks the company out.
 
-use postern_app::admin::DirectoryRequest;
-use postern_app::directory::{ChangeKind, Failure, Health, Hold, Outcome};
+use postern_admin::DirectoryRequest;
+use postern_directory::{ChangeKind, Failure, Health, Hold, Outcome};
 
 use super::{add_people, connect, count_disabled, follow_ada_and_bob, groups_of, kinds, person, status};
 use crate::harness::{FakeDirectory, ResultExt, TestApp};

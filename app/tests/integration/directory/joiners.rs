@@ -1,9 +1,9 @@
 //! Entries that get a new account.
 
-use postern_app::admin::{DirectoryRequest, RequestRefusal};
-use postern_app::directory::{ChangeKind, DirectorySettings, Entry, EntryProblemKind, Health, Hold, Outcome};
-use postern_app::users::AccountState;
+use postern_admin::{DirectoryRequest, RequestRefusal};
 use postern_core::model::Refusal;
+use postern_directory::{ChangeKind, DirectorySettings, Entry, EntryProblemKind, Health, Hold, Outcome};
+use postern_identity::users::AccountState;
 
 use super::{account, connect, count_accounts, follow_ada_and_bob, groups_of, kinds, problems, status};
 use crate::harness::accounts::{BOB, MINUTE, invitation_token};

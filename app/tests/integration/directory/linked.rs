@@ -1,8 +1,8 @@
 //! What the directory decides about an account that follows it, and what it does not.
 
-use postern_app::admin::{AccountRefusal, AuditQuery, DirectoryRefusal, GroupFields, GroupRefusal};
-use postern_app::backend::Settings;
+use postern_admin::{AccountRefusal, AuditQuery, DirectoryRefusal, GroupFields, GroupRefusal};
 use postern_core::model::{GroupName, Refusal};
+use postern_identity::backend::Settings;
 
 use super::{account, count_accounts, follow_ada_and_bob, groups_of, is_disabled};
 use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account};

@@ -10,9 +10,9 @@ mod races;
 mod runs;
 mod views;
 
-use postern_app::admin::{AccountQuery, AccountView, DirectoryRequest};
-use postern_app::directory::{ChangeKind, DirectoryStatus, EntryProblemKind, PlannedChange, Report};
-use postern_app::users::AccountState;
+use postern_admin::{AccountQuery, AccountView, DirectoryRequest};
+use postern_directory::{ChangeKind, DirectoryStatus, EntryProblemKind, PlannedChange, Report};
+use postern_identity::users::AccountState;
 
 use crate::harness::accounts::BOB;
 use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp};

@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use futures::FutureExt as _;
 use futures::future::LocalBoxFuture;
-use postern_app::admin::{DirectoryRefusal, DirectoryRequest, RunResult};
-use postern_app::directory::{EntryProblemKind, Outcome, Report};
+use postern_admin::{DirectoryRefusal, DirectoryRequest, RunResult};
 use postern_core::engine::InternalError;
 use postern_core::model::Role;
+use postern_directory::{EntryProblemKind, Outcome, Report};
 
 use super::{GROUPS, account, add_people, connect, count_accounts, follow_ada_and_bob, is_disabled, problems, status};
 use crate::harness::accounts::{BOB, MILLISECOND};

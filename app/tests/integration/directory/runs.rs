@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use postern_app::admin::{DirectoryRefusal, DirectoryRequest};
-use postern_app::directory::{Entry, Failure, Health, Outcome};
+use postern_admin::{DirectoryRefusal, DirectoryRequest};
 use postern_core::port::Key;
+use postern_directory::{Entry, Failure, Health, Outcome};
 
 use super::{GROUPS, add_people, connect, count_accounts, follow_ada_and_bob, status};
 use crate::harness::accounts::{MILLISECOND, email_account};

@@ -1,8 +1,8 @@
 //! What operators are shown of accounts and groups that follow the directory, and what bulk actions do to them.
 
-use postern_app::admin::{BulkAction, DisabledBy, Reason, Selection, Skip};
-use postern_app::directory::{DirectorySettings, LinkStatus};
+use postern_admin::{BulkAction, DisabledBy, Reason, Selection, Skip};
 use postern_core::model::{GroupName, UserId};
+use postern_directory::{DirectorySettings, LinkStatus};
 
 use super::{GROUPS, account, follow_ada_and_bob};
 use crate::harness::accounts::{BOB, HOUR};

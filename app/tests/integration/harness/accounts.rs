@@ -2,15 +2,15 @@
 
 use std::time::Duration;
 
-use postern_app::email::CodeForm;
-use postern_app::factors::email::SendReceipt;
-use postern_app::factors::recovery::NewRecoveryCodes;
-use postern_app::sign_in::SignInOutcome;
-use postern_app::users::{FactorAnswer, SignedIn};
 use postern_core::engine::Result;
 use postern_core::factor::security_key::RegistrationResponse;
 use postern_core::factor::{hotp, recovery_codes, security_key, totp};
 use postern_core::model::{DeviceHandle, Email, FactorId, FactorKind, Refusal};
+use postern_identity::email::CodeForm;
+use postern_identity::users::{FactorAnswer, SignedIn};
+use postern_sign_in::SignInOutcome;
+use postern_sign_in::factors::email::SendReceipt;
+use postern_sign_in::factors::recovery::NewRecoveryCodes;
 use postern_testing::Authenticator;
 
 use crate::harness::{ADA, ORIGIN, Phone, ResultExt, TestApp, Token, Visitor, code};

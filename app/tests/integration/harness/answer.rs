@@ -2,7 +2,7 @@
 
 use std::fmt::Debug;
 
-use postern_app::admin::AdminError;
+use postern_admin::AdminError;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 
 pub trait ResultExt<T, R> {

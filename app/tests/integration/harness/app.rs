@@ -5,17 +5,18 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use postern_app::applications::{Declarations, GateSettings};
-use postern_app::backend::{Adapters, Settings};
-use postern_app::maintenance::OpenError;
-use postern_app::quorum::Quorum;
-use postern_app::vault::Vaults;
-use postern_app::{Services, factors};
+use postern_app::Services;
+use postern_backup::OpenError;
 use postern_core::model::{Email, Secret, Timestamp};
 use postern_core::port::{BlockingPool, Clock, Lane, Store};
 use postern_core::rules::sign_up::AllowListEntry;
 use postern_core::seal::MasterBytes;
+use postern_identity::applications::{Declarations, GateSettings};
+use postern_identity::backend::{Adapters, Settings};
+use postern_quorum::Quorum;
+use postern_sign_in::factors;
 use postern_testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
+use postern_vault::Vaults;
 
 use super::interleaved::Interleaved;
 

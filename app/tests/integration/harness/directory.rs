@@ -3,8 +3,8 @@
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use postern_app::admin::{DirectoryRequest, RunResult};
-use postern_app::directory::{
+use postern_admin::{DirectoryRequest, RunResult};
+use postern_directory::{
     DirectoryReader, DirectorySettings, Entry, GroupMapping, Outcome, ReadError, ReadErrorKind, Report,
 };
 

@@ -1,7 +1,7 @@
 //! A [`Process`] that reports no trouble. The server's tests include this file too.
 
 use async_trait::async_trait;
-use postern_app::admin::status_api::{BackupStatus, Process};
+use postern_admin::status_api::{BackupStatus, Process};
 use postern_core::model::Email;
 use postern_core::port::{DeliveryError, MailServer, Mailer, StoreMemory, StoreStatus};
 

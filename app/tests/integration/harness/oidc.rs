@@ -5,13 +5,13 @@ use std::fmt::Debug;
 use std::sync::Arc;
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_app::applications::{
-    Application, ApplicationFields, Declarations, GateSettings, OpenIdApplication, Source,
-};
-use postern_app::oidc::{Authorization, ClientCredentials, Parameters, TokenResponse};
 use postern_core::engine::UseCaseError;
 use postern_core::model::Network;
 use postern_core::port::{Expect, Key, Store as _, Write};
+use postern_identity::applications::{
+    Application, ApplicationFields, Declarations, GateSettings, OpenIdApplication, Source,
+};
+use postern_sso::oidc::{Authorization, ClientCredentials, Parameters, TokenResponse};
 use serde_json::Value;
 use tokio::sync::OnceCell;
 

@@ -7,11 +7,11 @@ use axum::Router;
 use axum::body::{Body, to_bytes};
 use cookie::Cookie;
 use http::{HeaderMap, HeaderValue, Request, header};
-use postern_app::api::Description;
-use postern_app::session::{EncryptedSessionStore, LazySession, Sessions, cookies};
-use postern_app::ui::{Assets, SiteData};
-use postern_app::users::SignedIn;
-use postern_app::{admin, factors, sign_in};
+use postern_identity::users::SignedIn;
+use postern_sign_in::factors;
+use postern_web::api::Description;
+use postern_web::session::{EncryptedSessionStore, LazySession, Sessions, cookies};
+use postern_web::ui::{Assets, SiteData};
 use scraper::{Html, Selector};
 use tower::ServiceExt as _;
 use url::form_urlencoded::Serializer;
@@ -71,8 +71,8 @@ impl Pages {
         let _ = any_spawner::Executor::init_tokio();
         let portal = &app.portal;
         let catalog = factors::built_in(1);
-        let routes = sign_in::routes(portal.sign_in.clone(), portal.security_keys.clone(), &catalog)
-            .merge(admin::routes(&portal.admin, Arc::new(HealthyProcess)))
+        let routes = postern_sign_in::routes(portal.sign_in.clone(), portal.security_keys.clone(), &catalog)
+            .merge(postern_admin::routes(&portal.admin, Arc::new(HealthyProcess)))
             .provide(catalog);
         let site = SiteData::new(Arc::clone(&portal.backend), portal.users.clone(), Assets::default(), false);
         let store = EncryptedSessionStore::new(portal.backend.clone());

@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use data_encoding::BASE32_NOPAD;
-use postern_app::factors::totp::TotpEnrolment;
 use postern_core::factor::totp::{Setting, State};
 use postern_core::model::{Secret, Timestamp};
+use postern_sign_in::factors::totp::TotpEnrolment;
 
 #[derive(Clone, Debug)]
 pub struct Phone {

@@ -3,12 +3,13 @@
 use std::sync::Arc;
 
 use futures::TryStreamExt as _;
-use postern_app::maintenance::{RestoreReport, Restorer, Snapshot};
-use postern_app::vault::Vaults;
-use postern_app::{Services, factors};
+use postern_app::Services;
+use postern_backup::{RestoreReport, Restorer, Snapshot};
 use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Store, StoreError};
+use postern_sign_in::factors;
 use postern_testing::SeededEntropy;
+use postern_vault::Vaults;
 
 pub async fn back_up(portal: &Services, now: Timestamp) -> Snapshot {
     let (position, pages) = portal.maintenance.backup().await.expect("a store");

@@ -1,9 +1,9 @@
 //! A simulated HOTP token.
 
 use data_encoding::BASE32_NOPAD;
-use postern_app::factors::hotp::HotpEnrolment;
 use postern_core::factor::hotp::{Setting, State};
 use postern_core::model::Secret;
+use postern_sign_in::factors::hotp::HotpEnrolment;
 
 #[derive(Clone, Debug)]
 pub struct Token {

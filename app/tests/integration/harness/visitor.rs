@@ -3,10 +3,6 @@
 use std::net::IpAddr;
 use std::time::Duration;
 
-use postern_app::email::CodeForm;
-use postern_app::factors::email::SendReceipt;
-use postern_app::factors::totp::TotpEnrolment;
-use postern_app::users::Passed;
 use postern_core::engine::Result;
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::hotp;
@@ -15,6 +11,10 @@ use postern_core::model::{
     Browser, Code, Email, EmailAddress, FactorId, FactorKind, Hint, Network, NextAttempt, Refusal, Session,
     SessionContext,
 };
+use postern_identity::email::CodeForm;
+use postern_identity::users::Passed;
+use postern_sign_in::factors::email::SendReceipt;
+use postern_sign_in::factors::totp::TotpEnrolment;
 
 use super::{Phone, ResultExt, TestApp, Token};
 

@@ -1,12 +1,12 @@
 //! Account security policy: security key approval, recovery links, reserved email addresses and passkeys.
 
-use postern_app::backend::Settings;
-use postern_app::factors::totp::TotpStatus;
-use postern_app::sign_in::SignInOutcome;
-use postern_app::users::SignedIn;
 use postern_core::engine::Result;
 use postern_core::factor::{hotp, security_key, totp as app_kind};
 use postern_core::model::{EmailAddress, FactorId, KeyResponseError, Refusal};
+use postern_identity::backend::Settings;
+use postern_identity::users::SignedIn;
+use postern_sign_in::SignInOutcome;
+use postern_sign_in::factors::totp::TotpStatus;
 use postern_testing::Authenticator;
 
 use crate::account::reports::report_latest;

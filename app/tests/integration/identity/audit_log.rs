@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use futures::TryStreamExt as _;
-use postern_app::admin::{AuditQuery, ExportFormat};
-use postern_app::audit::{Action, Actor, AuditEvent, AuditRecord};
-use postern_app::backend::Settings;
-use postern_app::maintenance::Snapshot;
+use postern_admin::{AuditQuery, ExportFormat};
+use postern_backup::Snapshot;
 use postern_core::model::GroupName;
 use postern_core::port::{Key, Store as _, StoreMemory};
+use postern_identity::audit::{Action, Actor, AuditEvent, AuditRecord};
+use postern_identity::backend::Settings;
 use postern_testing::MemoryStore;
 
 use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account, totp, with_totp};

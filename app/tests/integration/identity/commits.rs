@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use postern_app::admin::AuditQuery;
-use postern_app::users::Invitee;
+use postern_admin::AuditQuery;
 use postern_core::model::{Language, MAX_REPETITIONS, Refusal, Role, Secret};
 use postern_core::port::{Key, Lane, Store as _};
+use postern_identity::users::Invitee;
 
 use crate::admin::roles::operator;
 use crate::harness::accounts::{BOB, HOUR, email_account, with_key};
@@ -114,7 +114,7 @@ async fn sign_up_is_atomic() {
 async fn invitation_is_atomic() {
     let set_up =
         async |app: &TestApp| operator(app, ADA, Role::Administrator).await.0.as_operator().await.expect("a role");
-    let invite = async |_: &TestApp, admin: &postern_app::admin::Administration| {
+    let invite = async |_: &TestApp, admin: &postern_admin::Administration| {
         admin.invitations().invite(Invitee::new(BOB.parse().expect("an address"), Language::English)).await.is_ok()
     };
     let changes = assert_atomic(set_up, invite).await;

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use postern_app::admin::{AdminError, HardwareTokenRefusal, TokenFilter, TokenImportReport};
+use postern_admin::{AdminError, HardwareTokenRefusal, TokenFilter, TokenImportReport};
 use postern_core::engine::Result;
 use postern_core::model::{FactorId, Refusal, Secret};
 

@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use data_encoding::BASE64;
-use postern_app::audit::{Action, Actor};
-use postern_app::users::tables;
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::totp::KIND;
 use postern_core::port::{Expect, Store, Write};
 use postern_core::seal::Sealer;
+use postern_identity::audit::{Action, Actor};
+use postern_identity::users::tables;
 use postern_testing::SeededEntropy;
 
 use crate::harness::{ADA, Log, ResultExt, TestApp, masters};

@@ -2,14 +2,14 @@
 
 use std::fmt::Debug;
 
-use postern_app::email::CodeForm;
-use postern_app::i18n;
-use postern_app::i18n::Locale;
-use postern_app::ui::path::Page;
 use postern_core::engine::Result;
 use postern_core::factor::{recovery_codes, security_key, totp as app};
 use postern_core::model::{BrowserName, Email, Language, Refusal, Secret};
+use postern_identity::email::CodeForm;
+use postern_identity::i18n;
+use postern_identity::i18n::Locale;
 use postern_testing::Authenticator;
+use postern_web::ui::path::Page;
 
 use crate::harness::accounts::{
     BOB, MINUTE, email_account, link_token_sent_to, plain_codes, recovery, totp, with_key, with_recovery_codes,
@@ -286,7 +286,7 @@ async fn assigned_token_is_announced_with_a_link_to_the_security_page() {
     let emails =
         app.notifications_sent_by(async { admin.hardware_tokens().assign("TK1", Some(&ADA)).await.done() }).await;
     assert_eq!(emails.len(), 1, "{emails:?}");
-    let link = format!("{ORIGIN}{}", Page::Security);
+    let link = format!("{ORIGIN}{}", Page::SECURITY);
     assert!(emails[0].text.expose().lines().any(|line| line == link), "{}", emails[0].text.expose());
 }
 
@@ -377,6 +377,13 @@ async fn code_is_sent_in_the_language_of_the_request() {
 
 #[test]
 fn code_form_paths_match_page_routes() {
-    let pages = [Page::EmailCode, Page::SignIn, Page::StepUp, Page::ChangeAddress, Page::Clients, Page::DisableClient];
+    let pages = [
+        Page::EMAIL_CODE,
+        Page::SIGN_IN,
+        Page::STEP_UP,
+        Page::CHANGE_ADDRESS,
+        Page::CLIENTS,
+        postern_mfa_api::paths::DISABLE_CLIENT,
+    ];
     assert_eq!(CodeForm::ALL.map(CodeForm::path), pages.map(Page::path));
 }

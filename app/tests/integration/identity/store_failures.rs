@@ -1,8 +1,8 @@
 //! A committed change is reported as successful even if a later store call fails.
 
-use postern_app::sign_in::SignInOutcome;
 use postern_core::factor::{recovery_codes, totp};
 use postern_core::model::{EventKind, FactorId, Refusal};
+use postern_sign_in::SignInOutcome;
 
 use crate::harness::accounts::{BOB, MINUTE, email_account, recovery, ticket, with_recovery_codes, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, code};

@@ -1,10 +1,10 @@
 //! Who gets a short user name, and who may choose one.
 
-use postern_app::admin::{Administration, InvitationRefusal, RequestRefusal};
-use postern_app::backend::Settings;
-use postern_app::users::Invitee;
+use postern_admin::{Administration, InvitationRefusal, RequestRefusal};
 use postern_core::model::{Language, Role};
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
+use postern_identity::backend::Settings;
+use postern_identity::users::Invitee;
 
 use crate::admin::roles::operator;
 use crate::harness::accounts::BOB;

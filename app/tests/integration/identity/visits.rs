@@ -4,10 +4,10 @@ use std::collections::HashSet;
 use std::net::IpAddr;
 use std::time::Duration;
 
-use postern_app::users::tables;
 use postern_core::factor::totp::Setting;
 use postern_core::model::Refusal;
 use postern_core::port::{Key, Store};
+use postern_identity::users::tables;
 
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 

@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use futures::future::join_all;
-use postern_app::audit::Actor;
-use postern_app::backend::Settings;
-use postern_app::clients::ClientRefusal;
 use postern_core::model::Refusal;
+use postern_identity::audit::Actor;
+use postern_identity::backend::Settings;
+use postern_mfa_api::ClientRefusal;
 
 use crate::harness::{ResultExt, TestApp, network};
 use crate::mfa_api::setup::{ADA, MINUTE, SharedRefusal};

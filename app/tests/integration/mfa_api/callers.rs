@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_app::clients::ClientRefusal;
+use postern_mfa_api::ClientRefusal;
 
 use crate::harness::{ResultExt, TestApp, network};
 use crate::mfa_api::setup::{ADA, ApiClient};

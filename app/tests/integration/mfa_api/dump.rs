@@ -59,6 +59,6 @@ async fn rotation_from_empty_client_moves_no_users() {
     let before = service.app.store.records().len();
     let other = service.app.service(crate::mfa_api::setup::ADA).await;
     let rotation = other.rotate_to(&service).await.done();
-    assert_eq!(rotation, postern_app::clients::Rotation::default());
+    assert_eq!(rotation, postern_mfa_api::Rotation::default());
     assert!(service.app.store.records().len() >= before);
 }

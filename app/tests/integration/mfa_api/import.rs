@@ -1,8 +1,8 @@
 //! Exporting clients from one portal and importing them into another.
 
-use postern_app::audit::Actor;
-use postern_app::clients::{ClientRefusal, ImportSummary, PortableClient, PortableUser, Result};
 use postern_core::model::{Refusal, SubjectId};
+use postern_identity::audit::Actor;
+use postern_mfa_api::{ClientRefusal, ImportSummary, PortableClient, PortableUser, Result};
 use postern_testing::{Authenticator, U2fToken};
 use serde_json::json;
 
@@ -123,7 +123,7 @@ async fn client_import_requires_matching_api_secret() {
     app.portal.clients.delete_for_operator(&exported.service.key, &Actor::ANONYMOUS).await.done();
     let other = app.service(ADA).await;
     let import = async |key: &str, secret: &str, client: Option<&PortableClient>| {
-        let pair = postern_app::clients::ApiCredentials { key, secret };
+        let pair = postern_mfa_api::ApiCredentials { key, secret };
         app.portal.clients.import(pair, client, exported.users.clone(), false, &Actor::ANONYMOUS).await
     };
     let ApiClient { key, secret, .. } = &exported.service;

@@ -1,9 +1,9 @@
 //! What happens to API keys when their owner's account is reported, disabled or deleted.
 
-use postern_app::audit::Actor;
-use postern_app::clients::{ApiCredentials, ClientRefusal, PortableClient, Result};
 use postern_core::factor::totp::KIND as TOTP;
 use postern_core::model::{ApiKey, ClientOptions, Network, Refusal};
+use postern_identity::audit::Actor;
+use postern_mfa_api::{ApiCredentials, ClientRefusal, PortableClient, Result};
 
 use crate::account::reports::report_latest;
 use crate::harness::accounts::{BOB, MINUTE, STEP_UP_WINDOW, email_account, ticket, totp, with_totp};

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use postern_app::clients::{ClientRefusal, Rotation, UseCaseError};
 use postern_core::model::{Refusal, SubjectId};
+use postern_mfa_api::{ClientRefusal, Rotation, UseCaseError};
 use postern_testing::Authenticator;
 
 use crate::harness::{ResultExt, TestApp, network};

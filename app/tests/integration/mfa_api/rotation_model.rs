@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures::future::join_all;
-use postern_app::audit::Actor;
-use postern_app::clients::{ClientRefusal, Result, Rotation, UseCaseError};
 use postern_core::model::{Refusal, SubjectId};
+use postern_identity::audit::Actor;
+use postern_mfa_api::{ClientRefusal, Result, Rotation, UseCaseError};
 use postern_testing::SeededEntropy;
 
 use crate::harness::{ResultExt, TestApp, network};

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use postern_app::audit::Actor;
-use postern_app::clients::{ClientRefusal, Result, Rotation, UseCaseError};
 use postern_core::model::{NextAttempt, Refusal};
+use postern_identity::audit::Actor;
+use postern_mfa_api::{ClientRefusal, Result, Rotation, UseCaseError};
 
 use crate::harness::{Interleaved, Options, ResultExt, TestApp, network};
 use crate::mfa_api::rotation::{assert_users_work, fixture, key_ids};

@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use futures::future::join_all;
-use postern_app::clients::UseCaseError;
 use postern_core::factor::totp::Setting;
 use postern_core::model::{NextAttempt, Refusal, SubjectId};
+use postern_mfa_api::UseCaseError;
 
 use crate::harness::{ResultExt, TestApp};
 use crate::mfa_api::setup::{ADA, ApiClient, MINUTE, Phone, SharedRefusal};

@@ -1,8 +1,8 @@
 //! Legacy U2F through the client API, including U2F keys used with WebAuthn.
 
-use postern_app::clients::Result;
 use postern_core::factor::security_key::u2f::{RawRegisterResponse, RawSignResponse};
 use postern_core::model::{KeyResponseError, Refusal, SubjectId};
+use postern_mfa_api::Result;
 use postern_testing::{Authenticator, U2fToken};
 use serde_json::{Value, json};
 

@@ -1,8 +1,8 @@
 //! WebAuthn through the client API, with client-supplied relying parties.
 
 use futures::future::join;
-use postern_app::clients::{CeremonyParams, Preference};
 use postern_core::model::{KeyResponseError, Refusal, SubjectId};
+use postern_mfa_api::{CeremonyParams, Preference};
 use postern_testing::Authenticator;
 use tokio::task::yield_now;
 

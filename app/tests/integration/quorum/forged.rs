@@ -3,8 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_app::quorum::{QuorumRefusal, SessionId, Share, ShareStatus, SubmittedShare};
 use postern_core::model::Secret;
+use postern_quorum::{QuorumRefusal, SessionId, Share, ShareStatus, SubmittedShare};
 
 use crate::harness::{CountingPool, Options, ResultExt, TestApp, network};
 

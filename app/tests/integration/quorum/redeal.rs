@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use age::x25519::Identity;
-use postern_app::quorum::{
-    Deal, NewSession, QuorumRefusal, RedealRequest, SessionRequest, Share, ShareStatus, SubmittedShare, UseCaseError,
-};
 use postern_core::model::Secret;
 use postern_core::port::Entropy;
+use postern_quorum::{
+    Deal, NewSession, QuorumRefusal, RedealRequest, SessionRequest, Share, ShareStatus, SubmittedShare, UseCaseError,
+};
 
 use super::setup::{HOUR, SECRET};
 use crate::harness::{ResultExt, TestApp, network};

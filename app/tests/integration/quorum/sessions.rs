@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use postern_app::quorum::{NewSession, QuorumRefusal, SessionId, ShareStatus, SharedSecret, SubmittedShare};
 use postern_core::model::Secret;
+use postern_quorum::{NewSession, QuorumRefusal, SessionId, ShareStatus, SharedSecret, SubmittedShare};
 
 use super::setup::{HOUR, SECRET};
 use crate::harness::{ResultExt, TestApp, network};
@@ -133,7 +133,7 @@ async fn forged_share_gives_no_code_until_enough_genuine_shares_arrive() {
         assert_eq!(app.submit(&session.id, share).await, Err(QuorumRefusal::OtherGroup));
     }
     // A share with a valid checksum but altered bytes.
-    let mut forgery: postern_app::quorum::Share = shares[1].parse().expect("a share");
+    let mut forgery: postern_quorum::Share = shares[1].parse().expect("a share");
     let mut bytes = forgery.bytes.expose().clone();
     bytes[20] ^= 1;
     forgery.bytes = Secret::new(bytes);
@@ -153,7 +153,7 @@ async fn store_never_contains_plaintext_secret_shares_or_private_key() {
         let mut sensitive = vec![key.to_vec(), session.private_key.expose().clone().into_bytes()];
         for share in &shares {
             sensitive.push(share.clone().into_bytes());
-            let read: postern_app::quorum::Share = share.parse().expect("a share");
+            let read: postern_quorum::Share = share.parse().expect("a share");
             sensitive.push(read.bytes.expose().clone());
         }
         sensitive
@@ -224,7 +224,7 @@ async fn encrypted_share_can_be_decrypted_only_by_its_recipient() {
     let share_set = app.deal((2, 3), &recipients).await.expect("a deal");
     for (position, file) in share_set.shares.iter().enumerate() {
         let decrypted = age::decrypt(&identities[position], file.expose().as_bytes()).expect("a share");
-        let share: postern_app::quorum::Share = String::from_utf8(decrypted).expect("text").parse().expect("a share");
+        let share: postern_quorum::Share = String::from_utf8(decrypted).expect("text").parse().expect("a share");
         assert_eq!(usize::from(share.index), position + 1);
         assert!(age::decrypt(&identities[(position + 1) % 3], file.expose().as_bytes()).is_err());
     }

@@ -1,9 +1,9 @@
 //! Deals shares, and uses them in sessions.
 
-use postern_app::quorum::{
+use postern_core::model::Secret;
+use postern_quorum::{
     Deal, NewSession, QuorumRefusal, SessionId, SessionRequest, ShareSet, ShareStatus, SharedSecret, SubmittedShare,
 };
-use postern_core::model::Secret;
 
 use crate::harness::{ResultExt, TestApp, network};
 

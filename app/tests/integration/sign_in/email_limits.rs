@@ -2,9 +2,9 @@
 
 use std::net::{IpAddr, Ipv4Addr};
 
-use postern_app::backend::Settings;
 use postern_core::model::{DeviceId, Language, Refusal, SendLimit};
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
+use postern_identity::backend::Settings;
 
 use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp};

@@ -1,9 +1,9 @@
 //! The link in an invitation, which stands in for the first email code.
 
-use postern_app::admin::Administration;
-use postern_app::users::{AccountState, Invitee};
+use postern_admin::Administration;
 use postern_core::factor::{email_code, recovery_codes, totp};
 use postern_core::model::{EventKind, Language, Refusal, Role};
+use postern_identity::users::{AccountState, Invitee};
 
 use crate::admin::roles::operator;
 use crate::harness::accounts::{BOB, HOUR, MILLISECOND, invitation_token, link_token_in};

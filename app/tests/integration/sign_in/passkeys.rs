@@ -4,11 +4,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_app::factors::webauthn::PasskeyDetails;
-use postern_app::users::SignedIn;
 use postern_core::engine::Result;
 use postern_core::factor::security_key::{AuthenticationResponse, KIND};
 use postern_core::model::{KeyResponseError, Refusal};
+use postern_identity::users::SignedIn;
+use postern_sign_in::factors::webauthn::PasskeyDetails;
 use postern_testing::{AssertionDraft, Authenticator, MemoryStore, VERIFIED};
 
 use crate::harness::accounts::{BOB, MILLISECOND, MINUTE, STEP_UP_WINDOW, with_key, with_totp};

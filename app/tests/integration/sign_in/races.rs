@@ -1,10 +1,10 @@
 //! Sign-ins that race with each other or with account changes.
 
-use postern_app::sign_in::SignInOutcome;
-use postern_app::users::SignedIn;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::totp::KIND;
 use postern_core::model::Refusal;
+use postern_identity::users::SignedIn;
+use postern_sign_in::SignInOutcome;
 
 use crate::harness::accounts::{BOB, MINUTE, email_account, recovery, totp, with_recovery_codes, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, after, code, concurrently};

@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use postern_app::Services;
-use postern_app::backend::Settings;
-use postern_app::sign_in::SignInOutcome;
 use postern_core::engine::InternalError;
 use postern_core::factor::{hotp as token, recovery_codes, totp as app};
 use postern_core::model::{NextAttempt, Refusal};
 use postern_core::port::WorkError;
+use postern_identity::backend::Settings;
+use postern_sign_in::SignInOutcome;
 use postern_testing::BusyQueue;
 
 use crate::harness::accounts::{

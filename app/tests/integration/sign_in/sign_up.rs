@@ -1,9 +1,9 @@
 //! Account creation at first sign-in, and sign-up policies.
 
-use postern_app::backend::Settings;
-use postern_app::sign_in::SignInOutcome;
 use postern_core::model::{EventKind, Refusal};
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
+use postern_identity::backend::Settings;
+use postern_sign_in::SignInOutcome;
 
 use crate::harness::accounts::{BOB, MINUTE, email_account};
 use crate::harness::{ADA, ResultExt, TestApp, concurrently};

@@ -1,10 +1,10 @@
 //! Account changes require a recent verification (step-up).
 
-use postern_app::factors::totp::TotpStatus;
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::factor::totp::{KIND as TOTP, Setting};
 use postern_core::factor::{hotp, security_key};
 use postern_core::model::{FactorKind, Refusal};
+use postern_sign_in::factors::totp::TotpStatus;
 use postern_testing::Authenticator;
 
 use crate::harness::accounts::{BOB, MILLISECOND, MINUTE, STEP_UP_WINDOW, email_account, totp, with_key, with_totp};

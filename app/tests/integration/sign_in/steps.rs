@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use postern_app::users::FactorAnswer;
 use postern_core::factor;
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::totp::Setting;
 use postern_core::model::{NextAttempt, Refusal};
 use postern_core::port::Store;
+use postern_identity::users::FactorAnswer;
 
 use crate::harness::accounts::{
     BOB, MILLISECOND, MINUTE, STEP_UP_WINDOW, email_account, hotp, recovery, totp, with_hotp, with_key,
@@ -186,7 +186,7 @@ async fn factor_enrolled_during_sign_in_is_required() {
     ada.try_start_totp(Setting::default()).await.done();
     ada.enrol_totp().await;
     let answer = visitor.submit_sign_in_code(&visitor.emailed_code().await).await.done();
-    assert!(matches!(answer, postern_app::sign_in::SignInOutcome::SecondFactorRequired(_)));
+    assert!(matches!(answer, postern_sign_in::SignInOutcome::SecondFactorRequired(_)));
 }
 
 #[tokio::test]

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use postern_app::sign_in::SignInOutcome;
 use postern_core::factor::{recovery_codes, totp as kind};
 use postern_core::model::{Refusal, TrustedBrowser};
+use postern_sign_in::SignInOutcome;
 
 use crate::harness::accounts::{MINUTE, recovery, totp, with_recovery_codes, with_totp};
 use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor};

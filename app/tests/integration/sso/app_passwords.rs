@@ -2,16 +2,16 @@
 
 use std::time::Duration;
 
-use postern_app::applications::{GateSettings, RemoteUser};
-use postern_app::backend::Settings;
-use postern_app::gate::{
-    AppPasswordRefusal, AppPasswordRequest, Gate, GateRefusal, GateRequest, Identity, UseCaseError,
-};
 use postern_core::engine::Result;
 use postern_core::factor::totp as app;
 use postern_core::model::{AppPasswordId, FactorStrength, Network, Refusal};
 use postern_core::rules::gate::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
+};
+use postern_identity::applications::{GateSettings, RemoteUser};
+use postern_identity::backend::Settings;
+use postern_sso::gate::{
+    AppPasswordRefusal, AppPasswordRequest, Gate, GateRefusal, GateRequest, Identity, UseCaseError,
 };
 
 use crate::harness::accounts::{HOUR, MINUTE, STEP_UP_WINDOW, email_account, ticket, with_key, with_totp};

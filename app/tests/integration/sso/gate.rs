@@ -2,15 +2,15 @@
 
 use std::time::Duration;
 
-use postern_app::applications::{AccessVerdict, GateSettings, RemoteUser};
-use postern_app::backend::Settings;
-use postern_app::clients::ClientRefusal;
-use postern_app::gate::{Gate, GateRefusal, GateRequest, Identity, PassState, Result, UseCaseError};
 use postern_core::model::{FactorStrength, Network};
 use postern_core::rules::gate::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
 };
 use postern_core::rules::session_timeouts::SessionTimeouts;
+use postern_identity::applications::{AccessVerdict, GateSettings, RemoteUser};
+use postern_identity::backend::Settings;
+use postern_mfa_api::ClientRefusal;
+use postern_sso::gate::{Gate, GateRefusal, GateRequest, Identity, PassState, Result, UseCaseError};
 
 use crate::harness::accounts::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, email_account, with_key, with_totp};
 use crate::harness::oidc::{Client, declare};
@@ -167,7 +167,7 @@ async fn tampered_conflicting_and_revoked_gate_cookies_are_rejected() {
 
 #[tokio::test]
 async fn account_without_a_required_second_factor_is_rejected() {
-    let settings = postern_app::backend::Settings { require_second_factor: true, ..Default::default() };
+    let settings = postern_identity::backend::Settings { require_second_factor: true, ..Default::default() };
     let app = TestApp::with(settings).await;
     let ada = email_account(&app).await;
     let state = app.portal.users.load_session_state(&ada.context).await.done();

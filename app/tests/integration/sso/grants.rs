@@ -1,8 +1,8 @@
 //! What many OpenID Connect grants cost an account, and which of them go at its limit.
 
-use postern_app::oidc::TokenResponse;
-use postern_app::users::tables;
 use postern_core::port::Store as _;
+use postern_identity::users::tables;
+use postern_sso::oidc::TokenResponse;
 
 use crate::harness::accounts::{HOUR, MINUTE, email_account};
 use crate::harness::oidc::{Client, register};

@@ -1,12 +1,12 @@
 //! What the owner and the attacker do to the owner's account.
 
-use postern_app::admin::NewAdminToken;
-use postern_app::gate::AppPasswordRequest;
-use postern_app::sign_in::SignInOutcome;
-use postern_app::users::SignedIn;
+use postern_admin::NewAdminToken;
 use postern_core::factor::security_key::RegistrationResponse;
 use postern_core::factor::{self, recovery_codes};
 use postern_core::model::Permission;
+use postern_identity::users::SignedIn;
+use postern_sign_in::SignInOutcome;
+use postern_sso::gate::AppPasswordRequest;
 use postern_testing::Authenticator;
 use proptest::sample::Index;
 use serde_json::json;

@@ -1,10 +1,10 @@
 //! A directory that the attacker can write to, with an administrator who confirms whatever waits. Every event leaves the
 //! owner's account enabled.
 
-use postern_app::admin::{AccountView, DirectoryRequest};
-use postern_app::directory::{ChangeKind, Entry};
-use postern_app::sign_in::SignInOutcome;
-use postern_app::users::AccountState;
+use postern_admin::{AccountView, DirectoryRequest};
+use postern_directory::{ChangeKind, Entry};
+use postern_identity::users::AccountState;
+use postern_sign_in::SignInOutcome;
 use proptest::sample::Index;
 
 use super::event::{Action, Actor, DirectoryEvent};

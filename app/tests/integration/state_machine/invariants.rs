@@ -1,8 +1,8 @@
 //! What must hold after every event.
 
-use postern_app::admin::Authorizer;
-use postern_app::factors::totp::TotpStatus;
+use postern_admin::Authorizer;
 use postern_core::model::Network;
+use postern_sign_in::factors::totp::TotpStatus;
 
 use super::event::{Actor, Threat};
 use super::model::{ACCOMPLICE, Credential, Grant, Model, Status};

@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use postern_app::admin::AccountView;
-use postern_app::maintenance::Snapshot;
-use postern_app::oidc::TokenResponse;
-use postern_app::users::{FactorAnswer, Invitee, SignedIn};
+use postern_admin::AccountView;
+use postern_backup::Snapshot;
 use postern_core::factor::security_key;
 use postern_core::model::{DeviceHandle, EmailAddress, FactorId, Language, SessionHandle, Timestamp};
+use postern_identity::users::{FactorAnswer, Invitee, SignedIn};
+use postern_sso::oidc::TokenResponse;
 use postern_testing::Authenticator;
 use proptest::sample::Index;
 use serde_json::json;

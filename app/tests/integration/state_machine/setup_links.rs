@@ -1,8 +1,8 @@
 //! Set-up links. The attacker gets every link once it should be void, with an attempt that lacks only its last step.
 
-use postern_app::setup::NewAdministrator;
-use postern_app::sign_in::SignInOutcome;
 use postern_core::model::{Role, Timestamp};
+use postern_setup::NewAdministrator;
+use postern_sign_in::SignInOutcome;
 use postern_testing::Authenticator;
 
 use super::event::SetupEvent;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_app::vault::VaultRefusal;
+use postern_vault::VaultRefusal;
 
 use crate::harness::{ResultExt, TestApp, network};
 use crate::vault::setup::{entries, user};

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_app::vault::{MAX_ENTRIES, VaultRefusal};
+use postern_vault::{MAX_ENTRIES, VaultRefusal};
 
 use crate::harness::{ResultExt, TestApp, network};
 use crate::vault::setup::{ENTRY_BYTES, entries, entry, user};

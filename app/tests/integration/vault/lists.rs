@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_app::vault::VaultRefusal;
+use postern_vault::VaultRefusal;
 
 use crate::harness::TestApp;
 use crate::vault::setup::{describe, entries, entry};

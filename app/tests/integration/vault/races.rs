@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use postern_app::vault::VaultRefusal;
+use postern_vault::VaultRefusal;
 
 use crate::harness::TestApp;
 use crate::vault::setup::{ENTRY_BYTES, entries};

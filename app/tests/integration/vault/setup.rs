@@ -1,7 +1,7 @@
 //! Fixtures for the vault tests.
 
-use postern_app::vault::{AddOutcome, EncSecret, Entry, Name, Replacement, UserHash, VaultRefusal, Vaults};
 use postern_core::port::Clock as _;
+use postern_vault::{AddOutcome, EncSecret, Entry, Name, Replacement, UserHash, VaultRefusal, Vaults};
 
 use crate::harness::{ResultExt, TestApp, network};
 

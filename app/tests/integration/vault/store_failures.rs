@@ -1,6 +1,6 @@
 //! Changes stay atomic and quota usage stays correct when the store fails.
 
-use postern_app::vault::{Replacement, UseCaseError};
+use postern_vault::{Replacement, UseCaseError};
 
 use crate::harness::{TestApp, network};
 use crate::vault::setup::{ENTRY_BYTES, blob, entries, user};

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use postern_app::vault::VaultRefusal;
 use postern_core::port::Key;
+use postern_vault::VaultRefusal;
 
 use crate::harness::TestApp;
 use crate::vault::setup::ENTRY_BYTES;

@@ -3,11 +3,11 @@
 use std::net::IpAddr;
 use std::time::Duration;
 
-use postern_app::session::{
-    Lease, MAX_OUTCOME_BYTES, OUTCOME_TTL, Submission, SubmissionState, SubmissionToken, Submitter, TOKEN_TTL,
-};
 use postern_core::model::{Network, Timestamp};
 use postern_core::rules::limits::CLOCK_SKEW;
+use postern_web::session::{
+    Lease, MAX_OUTCOME_BYTES, OUTCOME_TTL, Submission, SubmissionState, SubmissionToken, Submitter, TOKEN_TTL,
+};
 
 use crate::harness::accounts::{MILLISECOND, MINUTE};
 use crate::harness::{ResultExt, TestApp, Visitor, concurrently};

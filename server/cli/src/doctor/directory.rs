@@ -1,8 +1,8 @@
 //! The checks of the directory. Reading it here is no run: it takes no lease, and is not recorded.
 
-use postern_app::directory::{DirectoryReader as _, EntryProblem, Health, ReadSummary};
 use postern_config::{Config, LdapSettings};
 use postern_core::port::Clock as _;
+use postern_directory::{DirectoryReader as _, EntryProblem, Health, ReadSummary};
 use postern_ldap::{LdapReader, ReadLimits};
 use postern_platform::SystemClock;
 
@@ -80,7 +80,7 @@ fn leaver_text(EntryProblem { kind, person }: &EntryProblem) -> String {
 
 #[cfg(test)]
 mod tests {
-    use postern_app::directory::{DirectoryStatus, EntryProblemKind, Person};
+    use postern_directory::{DirectoryStatus, EntryProblemKind, Person};
 
     use super::*;
 

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::path::{self, Path};
 
 use anyhow::{Context as _, Result, bail, ensure};
-use postern_app::settings::Source;
 use postern_config::{Config, ConfigErrors, ConfigSources, SETTINGS, Setting};
 use postern_core::model::Secret;
+use postern_identity::settings::Source;
 
 use super::prompt;
 

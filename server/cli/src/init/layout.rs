@@ -6,8 +6,8 @@ use std::{env, fs, io};
 
 use anyhow::{Context as _, Result, ensure};
 use nix::unistd::{Uid, User};
-use postern_app::settings::VARIABLE_PREFIX;
 use postern_config::{ConfigSources, DEFAULT_FILE};
+use postern_identity::settings::VARIABLE_PREFIX;
 
 use super::draft::{Draft, flag, names_file, path_text};
 use crate::check::check_writable;

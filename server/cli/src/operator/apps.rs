@@ -1,9 +1,9 @@
 //! The arguments of `postern apps` and `postern groups`.
 
 use clap::{ArgGroup, Args, Subcommand};
-use postern_app::applications::{ApplicationFields, PathRuleFields};
 use postern_core::model::GroupName;
 use postern_core::rules::gate::Member;
+use postern_identity::applications::{ApplicationFields, PathRuleFields};
 use serde::{Deserialize, Serialize};
 
 use crate::examples;

@@ -2,11 +2,11 @@
 
 use std::net::SocketAddr;
 
-use postern_app::admin::{
+use postern_admin::{
     AffectedPeople, AffectedPerson, ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView,
     ConnectionKind, GroupView, RefusalView,
 };
-use postern_app::applications::{ApplicationFields, Source, Warning};
+use postern_identity::applications::{ApplicationFields, Source, Warning};
 
 use super::apps::{format_path_rule, format_seconds};
 use super::text::{lines, list, sanitize, table};

@@ -22,13 +22,14 @@ use std::io::{self, BufRead, IsTerminal as _, Write as _};
 use anyhow::{Result, bail, ensure};
 use clap::{Args, Subcommand};
 use indicatif::HumanCount;
-use postern_app::admin::ApplicationView;
-use postern_app::audit::Usage;
+use postern_admin::ApplicationView;
 use postern_config::Config;
 use postern_core::model::{ApiKey, EmailAddress};
+use postern_identity::audit::Usage;
 use serde_json::json;
 
 use self::apps::{AppsCommand, GroupsCommand};
+
 pub use self::backup::backup;
 pub(super) use self::client::Connection;
 pub use self::protocol::Request;

@@ -3,11 +3,11 @@
 use std::net::IpAddr;
 
 use clap::{Args, Subcommand};
-use postern_app::admin::{AccountSummary, DirectoryRequest, RunResult};
-use postern_app::clients::{PortableClient, PortableUser};
-use postern_app::directory::{DirectoryStatus, EntryProblem, Progress};
-use postern_app::ui::decode_text;
+use postern_admin::{AccountSummary, DirectoryRequest, RunResult};
 use postern_core::model::{ApiKey, DeviceHandle, EmailAddress, FactorId, GroupName, Language, Role, Secret};
+use postern_directory::{DirectoryStatus, EntryProblem, Progress};
+use postern_mfa_api::{PortableClient, PortableUser};
+use postern_web::ui::decode_text;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 

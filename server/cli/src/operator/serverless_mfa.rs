@@ -7,10 +7,10 @@ use anyhow::{Context as _, Result, ensure};
 use ctr::Ctr128BE;
 use ctr::cipher::{KeyIvInit as _, StreamCipher as _};
 use data_encoding::{BASE64, BASE64URL_NOPAD};
-use postern_app::clients::{PortableClient, PortableKeys, PortableTotp, PortableUser};
 use postern_core::factor::security_key::u2f::AppIdError;
 use postern_core::factor::security_key::{Bytes, PortableKey, RelyingParty};
 use postern_core::model::{ApiKey, ClientOptions, Secret, SubjectId};
+use postern_mfa_api::{PortableClient, PortableKeys, PortableTotp, PortableUser};
 use serde::Deserialize;
 use serde_json::Value;
 

@@ -2,20 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use postern_app::admin::{
+use postern_admin::{
     AccountSummary, AccountView, AdminTokenView, Diagnosis, DisabledBy, EventView, FactorView, HardwareTokenView,
     Invitation, IssuedRecoveryLink, Reason,
 };
-use postern_app::applications::{AccessVerdict, ApplicationVerdict};
-use postern_app::audit::Verification;
-use postern_app::clients::ClientSummary;
-use postern_app::directory::{LinkStatus, LinkView};
-use postern_app::maintenance::{OLD_KEY_GRACE_PERIOD, RotationCounts};
-use postern_app::oidc::DeviceView;
-use postern_app::setup::IssuedSetupLink;
-use postern_app::users::AccountState;
+use postern_backup::{OLD_KEY_GRACE_PERIOD, RotationCounts};
 use postern_core::model::typed_text::is_invisible;
 use postern_core::model::{ApiKey, DisplayAddress, GroupName, Role, Secret, SendLimit};
+use postern_directory::{LinkStatus, LinkView};
+use postern_identity::applications::{AccessVerdict, ApplicationVerdict};
+use postern_identity::audit::Verification;
+use postern_identity::users::AccountState;
+use postern_mfa_api::ClientSummary;
+use postern_setup::IssuedSetupLink;
+use postern_sso::oidc::DeviceView;
 use serde::Serialize;
 use unicode_width::UnicodeWidthStr as _;
 

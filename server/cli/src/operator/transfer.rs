@@ -8,10 +8,10 @@ use std::path::{Path, PathBuf};
 use anyhow::{Result, anyhow, ensure};
 use clap::Args;
 use flate2::bufread::MultiGzDecoder;
-use postern_app::clients::{ImportSummary, PortableClient, PortableUser, SkippedItem};
 use postern_config::Config;
 use postern_core::model::typed_text::token_chars;
 use postern_core::model::{ApiKey, ApiSecret, Secret};
+use postern_mfa_api::{ImportSummary, PortableClient, PortableUser, SkippedItem};
 use serde::Serialize;
 use serde_json::{Deserializer, Value};
 

@@ -4,8 +4,8 @@ use std::str::FromStr;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, anyhow, ensure};
-use postern_app::quorum::{DrillId, SessionId};
 use postern_config::PublicOrigin;
+use postern_quorum::{DrillId, SessionId};
 use reqwest::redirect::Policy;
 use reqwest::{Client, Method, RequestBuilder};
 use serde::Deserialize;

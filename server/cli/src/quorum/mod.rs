@@ -13,11 +13,11 @@ use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::Path;
 
 use anyhow::{Context as _, Result, anyhow, ensure};
-use postern_app::quorum::api::{QuorumCode, QuorumDrill, QuorumDrillCustodian, QuorumProgress, QuorumSession};
-use postern_app::quorum::{Deal, DrillKey, MAX_SHARES, Share, ShareSet, is_armored, share_file_name};
 use postern_config::{Config, ConfigSources, PublicOrigin};
 use postern_core::model::Secret;
 use postern_platform::SystemEntropy;
+use postern_quorum::api::{QuorumCode, QuorumDrill, QuorumDrillCustodian, QuorumProgress, QuorumSession};
+use postern_quorum::{Deal, DrillKey, MAX_SHARES, Share, ShareSet, is_armored, share_file_name};
 use reqwest::Method;
 use serde_json::{Value, json};
 

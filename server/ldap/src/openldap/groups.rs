@@ -3,8 +3,8 @@
 use std::collections::{HashMap, HashSet};
 
 use futures::future::try_join_all;
-use postern_app::directory::{GroupMapping, ReadError, ReadErrorKind};
 use postern_config::distinguished_name::Dn;
+use postern_directory::{GroupMapping, ReadError, ReadErrorKind};
 
 use super::login_names::LoginNames;
 use crate::attributes::Attributes;

@@ -7,15 +7,15 @@ mod expiry;
 mod groups;
 mod login_names;
 
-use postern_app::directory::{Entry, ReadError};
+use groups::Groups;
+use login_names::LoginNames;
 use postern_config::LdapSettings;
 use postern_config::distinguished_name::naming_value;
+use postern_directory::{Entry, ReadError};
 
 use super::attributes::Attributes;
 use super::connection::Connection;
 use super::people::People;
-use groups::Groups;
-use login_names::LoginNames;
 
 const ATTRIBUTES: &[&str] = &[
     "entryUUID",

@@ -1,4 +1,4 @@
-//! The UDP listener of RADIUS. What a datagram means is decided by [`postern_app::radius`].
+//! The UDP listener of RADIUS. What a datagram means is decided by [`postern_sso::radius`].
 
 mod admission;
 mod socket;
@@ -9,13 +9,13 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use admission::Admission;
 use futures::FutureExt as _;
-use postern_app::radius::{REQUESTS_METRIC, Response};
 use postern_platform::telemetry::RateLimit;
+use postern_sso::radius::{REQUESTS_METRIC, Response};
+use socket::Endpoints;
 use tokio::time::{Instant, sleep, sleep_until};
 
-use admission::Admission;
-use socket::Endpoints;
 pub use socket::Socket;
 
 /// The minimum time from a request to its Access-Reject, so that all reasons take equally long.

@@ -12,7 +12,7 @@ use nix::libc::{in_pktinfo, in6_pktinfo};
 use nix::sys::socket::{
     ControlMessage, ControlMessageOwned, MsgFlags, SockaddrStorage, recvmsg, sendmsg, setsockopt, sockopt,
 };
-use postern_app::radius::packet::MAX_PACKET_LEN;
+use postern_sso::radius::packet::MAX_PACKET_LEN;
 use tokio::io::Interest;
 use tokio::net::UdpSocket;
 

@@ -1,7 +1,7 @@
 use std::net::Ipv4Addr;
 
 use metrics_exporter_prometheus::PrometheusBuilder;
-use postern_app::radius::packet::MAX_PACKET_LEN;
+use postern_sso::radius::packet::MAX_PACKET_LEN;
 use testkit::wait::{until, within};
 use tokio::net::UdpSocket;
 use tokio::sync::mpsc;

@@ -1,9 +1,9 @@
 //! The audit log with the real binary: its size in Redis, a full Redis, and the events of commands.
 
 use postern_app::Services;
-use postern_app::audit::{Action, Actor, ActorKind, AuditEvent, Subject};
 use postern_core::model::{FactorKind, UserId};
 use postern_core::port::Entropy;
+use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, Subject};
 use postern_platform::SystemEntropy;
 use postern_platform::process::current_user_name;
 use testkit::operator::{ADA, Postern};

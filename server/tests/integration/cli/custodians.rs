@@ -6,9 +6,9 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use postern_app::quorum::{Share, SharedSecret};
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
+use postern_quorum::{Share, SharedSecret};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use testkit::process::{MASTER_KEY, Process};

@@ -1,7 +1,7 @@
 //! Forward auth settings and the rules file.
 
-use postern_app::applications::RemoteUser;
 use postern_core::rules::gate::Method;
+use postern_identity::applications::RemoteUser;
 
 use super::{KEY, TestDir, assert_errors_match, load, load_errors, variables};
 

@@ -9,12 +9,13 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
-use postern_app::backend::{Adapters, Settings};
-use postern_app::{Services, factors};
+use postern_app::Services;
 use postern_config::{Config, ConfigSources, Mail};
 use postern_core::model::{Email, EmailAddress, EmailKind, Language, Secret, SessionHandle};
 use postern_core::port::{Clock, DeliveryError, Mailer};
+use postern_identity::backend::{Adapters, Settings};
 use postern_mail::{Outbox, Smtp, Transport};
+use postern_sign_in::factors;
 use postern_testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 use testkit::smtp::{ReceivedEmail, SmtpBehavior, SmtpEncryption, SmtpServer};
 

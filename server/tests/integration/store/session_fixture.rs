@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use postern_app::Services;
-use postern_app::backend::{Adapters, Settings};
-use postern_app::session::{EncryptedSessionStore, Sessions};
 use postern_core::model::Secret;
 use postern_core::port::Store;
+use postern_identity::backend::{Adapters, Settings};
 use postern_platform::SystemEntropy;
 use postern_store::{EmbeddedStore, RedisSessions, RedisStore};
 use postern_testing::{InlinePool, ManualClock, MemoryStore};
+use postern_web::session::{EncryptedSessionStore, Sessions};
 use tempfile::TempDir;
 use testkit::redis::RedisServer;
 

@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use http::{HeaderMap, header};
-use postern_app::session::CurrentSession;
 use postern_core::model::{Network, Session, Timestamp};
 use postern_core::port::Clock;
 use postern_testing::ManualClock;
+use postern_web::session::CurrentSession;
 use serde_json::{Value, json};
 use time::OffsetDateTime;
 use tower_sessions::SessionStore;

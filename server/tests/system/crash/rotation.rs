@@ -8,10 +8,10 @@ use std::time::Instant;
 
 use fastrand::Rng;
 use postern::app;
-use postern_app::clients::Clients;
 use postern_core::factor::totp::Setting;
 use postern_core::model::{Network, SubjectId};
 use postern_core::port::{Clock as _, Key, Store};
+use postern_mfa_api::Clients;
 use postern_platform::SystemClock;
 use serde_json::{Value, json};
 use testkit::browser::Browser;

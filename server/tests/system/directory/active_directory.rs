@@ -1,7 +1,7 @@
 //! What is read from Samba as a domain controller. These tests need root.
 
-use postern_app::directory::ReadErrorKind;
 use postern_core::model::Timestamp;
+use postern_directory::ReadErrorKind;
 use testkit::samba::Samba;
 
 use super::{NO_GROUPS, assert_fails, find, groups, read, read_plaintext, rename};

@@ -2,7 +2,7 @@
 
 use std::net::Ipv4Addr;
 
-use postern_app::directory::{DirectoryReader as _, ReadErrorKind};
+use postern_directory::{DirectoryReader as _, ReadErrorKind};
 use postern_ldap::ReadLimits;
 use testkit::directory_server::write_certificates;
 use testkit::slapd::{DATABASE_DN, Slapd, group, group_dn, person, person_dn};

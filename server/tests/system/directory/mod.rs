@@ -5,9 +5,9 @@ mod mistakes;
 mod openldap;
 mod sync;
 
-use postern_app::directory::{DirectoryReader as _, Entry, ReadError, ReadErrorKind};
 use postern_config::{Config, ConfigSources};
 use postern_core::model::GroupName;
+use postern_directory::{DirectoryReader as _, Entry, ReadError, ReadErrorKind};
 use postern_ldap::{LdapReader, ReadLimits};
 use testkit::directory_server::Variables;
 

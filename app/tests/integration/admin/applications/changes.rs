@@ -1,8 +1,8 @@
 //! Changes to stored applications: who may make them, their audit events, and how they reach other instances.
 
-use postern_app::admin::{AdminRefusal, AuditQuery, RequestRefusal};
-use postern_app::gate::UseCaseError;
+use postern_admin::{AdminRefusal, AuditQuery, RequestRefusal};
 use postern_core::model::Role;
+use postern_sso::gate::UseCaseError;
 use serde_json::json;
 
 use super::setup::{

@@ -1,7 +1,7 @@
 //! Applications of the configuration files, beside stored ones.
 
-use postern_app::admin::{ApplicationRefusal, ConnectionKind};
-use postern_app::applications::{Declarations, HostProblem, ReloadError, Source, Warning};
+use postern_admin::{ApplicationRefusal, ConnectionKind};
+use postern_identity::applications::{Declarations, HostProblem, ReloadError, Source, Warning};
 use serde_json::json;
 
 use super::setup::{ADMITTED, CAROL, SECOND, WIKI, add, audited, fields, file, member, open, portal, with_file};

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use postern_app::admin::{GroupRefusal, RequestRefusal};
-use postern_app::gate::UseCaseError;
-use postern_app::users::tables;
+use postern_admin::{GroupRefusal, RequestRefusal};
 use postern_core::port::{Key, Store as _};
+use postern_identity::users::tables;
+use postern_sso::gate::UseCaseError;
 use serde_json::json;
 
 use super::setup::{

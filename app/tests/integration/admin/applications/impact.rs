@@ -1,8 +1,8 @@
 //! Whom a change to an application affects, as a dry run says before it is made.
 
-use postern_app::admin::{AffectedPeople, ApplicationRefusal, Impact, RequestRefusal};
-use postern_app::users::Invitee;
+use postern_admin::{AffectedPeople, ApplicationRefusal, Impact, RequestRefusal};
 use postern_core::model::Language;
+use postern_identity::users::Invitee;
 use serde_json::{Value, json};
 
 use super::setup::{CAROL, add, change_wiki, fields, group, member, portal};

@@ -1,9 +1,9 @@
 //! Stored applications behind a reverse proxy: whom they admit, and which hosts they can have.
 
-use postern_app::admin::ApplicationRefusal;
-use postern_app::applications::{HostProblem, InvalidField};
-use postern_app::gate::{GateRefusal, PassState};
+use postern_admin::ApplicationRefusal;
 use postern_core::rules::gate::Unmatched;
+use postern_identity::applications::{HostProblem, InvalidField};
+use postern_sso::gate::{GateRefusal, PassState};
 use serde_json::json;
 
 use super::setup::{

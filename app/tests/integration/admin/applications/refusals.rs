@@ -2,8 +2,8 @@
 
 use std::net::{IpAddr, Ipv4Addr};
 
-use postern_app::admin::RefusalView;
-use postern_app::oidc::Parameters;
+use postern_admin::RefusalView;
+use postern_sso::oidc::Parameters;
 use serde_json::json;
 
 use super::setup::{CAROL, NEEDS_LEVEL_2, NOT_LISTED, SECOND, WIKI, add, check, member, open, portal, with_file};

@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
-use postern_app::admin::{
+use postern_admin::{
     AdminError, ApplicationChange, ApplicationCredentials, ApplicationRefusal, AuditQuery, GroupFields,
 };
-use postern_app::applications::{ApplicationFields, Declarations, GateSettings};
-use postern_app::gate::{self, GateRefusal, GateRequest, Identity, UseCaseError};
 use postern_core::model::{GroupName, Network};
 use postern_core::rules::gate::{Access, HostPattern, Method, Requirement, Rule, Rules, Shortfall, Target};
+use postern_identity::applications::{ApplicationFields, Declarations, GateSettings};
+use postern_sso::gate::{self, GateRefusal, GateRequest, Identity, UseCaseError};
 use serde_json::{Value, json};
 
 use crate::harness::{ResultExt, TestApp, Visitor};

@@ -1,9 +1,9 @@
 //! Warnings about settings that are valid, but may not be meant.
 
-use postern_app::applications::{GateSettings, Warning};
-use postern_app::backend::Settings;
 use postern_core::rules::gate::{Access, HostPattern, Method, PathPrefix, Requirement, Rule, Rules};
 use postern_core::rules::sign_up::SignUp;
+use postern_identity::applications::{GateSettings, Warning};
+use postern_identity::backend::Settings;
 use serde_json::json;
 
 use super::setup::{ADMITTED, CAROL, NOT_LISTED, WIKI, add, group, member, named, open, with_file};

@@ -1,8 +1,8 @@
 //! A code is accepted at most once, even under concurrency across instances.
 
-use postern_app::users::Passed;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::model::Refusal;
+use postern_identity::users::Passed;
 
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, concurrently};
 

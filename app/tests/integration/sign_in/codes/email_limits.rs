@@ -3,9 +3,9 @@
 use std::net::IpAddr;
 use std::time::Duration;
 
-use postern_app::backend::Settings;
 use postern_core::model::{Language, Refusal, SendLimit};
 use postern_core::port::{Lane, Store};
+use postern_identity::backend::Settings;
 
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use postern_app::factors::hotp::HotpStatus;
-use postern_app::users::Passed;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::hotp::{self, Setting};
 use postern_core::model::{Hint, NextAttempt, Refusal};
+use postern_identity::users::Passed;
+use postern_sign_in::factors::hotp::HotpStatus;
 
 use crate::harness::{ADA, ResultExt, TestApp, Token, Visitor, code, concurrently};
 

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use postern_app::users::Passed;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::totp::{self, Setting};
 use postern_core::model::{NextAttempt, Refusal};
+use postern_identity::users::Passed;
 
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, concurrently};
 

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use postern_app::factors::totp::TotpStatus;
 use postern_core::factor::totp::{KIND, Setting};
 use postern_core::model::Refusal;
+use postern_sign_in::factors::totp::TotpStatus;
 
 use crate::harness::{ADA, Phone, ResultExt, TestApp};
 

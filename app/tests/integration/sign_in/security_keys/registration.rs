@@ -305,7 +305,7 @@ async fn largest_visitor_record_is_under_32_kib() {
         let name = "\u{1f511}".repeat(40);
         visitor.app.portal.security_keys.finish_registration(&visitor.context, &parsed, Some(&name)).await.done();
     }
-    let record_key = postern_app::users::tables::user(visitor.context.session.user);
+    let record_key = postern_identity::users::tables::user(visitor.context.session.user);
     let now = visitor.app.portal.backend.now();
     let stored = postern_core::port::Store::load(&*visitor.app.store, &record_key, now).await.expect("a store");
     let bytes = stored.expect("a record").value.len();

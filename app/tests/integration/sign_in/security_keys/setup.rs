@@ -1,11 +1,11 @@
 //! Fixtures for the security key tests.
 
-use postern_app::factors::webauthn::{Key, KeyAdded};
-use postern_app::users::Passed;
 use postern_core::engine::Result;
 use postern_core::factor::security_key::{AuthenticationResponse, KeyVerificationError, RegistrationResponse};
 use postern_core::model::{FactorId, KeyResponseError, Refusal};
 use postern_core::port::Store;
+use postern_identity::users::Passed;
+use postern_sign_in::factors::webauthn::{Key, KeyAdded};
 use postern_testing::{AssertionDraft, Authenticator, RegistrationDraft};
 use serde_json::Value;
 
@@ -67,7 +67,8 @@ impl Visitor {
 
     /// Returns the number of events in the activity log.
     pub async fn events(&self) -> usize {
-        let log = postern_core::port::Key::new(postern_app::users::tables::slot(self.context.session.user), "activity");
+        let log =
+            postern_core::port::Key::new(postern_identity::users::tables::slot(self.context.session.user), "activity");
         self.app.store.recent(&log, 100, self.app.portal.backend.now()).await.expect("a store").len()
     }
 

@@ -1,7 +1,7 @@
 //! Which clients are answered: source addresses, secrets and the Message-Authenticator.
 
-use postern_app::admin::ApplicationRefusal;
-use postern_app::applications::InvalidField;
+use postern_admin::ApplicationRefusal;
+use postern_identity::applications::InvalidField;
 use serde_json::json;
 
 use super::setup::Outcome::{Accept, Challenge, Reject, Silence};

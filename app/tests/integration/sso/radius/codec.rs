@@ -1,7 +1,7 @@
 //! The codec against the examples of the RFCs, and at the limits of its lengths.
 
 use data_encoding::HEXLOWER;
-use postern_app::radius::packet::Packet;
+use postern_sso::radius::packet::Packet;
 
 use super::wire::{ACCESS_REQUEST, Message, PROXY_STATE, REPLY_MESSAGE, STATUS_SERVER, USER_NAME, USER_PASSWORD};
 

@@ -4,8 +4,8 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::fmt::Debug;
 
-use postern_app::radius::packet::Packet;
 use postern_core::model::{Code, UserName};
+use postern_sso::radius::packet::Packet;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};

@@ -2,10 +2,10 @@
 
 use std::net::IpAddr;
 
-use postern_app::admin::AuditQuery;
-use postern_app::backend::Settings;
+use postern_admin::AuditQuery;
 use postern_core::factor::totp;
 use postern_core::model::{EventKind, EventSource, Network, Refusal};
+use postern_identity::backend::Settings;
 
 use super::setup::Outcome::{Accept, Reject, Silence};
 use super::setup::{Client, DAY, STEP, refusals, ssh_and_ada};

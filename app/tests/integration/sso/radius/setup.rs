@@ -3,9 +3,9 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use postern_app::admin::{AdminError, ApplicationCredentials, ApplicationRefusal};
-use postern_app::applications::ApplicationFields;
+use postern_admin::{AdminError, ApplicationCredentials, ApplicationRefusal};
 use postern_core::model::RadiusRefusal;
+use postern_identity::applications::ApplicationFields;
 use serde_json::{Value, json};
 
 use super::wire::{ACCESS_REQUEST, Message, STATE, STATUS_SERVER, USER_NAME};

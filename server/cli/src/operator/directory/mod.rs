@@ -6,9 +6,9 @@ mod status_text;
 
 use anyhow::{Context as _, Result};
 use indicatif::ProgressBar;
-use postern_app::admin::{DirectoryDetails, RunResult};
-use postern_app::directory::{Hold, Outcome, Progress, RunKind};
+use postern_admin::{DirectoryDetails, RunResult};
 use postern_config::Config;
+use postern_directory::{Hold, Outcome, Progress, RunKind};
 
 pub(crate) use self::report_text::{read_problem, read_summary};
 pub(crate) use self::status_text::health_text;

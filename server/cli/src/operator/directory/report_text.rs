@@ -3,8 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use postern_app::admin::RunResult;
-use postern_app::directory::{
+use postern_admin::RunResult;
+use postern_directory::{
     ChangeCounts, ChangeKind, Conflict, EntryProblem, Hold, Person, PlannedChange, Proposal, ReadSummary, Report,
 };
 

@@ -1,7 +1,7 @@
 //! Formats the state of the directory runs, for `directory status` and `doctor`.
 
-use postern_app::admin::DirectoryDetails;
-use postern_app::directory::{DirectoryStatus, Failure, Health, Outcome, Progress, Report, Run, RunKind};
+use postern_admin::DirectoryDetails;
+use postern_directory::{DirectoryStatus, Failure, Health, Outcome, Progress, Report, Run, RunKind};
 
 use super::report_text::{change_counts, hold_text};
 use crate::operator::text::{lines, sanitize, table};

@@ -1,5 +1,5 @@
-use postern_app::admin::DirectoryRequest;
-use postern_app::directory::{
+use postern_admin::DirectoryRequest;
+use postern_directory::{
     ChangeCounts, ChangeKind, Conflict, ConflictKind, Counts, DirectoryStatus, EntryProblem, EntryProblemKind, Failure,
     Health, Person, PlannedChange, Proposal, ReadSummary, Report, Run,
 };

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_app::admin::{self, Administration, DirectoryRequest, DirectoryRun, RunResult};
+use postern_admin::{Administration, DirectoryRequest, DirectoryRun, RunResult};
 use postern_core::engine::InternalError;
 use serde_json::json;
 use tokio::sync::mpsc::Sender;
@@ -20,7 +20,7 @@ pub async fn execute(
     admin: &Administration,
     command: DirectoryCommand,
     replies: &Sender<Reply>,
-) -> admin::Result<Output> {
+) -> postern_admin::Result<Output> {
     let request = match command {
         DirectoryCommand::Status => {
             return Ok(Output { json: json!(admin.directory().details().await?), ..Output::done() });
@@ -54,7 +54,7 @@ async fn finish_with_progress(run: DirectoryRun, replies: &Sender<Reply>) -> Res
 }
 
 /// Returns a [`DirectorySummary`].
-pub async fn summarize(admin: &Administration) -> admin::Result<Output> {
+pub async fn summarize(admin: &Administration) -> postern_admin::Result<Output> {
     let summary = DirectorySummary {
         status: admin.directory().status().await?,
         linked_accounts: admin.directory().linked_accounts().await?,

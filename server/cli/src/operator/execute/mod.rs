@@ -6,20 +6,20 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use data_encoding::BASE64;
 use futures::{Stream, TryStreamExt as _, stream};
-use postern_app::admin::{
-    self, AccountQuery, AdminError, AdminRefusal, Administration, ApplicationCredentials, AuditQuery, ExportFormat,
+use postern_admin::{
+    AccountQuery, AdminError, AdminRefusal, Administration, ApplicationCredentials, AuditQuery, ExportFormat,
     GroupFields,
 };
-use postern_app::api::ToProblem as _;
-use postern_app::applications::ApplicationFields;
-use postern_app::audit::Action;
-use postern_app::clients::{ApiCredentials, ClientRefusal};
-use postern_app::users::{AccountOrder, Invitee};
 use postern_backup_files::Export;
 use postern_core::engine::{InternalError, Paged, UseCaseError};
 use postern_core::metrics::best_effort;
 use postern_core::model::{Language, Refusal, Secret};
+use postern_identity::applications::ApplicationFields;
+use postern_identity::audit::Action;
+use postern_identity::users::{AccountOrder, Invitee};
+use postern_mfa_api::{ApiCredentials, ClientRefusal};
 use postern_tasks::upkeep;
+use postern_web::api::ToProblem as _;
 use serde_json::json;
 use tokio::sync::mpsc::Sender;
 
@@ -155,7 +155,7 @@ async fn accounts(
     command: AccountsCommand,
     mail_failure: Option<String>,
     replies: &Sender<Reply>,
-) -> admin::Result<Output> {
+) -> postern_admin::Result<Output> {
     use AccountsCommand as Command;
     let done = |()| Output::done();
     Ok(match command {
@@ -221,7 +221,7 @@ async fn accounts(
     })
 }
 
-async fn invite(admin: &Administration, args: InviteArgs) -> admin::Result<Output> {
+async fn invite(admin: &Administration, args: InviteArgs) -> postern_admin::Result<Output> {
     let InviteArgs { addresses, file, mut groups, language } = args;
     groups.sort();
     groups.dedup();
@@ -238,7 +238,11 @@ async fn invite(admin: &Administration, args: InviteArgs) -> admin::Result<Outpu
     Ok(Output::new(&report, |report| text::lines(report.describe(usize::MAX).lines())))
 }
 
-async fn apps(services: &OperatorServices, admin: &Administration, command: AppsCommand) -> admin::Result<Output> {
+async fn apps(
+    services: &OperatorServices,
+    admin: &Administration,
+    command: AppsCommand,
+) -> postern_admin::Result<Output> {
     let radius_address = services.backend.settings.radius_address;
     let credentials = |credentials: &ApplicationCredentials| apps_text::credentials(credentials, radius_address);
     Ok(match command {
@@ -277,7 +281,7 @@ async fn apps(services: &OperatorServices, admin: &Administration, command: Apps
     })
 }
 
-async fn groups(admin: &Administration, command: GroupsCommand) -> admin::Result<Output> {
+async fn groups(admin: &Administration, command: GroupsCommand) -> postern_admin::Result<Output> {
     Ok(match command {
         GroupsCommand::Create { name, description } => {
             let group = admin.groups().create(&GroupFields { name: Some(name.into()), description }).await?;
@@ -300,7 +304,7 @@ async fn groups(admin: &Administration, command: GroupsCommand) -> admin::Result
     })
 }
 
-async fn invitations(admin: &Administration, command: InvitationsCommand) -> admin::Result<Output> {
+async fn invitations(admin: &Administration, command: InvitationsCommand) -> postern_admin::Result<Output> {
     Ok(match command {
         InvitationsCommand::List => {
             let mut all =
@@ -317,7 +321,7 @@ async fn invitations(admin: &Administration, command: InvitationsCommand) -> adm
     })
 }
 
-async fn tokens(admin: &Administration, command: TokensCommand) -> admin::Result<Output> {
+async fn tokens(admin: &Administration, command: TokensCommand) -> postern_admin::Result<Output> {
     let done = |()| Output::done();
     Ok(match command {
         TokensCommand::Import { file, password } => {
@@ -337,7 +341,11 @@ async fn tokens(admin: &Administration, command: TokensCommand) -> admin::Result
     })
 }
 
-async fn audit(admin: &Administration, command: AuditCommand, replies: &Sender<Reply>) -> admin::Result<Output> {
+async fn audit(
+    admin: &Administration,
+    command: AuditCommand,
+    replies: &Sender<Reply>,
+) -> postern_admin::Result<Output> {
     let AuditCommand::Export { account, application, action, since, until, csv } = command else {
         let result = admin.audit().verify().await?;
         return Ok(Output { has_failed: !result.problems.is_empty(), ..Output::new(&result, text::verification) });
@@ -351,15 +359,18 @@ async fn audit(admin: &Administration, command: AuditCommand, replies: &Sender<R
     Ok(Output::done())
 }
 
-async fn gate(admin: &Administration, GateCommand::Check { account, url }: GateCommand) -> admin::Result<Output> {
+async fn gate(
+    admin: &Administration,
+    GateCommand::Check { account, url }: GateCommand,
+) -> postern_admin::Result<Output> {
     let verdict = admin.diagnosis().check_access(&account.name, &url).await?;
     Ok(Output { has_failed: !verdict.is_allowed(), ..Output::new(&verdict, |it| text::lines([it.describe()])) })
 }
 
 /// Streams the pages of a list.
-fn pages<T, F: Future<Output = admin::Result<Paged<T>>>>(
+fn pages<T, F: Future<Output = postern_admin::Result<Paged<T>>>>(
     load: impl Fn(Option<String>) -> F + Copy,
-) -> impl Stream<Item = admin::Result<Vec<T>>> {
+) -> impl Stream<Item = postern_admin::Result<Vec<T>>> {
     // The state is the cursor, or `None` after the last page.
     stream::try_unfold(Some(None), move |state| async move {
         let Some(cursor) = state else { return Ok(None) };

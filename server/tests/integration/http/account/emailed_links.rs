@@ -1,6 +1,6 @@
 //! Emailed links and public pages work with a missing, valid, expired or revoked session cookie.
 
-use postern_app::email::CodeForm;
+use postern_identity::email::CodeForm;
 use testkit::account::{ADA, GRACE, Owner, emailed_link, forms, signed_in, wait_for_code};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;

@@ -1,7 +1,7 @@
 //! `/api/v1/admin/directory`, and the schedule with its metrics.
 
-use postern_app::directory::{Entry, ReadError, ReadErrorKind};
 use postern_core::model::Role;
+use postern_directory::{Entry, ReadError, ReadErrorKind};
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use Role::{Administrator, Auditor, HelpDesk};
-use postern_app::applications::ApplicationFields;
 use postern_core::model::{Permission, Role};
+use postern_identity::applications::ApplicationFields;
 use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};

@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 
 use data_encoding::BASE64;
-use postern_app::admin::AuditQuery;
+use postern_admin::AuditQuery;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};

@@ -1,9 +1,9 @@
 //! Changing who may open an application: the forms, their review, and saving it.
 
-use postern_app::admin::GroupFields;
-use postern_app::applications::ApplicationFields;
-use postern_app::users::Invitee;
+use postern_admin::GroupFields;
 use postern_core::model::{Language, Role};
+use postern_identity::applications::ApplicationFields;
+use postern_identity::users::Invitee;
 use postern_testing::Authenticator;
 use serde_json::{Value, json};
 use tempfile::NamedTempFile;

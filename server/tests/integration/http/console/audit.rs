@@ -1,8 +1,8 @@
 //! The audit log's page: its sentences, filters and export.
 
-use postern_app::applications::ApplicationFields;
-use postern_app::audit::{Action, Actor, AuditEvent};
 use postern_core::model::Role;
+use postern_identity::applications::ApplicationFields;
+use postern_identity::audit::{Action, Actor, AuditEvent};
 use testkit::account::{GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};

@@ -1,9 +1,9 @@
 //! The directory's page, and what the overview says about the directory.
 
-use postern_app::admin::DirectoryRequest;
-use postern_app::directory::{Entry, ReadError, ReadErrorKind};
-use postern_app::users::AccountState;
+use postern_admin::DirectoryRequest;
 use postern_core::model::Role;
+use postern_directory::{Entry, ReadError, ReadErrorKind};
+use postern_identity::users::AccountState;
 use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};

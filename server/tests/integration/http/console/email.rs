@@ -1,8 +1,8 @@
 //! Diagnosing email in the console, with a real SMTP server.
 
-use postern_app::admin::{AuditQuery, EmailStatus, LastEmail};
-use postern_app::users::Invitee;
+use postern_admin::{AuditQuery, EmailStatus, LastEmail};
 use postern_core::model::{Language, Role};
+use postern_identity::users::Invitee;
 use testkit::account::{ADA, GRACE};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};

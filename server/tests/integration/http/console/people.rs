@@ -154,7 +154,7 @@ async fn selection_survives_a_refusal_and_a_step_up() {
 #[tokio::test]
 async fn results_of_the_largest_selection_are_all_reported() {
     let (_app, mut browser) = portal(Role::Administrator).await;
-    let ids: Vec<String> = (0..postern_app::admin::MAX_BULK).map(|number| format!("{number:021}A")).collect();
+    let ids: Vec<String> = (0..postern_admin::MAX_BULK).map(|number| format!("{number:021}A")).collect();
     let mut fields = vec![("action", "remind"), ("page", "action=remind&all=yes"), ("next", "cursor")];
     fields.extend(ids.iter().map(|id| ("person", id.as_str())));
     let response = browser.post_form(CHANGE, &fields).await;

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
-use postern_app::admin::GroupFields;
-use postern_app::users::Invitee;
+use postern_admin::GroupFields;
 use postern_core::model::Language;
 use postern_core::model::Role::{self, Administrator, Auditor, HelpDesk};
+use postern_identity::users::Invitee;
 use scraper::{ElementRef, Selector};
 use serde_json::json;
 use tempfile::NamedTempFile;

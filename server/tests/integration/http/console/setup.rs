@@ -1,7 +1,7 @@
 //! The pages behind a set-up link.
 
-use postern_app::ui::path::Page;
 use postern_testing::Authenticator;
+use postern_web::ui::path::Page;
 use reqwest::Method;
 use testkit::account::{ADA, GRACE, is_signed_in, signed_in};
 use testkit::app::{Backend, TestApp};
@@ -78,9 +78,9 @@ async fn ticket_leaves_the_url_at_once_and_appears_in_no_page() {
     let link = issue_link(&app).await;
     let (_, ticket) = link.split_once('=').expect("a ticket");
     let mut browser = app.browser();
-    assert_eq!(browser.get(&link).await.location().as_deref(), Some(Page::Setup.path()));
+    assert_eq!(browser.get(&link).await.location().as_deref(), Some(postern_setup::paths::SETUP.path()));
     assert_eq!(browser.cookies["__Host-postern-setup"], ticket);
-    let first = browser.open(Page::Setup.path()).await;
+    let first = browser.open(postern_setup::paths::SETUP.path()).await;
     let second = enter_details(&mut browser, &link, ADA).await;
     assert!(!first.body.contains(ticket) && !second.body.contains(ticket));
 }
@@ -104,7 +104,7 @@ async fn first_step_shows_the_state_of_the_server() {
 async fn stranger_sees_the_same_page_whether_a_link_or_an_administrator_exists() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut stranger = app.browser();
-    let before = stranger.open(Page::Setup.path()).await;
+    let before = stranger.open(postern_setup::paths::SETUP.path()).await;
     before.page(200, NEEDS_LINK);
     assert!(before.text().contains("postern setup-link"));
 
@@ -118,7 +118,7 @@ async fn stranger_sees_the_same_page_whether_a_link_or_an_administrator_exists()
     let mut ada = app.browser();
     let page = enter_details(&mut ada, &link, ADA).await;
     add_passkey(&mut ada, &page).await.page(200, "recovery codes");
-    assert_eq!(stranger.open(Page::Setup.path()).await.texts("main"), before.texts("main"));
+    assert_eq!(stranger.open(postern_setup::paths::SETUP.path()).await.texts("main"), before.texts("main"));
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -129,7 +129,7 @@ async fn copy_of_the_session_cookie_cannot_go_on_without_the_link() {
     let answer = create_passkey(&mut ada, &page).await;
     let mut thief = app.browser();
     thief.set_session_id(ada.session_id());
-    thief.open(Page::SetupPasskey.path()).await.page(200, NEEDS_LINK);
+    thief.open(Page::SETUP_PASSKEY.path()).await.page(200, NEEDS_LINK);
     assert_eq!(request_options(&mut thief, &page).await.status, 409);
     thief.submit(&page, PASSKEY, &[("answer", &answer)]).await.page(200, NEEDS_LINK);
 }
@@ -145,7 +145,7 @@ async fn refused_address_is_marked_and_going_back_shows_the_accepted_details() {
     assert_eq!(refused.attributes("[aria-invalid]", "value"), [GRACE]);
 
     browser.submit(&refused, DETAILS, &[("address", ADA)]).await.page(200, "Add a passkey");
-    let back = browser.open(Page::Setup.path()).await;
+    let back = browser.open(postern_setup::paths::SETUP.path()).await;
     assert_eq!(back.attributes("main input.input", "value"), ["Ada Okafor", ADA]);
     assert_eq!(back.flash_message().filter(|note| note.contains("already has")), None);
 }
@@ -186,11 +186,11 @@ async fn repeated_submission_shows_the_same_codes_and_later_says_where_to_get_ne
     let codes = browser.post(&page, PASSKEY, &[("answer", &answer)]).await.texts("#codes code");
     assert_eq!(codes.len(), 10);
     assert_eq!(double_click.post(&page, PASSKEY, &[("answer", &answer)]).await.texts("#codes code"), codes);
-    double_click.open(Page::Admin.path()).await.page(200, "Overview");
+    double_click.open(Page::ADMIN.path()).await.page(200, "Overview");
 
-    let back = browser.open(Page::SetupPasskey.path()).await;
+    let back = browser.open(Page::SETUP_PASSKEY.path()).await;
     back.page(200, "You are an administrator");
-    assert_eq!(back.attributes("main a", "href"), [Page::Admin.path(), Page::Security.path()]);
+    assert_eq!(back.attributes("main a", "href"), [Page::ADMIN.path(), Page::SECURITY.path()]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -210,5 +210,5 @@ async fn browser_of_another_account_is_told_and_signed_out_only_by_a_valid_passk
     let codes = add_passkey(&mut browser, &page).await;
     assert!(codes.header("clear-site-data").is_some());
     assert!(!is_signed_in(&browser, &earlier_id).await);
-    assert!(browser.open(Page::Profile.path()).await.text().contains(ADA));
+    assert!(browser.open(Page::PROFILE.path()).await.text().contains(ADA));
 }

@@ -1,8 +1,8 @@
 //! The pages about people and groups that follow the directory.
 
-use postern_app::admin::{AccountView, DirectoryRequest, DisabledBy};
-use postern_app::directory::Entry;
+use postern_admin::{AccountView, DirectoryRequest, DisabledBy};
 use postern_core::model::Role;
+use postern_directory::Entry;
 use testkit::account::{GRACE, Owner};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};

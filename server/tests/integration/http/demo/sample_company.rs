@@ -1,6 +1,6 @@
 //! The ways into the demo's sample company, its applications and its reset.
 
-use postern_app::admin::AccountQuery;
+use postern_admin::AccountQuery;
 use testkit::account::forms;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};

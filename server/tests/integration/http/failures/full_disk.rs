@@ -1,7 +1,7 @@
 //! Requests while the disk of the embedded store is full. A file size limit of zero makes every write fail.
 
 use nix::sys::resource::{Resource, getrlimit, setrlimit};
-use postern_app::admin::Reason;
+use postern_admin::Reason;
 use serde_json::json;
 use testkit::account::{ADA, GRACE, forms, signed_in};
 use testkit::app::Backend;

@@ -3,9 +3,9 @@
 use std::io;
 use std::sync::{Arc, Mutex, Once, PoisonError};
 
-use postern_app::api::REFERENCE;
 use postern_core::model::Network;
 use postern_edge::proxy_report;
+use postern_web::api::REFERENCE;
 use reqwest::Method;
 use serde_json::json;
 use testkit::browser::{Browser, TestResponse};

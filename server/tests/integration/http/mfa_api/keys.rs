@@ -1,6 +1,6 @@
 //! `/api/v1/mfa/api-key`: issuing, activating, authenticating and rotating API keys.
 
-use postern_app::audit::Actor;
+use postern_identity::audit::Actor;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};

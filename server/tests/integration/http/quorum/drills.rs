@@ -1,6 +1,6 @@
 //! Quorum drills: custodians prove that they still have their share by signing a challenge with a key derived from it.
 
-use postern_app::quorum::{DrillKey, Share};
+use postern_quorum::{DrillKey, Share};
 use serde_json::json;
 use testkit::app::TestApp;
 use testkit::browser::{Browser, TestResponse};

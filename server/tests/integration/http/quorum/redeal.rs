@@ -3,8 +3,8 @@
 
 use std::sync::Arc;
 
-use postern_app::quorum::Share;
 use postern_core::model::Secret;
+use postern_quorum::Share;
 use testkit::app::TestApp;
 use testkit::faulty_store::{FailureMode, FaultyStore};
 use testkit::on_each_store;

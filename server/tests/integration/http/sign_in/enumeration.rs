@@ -4,9 +4,9 @@
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use postern_app::backend::Settings;
 use postern_core::port::{Store, StoreDecorator, StoreError};
 use postern_core::rules::sign_up::SignUp;
+use postern_identity::backend::Settings;
 use postern_testing::MemoryStore;
 use testkit::account::{ADA, Owner, codes_sent_to, forms};
 use testkit::app::TestApp;

@@ -1,8 +1,8 @@
 //! The page behind the link in an invitation.
 
-use postern_app::ui::path::Page;
-use postern_app::users::Invitee;
 use postern_core::model::Language;
+use postern_identity::users::Invitee;
+use postern_web::ui::path::Page;
 use testkit::account::{ADA, GRACE, emailed_link, forms, is_signed_in, signed_in, wait_for_emails};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
@@ -21,7 +21,7 @@ async fn invite(app: &TestApp) -> String {
 
 async fn accept(browser: &mut Browser, link: &str) {
     let page = browser.open(link).await;
-    assert_eq!(browser.submit(&page, ACCEPT, &[]).await.path, Page::AddFactor.path());
+    assert_eq!(browser.submit(&page, ACCEPT, &[]).await.path, Page::ADD_FACTOR.path());
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -34,13 +34,13 @@ async fn link_survives_a_mail_scanner_and_works_once_on_a_page_that_was_open_for
     let page = ada.open(&link).await;
     let other_page = other.open(&link).await;
     app.advance(3 * 24 * 3600);
-    assert_eq!(ada.submit(&page, ACCEPT, &[]).await.path, Page::AddFactor.path());
+    assert_eq!(ada.submit(&page, ACCEPT, &[]).await.path, Page::ADD_FACTOR.path());
     assert_eq!(level(&mut ada).await, 1);
 
     other.submit(&other_page, ACCEPT, &[]).await.page(200, "This invitation was accepted");
     other.open(&link).await.page(200, "This invitation was accepted");
     assert_eq!(level(&mut other).await, 0);
-    assert_eq!(ada.get(&link).await.location().as_deref(), Some(Page::Account.path()));
+    assert_eq!(ada.get(&link).await.location().as_deref(), Some(Page::ACCOUNT.path()));
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -52,10 +52,10 @@ async fn accepting_in_a_browser_of_another_account_says_so_and_signs_that_accoun
     let page = browser.open(&link).await;
     assert!(page.text().contains(&format!("This browser is signed in as {GRACE}")), "{}", page.text());
     let response = browser.post(&page, ACCEPT, &[]).await;
-    assert_eq!(response.location().as_deref(), Some(Page::AddFactor.path()));
+    assert_eq!(response.location().as_deref(), Some(Page::ADD_FACTOR.path()));
     assert!(response.header("clear-site-data").is_some());
     assert!(!is_signed_in(&browser, &earlier_id).await);
-    assert!(browser.open(Page::Profile.path()).await.text().contains(ADA));
+    assert!(browser.open(Page::PROFILE.path()).await.text().contains(ADA));
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -2,8 +2,8 @@
 
 use std::net::{SocketAddr, UdpSocket};
 
-use postern_app::radius::REQUESTS_METRIC;
 use postern_core::metrics::INTERNAL_ERROR;
+use postern_sso::radius::REQUESTS_METRIC;
 use serde_json::json;
 use testkit::account::{ADA, Owner};
 use testkit::app::{Backend, TestApp};

@@ -2,8 +2,8 @@
 
 use std::net::SocketAddr;
 
-use postern_app::ui::path::UPLOADS;
 use postern_core::port::{Key, LoadedRecord};
+use postern_web::ui::path::UPLOADS;
 use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};

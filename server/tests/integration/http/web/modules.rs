@@ -4,9 +4,9 @@ use std::fs;
 use std::path::Path;
 use std::sync::Arc;
 
-use postern_app::branding::Branding;
-use postern_app::ui::Script;
+use postern_identity::branding::Branding;
 use postern_testing::MemoryStore;
+use postern_web::ui::Script;
 use reqwest::Url;
 use testkit::portal::TestPortal;
 

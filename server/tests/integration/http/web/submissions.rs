@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use futures::future::join_all;
 use http::{HeaderMap, header};
-use postern_app::session::{EncryptedSessionStore, Sessions, SubmissionState, Submitter};
 use postern_core::model::Network;
 use postern_testing::MemoryStore;
+use postern_web::session::{EncryptedSessionStore, Sessions, SubmissionState, Submitter};
 use testkit::account::{
     ADA, GRACE, Owner, forms, is_signed_in, issued_session_id, pass_totp_step, pending_sign_in, request_sign_in_code,
     session_count, signed_in, wait_for_emails,

@@ -5,13 +5,13 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use async_trait::async_trait;
-use postern_app::admin::Reason;
-use postern_app::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
-use postern_app::ui::prelude::*;
-use postern_app::users::{ChallengeSender, Delivery, FactorMethod, Recipient, SentCode, Users};
+use postern_admin::Reason;
 use postern_core::engine::Result;
 use postern_core::factor::{Factor, Submission, Unreadable, Verdict};
 use postern_core::model::{FactorKind, FactorState, FactorStrength, NextAttempt, Refusal, Timestamp};
+use postern_identity::users::{ChallengeSender, Delivery, FactorMethod, Recipient, SentCode, Users};
+use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
+use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use testkit::account::{ADA, decline_passkey, forms, pending_sign_in, signed_in};
@@ -140,7 +140,7 @@ impl FactorModule for Sms {
     }
 
     fn routes(&self, users: &Users) -> Routes {
-        let forms = Routes::new().form::<Enrol>(Page::Account, &[]).form::<Confirm>(Page::Account, &[]);
+        let forms = Routes::new().form::<Enrol>(Page::ACCOUNT, &[]).form::<Confirm>(Page::ACCOUNT, &[]);
         forms.provide((self.clone(), users.clone()))
     }
 }
@@ -152,14 +152,14 @@ async fn enrol(number: Input) -> UiResult {
     let phone = Phone { number: number.required()?.to_owned(), code: Some((code.clone(), request.app.now())) };
     users.begin_enrolment(&request.context, &KIND, 1, "My phone", |_| Ok(phone.write())).await?;
     sms.deliver(&phone.number, code);
-    Ok(Reply::redirect(Page::Account))
+    Ok(Reply::redirect(Page::ACCOUNT))
 }
 
 #[server(prefix = "/forms", endpoint = "sms/confirm", protocol = HtmlForm)]
 async fn confirm(code: Input) -> UiResult {
     let (request, (sms, users)) = context::<(Sms, Users)>()?;
     sms.verify_answer(&users, (&request.context).into(), code.required()?).await?;
-    Ok(Reply::redirect(Page::Account))
+    Ok(Reply::redirect(Page::ACCOUNT))
 }
 
 async fn account_with_sms() -> (TestApp, Sms, Browser) {

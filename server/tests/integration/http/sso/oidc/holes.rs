@@ -1,7 +1,7 @@
 //! One test for each kind of vulnerability that other OpenID providers have had.
 
 use futures::future::join_all;
-use postern_app::applications::ApplicationFields;
+use postern_identity::applications::ApplicationFields;
 use postern_testing::Authenticator;
 use serde_json::json;
 use testkit::account::{ADA, GRACE, Owner, forms, pass_email_step_on, signed_in};

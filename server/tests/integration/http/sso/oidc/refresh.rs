@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use futures::future::join_all;
-use postern_app::admin::AuditQuery;
-use postern_app::audit::Action;
+use postern_admin::AuditQuery;
+use postern_identity::audit::Action;
 use testkit::account::{ADA, pass_email_step};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;

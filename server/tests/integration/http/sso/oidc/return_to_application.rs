@@ -1,7 +1,7 @@
 //! A sign-in ends in the application, whichever way the person takes and however long it lasts.
 
-use postern_app::applications::ApplicationFields;
-use postern_app::email::CodeForm;
+use postern_identity::applications::ApplicationFields;
+use postern_identity::email::CodeForm;
 use postern_testing::Authenticator;
 use serde_json::json;
 use testkit::account::{

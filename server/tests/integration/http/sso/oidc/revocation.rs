@@ -1,6 +1,6 @@
 //! How tokens end, and how they do not: account changes, revocation and back-channel logout.
 
-use postern_app::applications::ApplicationFields;
+use postern_identity::applications::ApplicationFields;
 use postern_testing::Authenticator;
 use reqwest::StatusCode;
 use testkit::account::{ADA, GRACE, Owner, emailed_link, forms, pass_email_step, signed_in, wait_for_code};

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use postern_app::admin::GroupFields;
+use postern_admin::GroupFields;
 use postern_core::model::Role;
 use postern_core::rules::limits::MAX_APPS;
 use serde_json::json;

@@ -1,0 +1,473 @@
+## Page layout
+
+layout-sign-in = Anmelden
+layout-sign-out = Abmelden
+
+## Error pages
+
+error-support = Wenn Sie Hilfe brauchen, wenden Sie sich an { $contact }.
+
+## Walkthrough: save to an account
+
+save-account-title = In einem Konto speichern
+save-account-heading = In einem Konto speichern
+save-account-intro = Legen Sie ein Konto für { $address } an und behalten Sie die Faktoren, die Sie eingerichtet haben.
+    .no-address = Legen Sie ein Konto an und behalten Sie die Faktoren, die Sie eingerichtet haben.
+save-account-factors = Diese zweiten Faktoren speichern
+save-account-none = Sie haben keinen zweiten Faktor eingerichtet. Bis Sie einen hinzufügen, kann sich jeder anmelden, der Ihre E-Mails lesen kann.
+save-account-none-selected = Wählen Sie keinen aus, kann sich jeder anmelden, der Ihre E-Mails lesen kann, bis Sie einen hinzufügen.
+save-account-confirmed = bestätigt: { $time }
+save-account-not-confirmed = noch nicht bestätigt
+save-account-confirm-again = Zuerst erneut bestätigen
+save-account-keep = Konto anlegen
+save-account-back = Nicht jetzt
+save-account-sign-in = Anmelden
+save-account-confirm-address-again = E-Mail-Adresse erneut bestätigen
+save-account-confirm-address = E-Mail-Adresse bestätigen
+save-account-exists = Für diese E-Mail-Adresse gibt es schon ein Konto.
+    .text = Melden Sie sich dort an und richten Sie Ihre Faktoren dann neu ein.
+save-account-no-address = Sie haben noch keine E-Mail-Adresse bestätigt.
+    .text = Sie brauchen eine, um sich in Ihrem Konto anzumelden. Bestätigen Sie sie und kommen Sie dann zurück.
+save-account-address-stale = Sie haben Ihre E-Mail-Adresse vor mehr als 10 Minuten bestätigt.
+    .text = Bestätigen Sie sie erneut, um das Konto anzulegen.
+save-account-factor-stale = Einen dieser Faktoren haben Sie vor mehr als 10 Minuten bestätigt.
+    .text = Bestätigen Sie ihn erneut, oder legen Sie das Konto ohne ihn an.
+
+## Email code
+
+email-code-sent-to = Wir haben einen Code an { $address } gesendet. Sie können diese Seite verlassen, um Ihre E-Mails zu lesen.
+email-code-no-address = Geben Sie Ihre E-Mail-Adresse ein.
+    .text = Zum Beispiel: ada@example.org.
+
+## HOTP
+
+hotp-label-name = Hardware-Token
+hotp-in-sync = Ihr Token ist synchronisiert.
+    .text = Erzeugen Sie das nächste Mal einen neuen Code.
+
+## Security keys and passkeys
+
+passkey-create = Passkey hinzufügen
+passkey-offer-heading = Schneller anmelden mit einem Passkey
+passkey-offer-text = Danach brauchen Sie ihn, um Ihre Adresse zu ändern oder Ihr Konto zu löschen. Fügen Sie keinen auf einem gemeinsam genutzten Computer hinzu.
+passkey-offer-skip = Jetzt nicht
+passkey-benefit-no-codes = Keine Codes eintippen
+passkey-benefit-phishing = Auf gefälschten Seiten nutzlos
+passkey-benefit-strongest = Öffnet alle Ihre Anwendungen
+add-factor-heading = Anmeldemethode hinzufügen
+add-factor-intro = Melden Sie sich mit Fingerabdruck, Gesicht, PIN oder Sicherheitsschlüssel an.
+add-factor-needed = Um { $name } zu öffnen, brauchen Sie einen Passkey oder eine Authenticator-App.
+    .passkey = Um { $name } zu öffnen, brauchen Sie einen Passkey oder einen Sicherheitsschlüssel.
+add-factor-upcoming = Ab dem { $time } verlangt { $name } einen Passkey oder eine Authenticator-App.
+    .passkey = Ab dem { $time } verlangt { $name } einen Passkey oder einen Sicherheitsschlüssel.
+add-factor-needs-approval = Mit einem neuen Schlüssel können Sie sich sofort anmelden. Für Anwendungen, die einen Passkey verlangen, muss er außerdem freigegeben werden: Wenden Sie sich an { $contact }.
+add-factor-codes-follow = Danach speichern Sie Ihre Wiederherstellungscodes.
+add-factor-other = Andere Methode wählen
+add-factor-cancel = Abbrechen
+applications-heading = Ihre Anwendungen
+applications-none = Noch keine Anwendungen
+    .text = Sie erscheinen hier, sobald Sie Zugriff haben. Wenn Ihnen eine fehlt, wenden Sie sich an { $contact }.
+applications-needs = Braucht eine zweite Methode
+    .passkey = Braucht einen Passkey
+    .approval = Braucht einen freigegebenen Schlüssel
+applications-tools = Werkzeuge
+suggest-review = Prüfen Sie Ihre gesperrten Methoden
+    .text = Sie wurden durch die Meldung „Das war ich nicht“ gesperrt. Behalten Sie nur, was Sie selbst hinzugefügt haben.
+    .action = Prüfen
+suggest-token = Ihnen wurde ein Hardware-Token zugewiesen
+    .text = Geben Sie zwei seiner Codes ein, um es zu verwenden.
+suggest-upcoming = Behalten Sie Ihren Zugriff auf { $name }
+suggest-factor = Schützen Sie Ihr Konto
+    .text = Wer Ihr Postfach lesen kann, kann sich als Sie anmelden.
+suggest-address = Bestätigen Sie Ihre neue E-Mail-Adresse
+    .text = Im Verzeichnis Ihrer Organisation steht für Sie die Adresse { $address }.
+    .action = Adresse prüfen
+suggest-codes = Holen Sie sich Wiederherstellungscodes
+    .text = Sie haben keine. Damit melden Sie sich an, wenn Sie Ihre Geräte verlieren.
+    .few = Sie haben nur noch wenige. Damit melden Sie sich an, wenn Sie Ihre Geräte verlieren.
+    .action = Codes holen
+suggest-passkey = Anmelden, ohne Codes einzutippen
+    .text = Ein Passkey verwendet Fingerabdruck, Gesicht oder PIN.
+    .application = Ein Passkey verwendet Fingerabdruck, Gesicht oder PIN. Sie brauchen ihn auch, um { $name } zu öffnen.
+
+## How to connect to an application that uses RADIUS.
+
+connect-tile = So verbinden Sie sich
+connect-heading = Mit { $name } verbinden
+connect-intro = Diese Anwendung fragt selbst nach einem Code, ohne Browser.
+connect-application = Anwendung
+connect-link = Link
+connect-code = Wenn Sie nach einem Code oder Passwort gefragt werden, geben Sie einen Code aus Ihrer Authenticator-App oder von Ihrem Hardware-Token ein. Jeder Code gilt einmal: Nehmen Sie für eine weitere Verbindung den nächsten.
+connect-refused = Werden Sie abgelehnt, steht der Grund in Ihrer Aktivität.
+    .action = Aktivität anzeigen
+connect-no-app = Fügen Sie zuerst eine Authenticator-App hinzu
+    .text = Diese Anwendung kann weder Passkeys noch E-Mail-Codes verwenden. Sie braucht einen Code aus einer Authenticator-App oder von einem Hardware-Token.
+    .action = Authenticator-App hinzufügen
+    .tile = Braucht eine Authenticator-App
+connect-mailbox = Bestätigen Sie zuerst Ihre E-Mail-Adresse
+    .text = Diese Anwendung lehnt Ihre Codes ab, bis Sie zeigen, dass Sie Ihre E-Mails lesen können.
+    .action = Per E-Mail bestätigen
+    .tile = Braucht einen E-Mail-Code
+connect-locked = Nach zu vielen falschen Codes gesperrt
+    .text = Diese Anwendung lehnt alle Ihre Codes ab, bis Sie sie entsperren. Sonst ist nichts gesperrt. Kamen die falschen Codes nicht von Ihnen, versucht vielleicht jemand, sie zu erraten: Informieren Sie Ihren Administrator.
+    .action = Entsperren
+    .tile = Nach falschen Codes gesperrt
+connect-unlocked = { $name } ist entsperrt.
+    .text = Mit Ihrem nächsten Code können Sie sich verbinden.
+step-up-intro-unlock-application = Sie möchten eine Anwendung entsperren. { step-up-reason }
+
+## Recovery codes
+
+recovery-codes-label-name = Wiederherstellungscode
+
+## Step-up
+
+step-up-intro-change = Sie möchten Ihr Konto ändern. { step-up-reason }
+step-up-intro-remove-factor = Sie möchten eine Anmeldemethode entfernen. { step-up-reason }
+step-up-intro-change-address = Sie möchten Ihre E-Mail-Adresse ändern. { step-up-reason }
+step-up-intro-sign-out-device = Sie möchten ein Gerät abmelden. { step-up-reason }
+step-up-intro-end-other-sessions = Sie möchten Ihre anderen Sitzungen beenden. { step-up-reason }
+step-up-revoked-tokens = Zu widerrufende API-Tokens
+step-up-intro-keep-factor = Sie möchten diese Anmeldemethode behalten. { step-up-reason }
+step-up-intro-approve-key = Sie möchten diesen Schlüssel freigeben. { step-up-reason }
+step-up-intro-release-address = Sie möchten diese Adresse freigeben. { step-up-reason }
+step-up-intro-export = Sie möchten Ihre Daten exportieren. { step-up-reason }
+step-up-intro-delete-account = Sie möchten Ihr Konto löschen. { step-up-reason }
+step-up-intro-remove-app-password = Sie möchten ein App-Passwort entfernen. { step-up-reason }
+step-up-reason = Liegt Ihre letzte Bestätigung mehr als 10 Minuten zurück, fragen wir noch einmal nach.
+step-up-factor = Methode
+step-up-device = Gerät
+step-up-yes = Ja
+step-up-submit-remove-factor = „{ $name }“ entfernen
+step-up-submit-send-code = Code an { $address } senden
+step-up-submit-sign-out-device = Gerät abmelden
+step-up-submit-end-other-sessions = Andere Sitzungen beenden
+step-up-submit-keep-factor = Methode behalten
+step-up-submit-approve-key = Schlüssel freigeben
+step-up-submit-release-address = Adresse freigeben
+step-up-submit-export = Daten exportieren
+step-up-submit-delete-account = Konto löschen
+step-up-submit-remove-app-password = App-Passwort entfernen
+step-up-confirmed = Identität bestätigt.
+    .text = In den nächsten 10 Minuten fragen wir nicht noch einmal. Sie können jetzt abschließen, was Sie begonnen haben.
+
+## Account recovery
+
+recovery-review-title = Ausgesetzte Methoden prüfen
+recovery-review-text = Die Meldung „Das war ich nicht“ hat diese Methoden ausgesetzt. Niemand kann sie verwenden. Behalten Sie nur, was Sie selbst hinzugefügt haben.
+recovery-keep = Behalten
+recovery-approve = Freigeben
+recovery-fingerprint-hidden = Zum Anzeigen Schlüssel verwenden
+recovery-enter-fingerprint = Fingerabdruck des Schlüssels, den Sie freigeben
+recovery-unknown-fingerprint = Dieser Fingerabdruck gehört zu keinem Schlüssel, der auf die Freigabe wartet.
+    .text = Prüfen Sie ihn und versuchen Sie es erneut. Er steht in dem Browser, in dem Sie den Schlüssel hinzugefügt oder geprüft haben.
+recovery-needs-approval = Sie können sich mit diesem Schlüssel anmelden. Anwendungen, die einen Passkey verlangen, öffnet er erst nach der Freigabe. Wenden Sie sich mit seinem Fingerabdruck an { $contact }. Entfernen Sie ihn, wenn Sie ihn nicht hinzugefügt haben.
+recovery-approved = Der Schlüssel wurde freigegeben.
+    .text = Bei der nächsten Verwendung erreicht er Stufe 3.
+recovery-last-approved-key = Das ist Ihr letzter freigegebener Sicherheitsschlüssel.
+    .text = Ohne ihn kann jeder, der Ihre Codes abfängt, einen eigenen Schlüssel hinzufügen und Stufe 3 erreichen.
+recovery-address-released = Die Adresse wurde freigegeben.
+    .text = Sie kann jetzt für ein neues Konto verwendet werden.
+recovery-release-former = Frühere E-Mail-Adresse freigeben
+recovery-former-address = Frühere E-Mail-Adresse
+recovery-release = Adresse freigeben
+recovery-release-own = Neues Konto mit dieser Adresse erlauben
+recovery-release-text = Die Adressen eines Kontos mit zweitem Faktor bleiben reserviert. Geben Sie eine frei, kann jeder, der ihr Postfach lesen kann, damit ein Konto anlegen.
+recovery-restore-title = E-Mail-Adresse wiederherstellen
+recovery-restore = Adresse wiederherstellen
+recovery-restore-text = Ihr Konto verwendet die Adresse, an die dieser Link ging, nicht mehr. Das Wiederherstellen beendet alle Sitzungen und setzt Methoden aus, die seit der Änderung hinzugefügt wurden.
+recovery-restore-needs-factor = Sie brauchen dafür eine Anmeldemethode, die Sie vor der Änderung hatten.
+recovery-restore-needs-operator = Ihr Konto verwendet die Adresse, an die dieser Link ging, nicht mehr, und keine Methode von vor der Änderung kann sie wiederherstellen. Bitten Sie { $contact }, sie zurückzusetzen.
+recovery-enrol-intro = Fügen Sie innerhalb von 10 Minuten eine Anmeldemethode hinzu, um Ihr Konto wiederherzustellen.
+
+## Account
+
+account-address = E-Mail-Adresse
+account-factors = Anmeldemethoden
+account-factors-text = Halten Sie neben der E-Mail mindestens zwei bereit, falls Sie eine verlieren.
+account-no-factors = Wer Ihr Postfach lesen kann, kann sich anmelden. Eine weitere Methode verhindert das.
+account-add = Andere Methode hinzufügen
+account-added = Hinzugefügt: { $time }
+account-used = Verwendet: { $time }
+account-not-used = Noch nicht verwendet
+account-new-name = Neuer Name
+account-save-name = Namen speichern
+account-remove = Entfernen
+account-remove-label = Entfernen: { $name }
+account-codes = Wiederherstellungscodes
+account-codes-text = Verwenden Sie einen, wenn Sie Ihre Geräte verlieren.
+account-no-codes = Keine Wiederherstellungscodes
+account-codes-later = Sie erhalten sie, wenn Sie eine Methode hinzufügen.
+account-get-codes = Wiederherstellungscodes abrufen
+account-renew = Neue Codes abrufen
+account-codes-created = Erstellt am { $time }
+account-codes-left =
+    { $count ->
+        [0] Keine Codes übrig
+       *[other] { $count } von { $total } Codes übrig
+    }
+account-few-codes = Rufen Sie neue Codes ab, bevor Sie keine mehr haben.
+account-sessions = Geräte
+account-sessions-text = Angemeldete Browser und Programme und was sie öffnen können. Melden Sie ab, was Sie nicht kennen.
+account-admin-tokens = Tokens für die Verwaltungs-API
+    .text = Mit diesen Tokens können Programme Ihre Rolle verwenden.
+    .manage = Tokens verwalten
+account-this-device = Dieses Gerät
+account-last-active = Aktiv: { $time }
+account-sign-out-label = Abmelden: { $device }, { $network }
+account-end-others = Alle anderen Geräte abmelden
+account-from = von { $network }
+account-trusted = Vertraut
+account-trusted-until = Bis { $time } genügt ein Code per E-Mail
+account-revoke-trust = Vertrauen beenden
+account-revoke-trust-label = Vertrauen beenden: { $browser }
+account-revoke-trust-all = Allen das Vertrauen entziehen
+account-activity = Aktivität
+    .recent = Letzte Ereignisse
+    .review = Methoden und Geräte prüfen
+account-activity-text = Das Neueste zuerst. Waren Sie etwas nicht, melden Sie Ihre anderen Geräte ab und prüfen Sie Ihre Anmeldemethoden.
+security-title = Sicherheit
+security-session = Sie sind nur mit einem Code per E-Mail angemeldet.
+    .passkey-strongest = Sie sind mit einem Passkey angemeldet, der stärksten Stufe.
+    .passkey = Sie sind mit einem Passkey angemeldet, der noch nicht freigegeben war.
+    .key-strongest = Sie sind mit E-Mail und Schlüssel angemeldet, der stärksten Stufe.
+    .key = Sie sind mit E-Mail und einem Schlüssel angemeldet, der noch nicht freigegeben war.
+    .code = Sie sind mit E-Mail und einem zweiten Code angemeldet.
+    .recovery-code = Sie sind mit E-Mail und einem Wiederherstellungscode angemeldet.
+    .trusted = Sie sind mit einem Code per E-Mail in einem vertrauten Browser angemeldet.
+security-passkey = Passkey
+security-second-factor = Zweiter Faktor
+security-needs-approval = Wartet auf Freigabe
+security-suspended = Ausgesetzt
+security-synced = Zwischen Ihren Geräten synchronisiert
+security-on-one-device = Nur auf einem Gerät
+security-email = Code per E-Mail
+    .alone = Genügt zum Anmelden
+    .with-passkey = Mit Passkey nicht nötig
+    .first = Der erste Schritt der Anmeldung
+security-details = Details
+security-added = Hinzugefügt
+security-fingerprint = Fingerabdruck des Schlüssels
+    .no-scripts = Zum Anzeigen wird JavaScript benötigt.
+security-key-verified = Ihr Schlüssel funktioniert.
+    .text = Sein Fingerabdruck steht in seinen Details.
+security-approve-hint = Haben Sie noch einen freigegebenen Schlüssel, können Sie diesen selbst freigeben.
+security-rename = Umbenennen
+    .label = { $name } umbenennen
+security-resync = Neu synchronisieren
+security-add-passkey = Passkey hinzufügen
+security-codes-needed = Ohne sie sperrt Sie der Verlust Ihrer Geräte aus.
+profile-title = Profil
+profile-name-text = Mit diesem Namen sprechen Anwendungen Sie an.
+profile-user-name = Benutzername: { $name }
+profile-address-text = Hierhin gehen Codes und Sicherheitshinweise.
+profile-address-managed = Um sie zu ändern, wenden Sie sich an { $contact }.
+profile-data-text = Was über Sie gespeichert ist.
+profile-export = Eine Kopie Ihrer Daten
+profile-account = Konto
+profile-deletion-managed = Um es zu löschen, wenden Sie sich an { $contact }.
+profile-deletion-directory = Sie können es nicht löschen, weil es dem Verzeichnis Ihrer Organisation folgt.
+profile-name-directory = Ihr Name stammt aus dem Verzeichnis Ihrer Organisation. Um ihn zu ändern, wenden Sie sich an { $contact }.
+profile-address-proposed = Diese Adresse steht für Sie im Verzeichnis Ihrer Organisation. Bestätigen Sie sie mit einem Code, um sie hier zu verwenden. Ist es nicht Ihre, wenden Sie sich an { $contact }.
+    .action = Adresse bestätigen
+lost-title = Telefon oder Schlüssel verloren?
+lost-intro = Sorgen Sie für Ersatz und dafür, dass niemand den Fund nutzen kann.
+lost-confirm = Bestätigen Sie zuerst, dass Sie es sind. Wählen Sie etwas, das Sie noch haben.
+    .nothing-left = Haben Sie nichts davon, wenden Sie sich an { $contact }. Dort kann man Verlorenes entfernen und Ihnen einen Link zur Wiederherstellung geben.
+lost-add = Neue Methode hinzufügen
+    .button = Methode hinzufügen
+    .needs-approval = Mit einem neuen Passkey oder Schlüssel können Sie sich sofort anmelden. Für Anwendungen, die einen Passkey verlangen, braucht er eine Freigabe. Wenden Sie sich dafür an { $contact }.
+    .use-key = Ich habe noch einen Passkey oder Schlüssel
+    .token = Für ein neues Hardware-Token wenden Sie sich an { $contact }. Verwenden Sie bis dahin einen Passkey oder eine Authenticator-App.
+    .one-token = Ein neues Token lässt sich erst hinzufügen, wenn das verlorene entfernt ist.
+lost-approval = { $name } wartet auf Freigabe. Wenden Sie sich an { $contact } und lesen Sie den Fingerabdruck vor:
+    .hidden = { $name } wartet auf Freigabe. Haben Sie den Schlüssel, finden Sie seinen Fingerabdruck unter „Sicherheit“. Wenden Sie sich damit an { $contact }.
+lost-remove = Verlorene Methode entfernen
+    .add-first = Das ist Ihre einzige Methode. Um sie zu entfernen, fügen Sie zuerst eine andere hinzu.
+    .help-desk = Haben Sie diesen Schlüssel verloren, wenden Sie sich zum Entfernen an { $contact }. Selbst können Sie das nur mit einem anderen freigegebenen Schlüssel.
+    .other-key = Sie bestätigen das mit einem anderen freigegebenen Schlüssel. Haben Sie keinen mehr, wenden Sie sich an { $contact }.
+    .synced = Dieser Passkey ist wahrscheinlich nicht verloren: Er ist auch auf Ihren anderen Geräten und kommt auf ein neues zurück.
+lost-sign-out = Verlorenes Gerät abmelden
+    .none = Kein anderes Gerät ist angemeldet.
+lost-back = Zurück zu „Sicherheit“
+lost-continue = Weiter
+account-data = Ihre Daten
+account-data-text = Laden Sie alle Daten, die wir über Sie gespeichert haben, als JSON-Datei herunter. Geheimnisse sind nicht enthalten.
+account-export = Daten exportieren
+account-change-address = E-Mail-Adresse ändern
+account-delete = Konto löschen
+account-already-signed-in = Sie sind schon bei diesem Konto angemeldet.
+    .text = Melden Sie sich zuerst ab, um eine andere E-Mail-Adresse zu verwenden.
+account-recovery-used = Sie haben sich mit einem Wiederherstellungscode angemeldet.
+    .text =
+        { $count ->
+            [0] Das war Ihr letzter Code. Rufen Sie jetzt neue ab.
+            [one] Sie haben noch { $count } Code. Streichen Sie den verwendeten durch.
+           *[other] Sie haben noch { $count } Codes. Streichen Sie den verwendeten durch.
+        }
+account-account-created = Ihr Konto wurde angelegt.
+    .text = Melden Sie sich ab jetzt mit dieser E-Mail-Adresse an.
+account-renamed = Der neue Name wurde gespeichert.
+    .text = Sie sehen ihn hier und beim Anmelden.
+account-codes-renewed = Ihre neuen Wiederherstellungscodes sind aktiv.
+    .text = Ihre alten Codes gelten nicht mehr. Sie können sie wegwerfen.
+account-session-ended = Das Gerät ist abgemeldet.
+    .text = Wer es benutzt, muss sich neu anmelden.
+account-trust-ended = Vertrauen beendet.
+    .text = Die nächste Anmeldung dort braucht wieder eine zweite Methode.
+account-others-ended = Alle anderen Sitzungen wurden beendet.
+    .text = Sie sind nur noch hier angemeldet.
+account-factor-added = { $name } wurde hinzugefügt.
+    .text = Sie können die Methode ab sofort verwenden.
+account-factor-removed = { $name } wurde entfernt.
+    .text = Sie können sich damit nicht mehr anmelden. Andere Sitzungen, die damit geöffnet wurden, sind beendet.
+account-address-changed = Ihre E-Mail-Adresse ist jetzt { $address }.
+    .text = Melden Sie sich ab jetzt damit an. Die alte Adresse gilt nicht mehr.
+
+## App password
+
+app-password-valid-until = Gültig bis { $time }
+app-password-expired = Abgelaufen am { $time }
+app-password-create = App-Passwort erstellen
+app-password-remove = Entfernen
+app-password-remove-label = App-Passwort entfernen: { $name }
+app-password-name = Name
+app-password-password = App-Passwort
+app-password-removed = Das App-Passwort wurde entfernt.
+    .text = Programme, die es verwenden, brauchen ein neues.
+
+## Change address
+
+change-address-title = E-Mail-Adresse ändern
+change-address-heading = E-Mail-Adresse ändern
+change-address-intro = Sie melden sich mit { $current } an. Das ändert sich erst, wenn Sie die neue Adresse bestätigt haben.
+change-address-address = Neue E-Mail-Adresse
+change-address-hint = Wir senden einen Code an die neue Adresse. Auch Ihre alte Adresse erhält eine E-Mail über die Änderung.
+change-address-sent-heading = Geben Sie den Code aus dem neuen Postfach ein
+change-address-back = Abbrechen und Adresse behalten
+change-address-address-taken = Diese E-Mail-Adresse gehört zu einem anderen Konto.
+    .text = Verwenden Sie eine andere Adresse, oder melden Sie sich in jenem Konto an und löschen Sie es zuerst.
+change-address-same-address = Das ist Ihre jetzige E-Mail-Adresse.
+    .text = Geben Sie die Adresse ein, die Sie stattdessen verwenden möchten.
+change-address-not-accepted = Dieses Portal nimmt diese E-Mail-Adresse nicht an.
+    .text = Verwenden Sie eine Adresse Ihrer Organisation, oder fragen Sie { $contact }.
+
+## Delete account
+
+delete-account-title = Konto löschen
+delete-account-heading = Möchten Sie Ihr Konto löschen?
+delete-account-intro = Sie können das nicht rückgängig machen. Auch der Betreiber dieses Portals kann das Konto nicht wiederherstellen.
+delete-account-deleted-data-title = Das wird gelöscht
+delete-account-deletes-factors = Alle Ihre Anmeldemethoden und Wiederherstellungscodes.
+delete-account-deletes-sessions = Alle Ihre Sitzungen, auch diese.
+delete-account-deletes-activity = Ihre Aktivitäten. Das Audit-Protokoll des Portals behält seine Einträge über Sie.
+delete-account-deletes-address = Ihre E-Mail-Adresse. Bleibt sie reserviert, behalten wir nur einen Hashwert.
+delete-account-export-first = Zuerst Daten exportieren
+delete-account-type-address = Geben Sie zur Bestätigung { $address } ein
+delete-account-delete = Konto löschen
+delete-account-back = Konto behalten
+delete-account-missing = Die E-Mail-Adresse fehlt.
+    .text = Geben Sie die E-Mail-Adresse dieses Kontos ein, um das Löschen zu bestätigen.
+delete-account-other-address = Das ist nicht die E-Mail-Adresse dieses Kontos.
+    .text = Geben Sie die Adresse genau so ein, wie sie über dem Feld steht.
+
+## End sessions
+
+end-sessions-title = Alle anderen Geräte abmelden
+end-sessions-heading = Alle anderen Geräte abmelden?
+end-sessions-intro =
+    { $count ->
+        [0] Sie sind nur hier angemeldet.
+        [one] Sie sind auf einem weiteren Gerät angemeldet. Hier bleiben Sie angemeldet.
+       *[other] Sie sind auf { $count } weiteren Geräten angemeldet. Hier bleiben Sie angemeldet.
+    }
+end-sessions-consequence = Wer diese Geräte benutzt, muss sich neu anmelden. Sie erhalten dazu eine E-Mail.
+end-sessions-end = Andere Geräte abmelden
+end-sessions-back = Abbrechen
+end-sessions-forgets = Allen anderen Browsern wird nicht mehr vertraut, und sie zeigen Ihre Adresse bei der Anmeldung nicht mehr an. Anwendungen können eine neue Anmeldung verlangen, auch in diesem Browser.
+end-sessions-admin-tokens = Auch Ihre Tokens für die Verwaltungs-API werden widerrufen. Programme, die sie verwenden, brauchen neue.
+
+## Remove factor
+
+remove-factor-title = Anmeldemethode entfernen
+remove-factor-heading = { $name } entfernen?
+remove-factor-back = Abbrechen
+remove-factor-remove = Methode entfernen
+remove-factor-consequence = Sie können sich damit nicht mehr anmelden. Andere Sitzungen, die damit geöffnet wurden, enden.
+remove-factor-is-last = Das ist Ihr letzter zweiter Faktor.
+    .text = Ohne ihn kann sich jeder in Ihrem Konto anmelden, der Ihre E-Mails lesen kann.
+remove-factor-opened-this = Sie haben sich mit dieser Methode angemeldet und müssen sich danach neu anmelden.
+remove-factor-email-follows = Sie erhalten dazu eine E-Mail.
+
+## “This wasn’t me” reports
+
+report-unnamed-factor = Anmeldemethode
+report-title = Waren Sie das?
+report-heading = Waren Sie das?
+report-intro = Das ist in Ihrem Konto geschehen. Waren Sie es selbst, schließen Sie diese Seite; es ändert sich nichts.
+report-what = Was
+report-at = Wann
+report-from = Von
+report-consequence = Waren Sie es nicht, verwenden Sie diese Schaltfläche. Sie funktioniert einmal:
+report-removes-app-passwords = Alle App-Passwörter werden entfernt. Programme, die sie verwenden, brauchen neue.
+report-not-me = Das war ich nicht
+report-done-heading = Alle wurden abgemeldet
+report-done-intro = Sie erhalten dazu auch eine E-Mail.
+report-done-title = Das haben wir getan
+report-next-title = Das sollten Sie jetzt tun
+report-sign-in = Anmelden
+report-used = Dieser Link wurde schon verwendet
+    .text = „Das war ich nicht“ wurde für dieses Konto verwendet, nachdem wir diese E-Mail gesendet haben. Jeder Link funktioniert einmal.
+    .next = Waren Sie etwas anderes nicht, verwenden Sie den Link in der neuesten E-Mail dazu, oder melden Sie sich an und beenden Sie Ihre anderen Sitzungen.
+report-expired = Dieser Link funktioniert nicht mehr
+    .text = Er ist abgelaufen oder unvollständig.
+    .next = Waren Sie etwas nicht, verwenden Sie den Link in der neuesten E-Mail dazu, oder melden Sie sich an und beenden Sie Ihre anderen Sitzungen.
+report-ends-sessions = Alle Sitzungen und begonnenen Anmeldungen enden, auch in diesem Browser. Keinem Browser wird mehr vertraut.
+report-will-suspend = „{ $name }“ wird ausgesetzt, bis Sie es prüfen.
+report-will-need-recovery = Sie haben danach keinen nutzbaren zweiten Faktor. Zum Anmelden brauchen Sie einen Link zur Wiederherstellung. Wenden Sie sich dafür an { $contact }.
+
+## Gate
+
+gate-signed-in-as = Sie sind als { $address } angemeldet.
+
+## Organisations: what people see
+
+invitation-title = Ihre Einladung
+invitation-welcome = Willkommen
+    .name = Willkommen, { $name }
+invitation-applications = Sie erhalten Zugang zu
+    .more =
+        { $count ->
+            [one] und einer weiteren
+           *[other] und { $count } weiteren
+        }
+invitation-signs-out = Dieser Browser ist als { $address } angemeldet. Wenn Sie annehmen, wird dieses Konto hier abgemeldet.
+invitation-accept = Einladung annehmen
+invitation-valid-until = Dieser Link gilt einmal, bis { $time }.
+invitation-unexpected = Nicht erwartet? Schließen Sie diese Seite einfach.
+invitation-used = Diese Einladung wurde angenommen
+    .text = Melden Sie sich an, um Ihre Anwendungen zu öffnen.
+    .not-you = Waren Sie das nicht, wenden Sie sich an { $contact }.
+invitation-expired = Dieser Link gilt nicht mehr
+    .text = Haben Sie eine neuere Einladung, verwenden Sie deren Link. Bitten Sie sonst die Person, die Sie eingeladen hat, um eine neue.
+account-name = Name
+account-user-name = Benutzername
+account-your-name = Ihr Name
+account-update-name = Namen aktualisieren
+account-name-changed = Name aktualisiert
+    .text = Anwendungen erhalten ihn, wenn Sie sie das nächste Mal öffnen.
+notification-token-assigned = Ihnen wurde ein Hardware-Token zugewiesen
+    .text = Das Token hat die Seriennummer { $serial }. Um es zu verwenden, melden Sie sich an und bestätigen Sie es unter „Sicherheit“.
+    .button = Token bestätigen
+hardware-token-set-up = Token { $serial } bestätigen
+hardware-token-heading = Hardware-Token bestätigen
+hardware-token-intro = Nehmen Sie das Token mit der Seriennummer { $serial } und geben Sie zwei Codes ein, die es direkt nacheinander zeigt. Drücken Sie für den zweiten noch einmal die Taste oder warten Sie, bis der Code wechselt.
+hardware-token-first-code = Erster Code
+hardware-token-next-code = Nächster Code
+hardware-token-confirm = Token bestätigen
+hardware-token-wrong = Diese Codes passen nicht zum Token.
+    .text = Prüfen Sie die Seriennummer. Geben Sie dann zwei neue Codes ein, die aufeinander folgen.
+
+## Admin console
+
+admin-fingerprint = Fingerabdruck

@@ -1,0 +1,469 @@
+## Page layout
+
+layout-sign-in = Sign in
+layout-sign-out = Sign out
+
+## Error pages
+
+error-support = If you need help, contact { $contact }.
+
+## Walkthrough: save to an account
+
+save-account-title = Save to an account
+save-account-heading = Save to an account
+save-account-intro = Create an account for { $address } and keep the factors you have set up.
+    .no-address = Create an account and keep the factors you have set up.
+save-account-factors = Second factors to save
+save-account-none = You have not set up a second factor. Until you add one, anyone who can read your mailbox can sign in.
+save-account-none-selected = If you select none, anyone who can read your mailbox can sign in until you add one.
+save-account-confirmed = confirmed { $time }
+save-account-not-confirmed = not confirmed yet
+save-account-confirm-again = Confirm again first
+save-account-keep = Create account
+save-account-back = Not now
+save-account-sign-in = Sign in
+save-account-confirm-address-again = Confirm your email address again
+save-account-confirm-address = Confirm your email address
+save-account-exists = An account with this email address already exists.
+    .text = Sign in to it, then set up your factors again there.
+save-account-no-address = You have not confirmed an email address yet.
+    .text = You need one to sign in to your account. Confirm it, then come back.
+save-account-address-stale = You confirmed your email address more than 10 minutes ago.
+    .text = Confirm it again to create the account.
+save-account-factor-stale = You confirmed one of these factors more than 10 minutes ago.
+    .text = Confirm it again, or create the account without it.
+
+## Email code
+
+email-code-sent-to = We sent a code to { $address }. You can leave this page to check your email.
+email-code-no-address = Enter your email address.
+    .text = For example: ada@example.org.
+
+## HOTP
+
+hotp-label-name = Hardware token
+hotp-in-sync = Your token is synchronized.
+    .text = Create a new code next time.
+
+## Security keys and passkeys
+
+passkey-create = Add a passkey
+passkey-offer-heading = Sign in faster with a passkey
+passkey-offer-text = From then on, you need it to change your address or delete your account. Do not add one on a shared computer.
+passkey-offer-skip = Not now
+passkey-benefit-no-codes = No codes to type
+passkey-benefit-phishing = Cannot be used on a fake site
+passkey-benefit-strongest = Opens all your applications
+add-factor-heading = Add a sign-in method
+add-factor-intro = Sign in with your fingerprint, face, PIN or security key.
+add-factor-needed = To open { $name }, you need a passkey or an authenticator app.
+    .passkey = To open { $name }, you need a passkey or a security key.
+add-factor-upcoming = From { $time }, { $name } needs a passkey or an authenticator app.
+    .passkey = From { $time }, { $name } needs a passkey or a security key.
+add-factor-needs-approval = A new key signs you in at once. For applications that need a passkey, it must also be approved: contact { $contact }.
+add-factor-codes-follow = Next, you will save your recovery codes.
+add-factor-other = Choose another method
+add-factor-cancel = Cancel
+applications-heading = Your applications
+applications-none = No applications yet
+    .text = They appear here when you get access. If you are missing one, contact { $contact }.
+applications-needs = Needs a second method
+    .passkey = Needs a passkey
+    .approval = Needs an approved key
+applications-tools = Tools
+suggest-review = Review your suspended methods
+    .text = They were suspended by a “This wasn’t me” report. Keep only those that you added.
+    .action = Review
+suggest-token = A hardware token was assigned to you
+    .text = Enter two of its codes to start using it.
+suggest-upcoming = Keep your access to { $name }
+suggest-factor = Protect your account
+    .text = Anyone who can read your mailbox can sign in as you.
+suggest-address = Confirm your new email address
+    .text = Your organization’s directory has the address { $address } for you.
+    .action = Review address
+suggest-codes = Get recovery codes
+    .text = You have none. They sign you in if you lose your devices.
+    .few = You have few left. They sign you in if you lose your devices.
+    .action = Get codes
+suggest-passkey = Sign in without typing codes
+    .text = A passkey uses your fingerprint, face or PIN.
+    .application = A passkey uses your fingerprint, face or PIN. You also need one to open { $name }.
+
+## How to connect to an application that uses RADIUS.
+
+connect-tile = How to connect
+connect-heading = Connect to { $name }
+connect-intro = This application asks for a code itself, without a browser.
+connect-application = Application
+connect-link = Link
+connect-code = When you are asked for a code or a password, enter a code from your authenticator app or hardware token. Each code works once: to connect again, use the next one.
+connect-refused = If you are refused, your activity says why.
+    .action = Show activity
+connect-no-app = Add an authenticator app first
+    .text = This application cannot use passkeys or email codes. It needs a code from an authenticator app or a hardware token.
+    .action = Add an authenticator app
+    .tile = Needs an authenticator app
+connect-mailbox = Confirm your email address first
+    .text = This application refuses your codes until you show that you can read your email.
+    .action = Confirm by email
+    .tile = Needs an email code
+connect-locked = Locked after too many wrong codes
+    .text = This application refuses all your codes until you unlock it. Nothing else is locked. If the wrong codes were not yours, someone may be guessing: tell your administrator.
+    .action = Unlock
+    .tile = Locked after wrong codes
+connect-unlocked = { $name } is unlocked.
+    .text = You can connect with your next code.
+step-up-intro-unlock-application = You are about to unlock an application. { step-up-reason }
+
+## Recovery codes
+
+recovery-codes-label-name = Recovery code
+
+## Step-up
+
+step-up-intro-change = You are about to change your account. { step-up-reason }
+step-up-intro-remove-factor = You are about to remove a sign-in method. { step-up-reason }
+step-up-intro-change-address = You are about to change your email address. { step-up-reason }
+step-up-intro-sign-out-device = You are about to sign out a device. { step-up-reason }
+step-up-intro-end-other-sessions = You are about to end your other sessions. { step-up-reason }
+step-up-revoked-tokens = API tokens to revoke
+step-up-intro-keep-factor = You are about to keep this sign-in method. { step-up-reason }
+step-up-intro-approve-key = You are about to approve this key. { step-up-reason }
+step-up-intro-release-address = You are about to release this address. { step-up-reason }
+step-up-intro-export = You are about to export your data. { step-up-reason }
+step-up-intro-delete-account = You are about to delete your account. { step-up-reason }
+step-up-intro-remove-app-password = You are about to remove an app password. { step-up-reason }
+step-up-reason = We ask again when you last confirmed it’s you more than 10 minutes ago.
+step-up-factor = Method
+step-up-device = Device
+step-up-yes = Yes
+step-up-submit-remove-factor = Remove “{ $name }”
+step-up-submit-send-code = Send a code to { $address }
+step-up-submit-sign-out-device = Sign out device
+step-up-submit-end-other-sessions = End other sessions
+step-up-submit-keep-factor = Keep method
+step-up-submit-approve-key = Approve key
+step-up-submit-release-address = Release address
+step-up-submit-export = Export data
+step-up-submit-delete-account = Delete account
+step-up-submit-remove-app-password = Remove app password
+step-up-confirmed = Identity confirmed.
+    .text = You will not be asked again for 10 minutes. You can now finish what you started.
+
+## Account recovery
+
+recovery-review-title = Review suspended methods
+recovery-review-text = A “This wasn’t me” report suspended these. Nobody can use them. Keep one only if you added it yourself.
+recovery-keep = Keep
+recovery-approve = Approve
+recovery-fingerprint-hidden = Use this key to see it
+recovery-enter-fingerprint = Fingerprint of the key to approve
+recovery-unknown-fingerprint = This fingerprint does not match a key that needs approval.
+    .text = Check it and try again. It is shown in the browser in which you added or verified the key.
+recovery-needs-approval = You can sign in with this key, but it opens applications that need a passkey only once it is approved. Read its fingerprint to { $contact }. If you did not add this key, remove it.
+recovery-approved = The key has been approved.
+    .text = It gives level 3 the next time you use it.
+recovery-last-approved-key = This is your last approved security key.
+    .text = Without it, anyone who tricks you into entering your codes can add their own key and reach level 3.
+recovery-address-released = The address has been released.
+    .text = It can now be used for a new account.
+recovery-release-former = Release a former email address
+recovery-former-address = Former email address
+recovery-release = Release address
+recovery-release-own = Allow a new account with this address
+recovery-release-text = The addresses of an account with a second factor stay reserved. If you release one, anyone who can read its mailbox can create an account with it.
+recovery-restore-title = Restore your email address
+recovery-restore = Restore address
+recovery-restore-text = Your account no longer uses the address that received this link. Restoring it ends all sessions and suspends methods that were added since the change.
+recovery-restore-needs-factor = You will need a sign-in method that you had before the change.
+recovery-restore-needs-operator = Your account no longer uses the address that received this link, and no method from before the change can restore it. Ask { $contact } to change it back.
+recovery-enrol-intro = Add a sign-in method within 10 minutes to finish recovering your account.
+
+## Account
+
+account-address = Email address
+account-factors = Sign-in methods
+account-factors-text = Keep at least two besides email, in case you lose one.
+account-no-factors = Anyone who can read your mailbox can sign in. Add a method to prevent that.
+account-add = Add another method
+account-added = Added { $time }
+account-used = Used { $time }
+account-not-used = Not used yet
+account-new-name = New name
+account-save-name = Save name
+account-remove = Remove
+account-remove-label = Remove { $name }
+account-codes = Recovery codes
+account-codes-text = Use one if you lose your devices.
+account-no-codes = No recovery codes
+account-codes-later = You get them when you add a method.
+account-get-codes = Get recovery codes
+account-renew = Get new codes
+account-codes-created = Created on { $time }
+account-codes-left =
+    { $count ->
+        [0] No codes left
+       *[other] { $count } of { $total } codes left
+    }
+account-few-codes = Get new codes before you run out.
+account-sessions = Devices
+account-sessions-text = Browsers and programs that are signed in, and what they can open. Sign out any that you do not recognise.
+account-admin-tokens = Admin API tokens
+    .text = Programs can use your role with these tokens.
+    .manage = Manage tokens
+account-this-device = This device
+account-last-active = Active { $time }
+account-sign-out-label = Sign out: { $device }, { $network }
+account-end-others = Sign out all other devices
+account-from = from { $network }
+account-trusted = Trusted
+account-trusted-until = An email code is enough until { $time }
+account-revoke-trust = Stop trusting
+account-revoke-trust-label = Stop trusting { $browser }
+account-revoke-trust-all = Stop trusting all
+account-activity = Activity
+    .recent = Recent events
+    .review = Review methods and devices
+account-activity-text = Newest first. If something wasn’t you, sign out your other devices and check your sign-in methods.
+security-title = Security
+security-session = You signed in with an email code only.
+    .passkey-strongest = You signed in with a passkey, the strongest level.
+    .passkey = You signed in with a passkey that was not approved yet.
+    .key-strongest = You are signed in with email and a key, the strongest level.
+    .key = You are signed in with email and a key that was not approved yet.
+    .code = You are signed in with email and a second code.
+    .recovery-code = You are signed in with email and a recovery code.
+    .trusted = You signed in with an email code in a trusted browser.
+security-passkey = Passkey
+security-second-factor = Second factor
+security-needs-approval = Waiting for approval
+security-suspended = Suspended
+security-synced = Synced between your devices
+security-on-one-device = On one device only
+security-email = Email code
+    .alone = Enough to sign in
+    .with-passkey = Not needed with a passkey
+    .first = The first step of signing in
+security-details = Details
+security-added = Added
+security-fingerprint = Key fingerprint
+    .no-scripts = Showing it needs JavaScript.
+security-key-verified = Your key works.
+    .text = Its fingerprint is shown in its details.
+security-approve-hint = If you still have an approved key, you can approve this one yourself.
+security-rename = Rename
+    .label = Rename { $name }
+security-resync = Resynchronise
+security-add-passkey = Add a passkey
+security-codes-needed = Without them, losing your devices locks you out.
+profile-title = Profile
+profile-name-text = Applications address you by this name.
+profile-user-name = User name: { $name }
+profile-address-text = Codes and security notifications go here.
+profile-address-managed = To change it, contact { $contact }.
+profile-data-text = What is stored about you.
+profile-export = A copy of your data
+profile-account = Account
+profile-deletion-managed = To delete it, contact { $contact }.
+profile-deletion-directory = You cannot delete it, because it follows your organization’s directory.
+profile-name-directory = Your name comes from your organization’s directory. To change it, contact { $contact }.
+profile-address-proposed = Your organization’s directory has this address for you. Confirm it with a code to use it here. If it is not yours, contact { $contact }.
+    .action = Confirm address
+lost-title = Lost a phone or key?
+lost-intro = Replace it, so that whoever finds it cannot use it.
+lost-confirm = First confirm that it’s you. Choose something that you still have.
+    .nothing-left = If you have none of these, contact { $contact }. They can remove what you lost and give you a recovery link.
+lost-add = Add the new method
+    .button = Add a method
+    .needs-approval = A new passkey or key signs you in at once. For applications that need a passkey, { $contact } has to approve it.
+    .use-key = I still have a passkey or key
+    .token = For a new hardware token, contact { $contact }. Until you have it, use a passkey or an authenticator app.
+    .one-token = A new token can be added only after the lost one is removed.
+lost-approval = { $name } is waiting for approval. Contact { $contact } and read out its fingerprint:
+    .hidden = { $name } is waiting for approval. If you have it, find its fingerprint under Security and read it to { $contact }.
+lost-remove = Remove the lost one
+    .add-first = This is your only method. To remove it, add another one first.
+    .help-desk = If you lost this one, ask { $contact } to remove it. You can do that yourself only with another approved key.
+    .other-key = You confirm this with another approved key. If you have none left, ask { $contact }.
+    .synced = This passkey is probably not lost: it is on your other devices too, and comes back on a new one.
+lost-sign-out = Sign out the lost device
+    .none = No other device is signed in.
+lost-back = Back to Security
+lost-continue = Continue
+account-data = Your data
+account-data-text = Download all data we hold about you, except secrets, as a JSON file.
+account-export = Export data
+account-change-address = Change email address
+account-delete = Delete account
+account-already-signed-in = You are already signed in to this account.
+    .text = To sign in with another email address, sign out first.
+account-recovery-used = You signed in with a recovery code.
+    .text =
+        { $count ->
+            [0] That was your last code. Get new codes now.
+            [one] You have { $count } code left. Cross out the one you used.
+           *[other] You have { $count } codes left. Cross out the one you used.
+        }
+account-account-created = Your account has been created.
+    .text = Sign in with this email address from now on.
+account-renamed = The new name has been saved.
+    .text = You will see it here and when you sign in.
+account-codes-renewed = Your new recovery codes are active.
+    .text = Your old codes no longer work, so you can throw them away.
+account-session-ended = The device is signed out.
+    .text = Anyone using it has to sign in again.
+account-trust-ended = Trust ended.
+    .text = The next sign-in there needs a second method again.
+account-others-ended = All other sessions have ended.
+    .text = You are signed in only here.
+account-factor-added = { $name } has been added.
+    .text = You can use it from now on.
+account-factor-removed = { $name } has been removed.
+    .text = You can no longer sign in with it. Other sessions that were opened with it have ended.
+account-address-changed = Your email address is now { $address }.
+    .text = Sign in with it from now on. You can no longer use the old address.
+
+## App password
+
+app-password-valid-until = Valid until { $time }
+app-password-expired = Expired on { $time }
+app-password-create = Create app password
+app-password-remove = Remove
+app-password-remove-label = Remove app password: { $name }
+app-password-name = Name
+app-password-password = App password
+app-password-removed = The app password has been removed.
+    .text = Programs that use it need a new one.
+
+## Change address
+
+change-address-title = Change email address
+change-address-heading = Change your email address
+change-address-intro = You sign in with { $current }. That does not change until you confirm the new address.
+change-address-address = New email address
+change-address-hint = We will email a code to the new address. We will also tell your old address about the change.
+change-address-sent-heading = Enter the code from the new mailbox
+change-address-back = Cancel and keep your address
+change-address-address-taken = Another account uses this email address.
+    .text = Use a different address, or sign in to that account and delete it first.
+change-address-same-address = This is your current email address.
+    .text = Enter the address you want to use instead.
+change-address-not-accepted = This portal does not accept that email address.
+    .text = Use an address of your organization, or ask { $contact }.
+
+## Delete account
+
+delete-account-title = Delete account
+delete-account-heading = Delete your account?
+delete-account-intro = You can’t undo this. The operator of this portal can’t restore the account either.
+delete-account-deleted-data-title = What will be deleted
+delete-account-deletes-factors = All your sign-in methods and recovery codes.
+delete-account-deletes-sessions = All your sessions, including this one.
+delete-account-deletes-activity = Your activity. The portal’s audit log keeps its entries about you.
+delete-account-deletes-address = Your email address. If it stays reserved, we keep only a hash of it.
+delete-account-export-first = Export data first
+delete-account-type-address = Enter { $address } to confirm
+delete-account-delete = Delete account
+delete-account-back = Keep your account
+delete-account-missing = The email address is missing.
+    .text = Enter the email address of this account to confirm that you want to delete it.
+delete-account-other-address = That is not the email address of this account.
+    .text = Enter the address exactly as shown above the field.
+
+## End sessions
+
+end-sessions-title = Sign out all other devices
+end-sessions-heading = Sign out all other devices?
+end-sessions-intro =
+    { $count ->
+        [0] You are signed in only here.
+        [one] You are signed in on one other device. You stay signed in here.
+       *[other] You are signed in on { $count } other devices. You stay signed in here.
+    }
+end-sessions-consequence = Anyone using those devices has to sign in again. We will email you about this change.
+end-sessions-end = Sign out other devices
+end-sessions-back = Cancel
+end-sessions-forgets = All other browsers are no longer trusted, and stop showing your address on the sign-in page. Applications may ask you to sign in again, also in this browser.
+end-sessions-admin-tokens = Your admin API tokens are revoked too. Programs that use them need new ones.
+
+## Remove factor
+
+remove-factor-title = Remove a sign-in method
+remove-factor-heading = Remove { $name }?
+remove-factor-back = Cancel
+remove-factor-remove = Remove method
+remove-factor-consequence = You can no longer sign in with it. Other sessions that were opened with it end.
+remove-factor-is-last = This is your last second factor.
+    .text = Without it, anyone who can read your mailbox can sign in to your account.
+remove-factor-opened-this = You signed in with this method, so you will have to sign in again.
+remove-factor-email-follows = We will email you about this change.
+
+## “This wasn’t me” reports
+
+report-unnamed-factor = a sign-in method
+report-title = Was this you?
+report-heading = Was this you?
+report-intro = This happened in your account. If it was you, close this page; nothing will change.
+report-what = What
+report-at = When
+report-from = From
+report-consequence = If it wasn’t you, use the button below. It works once:
+report-removes-app-passwords = All app passwords are removed. Programs that use them need new ones.
+report-not-me = This wasn’t me
+report-done-heading = Everyone has been signed out
+report-done-intro = We also emailed you about this.
+report-done-title = What we did
+report-next-title = What to do now
+report-sign-in = Sign in
+report-used = This link has already been used
+    .text = “This wasn’t me” was used for this account after we sent this email. Each link works once.
+    .next = If something else wasn’t you, use the link in the newest email about it, or sign in and end your other sessions.
+report-expired = This link no longer works
+    .text = It has expired or is incomplete.
+    .next = If something wasn’t you, use the link in the newest email about it, or sign in and end your other sessions.
+report-ends-sessions = All sessions and sign-ins in progress end, including in this browser. No browser stays trusted.
+report-will-suspend = “{ $name }” is suspended until you review it.
+report-will-need-recovery = You will have no usable second factor. To sign in again, you will need a recovery link from { $contact }.
+
+## Gate
+
+gate-signed-in-as = You are signed in as { $address }.
+
+## Organisations: what people see
+
+invitation-title = Your invitation
+invitation-welcome = Welcome
+    .name = Welcome, { $name }
+invitation-applications = You will have access to
+    .more = and { $count } more
+invitation-signs-out = This browser is signed in as { $address }. Accepting signs that account out here.
+invitation-accept = Accept invitation
+invitation-valid-until = This link works once, until { $time }.
+invitation-unexpected = Not expecting it? You can close this page.
+invitation-used = This invitation was accepted
+    .text = Sign in to open your applications.
+    .not-you = If you did not accept it, contact { $contact }.
+invitation-expired = This link no longer works
+    .text = If you have a newer invitation, use its link. Otherwise, ask the person who invited you to send a new one.
+account-name = Name
+account-user-name = User name
+account-your-name = Your name
+account-update-name = Update name
+account-name-changed = Name updated
+    .text = Applications get it the next time you open them.
+notification-token-assigned = A hardware token was assigned to you
+    .text = The token has the serial number { $serial }. To use it, sign in and confirm it under Security.
+    .button = Confirm your token
+hardware-token-set-up = Confirm token { $serial }
+hardware-token-heading = Confirm your hardware token
+hardware-token-intro = Take the token with the serial number { $serial }, and enter two codes that it shows one after the other. For the second one, press its button again or wait until the code changes.
+hardware-token-first-code = First code
+hardware-token-next-code = Next code
+hardware-token-confirm = Confirm token
+hardware-token-wrong = These codes do not match the token.
+    .text = Check the serial number, then enter two new codes that follow each other.
+
+## Admin console
+
+admin-fingerprint = Fingerprint

@@ -1,0 +1,469 @@
+## Page layout
+
+layout-sign-in = Se connecter
+layout-sign-out = Se déconnecter
+
+## Error pages
+
+error-support = Si vous avez besoin d’aide, contactez { $contact }.
+
+## Walkthrough: save to an account
+
+save-account-title = Enregistrer dans un compte
+save-account-heading = Enregistrer dans un compte
+save-account-intro = Créez un compte pour { $address } et conservez les facteurs que vous avez configurés.
+    .no-address = Créez un compte et conservez les facteurs que vous avez configurés.
+save-account-factors = Seconds facteurs à enregistrer
+save-account-none = Vous n’avez pas configuré de second facteur. Tant que vous n’en ajoutez pas, quiconque a accès à votre messagerie peut se connecter.
+save-account-none-selected = Si vous n’en sélectionnez aucun, quiconque a accès à votre messagerie pourra se connecter jusqu’à ce que vous en ajoutiez un.
+save-account-confirmed = confirmation : { $time }
+save-account-not-confirmed = pas encore confirmé
+save-account-confirm-again = Reconfirmer d’abord
+save-account-keep = Créer le compte
+save-account-back = Plus tard
+save-account-sign-in = Se connecter
+save-account-confirm-address-again = Reconfirmer votre adresse e-mail
+save-account-confirm-address = Confirmer votre adresse e-mail
+save-account-exists = Un compte existe déjà avec cette adresse e-mail.
+    .text = Connectez-vous à ce compte, puis configurez-y à nouveau vos facteurs.
+save-account-no-address = Vous n’avez pas encore confirmé d’adresse e-mail.
+    .text = Il vous en faut une pour vous connecter à votre compte. Confirmez-la, puis revenez ici.
+save-account-address-stale = Vous avez confirmé votre adresse e-mail il y a plus de 10 minutes.
+    .text = Confirmez-la à nouveau pour créer le compte.
+save-account-factor-stale = Vous avez confirmé l’un de ces facteurs il y a plus de 10 minutes.
+    .text = Confirmez-le à nouveau ou créez le compte sans ce facteur.
+
+## Email code
+
+email-code-sent-to = Nous avons envoyé un code à { $address }. Vous pouvez quitter cette page pour consulter vos e-mails.
+email-code-no-address = Saisissez votre adresse e-mail.
+    .text = Par exemple : ada@example.org.
+
+## HOTP
+
+hotp-label-name = Jeton matériel
+hotp-in-sync = Votre jeton est synchronisé.
+    .text = Générez un nouveau code la prochaine fois.
+
+## Security keys and passkeys
+
+passkey-create = Ajouter une clé d’accès
+passkey-offer-heading = Connectez-vous plus vite avec une clé d’accès
+passkey-offer-text = Elle sera ensuite nécessaire pour changer votre adresse ou supprimer votre compte. N’en ajoutez pas sur un ordinateur partagé.
+passkey-offer-skip = Pas maintenant
+passkey-benefit-no-codes = Aucun code à saisir
+passkey-benefit-phishing = Inutilisable sur un faux site
+passkey-benefit-strongest = Ouvre toutes vos applications
+add-factor-heading = Ajouter une méthode de connexion
+add-factor-intro = Connectez-vous avec votre empreinte, votre visage, votre code PIN ou une clé de sécurité.
+add-factor-needed = Pour ouvrir { $name }, il vous faut une clé d’accès ou une application d’authentification.
+    .passkey = Pour ouvrir { $name }, il vous faut une clé d’accès ou une clé de sécurité.
+add-factor-upcoming = À partir du { $time }, { $name } exige une clé d’accès ou une application d’authentification.
+    .passkey = À partir du { $time }, { $name } exige une clé d’accès ou une clé de sécurité.
+add-factor-needs-approval = Une nouvelle clé vous connecte tout de suite. Pour les applications qui exigent une clé d’accès, elle doit aussi être approuvée : contactez { $contact }.
+add-factor-codes-follow = Ensuite, vous enregistrerez vos codes de récupération.
+add-factor-other = Choisir une autre méthode
+add-factor-cancel = Annuler
+applications-heading = Vos applications
+applications-none = Pas encore d’applications
+    .text = Elles apparaissent ici dès que vous y avez accès. S’il vous en manque une, contactez { $contact }.
+applications-needs = Nécessite une deuxième méthode
+    .passkey = Nécessite une clé d’accès
+    .approval = Nécessite une clé approuvée
+applications-tools = Outils
+suggest-review = Vérifiez vos méthodes suspendues
+    .text = Elles ont été suspendues par un signalement « Ce n’était pas moi ». Ne gardez que celles que vous avez ajoutées.
+    .action = Vérifier
+suggest-token = Un jeton matériel vous a été attribué
+    .text = Saisissez deux de ses codes pour commencer à l’utiliser.
+suggest-upcoming = Gardez votre accès à { $name }
+suggest-factor = Protégez votre compte
+    .text = Quiconque peut lire votre boîte mail peut se connecter à votre place.
+suggest-address = Confirmez votre nouvelle adresse e-mail
+    .text = L’annuaire de votre organisation indique pour vous l’adresse { $address }.
+    .action = Vérifier l’adresse
+suggest-codes = Obtenez des codes de récupération
+    .text = Vous n’en avez aucun. Ils vous connectent si vous perdez vos appareils.
+    .few = Il vous en reste peu. Ils vous connectent si vous perdez vos appareils.
+    .action = Obtenir des codes
+suggest-passkey = Connectez-vous sans saisir de codes
+    .text = Une clé d’accès utilise votre empreinte, votre visage ou votre code PIN.
+    .application = Une clé d’accès utilise votre empreinte, votre visage ou votre code PIN. Il vous en faut aussi une pour ouvrir { $name }.
+
+## How to connect to an application that uses RADIUS.
+
+connect-tile = Comment se connecter
+connect-heading = Se connecter à { $name }
+connect-intro = Cette application demande elle-même un code, sans navigateur.
+connect-application = Application
+connect-link = Lien
+connect-code = Lorsqu’un code ou un mot de passe vous est demandé, saisissez un code de votre application d’authentification ou de votre jeton matériel. Chaque code ne sert qu’une fois : pour vous reconnecter, utilisez le suivant.
+connect-refused = En cas de refus, votre activité en indique la raison.
+    .action = Afficher l’activité
+connect-no-app = Ajoutez d’abord une application d’authentification
+    .text = Cette application n’accepte ni les clés d’accès ni les codes par e-mail. Il lui faut un code d’une application d’authentification ou d’un jeton matériel.
+    .action = Ajouter une application d’authentification
+    .tile = Nécessite une application d’authentification
+connect-mailbox = Confirmez d’abord votre adresse e-mail
+    .text = Cette application refuse vos codes tant que vous n’avez pas montré que vous pouvez lire vos e-mails.
+    .action = Confirmer par e-mail
+    .tile = Nécessite un code par e-mail
+connect-locked = Blocage après trop de codes erronés
+    .text = Cette application refuse tous vos codes tant que vous ne l’avez pas débloquée. Rien d’autre n’est bloqué. Si les codes erronés ne venaient pas de vous, quelqu’un essaie peut-être de les deviner : prévenez votre administrateur.
+    .action = Débloquer
+    .tile = Bloquée après des codes erronés
+connect-unlocked = L’application { $name } est débloquée.
+    .text = Vous pouvez vous connecter avec votre prochain code.
+step-up-intro-unlock-application = Vous allez débloquer une application. { step-up-reason }
+
+## Recovery codes
+
+recovery-codes-label-name = Code de récupération
+
+## Step-up
+
+step-up-intro-change = Vous allez modifier votre compte. { step-up-reason }
+step-up-intro-remove-factor = Vous allez supprimer une méthode de connexion. { step-up-reason }
+step-up-intro-change-address = Vous allez modifier votre adresse e-mail. { step-up-reason }
+step-up-intro-sign-out-device = Vous allez déconnecter un appareil. { step-up-reason }
+step-up-intro-end-other-sessions = Vous allez fermer vos autres sessions. { step-up-reason }
+step-up-revoked-tokens = Jetons d’API à révoquer
+step-up-intro-keep-factor = Vous allez conserver cette méthode de connexion. { step-up-reason }
+step-up-intro-approve-key = Vous allez approuver cette clé. { step-up-reason }
+step-up-intro-release-address = Vous allez libérer cette adresse. { step-up-reason }
+step-up-intro-export = Vous allez exporter vos données. { step-up-reason }
+step-up-intro-delete-account = Vous allez supprimer votre compte. { step-up-reason }
+step-up-intro-remove-app-password = Vous allez supprimer un mot de passe d’application. { step-up-reason }
+step-up-reason = Une confirmation vous est redemandée si la dernière remonte à plus de 10 minutes.
+step-up-factor = Méthode
+step-up-device = Appareil
+step-up-yes = Oui
+step-up-submit-remove-factor = Supprimer « { $name } »
+step-up-submit-send-code = Envoyer un code à { $address }
+step-up-submit-sign-out-device = Déconnecter l’appareil
+step-up-submit-end-other-sessions = Fermer les autres sessions
+step-up-submit-keep-factor = Conserver la méthode
+step-up-submit-approve-key = Approuver la clé
+step-up-submit-release-address = Libérer l’adresse
+step-up-submit-export = Exporter les données
+step-up-submit-delete-account = Supprimer le compte
+step-up-submit-remove-app-password = Supprimer le mot de passe d’application
+step-up-confirmed = Identité confirmée.
+    .text = Cette confirmation est valable 10 minutes. Vous pouvez reprendre là où vous en étiez.
+
+## Account recovery
+
+recovery-review-title = Vérifier les méthodes suspendues
+recovery-review-text = Un signalement « Ce n’était pas moi » les a suspendues. Personne ne peut les utiliser. Ne conservez que celles que vous avez ajoutées vous-même.
+recovery-keep = Conserver
+recovery-approve = Approuver
+recovery-fingerprint-hidden = Utiliser cette clé pour l’afficher
+recovery-enter-fingerprint = Empreinte de la clé à approuver
+recovery-unknown-fingerprint = Aucune clé en attente d’approbation n’a cette empreinte.
+    .text = Vérifiez-la et réessayez. Elle s’affiche dans le navigateur où vous avez ajouté ou vérifié la clé.
+recovery-needs-approval = Cette clé permet de vous connecter, mais n’ouvre les applications exigeant une clé d’accès qu’une fois approuvée. Contactez { $contact } et lisez son empreinte. Si vous ne l’avez pas ajoutée, supprimez-la.
+recovery-approved = La clé a été approuvée.
+    .text = Elle donnera le niveau 3 dès sa prochaine utilisation.
+recovery-last-approved-key = C’est votre dernière clé de sécurité approuvée.
+    .text = Sans elle, quiconque parvient à vous soutirer vos codes peut ajouter sa propre clé et atteindre le niveau 3.
+recovery-address-released = L’adresse a été libérée.
+    .text = Elle peut désormais servir à créer un compte.
+recovery-release-former = Libérer une ancienne adresse e-mail
+recovery-former-address = Ancienne adresse e-mail
+recovery-release = Libérer l’adresse
+recovery-release-own = Autoriser un nouveau compte avec cette adresse
+recovery-release-text = Les adresses d’un compte doté d’un second facteur restent réservées. Si vous en libérez une, quiconque a accès à cette messagerie pourra s’en servir pour créer un compte.
+recovery-restore-title = Rétablir votre adresse e-mail
+recovery-restore = Rétablir l’adresse
+recovery-restore-text = Votre compte n’utilise plus l’adresse qui a reçu ce lien. La rétablir ferme toutes les sessions et suspend les méthodes ajoutées depuis le changement.
+recovery-restore-needs-factor = Il vous faudra une méthode de connexion que vous aviez avant le changement.
+recovery-restore-needs-operator = Votre compte n’utilise plus l’adresse qui a reçu ce lien, et aucune méthode antérieure au changement ne permet de la rétablir. Pour la rétablir, contactez { $contact }.
+recovery-enrol-intro = Ajoutez une méthode de connexion dans les 10 minutes pour terminer la récupération de votre compte.
+
+## Account
+
+account-address = Adresse e-mail
+account-factors = Méthodes de connexion
+account-factors-text = Gardez-en au moins deux en plus de l’e-mail, au cas où vous en perdriez une.
+account-no-factors = Quiconque peut lire votre boîte mail peut se connecter. Ajoutez une méthode pour l’empêcher.
+account-add = Ajouter une autre méthode
+account-added = Ajout : { $time }
+account-used = Dernière utilisation : { $time }
+account-not-used = Pas encore d’utilisation
+account-new-name = Nouveau nom
+account-save-name = Enregistrer le nom
+account-remove = Supprimer
+account-remove-label = Supprimer { $name }
+account-codes = Codes de récupération
+account-codes-text = Utilisez-en un si vous perdez vos appareils.
+account-no-codes = Aucun code de récupération
+account-codes-later = Vous les recevrez en ajoutant une méthode.
+account-get-codes = Générer des codes de récupération
+account-renew = Générer de nouveaux codes
+account-codes-created = Création le { $time }
+account-codes-left =
+    { $count ->
+        [0] Aucun code restant
+       *[other] Codes restants : { $count } sur { $total }
+    }
+account-few-codes = Générez de nouveaux codes avant d’en manquer.
+account-sessions = Appareils
+account-sessions-text = Les navigateurs et programmes connectés, et ce qu’ils peuvent ouvrir. Déconnectez ceux que vous ne reconnaissez pas.
+account-admin-tokens = Jetons d’API d’administration
+    .text = Ces jetons permettent à des programmes d’utiliser votre rôle.
+    .manage = Gérer les jetons
+account-this-device = Cet appareil
+account-last-active = Dernière activité : { $time }
+account-sign-out-label = Se déconnecter : { $device }, { $network }
+account-end-others = Déconnecter tous les autres appareils
+account-from = origine : { $network }
+account-trusted = De confiance
+account-trusted-until = Un code par e-mail suffit jusqu’au { $time }
+account-revoke-trust = Révoquer
+account-revoke-trust-label = Révoquer { $browser }
+account-revoke-trust-all = Tout révoquer
+account-activity = Activité
+    .recent = Événements récents
+    .review = Vérifier les méthodes et les appareils
+account-activity-text = Les plus récents d’abord. Si une action ne vient pas de vous, déconnectez vos autres appareils et vérifiez vos méthodes de connexion.
+security-title = Sécurité
+security-session = Connexion par un simple code par e-mail.
+    .passkey-strongest = Connexion par clé d’accès, le niveau le plus fort.
+    .passkey = Connexion par une clé d’accès qui n’était pas encore approuvée.
+    .key-strongest = Connexion par e-mail et clé, le niveau le plus fort.
+    .key = Connexion par e-mail et une clé qui n’était pas encore approuvée.
+    .code = Connexion par e-mail et un second code.
+    .recovery-code = Connexion par e-mail et code de récupération.
+    .trusted = Connexion par code par e-mail dans un navigateur de confiance.
+security-passkey = Clé d’accès
+security-second-factor = Second facteur
+security-needs-approval = En attente d’approbation
+security-suspended = Suspendue
+security-synced = Synchronisée entre vos appareils
+security-on-one-device = Sur un seul appareil
+security-email = Code par e-mail
+    .alone = Suffit pour se connecter
+    .with-passkey = Inutile avec une clé d’accès
+    .first = Première étape de la connexion
+security-details = Détails
+security-added = Ajout
+security-fingerprint = Empreinte de la clé
+    .no-scripts = Son affichage nécessite JavaScript.
+security-key-verified = Votre clé fonctionne.
+    .text = Son empreinte figure dans ses détails.
+security-approve-hint = Si vous avez encore une clé approuvée, vous pouvez approuver celle-ci vous-même.
+security-rename = Renommer
+    .label = Renommer { $name }
+security-resync = Resynchroniser
+security-add-passkey = Ajouter une clé d’accès
+security-codes-needed = Sans eux, perdre vos appareils vous bloque l’accès.
+profile-title = Profil
+profile-name-text = Les applications vous désignent par ce nom.
+profile-user-name = Nom d’utilisateur : { $name }
+profile-address-text = Les codes et les alertes de sécurité y sont envoyés.
+profile-address-managed = Pour la modifier, contactez { $contact }.
+profile-data-text = Ce qui est conservé à votre sujet.
+profile-export = Une copie de vos données
+profile-account = Compte
+profile-deletion-managed = Pour le supprimer, contactez { $contact }.
+profile-deletion-directory = Vous ne pouvez pas le supprimer, car il suit l’annuaire de votre organisation.
+profile-name-directory = Votre nom provient de l’annuaire de votre organisation. Pour le modifier, contactez { $contact }.
+profile-address-proposed = L’annuaire de votre organisation indique cette adresse pour vous. Confirmez-la avec un code pour l’utiliser ici. Si ce n’est pas la vôtre, contactez { $contact }.
+    .action = Confirmer l’adresse
+lost-title = Téléphone ou clé perdus ?
+lost-intro = Remplacez ce que vous avez perdu, pour que personne ne puisse s’en servir.
+lost-confirm = Confirmez d’abord votre identité. Choisissez ce que vous avez encore.
+    .nothing-left = Si vous n’avez rien de tout cela, contactez { $contact } pour faire supprimer ce que vous avez perdu et obtenir un lien de récupération.
+lost-add = Ajoutez la nouvelle méthode
+    .button = Ajouter une méthode
+    .needs-approval = Une nouvelle clé vous connecte aussitôt. Pour les applications exigeant une clé d’accès, contactez { $contact } pour la faire approuver.
+    .use-key = J’ai encore une clé
+    .token = Pour un nouveau jeton matériel, contactez { $contact }. En attendant, utilisez une clé d’accès ou une application d’authentification.
+    .one-token = Un nouveau jeton ne peut être ajouté qu’après la suppression du jeton perdu.
+lost-approval = { $name } attend une approbation. Contactez { $contact } et lisez son empreinte :
+    .hidden = { $name } attend une approbation. Si vous avez cette clé, affichez son empreinte sous Sécurité et contactez { $contact }.
+lost-remove = Supprimez la méthode perdue
+    .add-first = C’est votre seule méthode. Pour la supprimer, ajoutez-en d’abord une autre.
+    .help-desk = Si vous avez perdu cette clé, contactez { $contact } pour la supprimer. Vous ne pouvez le faire qu’avec une autre clé approuvée.
+    .other-key = Vous confirmerez avec une autre clé approuvée. S’il ne vous en reste aucune, contactez { $contact }.
+    .synced = Cette clé d’accès n’est sans doute pas perdue : elle est aussi sur vos autres appareils et reviendra sur un nouveau.
+lost-sign-out = Déconnectez l’appareil perdu
+    .none = Aucun autre appareil n’est connecté.
+lost-back = Retour à Sécurité
+lost-continue = Continuer
+account-data = Vos données
+account-data-text = Téléchargez au format JSON toutes les données que nous détenons sur vous, à l’exception des secrets.
+account-export = Exporter les données
+account-change-address = Modifier l’adresse e-mail
+account-delete = Supprimer le compte
+account-already-signed-in = Vous avez déjà ouvert une session avec ce compte.
+    .text = Pour utiliser une autre adresse e-mail, déconnectez-vous d’abord.
+account-recovery-used = Vous avez utilisé un code de récupération pour vous connecter.
+    .text =
+        { $count ->
+            [0] C’était votre dernier code. Générez-en de nouveaux dès maintenant.
+            [one] Il vous reste { $count } code. Rayez celui que vous avez utilisé.
+           *[other] Il vous reste { $count } codes. Rayez celui que vous avez utilisé.
+        }
+account-account-created = Votre compte a été créé.
+    .text = Connectez-vous désormais avec cette adresse e-mail.
+account-renamed = Le nouveau nom a été enregistré.
+    .text = Il s’affichera ici et lors de la connexion.
+account-codes-renewed = Vos nouveaux codes de récupération sont actifs.
+    .text = Les anciens ne sont plus valables : vous pouvez les jeter.
+account-session-ended = L’appareil est déconnecté.
+    .text = Il faudra s’y reconnecter.
+account-trust-ended = Confiance révoquée.
+    .text = Une seconde méthode y sera à nouveau demandée à la prochaine connexion.
+account-others-ended = Toutes les autres sessions ont été fermées.
+    .text = Seule cette session est ouverte.
+account-factor-added = Méthode ajoutée : { $name }.
+    .text = Vous pouvez l’utiliser dès maintenant.
+account-factor-removed = La méthode « { $name } » a été supprimée.
+    .text = Elle ne permet plus de vous connecter. Les autres sessions ouvertes avec cette méthode ont été fermées.
+account-address-changed = Votre adresse e-mail est maintenant { $address }.
+    .text = Utilisez-la désormais pour vous connecter. L’ancienne adresse ne fonctionne plus.
+
+## App password
+
+app-password-valid-until = Valable jusqu’au { $time }
+app-password-expired = Expiré le { $time }
+app-password-create = Créer un mot de passe d’application
+app-password-remove = Supprimer
+app-password-remove-label = Supprimer le mot de passe d’application : { $name }
+app-password-name = Nom
+app-password-password = Mot de passe d’application
+app-password-removed = Le mot de passe d’application a été supprimé.
+    .text = Il en faudra un nouveau aux programmes qui l’utilisaient.
+
+## Change address
+
+change-address-title = Modifier l’adresse e-mail
+change-address-heading = Modifier votre adresse e-mail
+change-address-intro = Vous vous connectez avec { $current }. Rien ne change tant que vous n’avez pas confirmé la nouvelle adresse.
+change-address-address = Nouvelle adresse e-mail
+change-address-hint = Nous enverrons un code à la nouvelle adresse et signalerons le changement à l’ancienne.
+change-address-sent-heading = Saisissez le code reçu à la nouvelle adresse
+change-address-back = Annuler et garder votre adresse
+change-address-address-taken = Un autre compte utilise cette adresse e-mail.
+    .text = Utilisez une autre adresse, ou connectez-vous d’abord à ce compte pour le supprimer.
+change-address-same-address = C’est votre adresse e-mail actuelle.
+    .text = Saisissez celle que vous souhaitez utiliser à la place.
+change-address-not-accepted = Ce portail n’accepte pas cette adresse e-mail.
+    .text = Utilisez une adresse de votre organisation ou contactez { $contact }.
+
+## Delete account
+
+delete-account-title = Supprimer le compte
+delete-account-heading = Supprimer votre compte ?
+delete-account-intro = Cette action est irréversible. Même l’administrateur de ce portail ne pourra pas restaurer le compte.
+delete-account-deleted-data-title = Ce qui sera supprimé
+delete-account-deletes-factors = Toutes vos méthodes de connexion et tous vos codes de récupération.
+delete-account-deletes-sessions = Toutes vos sessions, y compris celle-ci.
+delete-account-deletes-activity = Votre activité. Le journal d’audit du portail conserve ses entrées vous concernant.
+delete-account-deletes-address = Votre adresse e-mail. Si elle reste réservée, nous n’en gardons qu’une empreinte.
+delete-account-export-first = Exporter d’abord les données
+delete-account-type-address = Saisissez { $address } pour confirmer
+delete-account-delete = Supprimer le compte
+delete-account-back = Garder votre compte
+delete-account-missing = Il manque l’adresse e-mail.
+    .text = Saisissez l’adresse e-mail de ce compte pour confirmer sa suppression.
+delete-account-other-address = Ce n’est pas l’adresse e-mail de ce compte.
+    .text = Saisissez l’adresse exactement comme elle apparaît au-dessus du champ.
+
+## End sessions
+
+end-sessions-title = Déconnecter tous les autres appareils
+end-sessions-heading = Déconnecter tous les autres appareils ?
+end-sessions-intro =
+    { $count ->
+        [0] Seule cette session est ouverte.
+        [one] Vous avez une session sur un autre appareil. La session actuelle restera ouverte.
+       *[other] Vous avez des sessions sur { $count } autres appareils. La session actuelle restera ouverte.
+    }
+end-sessions-consequence = Il faudra se reconnecter sur ces appareils. Nous vous signalerons ce changement par e-mail.
+end-sessions-end = Déconnecter les autres appareils
+end-sessions-back = Annuler
+end-sessions-forgets = Les autres navigateurs ne sont plus de confiance et n’affichent plus votre adresse sur la page de connexion. Les applications peuvent vous demander de vous reconnecter, y compris dans ce navigateur.
+end-sessions-admin-tokens = Vos jetons d’API d’administration sont également révoqués. Les programmes qui les utilisent en auront besoin de nouveaux.
+
+## Remove factor
+
+remove-factor-title = Supprimer une méthode de connexion
+remove-factor-heading = Supprimer « { $name } » ?
+remove-factor-back = Annuler
+remove-factor-remove = Supprimer la méthode
+remove-factor-consequence = Cette méthode ne permettra plus de vous connecter. Les autres sessions qu’elle a ouvertes seront fermées.
+remove-factor-is-last = C’est votre dernier second facteur.
+    .text = Sans lui, quiconque a accès à votre messagerie peut se connecter à votre compte.
+remove-factor-opened-this = Vous avez ouvert cette session avec cette méthode. Vous devrez donc vous reconnecter.
+remove-factor-email-follows = Nous vous signalerons ce changement par e-mail.
+
+## “This wasn’t me” reports
+
+report-unnamed-factor = une méthode de connexion
+report-title = Était-ce bien vous ?
+report-heading = Était-ce bien vous ?
+report-intro = Voici ce qui s’est passé sur votre compte. Si c’était vous, fermez cette page : rien ne changera.
+report-what = Événement
+report-at = Date
+report-from = Origine
+report-consequence = Si ce n’était pas vous, utilisez le bouton ci-dessous. Il ne sert qu’une fois :
+report-removes-app-passwords = Tous les mots de passe d’application seront supprimés. Il en faudra de nouveaux aux programmes qui les utilisent.
+report-not-me = Ce n’était pas moi
+report-done-heading = Toutes les sessions ont été fermées
+report-done-intro = Nous vous avons aussi envoyé un e-mail à ce sujet.
+report-done-title = Ce que nous avons fait
+report-next-title = Ce qu’il vous reste à faire
+report-sign-in = Se connecter
+report-used = Ce lien a déjà été utilisé
+    .text = Un signalement « Ce n’était pas moi » a été fait pour ce compte après l’envoi de cet e-mail. Chaque lien ne sert qu’une fois.
+    .next = Pour signaler une autre action, utilisez le lien du dernier e-mail qui la mentionne, ou connectez-vous et fermez vos autres sessions.
+report-expired = Ce lien ne fonctionne plus
+    .text = Il a expiré ou il est incomplet.
+    .next = Pour signaler une action, utilisez le lien du dernier e-mail qui la mentionne, ou connectez-vous et fermez vos autres sessions.
+report-ends-sessions = Toutes les sessions et connexions en cours seront interrompues, y compris dans ce navigateur. Tous les navigateurs de confiance seront révoqués.
+report-will-suspend = Le facteur « { $name } » sera suspendu jusqu’à ce que vous l’examiniez.
+report-will-need-recovery = Vous n’aurez plus de second facteur utilisable. Pour vous reconnecter, vous devrez contacter { $contact } pour obtenir un lien de récupération.
+
+## Gate
+
+gate-signed-in-as = Vous utilisez le compte { $address }.
+
+## Organisations: what people see
+
+invitation-title = Votre invitation
+invitation-welcome = Bienvenue
+    .name = Bienvenue, { $name }
+invitation-applications = Vous aurez accès à
+    .more = et { $count } de plus
+invitation-signs-out = Ce navigateur est connecté en tant que { $address }. Si vous acceptez, ce compte y sera déconnecté.
+invitation-accept = Accepter l’invitation
+invitation-valid-until = Ce lien fonctionne une fois, jusqu’au { $time }.
+invitation-unexpected = Vous ne l’attendiez pas ? Vous pouvez fermer cette page.
+invitation-used = Cette invitation a été acceptée
+    .text = Connectez-vous pour ouvrir vos applications.
+    .not-you = Si ce n’était pas vous, contactez { $contact }.
+invitation-expired = Ce lien ne fonctionne plus
+    .text = Si vous avez une invitation plus récente, utilisez son lien. Sinon, demandez à la personne qui vous a invité de vous en envoyer une nouvelle.
+account-name = Nom
+account-user-name = Nom d’utilisateur
+account-your-name = Votre nom
+account-update-name = Mettre à jour le nom
+account-name-changed = Nom mis à jour
+    .text = Les applications le recevront la prochaine fois que vous les ouvrirez.
+notification-token-assigned = Un jeton matériel vous a été attribué
+    .text = Le jeton porte le numéro de série { $serial }. Pour l’utiliser, connectez-vous et confirmez-le dans « Sécurité ».
+    .button = Confirmer le jeton
+hardware-token-set-up = Confirmer le jeton { $serial }
+hardware-token-heading = Confirmez votre jeton matériel
+hardware-token-intro = Prenez le jeton portant le numéro de série { $serial } et saisissez deux codes consécutifs qu’il affiche. Pour le second, appuyez à nouveau sur son bouton ou attendez que le code change.
+hardware-token-first-code = Premier code
+hardware-token-next-code = Code suivant
+hardware-token-confirm = Confirmer le jeton
+hardware-token-wrong = Ces codes ne correspondent pas au jeton.
+    .text = Vérifiez le numéro de série, puis saisissez deux nouveaux codes consécutifs.
+
+## Admin console
+
+admin-fingerprint = Empreinte

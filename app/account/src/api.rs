@@ -1,0 +1,107 @@
+//! `/api/v1/session`: the cookie-based session shared by API clients and the web UI.
+
+use http::request::Parts;
+use postern_core::model::Timestamp;
+use postern_identity::users::Users;
+use postern_web::api::prelude::*;
+use postern_web::api::schemas::FactorKind;
+use postern_web::session::StartSession;
+
+const TAG: Tag = Tag {
+    name: "Session",
+    description: "The session of a browser: the same session, factors and limits as on the pages of the portal. It is kept in a cookie.",
+    position: 10,
+};
+
+pub(super) fn routes() -> ApiRouter<Users> {
+    ApiRouter::tagged(TAG).merge(routes!(show, end))
+}
+
+/// The state of a session.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Session)]
+struct SessionResponse {
+    #[schema(format = DateTime, example = "2026-11-22T05:00:00Z")]
+    created_at: String,
+    /// Sessions without an account last 60 minutes. By default, account sessions last up to 12 hours, and end after
+    /// 60 minutes without use.
+    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
+    expires_at: String,
+    /// The assurance level: 0 for no factor, 1 for email, 2 for email plus a one-time code or trusted browser, 3 for
+    /// email plus a security key, or for a passkey.
+    #[schema(minimum = 0, maximum = 3, example = 2)]
+    level: u8,
+    /// All confirmed factors, oldest first.
+    factors: Vec<FactorResponse>,
+}
+
+/// An enrolled factor.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Factor)]
+struct FactorResponse {
+    #[schema(value_type = FactorKind)]
+    kind: String,
+    /// 128 random bits in unpadded base64url.
+    #[schema(pattern = "^[A-Za-z0-9_-]{22}$", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")]
+    id: String,
+    /// The user-chosen factor name, or the address for an email factor.
+    #[schema(example = "Authenticator app")]
+    name: String,
+    #[schema(format = DateTime, example = "2026-11-22T05:01:10Z")]
+    created_at: String,
+    #[schema(format = DateTime, example = "2026-11-22T05:01:40Z")]
+    last_used_at: Option<String>,
+}
+
+/// Get the session
+///
+/// A request without a cookie starts a session and gets its cookie. If the cookie is unknown or its session has ended,
+/// the response is 401.
+#[utoipa::path(
+    get,
+    path = "/api/v1/session",
+    operation_id = "showSession",
+    tag = TAG.name,
+    security((), ("session" = [])),
+    responses(
+        (status = OK, description = "The session.", body = SessionResponse,
+            headers(("Set-Cookie" = String, description = "The cookie of a new session."))),
+        ErrorResponses<(SessionRoute, SessionStart)>,
+    ),
+)]
+async fn show(State(users): State<Users>, request: Parts) -> ApiResult<impl IntoResponse> {
+    let context = ActiveSession::extract(&request, StartSession::WithoutCookie).await?.context;
+    let state = users.load_session_state(&context).await?;
+    let factors = state.enrolled().map(|factor| FactorResponse {
+        kind: factor.kind.to_string(),
+        id: factor.id.to_string(),
+        name: factor.name.clone(),
+        created_at: factor.added_at.rfc3339(),
+        last_used_at: factor.last_used_at.map(Timestamp::rfc3339),
+    });
+    Ok(Json(SessionResponse {
+        created_at: context.session.started_at.rfc3339(),
+        expires_at: context.session.expires_at.rfc3339(),
+        level: state.level.number(),
+        factors: factors.collect(),
+    }))
+}
+
+/// End the session
+///
+/// Signs out of an account. In a session without an account, all factors are deleted.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/session",
+    operation_id = "endSession",
+    tag = TAG.name,
+    security(("session" = [])),
+    responses(
+        (status = NO_CONTENT, description = "The session has ended and the cookie is deleted."),
+        ErrorResponses<(SessionRoute, StateChange)>,
+    ),
+)]
+async fn end(ActiveSession { context, current, .. }: ActiveSession) -> ApiResult<StatusCode> {
+    current.end(&context).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

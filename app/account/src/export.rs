@@ -1,0 +1,136 @@
+//! The export of an account's data.
+
+use std::collections::BTreeMap;
+
+use postern_core::assurance::AccountAction;
+use postern_core::engine::Result;
+use postern_core::factor::email_code::KIND as EMAIL;
+use postern_core::model::{
+    Account, AppPassword, Event, EventKind, GroupName, RadiusRefusal, Refusal, SessionContext, Timestamp,
+};
+use postern_directory::LinkView;
+use postern_identity::email::AccountChange;
+use postern_sso::oidc::DeviceView;
+use serde::Serialize;
+
+use super::service::Accounts;
+
+/// A human-readable export of an account's data, excluding secrets.
+#[derive(Clone, Debug, Serialize)]
+pub struct Export {
+    pub exported_at: String,
+    pub address: String,
+    pub user_name: String,
+    pub display_name: Option<String>,
+    pub created_at: String,
+    pub groups: Vec<GroupName>,
+    /// The entry of the directory that the account follows.
+    pub directory: Option<LinkView>,
+    pub factors: Vec<ExportedFactor>,
+    pub devices: Vec<DeviceView>,
+    pub app_passwords: Vec<ExportedAppPassword>,
+    /// The names of the applications that wrong codes over RADIUS have locked.
+    pub locked_applications: Vec<String>,
+    pub activity: Vec<ExportedEvent>,
+}
+
+#[derive(Clone, Debug, Serialize)]
+pub struct ExportedFactor {
+    pub kind: String,
+    pub name: String,
+    pub added_at: String,
+    pub last_used_at: Option<String>,
+}
+
+#[derive(Clone, Debug, Serialize)]
+pub struct ExportedAppPassword {
+    pub name: String,
+    /// The assurance level granted for each host.
+    pub hosts: BTreeMap<String, u8>,
+    pub created_at: String,
+    pub expires_at: Option<String>,
+    pub last_used_at: Option<String>,
+    /// The client network from which the app password was last used.
+    pub network: Option<String>,
+}
+
+impl From<&AppPassword> for ExportedAppPassword {
+    fn from(password: &AppPassword) -> Self {
+        let last_use = password.last_use.as_ref();
+        Self {
+            name: password.name.clone(),
+            hosts: password.levels.clone(),
+            created_at: password.created_at.rfc3339(),
+            expires_at: password.expires_at.map(Timestamp::rfc3339),
+            last_used_at: last_use.map(|last_use| last_use.at.rfc3339()),
+            network: last_use.map(|last_use| last_use.network.clone()),
+        }
+    }
+}
+
+#[derive(Clone, Debug, Serialize)]
+pub struct ExportedEvent {
+    pub at: String,
+    pub what: EventKind,
+    pub factor: String,
+    pub network: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub application: Option<String>,
+    /// Why an attempt over RADIUS was refused, such as `wrong_code`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reason: Option<&'static str>,
+}
+
+impl From<Event> for ExportedEvent {
+    fn from(event: Event) -> Self {
+        Self {
+            at: event.at.rfc3339(),
+            what: event.kind,
+            factor: event.factor.to_string(),
+            network: event.source.to_string(),
+            application: event.application,
+            reason: event.refusal.map(RadiusRefusal::name),
+        }
+    }
+}
+
+impl Accounts {
+    /// Returns the stored data of the account except its secrets, and notifies the owner.
+    ///
+    /// # Errors
+    /// Fails if the session has ended or needs a step-up.
+    pub async fn export(&self, context: &SessionContext) -> Result<Export> {
+        let state = self.users.load_session_state(context).await?;
+        let Account { user_name, display_name, created_at, groups, app_passwords, radius_failures, .. } =
+            state.account().ok_or(Refusal::NoSession)?;
+        self.users
+            .update(context, |user, effects| {
+                self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
+                effects.record(user, context, &EMAIL, &AccountChange::Exported)
+            })
+            .await?;
+        let factors = state.enrolled().chain(state.suspended()).map(|factor| ExportedFactor {
+            kind: factor.kind.to_string(),
+            name: factor.name.clone(),
+            added_at: factor.added_at.rfc3339(),
+            last_used_at: factor.last_used_at.map(Timestamp::rfc3339),
+        });
+        let devices = self.devices(&state).await?;
+        let activity = self.activity(context).await?.into_iter().map(ExportedEvent::from);
+        let catalog = self.registry.current().await?;
+        Ok(Export {
+            exported_at: state.now.rfc3339(),
+            address: state.address()?.map(|address| address.to_string()).unwrap_or_default(),
+            user_name: user_name.to_string(),
+            display_name: display_name.clone(),
+            created_at: created_at.rfc3339(),
+            groups: catalog.groups().names(groups),
+            directory: LinkView::of(state.user(), catalog.groups()),
+            factors: factors.collect(),
+            devices: devices.into_iter().map(DeviceView::from).collect(),
+            app_passwords: app_passwords.iter().map(ExportedAppPassword::from).collect(),
+            locked_applications: catalog.locked_names(radius_failures),
+            activity: activity.collect(),
+        })
+    }
+}

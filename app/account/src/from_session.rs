@@ -1,0 +1,117 @@
+//! Converts an anonymous session into an account, in place and in one commit.
+
+use postern_core::assurance;
+use postern_core::engine::Result;
+use postern_core::factor::email_code;
+use postern_core::model::{
+    Account, EmailAddress, FactorId, FactorRecord, Refusal, SessionContext, SessionEntry, Timestamp, User,
+};
+use postern_core::rules::step_up::MAX_PROOF_AGE;
+use postern_identity::email::AccountChange;
+use postern_identity::users::{
+    AuthEvent, SessionState, SignInDevice, SignedIn, address_of, log_result, session_origin,
+};
+
+use super::service::Accounts;
+
+/// A factor enrolled in an anonymous session that can be carried over to a new account.
+#[derive(Clone, Debug)]
+pub struct ClaimableFactor {
+    pub record: FactorRecord,
+    pub verified_at: Option<Timestamp>,
+    /// Whether the factor was verified in the last 10 minutes, which is required to carry it over.
+    pub is_fresh: bool,
+}
+
+impl ClaimableFactor {
+    /// Returns the session's confirmed factors, email first.
+    pub fn list(state: &SessionState) -> Vec<Self> {
+        let claimable = |record: &FactorRecord| {
+            let verified_at = state.verified_at(record.id);
+            Self {
+                record: record.clone(),
+                verified_at,
+                is_fresh: verified_at.is_some_and(|at| state.now <= at + MAX_PROOF_AGE),
+            }
+        };
+        state.enrolled().map(claimable).collect()
+    }
+}
+
+impl Accounts {
+    /// Creates an account from the session's verified email address and `selected` factors. Other factors are removed.
+    ///
+    /// # Errors
+    /// Fails if the email address or a security key is taken, sign-up is closed, or a verification is stale.
+    pub async fn create_from_session(&self, context: &SessionContext, selected: &[FactorId]) -> Result<SignedIn> {
+        let outcome = self.convert_visitor(context, selected).await;
+        log_result(context, &email_code::KIND, AuthEvent::SavedToAccount, outcome)
+    }
+
+    async fn convert_visitor(&self, context: &SessionContext, selected: &[FactorId]) -> Result<SignedIn> {
+        let now = self.backend.now();
+        if context.is_signed_in() {
+            return Err(Refusal::AddressOfAccount.into());
+        }
+        let id = context.session.user;
+        let signed_in_context = self.users.account_context(context, id, now);
+        let device = self.users.new_device(id, &User::default(), &context.browser).await?;
+        let mut tx = self.backend.begin();
+        let address = loop {
+            let mut edit = self.users.edit_own(&mut tx, context).await?;
+            let address = check_fresh(context, &edit.user, selected, now)?;
+            // Checked before `sign_up`, so that somebody who has an account or an invitation is told to sign in.
+            if self.repository.find_by_address(&address, now).await?.is_some() {
+                return Err(Refusal::AddressTaken.into());
+            }
+            let account = self.users.admit(&mut tx, id, &address, context.browser.language).await?;
+            convert_to_account(&mut edit.user, account, &signed_in_context, device, selected, now);
+            edit.effects.record(&edit.user, &signed_in_context, &email_code::KIND, &AccountChange::Created)?;
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await?.is_done() {
+                break address;
+            }
+        };
+        let signed_in = self.users.complete_sign_in(context, &signed_in_context, device, now).await;
+        Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
+    }
+}
+
+/// Returns whether this session verified the factor in the last 10 minutes.
+fn is_fresh(user: &User, context: &SessionContext, id: FactorId, now: Timestamp) -> bool {
+    let proofs = user.proofs(context.session.handle).iter();
+    proofs.filter(|proof| proof.factor == id).any(|proof| now <= proof.at + MAX_PROOF_AGE)
+}
+
+/// Checks that the email address and all selected factors were verified in the last 10 minutes. Returns the address.
+fn check_fresh(context: &SessionContext, user: &User, selected: &[FactorId], now: Timestamp) -> Result<EmailAddress> {
+    let address = address_of(user)?.ok_or(Refusal::NotRecentlyVerified)?;
+    let email = user.find_by_kind(&email_code::KIND).map(|record| record.id);
+    let is_enrolled = |id: &FactorId| user.factor(*id).is_some_and(|factor| factor.confirmed_at.is_some());
+    let is_verified = |id: &FactorId| is_enrolled(id) && is_fresh(user, context, *id, now);
+    let all_fresh = email.iter().chain(selected).all(is_verified);
+    if all_fresh { Ok(address) } else { Err(Refusal::NotRecentlyVerified.into()) }
+}
+
+/// Converts an anonymous user's record into a signed-in account, dropping unselected factors.
+fn convert_to_account(
+    user: &mut User,
+    mut account: Account,
+    signed_in_context: &SessionContext,
+    device: SignInDevice,
+    selected: &[FactorId],
+    now: Timestamp,
+) {
+    let handle = signed_in_context.session.handle;
+    let is_selected = |factor: &FactorRecord| factor.kind == email_code::KIND || selected.contains(&factor.id);
+    let dropped: Vec<FactorId> =
+        user.factors.iter().filter(|factor| !is_selected(factor)).map(|factor| factor.id).collect();
+    for id in dropped {
+        user.remove(id, Some(handle));
+    }
+    let proofs = user.proofs(handle).to_vec();
+    user.add_session(SessionEntry { handle, proofs, origin: Some(session_origin(signed_in_context, device.handle)) });
+    account.renew_device(&signed_in_context.browser.devices, device.id);
+    user.account = Some(account);
+    assurance::record_addition(user, selected, now);
+}

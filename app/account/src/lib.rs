@@ -1,0 +1,62 @@
+//! Account self-service: creation from an anonymous session, management, and reporting unauthorised changes.
+//!
+//! May use `postern-core`, `postern-identity`, `postern-web`, `postern-sign-in`, `postern-sso` and `postern-directory`.
+
+// Leptos view types nest deeper than the default limit.
+#![recursion_limit = "256"]
+#![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
+
+#[macro_use]
+extern crate postern_identity;
+
+mod api;
+mod export;
+mod from_session;
+mod pages;
+pub mod paths;
+mod reports;
+mod service;
+mod suggestion;
+
+use postern_sign_in::factors::webauthn::SecurityKeys;
+use postern_sso::gate::Gate;
+use postern_sso::radius::Radius;
+use postern_web::session::Notes;
+use postern_web::ui::Routes;
+
+pub use export::Export;
+pub use from_session::ClaimableFactor;
+pub use pages::confirm_token::routes as hardware_token_routes;
+pub use pages::invitation::routes as invitation_routes;
+#[cfg(debug_assertions)]
+pub use pages::samples::samples;
+pub use reports::{ReportLinkDetails, Reports, RestoreRequirement};
+pub use service::Accounts;
+pub use suggestion::Suggestion;
+
+translations!();
+
+/// Returns the account pages and `/api/v1/session`. The security page asks `gate` whether to offer app passwords.
+pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, radius: Radius) -> Routes {
+    let users = &accounts.users;
+    Routes::new()
+        .merge_guarded(pages::security::routes())
+        .merge_guarded(pages::activity::routes())
+        .merge_guarded(pages::profile::routes())
+        .merge_guarded(pages::lost_device::routes())
+        .merge(pages::rename_factor::routes())
+        .provide(gate)
+        .provide(SecurityKeys::new(users.clone()))
+        .merge(pages::save_session::routes())
+        .merge(pages::remove_factor::routes())
+        .merge(pages::end_sessions::routes())
+        .merge(pages::change_address::routes())
+        .merge(pages::delete::routes())
+        .merge(pages::language::routes())
+        .merge_guarded(pages::home::routes())
+        .merge_guarded(pages::connect::routes(radius))
+        .merge(pages::add_factor::routes())
+        .provide(accounts.clone())
+        .merge(pages::report::routes(reports, notes))
+        .api(api::routes().with_state(users.clone()))
+}

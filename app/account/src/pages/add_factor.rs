@@ -1,0 +1,306 @@
+//! The card on which an account chooses a sign-in method to add. Four pages show it, for different reasons.
+
+use postern_core::assurance;
+use postern_core::factor::security_key::{self, RegistrationResponse};
+use postern_core::factor::{Factor, totp};
+use postern_core::model::{FactorKind, FactorStrength, Refusal, Timestamp};
+use postern_identity::hardware_tokens::HardwareTokens;
+use postern_identity::i18n::SLOT;
+use postern_identity::users::SessionState;
+use postern_sign_in::factors::recovery::after_setup;
+use postern_sign_in::factors::webauthn::{SecurityKeys, create_passkey_form};
+use postern_web::ui::factor::{FactorCatalog, FactorModule};
+use postern_web::ui::path::{RETURN_PARAMETER, SIGN_OUT};
+use postern_web::ui::prelude::*;
+use postern_web::ui::{return_application, sign_in_first};
+
+use crate::pages::confirm_token::confirmation_url;
+use crate::service::Accounts;
+
+const PAGES: [Page; 4] = [Page::ADD_FACTOR, Page::ADD_PASSKEY, Page::PASSKEY_OFFER, Page::UPCOMING_LEVEL];
+
+pub fn routes() -> Routes {
+    let routes = PAGES.map(|page| {
+        Routes::new()
+            .account_page(page, load_page)
+            .sign_in_steps()
+            .form_at::<CreatePasskey>(form_scope(page), page, &[])
+            .with_summary(async |_: CreatePasskey| Ok(ActionSummary::add_factor(t!("passkey-create"))))
+            .provide(page)
+    });
+    Routes::from_iter(routes)
+}
+
+/// Each page has its own form, so that an error leads back to it.
+fn form_scope(page: Page) -> &'static str {
+    page.path().trim_start_matches('/')
+}
+
+/// Why the card is shown.
+pub(super) enum Reason {
+    /// The portal requires a second factor.
+    Required,
+    /// A recovery link was redeemed.
+    Recovery,
+    /// The application of this name needs a factor that the account lacks.
+    Application(String),
+    /// The application of this name will need it from that time.
+    UpcomingLevel(String, Timestamp),
+    /// The person has just signed in with a code.
+    Offer,
+    /// The person has asked for it, or has accepted an invitation.
+    Choice,
+}
+
+/// The view model of the card.
+pub(super) struct AddFactorCard {
+    pub page: Page,
+    pub reason: Reason,
+    /// The kinds that would do and that the account has room for.
+    pub kinds: Vec<FactorKind>,
+    /// The serial numbers of the hardware tokens that wait for confirmation.
+    pub tokens: Vec<String>,
+    pub address: String,
+    pub has_second_factor: bool,
+    pub has_recovery_codes: bool,
+    /// Whom to ask, if a new key would have to be approved.
+    pub approver: Option<String>,
+    pub flash: FlashMessage,
+}
+
+async fn load_page() -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    let page = expect_context::<Page>();
+    let state = request.state().await?;
+    // The link in a reminder leads here.
+    if state.account().is_none() && query(RETURN_PARAMETER).is_none() {
+        return Ok(sign_in_first(&site(), page, ""));
+    }
+    state.account().ok_or(Refusal::NoSession)?;
+    let Some((reason, minimum)) = find_reason(&accounts, &state, page).await? else {
+        return Ok(Reply::redirect(next_page()));
+    };
+    let catalog = catalog();
+    let count = |kind: FactorKind| state.enrolled().filter(|factor| factor.kind == kind).count();
+    let kinds = catalog.by_recommendation().filter(|it| it.strength() >= minimum && it.can_add(count(it.kind())));
+    let tokens = HardwareTokens::unconfirmed(state.user()).filter(|_| minimum < FactorStrength::Key);
+    let has_key = !assurance::kinds_with_strength(state.user(), FactorStrength::Key).is_empty();
+    // A fresh code is enough to add a key, so no step-up with an approved key will come first.
+    let has_fresh_code =
+        assurance::fresh_strength(state.user(), state.session.handle, state.now) == Some(FactorStrength::Code);
+    let needs_approval = assurance::required_strength(state.user()) == FactorStrength::Key
+        && (has_fresh_code || !has_key)
+        && !state.must_enrol;
+    let card = AddFactorCard {
+        page,
+        reason,
+        kinds: kinds.map(Factor::kind).collect(),
+        tokens: tokens.map(|token| token.serial.clone()).collect(),
+        address: state.account_address()?.to_string(),
+        has_second_factor: state.has_second_factor(),
+        has_recovery_codes: state.recovery_codes_left()?.is_some(),
+        approver: needs_approval.then(contact),
+        flash: request.flash(page).await?.unwrap_or_default(),
+    };
+    let title = card.title();
+    let view = card.view(&catalog, &request.app.origin, state.now);
+    Ok(Reply::page(title, &["local-time.js", "countdown.js", "security-key.js"], view))
+}
+
+/// Returns the reason for a page and the weakest factor that would do, or `None` if the account has what it needs.
+async fn find_reason(
+    accounts: &Accounts,
+    state: &SessionState,
+    page: Page,
+) -> UiResult<Option<(Reason, FactorStrength)>> {
+    let application = return_application().map(|application| application.name);
+    if page == Page::UPCOMING_LEVEL {
+        let levels = accounts.upcoming_levels(state).await?;
+        // Prefer the application that is being opened to the one whose level starts first.
+        let upcoming = levels.into_iter().min_by_key(|(name, _)| Some(name) != application.as_ref());
+        return Ok(upcoming.map(|(name, upcoming)| {
+            let minimum = if upcoming.needs_key() { FactorStrength::Key } else { FactorStrength::Code };
+            (Reason::UpcomingLevel(name, upcoming.from), minimum)
+        }));
+    }
+    // Somebody whom a stricter level concerns is asked once a day, and the offer would be a second time.
+    if page == Page::PASSKEY_OFFER && !accounts.upcoming_levels(state).await?.is_empty() {
+        return Ok(None);
+    }
+    let minimum = if page == Page::ADD_FACTOR { FactorStrength::Code } else { FactorStrength::Key };
+    let has_factor = !assurance::kinds_with_strength(state.user(), minimum).is_empty();
+    let reason = match application {
+        _ if state.must_enrol && state.has_second_factor() => Reason::Recovery,
+        _ if page == Page::PASSKEY_OFFER => return Ok((!has_factor).then_some((Reason::Offer, minimum))),
+        Some(_) if has_factor && !state.must_enrol => return Ok(None),
+        Some(name) => Reason::Application(name),
+        None if state.must_enrol => Reason::Required,
+        None => Reason::Choice,
+    };
+    Ok(Some((reason, minimum)))
+}
+
+#[server(prefix = "/forms", endpoint = "{page}", protocol = HtmlForm)]
+async fn create_passkey(answer: Input) -> UiResult {
+    let (request, Accounts { users, .. }) = context()?;
+    let state = request.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
+    // Authorise before parsing: when a step-up is needed, the client script submits an empty response.
+    users.check_may_add(&request.context, &state)?;
+    let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
+    let key = SecurityKeys::new(users.clone()).finish_registration(&request.context, &answer, None).await?;
+    after_setup(&request, &users, key.id).await
+}
+
+impl AddFactorCard {
+    fn is_for_passkey_only(&self) -> bool {
+        self.kinds == [security_key::KIND]
+    }
+
+    fn title(&self) -> String {
+        match self.reason {
+            Reason::Offer => t!("passkey-offer-heading"),
+            _ if self.has_second_factor && !self.is_for_passkey_only() => t!("add-factor-heading"),
+            _ => t!("passkey-create"),
+        }
+    }
+
+    fn lede(&self) -> AnyView {
+        match (&self.reason, self.is_for_passkey_only()) {
+            (Reason::Recovery, _) => t!("recovery-enrol-intro").into_any(),
+            (Reason::Application(name), true) => t!("add-factor-needed", "passkey", name = name).into_any(),
+            (Reason::Application(name), false) => t!("add-factor-needed", name = name).into_any(),
+            (Reason::UpcomingLevel(name, at), is_passkey) => upcoming_level_text(name, *at, is_passkey),
+            (Reason::Required | Reason::Offer | Reason::Choice, _) => t!("add-factor-intro").into_any(),
+        }
+    }
+
+    pub(super) fn view(self, catalog: &FactorCatalog, origin: &str, now: Timestamp) -> AnyView {
+        let title = self.title();
+        let lede = self.lede();
+        let passkey = create_passkey_form(&self.flash, action::<CreatePasskey>(form_scope(self.page)), origin, now);
+        let passkey_form = self.kinds.contains(&security_key::KIND).then_some(passkey.form);
+        let explanation = match &self.approver {
+            Some(contact) => {
+                view! { <p class="panel">{t!("add-factor-needs-approval", contact = contact)}</p> }.into_any()
+            }
+            None => benefits(),
+        };
+        let others = self.kinds.iter().filter(|kind| **kind != security_key::KIND).filter_map(|kind| catalog.get(kind));
+        let (apps, rare): (Vec<_>, Vec<_>) = others.partition(|module| module.kind() == totp::KIND);
+        let apps: Vec<_> = apps.into_iter().map(|module| begin_button(module, Kind::Outlined)).collect();
+        // Somebody who was handed a token would take "Use an HOTP token" for the way to confirm it.
+        let rare = rare.into_iter().filter(|_| self.tokens.is_empty());
+        let rare: Vec<_> = rare.map(|module| begin_button(module, Kind::Quiet)).collect();
+        let tokens: Vec<_> = self.tokens.iter().map(|serial| token_link(serial, Kind::Outlined)).collect();
+        let footnote = match self.reason {
+            Reason::Offer => Some(t!("passkey-offer-text")),
+            _ => (!self.has_recovery_codes).then(|| t!("add-factor-codes-follow")),
+        };
+        // The application may be meant for another account.
+        let account = matches!(self.reason, Reason::Application(_)).then(|| {
+            view! { <p class="footnote">{with_addresses(&t!("gate-signed-in-as", address = &self.address))}</p> }
+        });
+        let exit = self.exit();
+        view! {
+            <CardPage>
+                <Emblem icon=IconName::Key />
+                <Heading title>{lede}</Heading>
+                {passkey.note}
+                {explanation}
+                <div class="actions">{passkey_form}{apps}{tokens}</div>
+                {footnote.map(|text| view! { <p class="footnote">{text}</p> })}
+                {account}
+                <div class="links">{rare}{exit}</div>
+            </CardPage>
+        }
+        .into_any()
+    }
+
+    /// Returns the way out for somebody who adds nothing.
+    fn exit(&self) -> AnyView {
+        let kind = Kind::Quiet;
+        let label = match self.reason {
+            Reason::Required | Reason::Recovery | Reason::Application(_) => {
+                return view! { <ButtonForm action=SIGN_OUT label=t!("layout-sign-out") kind /> }.into_any();
+            }
+            Reason::Choice if self.has_second_factor => t!("add-factor-cancel"),
+            Reason::Choice | Reason::Offer | Reason::UpcomingLevel(..) => t!("passkey-offer-skip"),
+        };
+        view! { <ButtonLink label href=next_page().path() kind /> }.into_any()
+    }
+}
+
+/// Says from when an application needs a passkey, or any second factor.
+pub(super) fn upcoming_level_text(name: &str, at: Timestamp, needs_passkey: bool) -> AnyView {
+    let sentence = if needs_passkey {
+        t!("add-factor-upcoming", "passkey", name = name, time = SLOT)
+    } else {
+        t!("add-factor-upcoming", name = name, time = SLOT)
+    };
+    embed(&sentence, view! { <Day at /> })
+}
+
+/// Links to the page that confirms an assigned hardware token.
+pub(super) fn token_link(serial: &str, kind: Kind) -> AnyView {
+    let href = confirmation_url(serial);
+    view! { <ButtonLink label=t!("hardware-token-set-up", serial = serial) href kind icon=IconName::Token /> }
+        .into_any()
+}
+
+fn benefits() -> AnyView {
+    let benefits = [t!("passkey-benefit-no-codes"), t!("passkey-benefit-phishing"), t!("passkey-benefit-strongest")];
+    let items = benefits.map(|text| view! { <li><Icon name=IconName::Check />{text}</li> });
+    view! { <ul class="panel benefits">{items}</ul> }.into_any()
+}
+
+fn begin_button(module: &dyn FactorModule, kind: Kind) -> Option<AnyView> {
+    let label = module.account_label().set_up;
+    let icon = module.icon();
+    Some(match module.add_action() {
+        Some(action) if kind == Kind::Quiet => view! { <ButtonForm action label kind /> }.into_any(),
+        Some(action) => view! { <ButtonForm action label kind icon /> }.into_any(),
+        None => {
+            let href = module.page()?.path();
+            view! { <ButtonLink label href kind /> }.into_any()
+        }
+    })
+}
+
+#[cfg(debug_assertions)]
+pub(super) fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    use postern_core::factor::hotp;
+    use postern_core::model::KeyResponseError;
+    use postern_web::ui::samples::at;
+
+    let first = |reason| AddFactorCard {
+        page: Page::ADD_FACTOR,
+        reason,
+        kinds: vec![security_key::KIND, totp::KIND, hotp::KIND],
+        tokens: Vec::new(),
+        address: "ada@example.org".to_owned(),
+        has_second_factor: false,
+        has_recovery_codes: false,
+        approver: None,
+        flash: FlashMessage::default(),
+    };
+    let another = |reason| AddFactorCard { has_second_factor: true, has_recovery_codes: true, ..first(reason) };
+    let passkey = |reason| AddFactorCard { kinds: vec![security_key::KIND], ..another(reason) };
+    let late = Refusal::BadRegistration(KeyResponseError::NoCeremony).into();
+    for (name, card) in [
+        ("first", first(Reason::Choice)),
+        ("required", AddFactorCard { tokens: vec!["TK0001".to_owned()], ..first(Reason::Required) }),
+        ("token-taken-back", AddFactorCard { flash: Refusal::NotEnrolled.into(), ..first(Reason::Required) }),
+        ("recovery", another(Reason::Recovery)),
+        ("another", another(Reason::Choice)),
+        ("for-application", first(Reason::Application("Wiki".to_owned()))),
+        ("passkey-for-application", passkey(Reason::Application("Payroll".to_owned()))),
+        ("passkey-upcoming", passkey(Reason::UpcomingLevel("Payroll".to_owned(), at()))),
+        ("passkey-needs-approval", AddFactorCard { approver: Some("IT".to_owned()), ..passkey(Reason::Choice) }),
+        ("passkey-offer", passkey(Reason::Offer)),
+        ("passkey-offer-late", AddFactorCard { flash: late, ..passkey(Reason::Offer) }),
+    ] {
+        let page = || card.view(&postern_sign_in::factors::built_in(1), "http://localhost:3000", at());
+        samples.add(format!("add-{name}"), Page::ADD_FACTOR, page);
+    }
+}

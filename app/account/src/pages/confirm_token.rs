@@ -1,0 +1,100 @@
+//! `/account/hardware-token`: confirms a hardware token that an operator has assigned.
+
+use postern_core::engine::UseCaseError;
+use postern_core::model::{Hint, Refusal, Timestamp};
+use postern_identity::hardware_tokens::HardwareTokens;
+use postern_identity::i18n::Message;
+use postern_sign_in::factors::recovery::after_setup;
+use postern_web::ui::prelude::*;
+
+use crate::paths;
+
+const PAGE: Page = paths::CONFIRM_TOKEN;
+
+/// Returns the page on which people confirm their hardware tokens.
+pub fn routes(tokens: HardwareTokens) -> Routes {
+    Routes::new()
+        .account_page(PAGE, load_page)
+        .sign_in_steps()
+        .form::<Confirm>(PAGE, &[field!(Confirm.serial)])
+        .with_summary(summarize)
+        .provide(tokens)
+}
+
+/// Returns the URL of the page that confirms the token with this serial number.
+pub fn confirmation_url(serial: &str) -> String {
+    let query = url::form_urlencoded::Serializer::new(String::new()).append_pair("id", serial).finish();
+    format!("{PAGE}?{query}")
+}
+
+async fn load_page() -> UiResult {
+    let request = request()?;
+    let state = request.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let wanted = query("id").or_else(|| flash.echoed(field!(Confirm.serial)).map(str::to_owned));
+    let tokens = HardwareTokens::unconfirmed(state.user());
+    let Some(token) = tokens.min_by_key(|token| Some(&token.serial) != wanted.as_ref()) else {
+        return Ok(Reply::redirect(next_page()));
+    };
+    let page = view! { <ConfirmTokenPage serial=token.serial.clone() flash now=state.now /> };
+    Ok(Reply::page(t!("hardware-token-heading"), &["countdown.js"], page))
+}
+
+#[server(prefix = "/forms", endpoint = "account/hardware-token", protocol = HtmlForm)]
+async fn confirm(serial: Input, code: Input, next_code: Input) -> UiResult {
+    let (request, tokens) = context::<HardwareTokens>()?;
+    match tokens.confirm(&request.context, serial.text(), &code.code()?, &next_code.code()?).await {
+        Ok(factor) => after_setup(&request, &tokens.users, factor).await,
+        // The token was taken back, so its page is gone.
+        Err(UseCaseError::Refused(refusal @ Refusal::NotEnrolled)) => Ok(Reply::flash(refusal, Page::ADD_FACTOR)),
+        Err(error) => Err(error.into()),
+    }
+}
+
+async fn summarize(form: Confirm) -> UiResult<ActionSummary> {
+    Ok(ActionSummary::add_factor(t!("hardware-token-set-up", serial = form.serial.text())))
+}
+
+#[component]
+fn ConfirmTokenPage(serial: String, flash: FlashMessage, now: Timestamp) -> impl IntoView {
+    let note = flash.refusal().map(|refusal| describe(refusal, now, &TokenWording));
+    let refused = flash.refusal().is_some_and(Refusal::is_input_error);
+    let lede = t!("hardware-token-intro", serial = &serial);
+    view! {
+        <CardPage>
+            <Emblem icon=IconName::Token />
+            <Heading title=t!("hardware-token-heading") lede />
+            {note.map(|note| view! { <Note note /> })}
+            <Card>
+                <PostForm once=true action=Confirm::PATH class="stack">
+                    <input type="hidden" name=field!(Confirm.serial) value=serial />
+                    <CodeField label=t!("hardware-token-first-code") refused />
+                    <CodeField label=t!("hardware-token-next-code") id="next-code" name=field!(Confirm.next_code) refused />
+                    <div class="actions">
+                        <Submit label=t!("hardware-token-confirm") />
+                        <ButtonLink label=t!("add-factor-other") href=Page::ADD_FACTOR.path() kind=Kind::Quiet />
+                    </div>
+                </PostForm>
+            </Card>
+        </CardPage>
+    }
+}
+
+struct TokenWording;
+
+impl Wording for TokenWording {
+    fn wrong(&self, _: Option<&Hint>) -> Message {
+        message!("hardware-token-wrong")
+    }
+}
+
+#[cfg(debug_assertions)]
+pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    let wrong = Refusal::Wrong { next: postern_core::model::NextAttempt::Left(1), hint: None };
+    for (name, flash) in [("new", FlashMessage::default()), ("wrong", wrong.into())] {
+        let page =
+            || view! { <ConfirmTokenPage serial="TK0001".to_owned() flash now=postern_web::ui::samples::at() /> };
+        samples.add(format!("hardware-token-{name}"), PAGE, page);
+    }
+}

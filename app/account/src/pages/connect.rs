@@ -1,0 +1,200 @@
+//! `/account/connect`: how to connect to an application that uses RADIUS, and what stands in the way.
+
+use postern_core::factor::email_code;
+use postern_core::model::Refusal;
+use postern_identity::applications::{AccessVerdict, ApplicationVerdict};
+use postern_identity::users::SessionState;
+use postern_sso::radius::Radius;
+use postern_web::ui::prelude::*;
+use postern_web::ui::{Destination, RefusedForm, ReturnAddress, handle_refusal};
+
+use super::flash::{AccountOutcome, flash_note};
+use crate::paths;
+use crate::service::Accounts;
+
+const PAGE: Page = paths::CONNECT;
+
+pub fn routes(radius: Radius) -> GuardedRoutes {
+    Routes::new()
+        .account_page(PAGE, load_page)
+        .form::<UnlockApplication>(PAGE, &[field!(UnlockApplication.id)])
+        .with_summary(summarize)
+        .provide(radius)
+        .require_enrolment()
+}
+
+/// Returns the URL of the page for the application with this id.
+pub(super) fn url(id: &str) -> String {
+    PAGE.with_query(&id_query(id))
+}
+
+fn id_query(id: &str) -> String {
+    url::form_urlencoded::Serializer::new(String::new()).append_pair("id", id).finish()
+}
+
+/// The view model of the page.
+struct Connect {
+    application: ApplicationVerdict,
+    user_name: String,
+    note: Option<NoteView>,
+    /// Where an authenticator app is added, with a return address.
+    add_app_url: String,
+}
+
+async fn load_page() -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    let state = request.state().await?;
+    let account = state.account().ok_or(Refusal::NoSession)?;
+    let Some(application) = find_application(&accounts, &state, &query("id").unwrap_or_default()).await? else {
+        return Ok(Reply::redirect(Page::ACCOUNT));
+    };
+    if application.access == AccessVerdict::MailboxNotVerified && query("with").is_some() {
+        return ask_for_email_code(&request, &application).await;
+    }
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let codes_left = state.recovery_codes_left()?.map_or(0, |(left, _)| left);
+    let back = ReturnAddress::new(&request.app, Destination::PageWithQuery(PAGE, id_query(&application.id)))?;
+    let title = t!("connect-heading", name = &application.name);
+    let connect = Connect {
+        application,
+        user_name: account.user_name.to_string(),
+        note: flash_note(&flash, codes_left, state.now),
+        add_app_url: back.append_to(Page::ADD_APP.path()),
+    };
+    Ok(Reply::page(title, &["local-time.js", "countdown.js"], view! { <ConnectPage connect /> }))
+}
+
+/// Returns `None` unless the application uses RADIUS and is meant for the account.
+async fn find_application(accounts: &Accounts, state: &SessionState, id: &str) -> UiResult<Option<ApplicationVerdict>> {
+    let applications = accounts.applications(state).await?;
+    Ok(applications.into_iter().find(|application| application.uses_radius && application.id == id))
+}
+
+/// Redirects to a step-up that accepts only an email code, and then returns here.
+async fn ask_for_email_code(request: &RequestContext, application: &ApplicationVerdict) -> UiResult {
+    let summary = ActionSummary::new(t!("connect-mailbox", "text"), t!("connect-mailbox", "action"));
+    let form = RefusedForm {
+        query: id_query(&application.id),
+        summary: Some(summary),
+        ..RefusedForm::for_page(PAGE, Vec::new())
+    };
+    let step_up = Refusal::StepUp { with: vec![email_code::KIND] };
+    Ok(handle_refusal(request, form, step_up.into()).await?)
+}
+
+#[server(prefix = "/forms", endpoint = "account/unlock-application", protocol = HtmlForm)]
+async fn unlock_application(id: Input) -> UiResult {
+    let (request, radius) = context::<Radius>()?;
+    let reply = match radius.unlock(&request.context, id.text()).await? {
+        Some(name) => AccountOutcome::ApplicationUnlocked(name).redirect(),
+        None => Reply::redirect(PAGE),
+    };
+    Ok(reply.for_id(id.text()))
+}
+
+async fn summarize(form: UnlockApplication) -> UiResult<ActionSummary> {
+    let (request, accounts) = context::<Accounts>()?;
+    let state = request.state().await?;
+    let application = find_application(&accounts, &state, form.id.text()).await?;
+    let name = application.map(|application| application.name).unwrap_or_default();
+    let summary = ActionSummary::new(t!("step-up-intro-unlock-application"), t!("connect-locked", "action"));
+    Ok(summary.detail(t!("connect-application"), name))
+}
+
+#[component]
+fn ConnectPage(connect: Connect) -> impl IntoView {
+    let Connect { application, user_name, note, add_app_url } = connect;
+    let obstacle = obstacle(&application, add_app_url);
+    let ApplicationVerdict { name, description, url, .. } = application;
+    let content = obstacle.unwrap_or_else(|| instructions(user_name, url));
+    view! {
+        <CardPage>
+            <Emblem icon=IconName::Terminal />
+            <Heading title=t!("connect-heading", name = name) lede=description.unwrap_or_else(|| t!("connect-intro")) />
+            {note.map(|note| view! { <Note note /> })}
+            <Card>
+                {content}
+                <div class="actions">
+                    <ButtonLink label=t!("connect-refused", "action") href=Page::ACTIVITY.path() kind=Kind::Outlined />
+                    <ButtonLink label=t!("applications-heading") href=Page::ACCOUNT.path() kind=Kind::Quiet />
+                </div>
+            </Card>
+        </CardPage>
+    }
+}
+
+fn instructions(user_name: String, url: Option<String>) -> AnyView {
+    let link = url.map(|url| {
+        let href = url.clone();
+        view! { <Fact name=t!("connect-link")><a href=href>{url}</a></Fact> }
+    });
+    view! {
+        <Facts>
+            <Fact name=t!("account-user-name")><code>{user_name}</code></Fact>
+            {link}
+        </Facts>
+        <p>{t!("connect-code")}</p>
+        <p class="quiet">{t!("connect-refused")}</p>
+    }
+    .into_any()
+}
+
+/// Explains why every code would be refused, and offers the remedy.
+fn obstacle(application: &ApplicationVerdict, add_app_url: String) -> Option<AnyView> {
+    let (title, text, action) = match application.access {
+        AccessVerdict::Locked => {
+            let label = t!("connect-locked", "action");
+            let hidden = vec![(field!(UnlockApplication.id), application.id.clone())];
+            let action = view! { <ButtonForm once=true action=UnlockApplication::PATH label hidden /> };
+            (t!("connect-locked"), t!("connect-locked", "text"), action.into_any())
+        }
+        AccessVerdict::NoAuthenticator => {
+            let action = view! { <ButtonLink label=t!("connect-no-app", "action") href=add_app_url /> };
+            (t!("connect-no-app"), t!("connect-no-app", "text"), action.into_any())
+        }
+        AccessVerdict::MailboxNotVerified => {
+            let href = format!("{}&with={}", url(&application.id), email_code::KIND);
+            let action = view! { <ButtonLink label=t!("connect-mailbox", "action") href /> };
+            (t!("connect-mailbox"), t!("connect-mailbox", "text"), action.into_any())
+        }
+        _ => return None,
+    };
+    Some(view! { <h2>{title}</h2><p>{text}</p><div class="actions">{action}</div> }.into_any())
+}
+
+#[cfg(debug_assertions)]
+pub(super) fn sample_application(access: AccessVerdict) -> ApplicationVerdict {
+    ApplicationVerdict {
+        id: "vpn".to_owned(),
+        name: "VPN".to_owned(),
+        description: None,
+        url: None,
+        uses_radius: true,
+        access,
+        needs_factor_by: None,
+    }
+}
+
+#[cfg(debug_assertions)]
+pub(super) fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    let described = ApplicationVerdict {
+        description: Some("The office network".to_owned()),
+        url: Some("https://wiki.example.org/vpn".to_owned()),
+        ..sample_application(AccessVerdict::Allowed { level: 2 })
+    };
+    let unlocked = FlashMessage::custom(&AccountOutcome::ApplicationUnlocked("VPN".to_owned()));
+    for (name, application, flash) in [
+        ("usual", described, FlashMessage::default()),
+        ("no-app", sample_application(AccessVerdict::NoAuthenticator), FlashMessage::default()),
+        ("mailbox", sample_application(AccessVerdict::MailboxNotVerified), FlashMessage::default()),
+        ("locked", sample_application(AccessVerdict::Locked), FlashMessage::default()),
+        ("unlocked", sample_application(AccessVerdict::Allowed { level: 2 }), unlocked),
+    ] {
+        samples.add(format!("connect-{name}"), PAGE, || {
+            let note = flash_note(&flash, 10, postern_web::ui::samples::at());
+            let add_app_url = Page::ADD_APP.to_string();
+            let connect = Connect { application, user_name: "ada".to_owned(), note, add_app_url };
+            view! { <ConnectPage connect /> }
+        });
+    }
+}

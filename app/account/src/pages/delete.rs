@@ -1,0 +1,116 @@
+//! `/account/delete`: deletes the account after the user confirms by entering their email address.
+
+use postern_core::model::Timestamp;
+use postern_identity::i18n::Message;
+use postern_web::session::address_cookie;
+use postern_web::ui::prelude::*;
+
+use super::flash::redirect_if_factor_missing;
+use super::profile::ExportData;
+use crate::paths;
+use crate::service::Accounts;
+
+const PAGE: Page = paths::DELETE_ACCOUNT;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .account_page(PAGE, load_page)
+        .form::<Delete>(PAGE, &[field!(Delete.address), field!(Delete.release)])
+        .with_summary(summarize)
+}
+
+async fn load_page() -> UiResult {
+    let request = request()?;
+    let state = request.state().await?;
+    let address = state.account_address()?.to_string();
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let page = view! { <DeletePage address is_reserved=state.has_second_factor() flash now=state.now /> };
+    Ok(Reply::page(t!("delete-account-title"), &[], page))
+}
+
+#[server(prefix = "/forms", endpoint = "account/delete", protocol = HtmlForm)]
+async fn delete(address: Input, release: Input) -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    if let Err(error) = accounts.delete(&request.context, address.required()?, release.is_checked()).await {
+        return redirect_if_factor_missing(error);
+    }
+    request.replace_with_visitor_session().await?;
+    let forget_address = address_cookie::removal(request.app.is_https()).to_string();
+    Ok(Reply::done(Outcome::AccountDeleted, Page::SIGN_IN)
+        .header(http::header::SET_COOKIE, forget_address)
+        .signed_out())
+}
+
+async fn summarize(form: Delete) -> UiResult<ActionSummary> {
+    let release = if form.release.is_checked() { t!("step-up-yes") } else { String::new() };
+    let summary = ActionSummary::new(t!("step-up-intro-delete-account"), t!("step-up-submit-delete-account"));
+    Ok(summary
+        .detail(t!("account-address"), form.address.text())
+        .detail(t!("recovery-release-own"), release)
+        .destructive())
+}
+
+/// If `is_reserved`, the email address stays blocked for sign-up after deletion unless the user releases it.
+#[component]
+pub(super) fn DeletePage(address: String, is_reserved: bool, flash: FlashMessage, now: Timestamp) -> impl IntoView {
+    let note = flash.refusal().map(|refusal| describe(refusal, now, &DeleteWording));
+    let entered_address = flash.echoed(field!(Delete.address)).unwrap_or_default().to_owned();
+    let deleted_items = [
+        t!("delete-account-deletes-factors"),
+        t!("delete-account-deletes-sessions"),
+        t!("delete-account-deletes-activity"),
+        t!("delete-account-deletes-address"),
+    ]
+    .map(|text| view! { <li>{text}</li> })
+    .collect_view();
+    let release = is_reserved.then(|| {
+        view! {
+            <label class="tick">
+                <input type="checkbox" name=field!(Delete.release) value="yes" />
+                <span class="tick-words">
+                    <span>{t!("recovery-release-own")}</span>
+                    <span class="quiet small">{t!("recovery-release-text")}</span>
+                </span>
+            </label>
+        }
+    });
+    let refused = note.is_some();
+    view! {
+        <CardPage>
+            <Heading title=t!("delete-account-heading") lede=t!("delete-account-intro") />
+            {note.map(|note| view! { <Note note /> })}
+            <Card>
+                <h2>{t!("delete-account-deleted-data-title")}</h2>
+                <ul class="points">{deleted_items}</ul>
+                <ButtonForm action=ExportData::PATH label=t!("delete-account-export-first") kind=Kind::Outlined />
+                <PostForm once=true action=Delete::PATH class="aside">
+                    {release}
+                    <TextField
+                        label=t!("delete-account-type-address", address = &address)
+                        name=field!(Delete.address)
+                        value=entered_address
+                        autocomplete="off"
+                        inputmode="email"
+                        refused=refused
+                        autofocus=refused
+                    >
+                        <Submit label=t!("delete-account-delete") kind=Kind::Danger />
+                    </TextField>
+                </PostForm>
+            </Card>
+            <p class="footnote"><a href=Page::PROFILE.path()>{t!("delete-account-back")}</a></p>
+        </CardPage>
+    }
+}
+
+struct DeleteWording;
+
+impl Wording for DeleteWording {
+    fn missing(&self) -> Message {
+        message!("delete-account-missing")
+    }
+
+    fn not_confirmed(&self) -> Message {
+        message!("delete-account-other-address")
+    }
+}

@@ -1,0 +1,59 @@
+//! `/account/sessions`: confirms ending all other sessions.
+
+use postern_core::assurance;
+use postern_core::model::Refusal;
+use postern_web::ui::prelude::*;
+
+use super::flash::AccountOutcome;
+use crate::paths;
+use crate::service::Accounts;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .account_page(paths::END_SESSIONS, load_page)
+        .form::<EndOthers>(Page::SECURITY, &[])
+        .with_summary(summarize)
+}
+
+async fn load_page() -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    let state = request.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
+    let others = accounts.devices(&state).await?.len().saturating_sub(1);
+    let has_admin_tokens = assurance::valid_admin_tokens(state.user(), state.now).next().is_some();
+    Ok(Reply::page(t!("end-sessions-title"), &[], view! { <EndSessionsPage others has_admin_tokens /> }))
+}
+
+#[server(prefix = "/forms", endpoint = "account/end-others", protocol = HtmlForm)]
+async fn end_others() -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    accounts.end_other_sessions(&request.context).await?;
+    Ok(AccountOutcome::OtherSessionsEnded.redirect())
+}
+
+async fn summarize(_: EndOthers) -> UiResult<ActionSummary> {
+    let state = request()?.state().await?;
+    let tokens: Vec<_> = assurance::valid_admin_tokens(state.user(), state.now).map(|it| it.name.as_str()).collect();
+    let summary = ActionSummary::new(t!("step-up-intro-end-other-sessions"), t!("step-up-submit-end-other-sessions"));
+    Ok(summary.detail(t!("step-up-revoked-tokens"), tokens.join(", ")))
+}
+
+#[component]
+pub(super) fn EndSessionsPage(others: usize, #[prop(optional)] has_admin_tokens: bool) -> impl IntoView {
+    view! {
+        <CardPage>
+            <Emblem icon=IconName::Laptop />
+            <Heading title=t!("end-sessions-heading") lede=t!("end-sessions-intro", count = others) />
+            <Card>
+                {(others > 0).then(|| view! { <p>{t!("end-sessions-consequence")}</p> })}
+                // This also concerns browsers that have signed out, so it is offered without other sessions too.
+                <p>{t!("end-sessions-forgets")}</p>
+                {has_admin_tokens.then(|| view! { <p><strong>{t!("end-sessions-admin-tokens")}</strong></p> })}
+                <div class="actions">
+                    <ButtonForm once=true action=EndOthers::PATH label=t!("end-sessions-end") />
+                    <ButtonLink label=t!("end-sessions-back") href=Page::SECURITY.path() kind=Kind::Quiet />
+                </div>
+            </Card>
+        </CardPage>
+    }
+}

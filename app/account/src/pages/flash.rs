@@ -1,0 +1,107 @@
+//! The flash messages of the account pages.
+
+use postern_core::engine::UseCaseError;
+use postern_core::model::{FactorId, Refusal, Timestamp};
+use postern_identity::i18n::Message;
+use postern_web::ui::ReturnAddress;
+use postern_web::ui::prelude::*;
+use serde::{Deserialize, Serialize};
+
+use crate::paths;
+
+/// Results of the account forms. Other features use [`Outcome`].
+#[derive(Serialize, Deserialize)]
+pub(super) enum AccountOutcome {
+    NameChanged,
+    FactorRenamed,
+    FactorRemoved(String),
+    KeyApproved,
+    /// A key was verified in order to see its fingerprint.
+    KeyVerified(FactorId),
+    /// No key that waits for approval has the fingerprint that was entered.
+    UnknownFingerprint,
+    SessionEnded,
+    OtherSessionsEnded,
+    TrustRevoked,
+    AppPasswordRemoved,
+    AddressChanged(String),
+    AddressReleased,
+    /// Holds the name of the application.
+    ApplicationUnlocked(String),
+}
+
+impl AccountOutcome {
+    /// Redirects to the page that reports the outcome.
+    pub(super) fn redirect(self) -> Reply {
+        let page = match self {
+            Self::NameChanged | Self::AddressChanged(_) | Self::AddressReleased => Page::PROFILE,
+            Self::ApplicationUnlocked(_) => paths::CONNECT,
+            _ => starting_page(),
+        };
+        let is_error = matches!(self, Self::UnknownFingerprint);
+        Reply::flash(if is_error { FlashMessage::custom_error(&self) } else { FlashMessage::custom(&self) }, page)
+    }
+
+    fn note(self) -> NoteView {
+        NoteView::done(match self {
+            Self::UnknownFingerprint => return NoteView::refused(message!("recovery-unknown-fingerprint")),
+            Self::NameChanged => message!("account-name-changed"),
+            Self::FactorRenamed => message!("account-renamed"),
+            Self::FactorRemoved(name) => {
+                Message::new(t!("account-factor-removed", name = name), t!("account-factor-removed", "text"))
+            }
+            Self::KeyApproved => message!("recovery-approved"),
+            Self::KeyVerified(_) => message!("security-key-verified"),
+            Self::SessionEnded => message!("account-session-ended"),
+            Self::OtherSessionsEnded => message!("account-others-ended"),
+            Self::TrustRevoked => message!("account-trust-ended"),
+            Self::AppPasswordRemoved => message!("app-password-removed"),
+            Self::AddressChanged(address) => {
+                Message::new(t!("account-address-changed", address = address), t!("account-address-changed", "text"))
+            }
+            Self::AddressReleased => message!("recovery-address-released"),
+            Self::ApplicationUnlocked(name) => {
+                Message::new(t!("connect-unlocked", name = name), t!("connect-unlocked", "text"))
+            }
+        })
+    }
+}
+
+/// Returns the page on which a change to factors or devices began.
+pub(super) fn starting_page() -> Page {
+    let page = ReturnAddress::current().map(|address| address.page());
+    page.filter(|page| *page == Page::LOST_DEVICE).unwrap_or(Page::SECURITY)
+}
+
+/// Converts a flash message into the banner shown on an account page.
+pub(super) fn flash_note(flash: &FlashMessage, codes_left: usize, now: Timestamp) -> Option<NoteView> {
+    if let Some(refusal) = flash.refusal() {
+        return Some(describe(refusal, now, &DefaultWording));
+    }
+    Some(NoteView::done(match flash.outcome() {
+        Some(Outcome::AccountCreated) => message!("account-account-created"),
+        Some(Outcome::AlreadySignedIn) => message!("account-already-signed-in"),
+        Some(Outcome::SteppedUp | Outcome::SubmitAgain) => message!("step-up-confirmed"),
+        Some(Outcome::CodesRenewed) => message!("account-codes-renewed"),
+        Some(Outcome::FactorResynced) => message!("hotp-in-sync"),
+        Some(Outcome::FactorAdded) => {
+            let name = flash.echoed("name").unwrap_or_default();
+            Message::new(t!("account-factor-added", name = name), t!("account-factor-added", "text"))
+        }
+        Some(Outcome::RecoveryUsed) => {
+            let text = t!("account-recovery-used", "text", count = codes_left);
+            return Some(NoteView::wait(Message::new(t!("account-recovery-used"), text)));
+        }
+        _ => return flash.get().map(AccountOutcome::note),
+    }))
+}
+
+/// Redirects missing-factor errors to a page on which a factor can be added. Other errors are propagated.
+pub(super) fn redirect_if_factor_missing(error: UseCaseError) -> UiResult {
+    match error {
+        UseCaseError::Refused(
+            refusal @ (Refusal::ApprovedKeyNeeded | Refusal::SecondFactorNeeded | Refusal::LastUsableFactor),
+        ) => Ok(Reply::flash(refusal, starting_page())),
+        error => Err(error.into()),
+    }
+}

@@ -1,0 +1,221 @@
+//! `/account`: the person's applications as tiles, below at most one suggestion.
+
+use postern_core::model::{FactorStrength, Refusal};
+use postern_identity::applications::{AccessVerdict, ApplicationVerdict};
+use postern_identity::i18n::support_contact;
+use postern_sign_in::factors::webauthn::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys, SecurityKeys};
+use postern_web::ui::path::NEW_RECOVERY_CODES;
+use postern_web::ui::prelude::*;
+use postern_web::ui::tools;
+
+use super::add_factor::{token_link, upcoming_level_text};
+use super::connect;
+use super::flash::flash_note;
+use crate::service::Accounts;
+use crate::suggestion::Suggestion;
+
+const PAGE: Page = Page::ACCOUNT;
+
+pub fn routes() -> GuardedRoutes {
+    Routes::new().account_page(PAGE, load_page).sign_in_steps().form::<DismissSuggestion>(PAGE, &[]).require_enrolment()
+}
+
+/// The view model of the page.
+#[derive(Default)]
+struct Home {
+    note: Option<NoteView>,
+    suggestion: Option<Suggestion>,
+    applications: Vec<ApplicationVerdict>,
+    /// Whether the account has a key that waits for approval, so that adding another would not help.
+    has_unapproved_key: bool,
+    tools: Vec<Link>,
+    support: Option<String>,
+    passkeys: Option<PasskeyDetails>,
+}
+
+async fn load_page() -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    let state = request.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
+    let site = &request.app;
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let codes_left = state.recovery_codes_left()?.map_or(0, |(left, _)| left);
+    let applications = accounts.applications(&state).await?;
+    let home = Home {
+        note: flash_note(&flash, codes_left, state.now),
+        suggestion: accounts.suggestion(&state, &applications).await?,
+        applications,
+        has_unapproved_key: state.enrolled().any(|factor| factor.provenance.needs_approval),
+        tools: tools(site.features(), site.walkthrough(), true),
+        support: site.support.clone(),
+        passkeys: SecurityKeys::new(accounts.users.clone()).passkey_details(&state)?,
+    };
+    let scripts = ["local-time.js", "countdown.js", PASSKEYS_SCRIPT];
+    Ok(Reply::page(t!("applications-heading"), &scripts, view! { <HomePage home /> }))
+}
+
+#[server(prefix = "/forms", endpoint = "account/dismiss-suggestion", protocol = HtmlForm)]
+async fn dismiss_suggestion() -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    accounts.dismiss_passkey_suggestion(&request.context).await?;
+    Ok(Reply::redirect(PAGE))
+}
+
+#[component]
+fn HomePage(home: Home) -> impl IntoView {
+    let Home { note, suggestion, applications, has_unapproved_key, tools, support, passkeys } = home;
+    let tiles = if applications.is_empty() {
+        let text = t!("applications-none", "text", contact = support_contact(support.as_deref()));
+        view! { <Card class="empty"><h2>{t!("applications-none")}</h2><p class="quiet">{text}</p></Card> }.into_any()
+    } else {
+        let tiles = applications.into_iter().map(|application| tile(application, has_unapproved_key));
+        view! { <ul class="tiles">{tiles.collect_view()}</ul> }.into_any()
+    };
+    let tools = (!tools.is_empty()).then(|| {
+        let links = tools.into_iter().map(|Link { label, path }| view! { <li><a href=path>{label}</a></li> });
+        view! { <section class="tools"><h2>{t!("applications-tools")}</h2><ul>{links.collect_view()}</ul></section> }
+    });
+    view! {
+        <SingleColumn class="wide">
+            <Heading title=t!("applications-heading") />
+            {note.map(|note| view! { <Note note /> })}
+            {suggestion.map(nudge)}
+            {tiles}
+            {tools}
+            <Passkeys details=passkeys />
+        </SingleColumn>
+    }
+}
+
+/// Links to an application, to the page that says how to connect to it, or to one that adds what the account lacks.
+fn tile(application: ApplicationVerdict, has_unapproved_key: bool) -> AnyView {
+    let ApplicationVerdict { id, name, description, url, uses_radius, access, .. } = application;
+    let (href, icon, description) = match url {
+        Some(url) if !uses_radius => (url, IconName::ArrowUpRight, description),
+        _ => (connect::url(&id), IconName::ChevronRight, description.or_else(|| Some(t!("connect-tile")))),
+    };
+    let obstacle = match access {
+        AccessVerdict::LevelTooLow { level, .. } if level < FactorStrength::Key.level() => {
+            Some((t!("applications-needs"), Page::ADD_FACTOR.to_string()))
+        }
+        AccessVerdict::LevelTooLow { .. } if has_unapproved_key => {
+            Some((t!("applications-needs", "approval"), Page::SECURITY.to_string()))
+        }
+        AccessVerdict::LevelTooLow { .. } => Some((t!("applications-needs", "passkey"), Page::ADD_PASSKEY.to_string())),
+        AccessVerdict::NoAuthenticator => Some((t!("connect-no-app", "tile"), href.clone())),
+        AccessVerdict::Locked => Some((t!("connect-locked", "tile"), href.clone())),
+        // Other applications ask for the email code on the way.
+        AccessVerdict::MailboxNotVerified if uses_radius => Some((t!("connect-mailbox", "tile"), href.clone())),
+        _ => None,
+    };
+    let is_locked = obstacle.is_some();
+    let (href, caption) = match obstacle {
+        Some((text, href)) => (href, Some(view! { <Icon name=IconName::Key />{text} }.into_any())),
+        None => (href, description.map(IntoAny::into_any)),
+    };
+    view! {
+        <li>
+            <a class="tile" class:locked=is_locked href=href>
+                <Monogram name=name.clone() />
+                <span class="tile-words">
+                    <span class="tile-name">{name}</span>
+                    {caption.map(|caption| view! { <span class="tile-small">{caption}</span> })}
+                </span>
+                {(!is_locked).then(|| view! { <Icon name=icon /> })}
+            </a>
+        </li>
+    }
+    .into_any()
+}
+
+fn nudge(suggestion: Suggestion) -> AnyView {
+    let link = |label: String, page: Page| view! { <ButtonLink label href=page.path() /> }.into_any();
+    let (icon, title, text, actions) = match suggestion {
+        Suggestion::ReviewSuspended => {
+            let action = link(t!("suggest-review", "action"), Page::SECURITY);
+            (IconName::Alert, t!("suggest-review"), t!("suggest-review", "text").into_any(), action)
+        }
+        Suggestion::ConfirmToken { serial } => {
+            let action = token_link(&serial, Kind::Filled);
+            (IconName::Token, t!("suggest-token"), t!("suggest-token", "text").into_any(), action)
+        }
+        Suggestion::MeetUpcomingLevel { application, upcoming } => {
+            let text = upcoming_level_text(&application, upcoming.from, upcoming.needs_key());
+            let action = link(t!("passkey-create"), Page::UPCOMING_LEVEL);
+            (IconName::Key, t!("suggest-upcoming", name = application), text, action)
+        }
+        Suggestion::AddSecondFactor => {
+            let action = link(t!("add-factor-heading"), Page::ADD_FACTOR);
+            (IconName::ShieldCheck, t!("suggest-factor"), t!("suggest-factor", "text").into_any(), action)
+        }
+        Suggestion::GetRecoveryCodes { left } => {
+            let text = if left == 0 { t!("suggest-codes", "text") } else { t!("suggest-codes", "few") };
+            let label = t!("suggest-codes", "action");
+            let action = view! { <ButtonForm once=true action=NEW_RECOVERY_CODES label /> };
+            (IconName::FileText, t!("suggest-codes"), text.into_any(), action.into_any())
+        }
+        Suggestion::ConfirmAddress { address } => {
+            let text = with_addresses(&t!("suggest-address", "text", address = address));
+            (IconName::Mail, t!("suggest-address"), text, link(t!("suggest-address", "action"), Page::PROFILE))
+        }
+        Suggestion::AddPasskey { needed_by } => {
+            let text = match needed_by {
+                Some(name) => t!("suggest-passkey", "application", name = name),
+                None => t!("suggest-passkey", "text"),
+            };
+            let label = t!("passkey-offer-skip");
+            let dismiss = view! { <ButtonForm once=true action=DismissSuggestion::PATH label kind=Kind::Quiet /> };
+            let actions = (dismiss, link(t!("passkey-create"), Page::ADD_PASSKEY)).into_any();
+            (IconName::Key, t!("suggest-passkey"), text.into_any(), actions)
+        }
+    };
+    view! {
+        <section class="nudge">
+            <Emblem icon />
+            <div class="nudge-words"><h2>{title}</h2><p class="quiet">{text}</p></div>
+            <div class="actions">{actions}</div>
+        </section>
+    }
+    .into_any()
+}
+
+#[cfg(debug_assertions)]
+pub(super) fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    use postern_identity::applications::UpcomingLevel;
+
+    let application = |name: &str, description: &str, access| ApplicationVerdict {
+        id: name.to_lowercase(),
+        name: name.to_owned(),
+        description: Some(description.to_owned()),
+        url: Some(format!("https://{}.example.org/", name.to_lowercase())),
+        uses_radius: false,
+        access,
+        needs_factor_by: None,
+    };
+    let applications = vec![
+        application("Payroll", "Salaries", AccessVerdict::LevelTooLow { level: 3, reachable: 2 }),
+        application("Wiki", "Handbook", AccessVerdict::Allowed { level: 2 }),
+    ];
+    let upcoming = UpcomingLevel { level: 3, from: postern_web::ui::samples::at() };
+    for (name, suggestion) in [
+        ("passkey", Suggestion::AddPasskey { needed_by: Some("Payroll".to_owned()) }),
+        ("factor", Suggestion::AddSecondFactor),
+        ("codes", Suggestion::GetRecoveryCodes { left: 2 }),
+        ("address", Suggestion::ConfirmAddress { address: "ada.king@example.org".to_owned() }),
+        ("suspended", Suggestion::ReviewSuspended),
+        ("token", Suggestion::ConfirmToken { serial: "TK0001".to_owned() }),
+        ("upcoming", Suggestion::MeetUpcomingLevel { application: "Wiki".to_owned(), upcoming }),
+    ] {
+        let home = Home { suggestion: Some(suggestion), applications: applications.clone(), ..Home::default() };
+        samples.add(format!("home-{name}"), PAGE, || view! { <HomePage home /> });
+    }
+    let verdicts = [
+        AccessVerdict::Allowed { level: 2 },
+        AccessVerdict::NoAuthenticator,
+        AccessVerdict::MailboxNotVerified,
+        AccessVerdict::Locked,
+    ];
+    let home = Home { applications: verdicts.map(connect::sample_application).into(), ..Home::default() };
+    samples.add("home-radius", PAGE, || view! { <HomePage home /> });
+    samples.add("home-empty", PAGE, || view! { <HomePage home=Home::default() /> });
+}

@@ -1,0 +1,184 @@
+//! `/invitation`: the target of the link in an invitation. Opening it changes nothing, because mail scanners follow
+//! links.
+
+use postern_core::engine::{InternalError, UseCaseError};
+use postern_core::model::{Refusal, User};
+use postern_identity::applications::Principal;
+use postern_identity::i18n::{self, time};
+use postern_sign_in::{InvitationOffer, SignIn};
+use postern_web::ui::prelude::*;
+
+use crate::paths;
+use crate::service::Accounts;
+
+const PAGE: Page = paths::INVITATION;
+
+/// How many applications the page names, in two rows.
+const MAX_APPLICATIONS: usize = 8;
+
+/// Returns the page that accepts an invitation.
+pub fn routes(accounts: Accounts, sign_in: SignIn) -> Routes {
+    Routes::new()
+        .page(PAGE, load_page)
+        .form::<AcceptInvitation>(PAGE, &[])
+        .without_expiry()
+        .provide(accounts)
+        .provide(sign_in)
+}
+
+async fn load_page() -> UiResult {
+    let (request, sign_in) = context::<SignIn>()?;
+    let Some(ticket) = query("ticket") else {
+        let flash = request.flash(PAGE).await?.unwrap_or_default();
+        return Ok(void_link(flash.refusal().unwrap_or(&Refusal::LinkExpired)));
+    };
+    // People return to this email to find the portal.
+    if sign_in.is_own_invitation(&request.context, &ticket) {
+        return Ok(Reply::redirect(Page::ACCOUNT));
+    }
+    let offer = match sign_in.read_invitation(&ticket).await {
+        Err(UseCaseError::Refused(refusal)) => return Ok(void_link(&refusal)),
+        offer => offer?,
+    };
+    let applications = application_names(&expect_context(), &offer.user).await?;
+    let signed_in_as = if request.context.is_signed_in() { request.state().await?.address()? } else { None };
+    let signed_in_as = signed_in_as.map(|address| address.to_string());
+    let page = view! { <InvitationPage offer applications signed_in_as ticket portal=site().name() /> };
+    Ok(Reply::page(t!("invitation-title"), &[], page))
+}
+
+/// Returns the names of the applications that an account is meant to open, even if it needs a factor first.
+async fn application_names(accounts: &Accounts, user: &User) -> Result<Vec<String>, InternalError> {
+    let catalog = accounts.registry.current().await?;
+    let principal = Principal::of(user, catalog.groups(), &accounts.backend.settings)?;
+    let verdicts = principal.map(|principal| catalog.verdicts(&principal, accounts.backend.now())).unwrap_or_default();
+    Ok(verdicts.into_iter().filter(|verdict| verdict.access.is_entitled()).map(|verdict| verdict.name).collect())
+}
+
+fn void_link(refusal: &Refusal) -> Reply {
+    let page = if *refusal == Refusal::LinkUsed {
+        view! { <UsedLinkPage support=site().support.clone() /> }.into_any()
+    } else {
+        view! { <ExpiredLinkPage support=site().support.clone() /> }.into_any()
+    };
+    Reply::page(t!("invitation-title"), &[], page)
+}
+
+#[server(prefix = "/forms", endpoint = "invitation", protocol = HtmlForm)]
+async fn accept_invitation(ticket: Input) -> UiResult {
+    let (mut request, sign_in) = context::<SignIn>()?;
+    if sign_in.is_own_invitation(&request.context, ticket.text()) {
+        return Ok(Reply::redirect(Page::ACCOUNT));
+    }
+    let mut reply = Reply::redirect(Page::ADD_FACTOR);
+    if request.context.is_signed_in() {
+        // A void link must not sign anybody out.
+        sign_in.read_invitation(ticket.text()).await?;
+        request = request.start_over().await?;
+        reply = reply.signed_out();
+    }
+    let signed_in = sign_in.accept_invitation(&request.context, ticket.text()).await?;
+    request.session.sign_in(signed_in).await?;
+    Ok(reply)
+}
+
+#[component]
+fn InvitationPage(
+    offer: InvitationOffer,
+    applications: Vec<String>,
+    /// The address of another account that the browser is signed in to.
+    signed_in_as: Option<String>,
+    ticket: String,
+    #[prop(into)] portal: String,
+) -> impl IntoView {
+    let InvitationOffer { address, display_name, inviter, expires_at, .. } = offer;
+    let title =
+        display_name.map_or_else(|| t!("invitation-welcome"), |name| t!("invitation-welcome", "name", name = &name));
+    let lede = i18n::invitation(inviter.as_deref(), &portal, &address);
+    let emblem = match inviter {
+        Some(name) => view! { <Avatar name /> }.into_any(),
+        None => view! { <Emblem icon=IconName::Mail /> }.into_any(),
+    };
+    let switch =
+        signed_in_as.map(|address| view! { <p class="panel">{t!("invitation-signs-out", address = &address)}</p> });
+    let hidden = vec![(field!(AcceptInvitation.ticket), ticket)];
+    view! {
+        <CardPage>
+            {emblem}
+            <Heading title lede />
+            {(!applications.is_empty()).then(|| view! { <Applications names=applications /> })}
+            {switch}
+            <ButtonForm once=true action=AcceptInvitation::PATH label=t!("invitation-accept") hidden />
+            <p class="footnote">
+                {t!("invitation-valid-until", time = time::day_and_time(expires_at))}
+                <br />
+                {t!("invitation-unexpected")}
+            </p>
+        </CardPage>
+    }
+}
+
+#[component]
+fn Applications(names: Vec<String>) -> impl IntoView {
+    let more = names.len().saturating_sub(MAX_APPLICATIONS);
+    let item = |name: String| view! { <li><Monogram name=name.clone() /><span>{name}</span></li> };
+    view! {
+        <div class="panel granted">
+            <p>{t!("invitation-applications")}</p>
+            <ul>{names.into_iter().take(MAX_APPLICATIONS).map(item).collect_view()}</ul>
+            {(more > 0).then(|| view! { <p>{t!("invitation-applications", "more", count = more)}</p> })}
+        </div>
+    }
+}
+
+#[component]
+fn UsedLinkPage(support: Option<String>) -> impl IntoView {
+    let contact = i18n::support_contact(support.as_deref());
+    view! {
+        <CardPage>
+            <Emblem icon=IconName::Check />
+            <Heading title=t!("invitation-used") lede=t!("invitation-used", "text") />
+            <div class="actions"><ButtonLink label=t!("layout-sign-in") href=Page::SIGN_IN.path() /></div>
+            <p class="footnote">{t!("invitation-used", "not-you", contact = contact)}</p>
+        </CardPage>
+    }
+}
+
+#[component]
+fn ExpiredLinkPage(support: Option<String>) -> impl IntoView {
+    view! {
+        <CardPage>
+            <Emblem icon=IconName::Mail />
+            <Heading title=t!("invitation-expired") lede=t!("invitation-expired", "text") />
+            {support.map(|contact| view! { <p class="footnote">{t!("error-support", contact = contact)}</p> })}
+        </CardPage>
+    }
+}
+
+#[cfg(debug_assertions)]
+pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    let offer = |display_name: Option<&str>, inviter: Option<&str>| InvitationOffer {
+        address: "zoe@example.org".parse().expect("an address"),
+        display_name: display_name.map(str::to_owned),
+        inviter: inviter.map(str::to_owned),
+        expires_at: postern_web::ui::samples::at(),
+        user: User::default(),
+    };
+    let few = ["Wiki", "Chat", "Files", "Expenses"].map(str::to_owned).to_vec();
+    let many = (1..=11).map(|number| format!("Application {number}")).collect();
+    for (name, offer, applications, signed_in_as) in [
+        ("invitation", offer(Some("Zoë"), Some("Ada Okafor")), few, None),
+        ("invitation-command-line", offer(None, None), Vec::new(), None),
+        ("invitation-other-account", offer(None, Some("ada@example.org")), many, Some("ada@example.org".to_owned())),
+    ] {
+        let ticket = "8f2kq9".to_owned();
+        samples.add(
+            name,
+            PAGE,
+            || view! { <InvitationPage offer applications signed_in_as ticket portal="Postern" /> },
+        );
+    }
+    let support = || Some("help@example.org".to_owned());
+    samples.add("invitation-used", PAGE, || view! { <UsedLinkPage support=support() /> });
+    samples.add("invitation-expired", PAGE, || view! { <ExpiredLinkPage support=support() /> });
+}

@@ -1,0 +1,31 @@
+//! The form handler for the language menu in the page footer.
+
+use http::header::SET_COOKIE;
+use postern_core::engine::UseCaseError;
+use postern_web::session::browser;
+use postern_web::ui::path::is_local;
+use postern_web::ui::prelude::*;
+use postern_web::ui::{current_session, error_reply};
+
+use crate::service::Accounts;
+
+pub fn routes() -> Routes {
+    Routes::new().form_with::<ChooseLanguage>(SessionPolicy::Optional)
+}
+
+/// Stores the language in a cookie and, if the browser is signed in, in the account. Then returns to `page`.
+#[server(prefix = "/forms", endpoint = "language", protocol = HtmlForm)]
+async fn choose_language(language: String, page: String) -> UiResult {
+    let accounts = expect_context::<Accounts>();
+    let site = site();
+    let language = language.parse().map_err(|_| UiError::BadRequest)?;
+    // Set the cookie even if the account update is rejected because the session has ended.
+    if let Some(context) = current_session().await?.context()
+        && context.is_signed_in()
+        && let Err(error @ UseCaseError::InternalError(_)) = accounts.set_language(&context, language).await
+    {
+        return Ok(error_reply(&error, &site, "/"));
+    }
+    let cookie = browser::language_cookie(language, site.is_https());
+    Ok(Reply::redirect_to(if is_local(&page) { &page } else { "/" }).header(SET_COOKIE, cookie.to_string()))
+}

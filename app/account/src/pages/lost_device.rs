@@ -1,0 +1,221 @@
+//! `/account/lost`: guides through replacing a lost phone, key or token.
+//!
+//! The page does not know what was lost. So it lets the owner choose the factor for the step-up, and offers only those
+//! removals that can be authorised without the factor in question.
+
+use postern_core::assurance;
+use postern_core::factor::{hotp, recovery_codes, security_key};
+use postern_core::model::{FactorKind, FactorStrength, Refusal, Timestamp};
+use postern_identity::i18n::support_contact;
+use postern_sso::oidc::Device;
+use postern_web::ui::prelude::*;
+use postern_web::ui::{Destination, RefusedForm, ReturnAddress, handle_refusal};
+
+use super::flash::flash_note;
+use super::method::{Authenticator, Method};
+use super::security::devices::{ListedAppPassword, app_password_row, device_row, list_app_passwords};
+use crate::service::Accounts;
+
+const PAGE: Page = Page::LOST_DEVICE;
+
+pub fn routes() -> GuardedRoutes {
+    Routes::new().account_page(PAGE, load_page).sign_in_steps().require_enrolment()
+}
+
+/// The view model of the page.
+pub struct LostDevice {
+    pub methods: Vec<Method>,
+    pub codes_left: usize,
+    /// Whether the session may make changes without a step-up.
+    pub is_confirmed: bool,
+    /// Whether the session has just verified an approved key.
+    pub has_fresh_key: bool,
+    /// Whether a key that is added now has to be approved.
+    pub new_key_needs_approval: bool,
+    /// The devices that are signed in, except this one.
+    pub devices: Vec<Device>,
+    pub app_passwords: Vec<ListedAppPassword>,
+    pub support: Option<String>,
+    pub flash: FlashMessage,
+    /// Where the owner continues afterwards.
+    pub next: Page,
+    /// Brings each step back to this page, without losing where it leads.
+    pub return_address: Option<ReturnAddress>,
+}
+
+async fn load_page() -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    let state = request.state().await?;
+    let account = state.account().ok_or(Refusal::NoSession)?;
+    let kinds = assurance::kinds_with_strength(state.user(), FactorStrength::Code);
+    if let Some(kind) = query("with").and_then(|chosen| kinds.into_iter().find(|kind| kind.as_str() == chosen)) {
+        let form = RefusedForm::for_page(PAGE, Vec::new());
+        let step_up = Refusal::StepUp { with: vec![kind] };
+        return Ok(handle_refusal(&request, form, step_up.into()).await?);
+    }
+    let mut devices = accounts.devices(&state).await?;
+    devices.retain(|device| Some(device.handle) != state.device());
+    let has_fresh_key =
+        assurance::fresh_strength(state.user(), state.session.handle, state.now) == Some(FactorStrength::Key);
+    let next = ReturnAddress::current().map(|it| it.destination.last().clone()).filter(|next| next.page() != PAGE);
+    let after_step = match &next {
+        Some(next) => {
+            ReturnAddress::new(&request.app, next.clone())?.set_current();
+            Destination::Via(PAGE, Box::new(next.clone()))
+        }
+        None => Destination::Page(PAGE),
+    };
+    let lost = LostDevice {
+        methods: Method::usable(&state, &catalog()),
+        codes_left: state.recovery_codes_left()?.map_or(0, |(left, _)| left),
+        // Without a second factor, a step-up asks for an email code, which cannot be lost.
+        is_confirmed: !state.has_second_factor() || accounts.users.check_may_manage(&request.context, &state).is_ok(),
+        has_fresh_key,
+        new_key_needs_approval: !has_fresh_key && assurance::required_strength(state.user()) == FactorStrength::Key,
+        devices,
+        app_passwords: list_app_passwords(&account.app_passwords),
+        support: request.app.support.clone(),
+        flash: request.flash(PAGE).await?.unwrap_or_default(),
+        next: next.as_ref().map_or(Page::SECURITY, Destination::page),
+        return_address: Some(ReturnAddress::new(&request.app, after_step)?),
+    };
+    let page = view! { <LostDevicePage lost now=state.now /> };
+    Ok(Reply::page(t!("lost-title"), &["local-time.js", "countdown.js"], page))
+}
+
+#[component]
+pub(super) fn LostDevicePage(lost: LostDevice, now: Timestamp) -> impl IntoView {
+    let note = flash_note(&lost.flash, lost.codes_left, now);
+    let contact = support_contact(lost.support.as_deref());
+    let next = lost.next;
+    let (lede, content) = if lost.is_confirmed {
+        (t!("lost-intro"), steps(lost, &contact, now))
+    } else {
+        (t!("lost-confirm"), step_up_choices(&lost, &contact))
+    };
+    let label = if next == Page::SECURITY { t!("lost-back") } else { t!("lost-continue") };
+    view! {
+        <CardPage class="lost">
+            <Emblem icon=IconName::LifeBuoy />
+            <Heading title=t!("lost-title") lede />
+            {note.map(|note| view! { <Note note /> })}
+            {content}
+            <div class="actions"><ButtonLink label href=next.path() kind=Kind::Outlined /></div>
+        </CardPage>
+    }
+}
+
+fn step_up_link(kind: &FactorKind, label: String) -> AnyView {
+    view! { <ButtonLink label href=format!("{PAGE}?with={}", kind.as_str()) kind=Kind::Outlined /> }.into_any()
+}
+
+/// Offers each kind of factor under the names of its methods, so that the owner can avoid the lost one.
+fn step_up_choices(lost: &LostDevice, contact: &str) -> AnyView {
+    let mut choices: Vec<(&FactorKind, Vec<&str>)> = Vec::new();
+    for Method { record, .. } in &lost.methods {
+        match choices.iter_mut().find(|(kind, _)| **kind == record.kind) {
+            Some((_, names)) => names.push(&record.name),
+            None => choices.push((&record.kind, vec![&record.name])),
+        }
+    }
+    let mut links: Vec<_> = choices.iter().map(|(kind, names)| step_up_link(kind, names.join(" / "))).collect();
+    if lost.codes_left > 0 {
+        links.push(step_up_link(&recovery_codes::KIND, t!("recovery-codes-label-name")));
+    }
+    view! {
+        <div class="actions">{links}</div>
+        <div class="panel"><p>{t!("lost-confirm", "nothing-left", contact = contact)}</p></div>
+    }
+    .into_any()
+}
+
+fn steps(lost: LostDevice, contact: &str, now: Timestamp) -> AnyView {
+    let approvals: Vec<_> =
+        lost.methods.iter().filter(|it| it.needs_approval()).map(|it| approval(it, contact)).collect();
+    let advice = advice(&lost, contact);
+    // Under an owner of their own, only the steps pass on the address of this page.
+    Owner::current().unwrap_or_default().child().with(|| {
+        if let Some(address) = lost.return_address.clone() {
+            address.set_current();
+        }
+        let methods: Vec<_> = lost.methods.iter().map(|method| removal(method, &lost, contact, now)).collect();
+        let remove = (!methods.is_empty())
+            .then(|| view! { <li id="remove"><h2>{t!("lost-remove")}</h2><ul class="items">{methods}</ul></li> });
+        let mut devices: Vec<_> = lost.devices.into_iter().map(|it| device_row(it, false, None, now)).collect();
+        devices.extend(lost.app_passwords.into_iter().map(|password| app_password_row(password, now)));
+        let devices = if devices.is_empty() {
+            view! { <p>{t!("lost-sign-out", "none")}</p> }.into_any()
+        } else {
+            view! { <ul class="items">{devices}</ul> }.into_any()
+        };
+        view! {
+            <ol class="lost-steps">
+                <li id="add">
+                    <h2>{t!("lost-add")}</h2>
+                    {advice}
+                    <ButtonLink label=t!("lost-add", "button") href=Page::ADD_FACTOR.path() icon=IconName::Plus />
+                    {approvals}
+                </li>
+                {remove}
+                <li id="sign-out"><h2>{t!("lost-sign-out")}</h2>{devices}</li>
+            </ol>
+        }
+        .into_any()
+    })
+}
+
+/// Says what to know before adding a method to this account.
+fn advice(lost: &LostDevice, contact: &str) -> Vec<AnyView> {
+    let paragraph = |text: String| view! { <p>{text}</p> }.into_any();
+    let mut advice = Vec::new();
+    if lost.new_key_needs_approval && !lost.methods.iter().any(Method::needs_approval) {
+        advice.push(paragraph(t!("lost-add", "needs-approval", contact = contact)));
+        let approved: Vec<_> = lost.methods.iter().filter(|method| method.is_approved_key()).collect();
+        if approved.len() > 1 || approved.iter().any(|key| key.authenticator == Authenticator::Synced) {
+            advice.push(step_up_link(&security_key::KIND, t!("lost-add", "use-key")));
+        }
+    }
+    if lost.methods.iter().any(|method| method.authenticator == Authenticator::Token) {
+        advice.push(paragraph(t!("lost-add", "token", contact = contact)));
+    }
+    if lost.methods.iter().any(|method| method.record.kind == hotp::KIND) {
+        advice.push(paragraph(t!("lost-add", "one-token")));
+    }
+    advice
+}
+
+/// Says how a new key gets approved.
+fn approval(key: &Method, contact: &str) -> AnyView {
+    let name = &key.record.name;
+    let (text, fingerprint) = match key.fingerprint.clone() {
+        Some(fingerprint) => (
+            t!("lost-approval", name = name, contact = contact),
+            Some(view! { <p><code class="fingerprint">{fingerprint}</code></p> }),
+        ),
+        None => (t!("lost-approval", "hidden", name = name, contact = contact), None),
+    };
+    view! { <div class="panel"><p>{text}</p>{fingerprint}</div> }.into_any()
+}
+
+/// Renders a method with its removal, or with the reason why its owner cannot remove it yet.
+fn removal(method: &Method, lost: &LostDevice, contact: &str, now: Timestamp) -> AnyView {
+    let others: Vec<_> = lost.methods.iter().filter(|other| other.record.id != method.record.id).collect();
+    let needs_key = method.is_approved_key() && !lost.has_fresh_key;
+    let (is_removable, hint) = if needs_key && !others.iter().any(|other| other.is_approved_key()) {
+        (false, Some(t!("lost-remove", "help-desk", contact = contact)))
+    } else if others.is_empty() {
+        (false, Some(t!("lost-remove", "add-first")))
+    } else {
+        (true, needs_key.then(|| t!("lost-remove", "other-key", contact = contact)))
+    };
+    let synced = (method.authenticator == Authenticator::Synced).then(|| t!("lost-remove", "synced"));
+    let hints = synced.into_iter().chain(hint).map(|hint| view! { <p class="item-hint">{hint}</p> });
+    view! {
+        <li class="item">
+            {method.label(now)}
+            {hints.collect_view()}
+            {is_removable.then(|| view! { <div class="item-actions">{method.remove_link()}</div> })}
+        </li>
+    }
+    .into_any()
+}

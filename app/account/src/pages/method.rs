@@ -1,0 +1,141 @@
+//! A second factor as its owner sees it.
+
+use postern_core::assurance;
+use postern_core::factor::{hotp, is_second_factor, security_key, totp};
+use postern_core::model::{FactorRecord, FactorStrength, Timestamp};
+use postern_identity::i18n::SLOT;
+use postern_identity::users::SessionState;
+use postern_web::ui::factor::FactorCatalog;
+use postern_web::ui::prelude::*;
+
+use super::items::{ItemLabel, badge, embed_time, positive_badge};
+
+/// What holds the secret of a factor.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Authenticator {
+    /// A password manager that has backed up the credential (WebAuthn Level 3 §6.1.3).
+    Synced,
+    /// A phone or computer that keeps the credential to itself.
+    Platform,
+    SecurityKey,
+    App,
+    Token,
+    Other,
+}
+
+impl Authenticator {
+    fn of_key(key: &security_key::State) -> Self {
+        if key.backed_up {
+            Self::Synced
+        } else if key.is_hardware_key() {
+            Self::SecurityKey
+        } else {
+            Self::Platform
+        }
+    }
+
+    const fn icon(self) -> IconName {
+        match self {
+            Self::Synced | Self::Platform => IconName::Key,
+            Self::SecurityKey => IconName::Usb,
+            Self::App => IconName::Smartphone,
+            Self::Token => IconName::Token,
+            Self::Other => IconName::Lock,
+        }
+    }
+}
+
+#[derive(Clone)]
+pub struct Method {
+    pub record: FactorRecord,
+    pub kind_name: String,
+    pub authenticator: Authenticator,
+    /// Whether it signs in without an email code.
+    pub is_passkey: bool,
+    /// Present for a key that this session has registered or verified.
+    pub fingerprint: Option<String>,
+}
+
+impl Method {
+    /// Returns the usable second factors, without recovery codes.
+    pub fn usable(state: &SessionState, catalog: &FactorCatalog) -> Vec<Self> {
+        let records = state.enrolled().filter(|record| is_second_factor(record));
+        records.map(|record| Self::new(record, state, catalog)).collect()
+    }
+
+    pub fn new(record: &FactorRecord, state: &SessionState, catalog: &FactorCatalog) -> Self {
+        // A corrupt key is listed too, so that it can be removed.
+        let key = security_key::State::of(record);
+        let mut assigned = state.account().into_iter().flat_map(|account| &account.hardware_tokens);
+        let is_token = record.kind == hotp::KIND || assigned.any(|token| token.factor == record.id);
+        let authenticator = match &key {
+            Some(key) => Authenticator::of_key(key),
+            None if is_token => Authenticator::Token,
+            None if record.kind == totp::KIND => Authenticator::App,
+            None => Authenticator::Other,
+        };
+        let is_discoverable = key.is_some_and(|key| key.discoverable != Some(false));
+        let kind = if is_token { hotp::KIND } else { record.kind.clone() };
+        Self {
+            record: record.clone(),
+            kind_name: catalog.label(&kind).name,
+            authenticator,
+            is_passkey: is_discoverable && assurance::allows_passkey_sign_in(record).unwrap_or(false),
+            fingerprint: state.fingerprint(record),
+        }
+    }
+
+    pub fn is_key(&self) -> bool {
+        self.record.kind == security_key::KIND
+    }
+
+    pub fn is_approved_key(&self) -> bool {
+        assurance::strength(&self.record) == FactorStrength::Key
+    }
+
+    pub const fn needs_approval(&self) -> bool {
+        self.record.provenance.needs_approval
+    }
+
+    pub fn added_at(&self) -> Timestamp {
+        self.record.confirmed_at.unwrap_or(self.record.added_at)
+    }
+
+    /// Renders the name, what the method can do, and its last use.
+    pub fn label(&self, now: Timestamp) -> AnyView {
+        let role = if self.is_passkey {
+            self.unless_in_name(t!("security-passkey")).map(positive_badge)
+        } else {
+            Some(badge(t!("security-second-factor")))
+        };
+        let approval = self.needs_approval().then(|| badge(t!("security-needs-approval")));
+        let badges = role.into_iter().chain(approval).collect();
+        self.label_with(badges, last_used(self.record.last_used_at, now))
+    }
+
+    pub fn label_with(&self, badges: Vec<AnyView>, fact: AnyView) -> AnyView {
+        let description = match self.authenticator {
+            Authenticator::Synced => t!("security-synced"),
+            Authenticator::Platform => t!("security-on-one-device"),
+            _ => self.kind_name.clone(),
+        };
+        let description = self.unless_in_name(description).map(IntoAny::into_any);
+        let facts = description.into_iter().chain([fact]).collect();
+        view! { <ItemLabel icon=self.authenticator.icon() name=self.record.name.clone() badges facts /> }.into_any()
+    }
+
+    /// Drops a text that would only repeat the name, such as "Passkey" beside "Passkey 2".
+    fn unless_in_name(&self, text: String) -> Option<String> {
+        (!self.record.name.starts_with(&text)).then_some(text)
+    }
+
+    pub fn remove_link(&self) -> AnyView {
+        let href = format!("{}?factor={}", Page::REMOVE_FACTOR, self.record.id);
+        let described = t!("account-remove-label", name = &self.record.name);
+        view! { <ButtonLink label=t!("account-remove") href kind=Kind::Danger described /> }.into_any()
+    }
+}
+
+pub(super) fn last_used(at: Option<Timestamp>, now: Timestamp) -> AnyView {
+    at.map_or_else(|| t!("account-not-used").into_any(), |at| embed_time(&t!("account-used", time = SLOT), at, now))
+}

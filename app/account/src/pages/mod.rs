@@ -1,0 +1,24 @@
+//! The account pages, one file each with its loader, components and forms.
+
+pub(super) mod activity;
+pub(super) mod add_factor;
+pub(super) mod change_address;
+pub(super) mod confirm_token;
+pub(super) mod connect;
+pub(super) mod delete;
+pub(super) mod end_sessions;
+mod flash;
+pub(super) mod home;
+pub(super) mod invitation;
+mod items;
+pub(super) mod language;
+pub(super) mod lost_device;
+mod method;
+pub(super) mod profile;
+pub(super) mod remove_factor;
+pub(super) mod rename_factor;
+pub(super) mod report;
+#[cfg(debug_assertions)]
+pub(super) mod samples;
+pub(super) mod save_session;
+pub(super) mod security;

@@ -1,0 +1,207 @@
+//! `/account/profile`: name, email address, export and deletion.
+
+use postern_core::assurance::AccountAction;
+use postern_core::model::{Refusal, Timestamp};
+use postern_identity::i18n::SLOT;
+use postern_web::ui::prelude::*;
+
+use super::change_address::SendCode;
+use super::flash::{AccountOutcome, flash_note};
+use super::items::{ItemLabel, Topic, embed_date};
+use crate::paths;
+use crate::service::Accounts;
+
+const PAGE: Page = Page::PROFILE;
+
+pub fn routes() -> GuardedRoutes {
+    Routes::new()
+        .account_page(PAGE, load_page)
+        .form::<SetName>(PAGE, &[field!(SetName.display_name)])
+        .with_summary(summarize_set_name)
+        .form::<ReleaseAddress>(PAGE, &[field!(ReleaseAddress.address)])
+        .with_summary(summarize_release_address)
+        .form::<ExportData>(PAGE, &[])
+        .with_summary(summarize_export)
+        .require_enrolment()
+}
+
+/// The view model of the page.
+pub struct Profile {
+    pub address: String,
+    pub user_name: String,
+    pub display_name: Option<String>,
+    pub created_at: Timestamp,
+    pub may_change_address: bool,
+    pub may_delete: bool,
+    /// `None` unless the account follows the directory.
+    pub directory: Option<FromDirectory>,
+    pub flash: FlashMessage,
+}
+
+/// What the directory says about the account.
+pub struct FromDirectory {
+    pub sets_name: bool,
+    pub proposed_address: Option<String>,
+}
+
+async fn load_page() -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    let state = request.state().await?;
+    let account = state.account().ok_or(Refusal::NoSession)?;
+    let may = |action| !accounts.users.is_reserved_for_operators(action, state.user());
+    let profile = Profile {
+        address: state.account_address()?.to_string(),
+        user_name: account.user_name.to_string(),
+        display_name: account.display_name.clone(),
+        created_at: account.created_at,
+        may_change_address: may(AccountAction::ChangeAddress),
+        may_delete: may(AccountAction::Delete),
+        directory: account.source_entry().map(|_| FromDirectory {
+            sets_name: account.has_name_from_directory(),
+            proposed_address: accounts.proposed_address(&state).map(ToString::to_string),
+        }),
+        flash: request.flash(PAGE).await?.unwrap_or_default(),
+    };
+    let page = view! { <ProfilePage profile now=state.now /> };
+    Ok(Reply::page(t!("profile-title"), &["local-time.js", "countdown.js"], page))
+}
+
+#[server(prefix = "/forms", endpoint = "account/name", protocol = HtmlForm)]
+async fn set_name(display_name: Input) -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    accounts.set_display_name(&request.context, display_name.text()).await?;
+    Ok(AccountOutcome::NameChanged.redirect())
+}
+
+async fn summarize_set_name(form: SetName) -> UiResult<ActionSummary> {
+    let summary = ActionSummary::new(t!("step-up-intro-change"), t!("account-update-name"));
+    Ok(summary.detail(t!("account-your-name"), form.display_name.text()))
+}
+
+#[server(prefix = "/forms", endpoint = "account/release-address", protocol = HtmlForm)]
+async fn release_address(address: Input) -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    accounts.release_former_address(&request.context, address.required()?).await?;
+    Ok(AccountOutcome::AddressReleased.redirect())
+}
+
+async fn summarize_release_address(form: ReleaseAddress) -> UiResult<ActionSummary> {
+    let summary = ActionSummary::new(t!("step-up-intro-release-address"), t!("step-up-submit-release-address"));
+    Ok(summary.detail(t!("recovery-former-address"), form.address.text()))
+}
+
+#[server(prefix = "/forms", endpoint = "account/export", protocol = HtmlForm)]
+pub async fn export_data() -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    Ok(Reply::file("postern-account.json", &accounts.export(&request.context).await?))
+}
+
+async fn summarize_export(_: ExportData) -> UiResult<ActionSummary> {
+    Ok(ActionSummary::new(t!("step-up-intro-export"), t!("step-up-submit-export")))
+}
+
+#[component]
+pub(super) fn ProfilePage(profile: Profile, now: Timestamp) -> impl IntoView {
+    let Profile { address, user_name, display_name, created_at, may_change_address, may_delete, directory, flash } =
+        profile;
+    let note = flash_note(&flash, 0, now);
+    let refused_value = |field| flash.refusal().and(flash.echoed(field)).map(str::to_owned);
+    let refused_name = refused_value(field!(SetName.display_name));
+    let refused_address = refused_value(field!(ReleaseAddress.address));
+    let name = match display_name {
+        Some(name) if directory.as_ref().is_some_and(|directory| directory.sets_name) => synced_name(name),
+        current => name_form(current, refused_name),
+    };
+    let address_facts = vec![t!("profile-user-name", name = user_name).into_any()];
+    let link = |label: String, page: Page, kind| {
+        view! { <div class="item-actions"><ButtonLink label href=page.path() kind /></div> }
+    };
+    let change_address =
+        may_change_address.then(|| link(t!("account-change-address"), Page::CHANGE_ADDRESS, Kind::Outlined));
+    let delete = may_delete.then(|| link(t!("account-delete"), paths::DELETE_ACCOUNT, Kind::Danger));
+    let address_text = if may_change_address {
+        t!("profile-address-text")
+    } else {
+        t!("profile-address-managed", contact = contact())
+    };
+    let mut account_facts = vec![embed_date(&t!("account-codes-created", time = SLOT), created_at)];
+    if directory.is_some() {
+        account_facts.push(t!("profile-deletion-directory").into_any());
+    } else if !may_delete {
+        account_facts.push(t!("profile-deletion-managed", contact = contact()).into_any());
+    }
+    let proposal = directory.and_then(|directory| directory.proposed_address).map(proposed_address);
+    view! {
+        <SingleColumn class="wide topics">
+            <Heading title=t!("profile-title") />
+            {note.map(|note| view! { <Note note /> })}
+            <Topic id="name" title=t!("account-name") text=t!("profile-name-text")>{name}</Topic>
+            <Topic id="email" title=t!("account-address") text=address_text>
+                <div class="item"><ItemLabel icon=IconName::Mail name=address facts=address_facts />{change_address}</div>
+                {proposal}
+                {may_change_address.then(|| release_form(refused_address))}
+            </Topic>
+            <Topic id="data" title=t!("account-data") text=t!("profile-data-text")>
+                <ul class="items">
+                    <li class="item">
+                        <ItemLabel icon=IconName::FileText name=t!("profile-export") facts=vec![t!("account-data-text").into_any()] />
+                        <div class="item-actions">
+                            <ButtonForm action=ExportData::PATH label=t!("account-export") kind=Kind::Outlined />
+                        </div>
+                    </li>
+                    <li class="item"><ItemLabel icon=IconName::Lock name=t!("profile-account") facts=account_facts />{delete}</li>
+                </ul>
+            </Topic>
+        </SingleColumn>
+    }
+}
+
+fn name_form(current: Option<String>, refused_value: Option<String>) -> AnyView {
+    let refused = refused_value.is_some();
+    let name = field!(SetName.display_name);
+    let value = refused_value.or(current).unwrap_or_default();
+    view! {
+        <PostForm once=true action=SetName::PATH class="topic-form">
+            <TextField label=t!("account-your-name") name value autocomplete="name" maxlength=64 presence=Presence::Optional refused autofocus=refused>
+                <Submit label=t!("account-update-name") kind=Kind::Outlined />
+            </TextField>
+        </PostForm>
+    }
+    .into_any()
+}
+
+fn synced_name(name: String) -> AnyView {
+    let facts = vec![t!("profile-name-directory", contact = contact()).into_any()];
+    view! { <div class="item"><ItemLabel icon=IconName::User name facts /></div> }.into_any()
+}
+
+/// Its button begins the ordinary change of address.
+fn proposed_address(address: String) -> AnyView {
+    let hidden = vec![(field!(SendCode.address), address.clone())];
+    let facts = vec![t!("profile-address-proposed", contact = contact()).into_any()];
+    let label = t!("profile-address-proposed", "action");
+    view! {
+        <div class="item">
+            <ItemLabel icon=IconName::Mail name=address facts />
+            <div class="item-actions"><ButtonForm once=true action=SendCode::PATH label hidden /></div>
+        </div>
+    }
+    .into_any()
+}
+
+fn release_form(refused_value: Option<String>) -> AnyView {
+    let refused = refused_value.is_some();
+    let name = field!(ReleaseAddress.address);
+    let value = refused_value.unwrap_or_default();
+    view! {
+        <Disclosure summary=t!("recovery-release-former") open=refused>
+            <p class="quiet">{t!("recovery-release-text")}</p>
+            <PostForm once=true action=ReleaseAddress::PATH>
+                <TextField label=t!("recovery-former-address") name value autocomplete="off" inputmode="email" refused autofocus=refused>
+                    <Submit label=t!("recovery-release") kind=Kind::Outlined />
+                </TextField>
+            </PostForm>
+        </Disclosure>
+    }
+    .into_any()
+}

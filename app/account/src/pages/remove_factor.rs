@@ -1,0 +1,99 @@
+//! `/account/remove`: explains and confirms the removal of a factor.
+
+use postern_core::assurance;
+use postern_core::factor::is_second_factor;
+use postern_core::model::{FactorId, FactorRecord, FactorStrength, Refusal};
+use postern_identity::i18n::Message;
+use postern_identity::users::SessionState;
+use postern_web::ui::prelude::*;
+
+use super::flash::{AccountOutcome, redirect_if_factor_missing, starting_page};
+use crate::service::Accounts;
+
+const PAGE: Page = Page::REMOVE_FACTOR;
+
+pub fn routes() -> Routes {
+    // Errors are shown on the security page, because the factor may no longer exist.
+    Routes::new()
+        .account_page(PAGE, load_page)
+        .form::<RemoveFactor>(Page::SECURITY, &[field!(RemoveFactor.factor)])
+        .with_summary(summarize)
+}
+
+async fn load_page() -> UiResult {
+    let request = request()?;
+    let state = request.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
+    // The factor ID comes from the query string (links) or from a flash message (form redirects).
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let Some(id) = query("factor").as_deref().or(flash.echoed("factor")).and_then(|id| id.parse().ok()) else {
+        return Ok(Reply::redirect(starting_page()));
+    };
+    let Some(record) = find_removable(&state, id) else {
+        return Ok(Reply::flash(Refusal::NotEnrolled, starting_page()));
+    };
+    let required = assurance::required_strength_without(state.user(), id);
+    let warning = match (required, assurance::strength(record)) {
+        (FactorStrength::Mail, _) => Some(message!("remove-factor-is-last")),
+        (FactorStrength::Code, FactorStrength::Key) => Some(message!("recovery-last-approved-key")),
+        _ => None,
+    };
+    // Removing the last second factor keeps the session alive, because email verification is then sufficient.
+    let ends_session = required > FactorStrength::Mail && state.relies_only_on(id);
+    let name = record.name.clone();
+    let label = catalog().label(&record.kind);
+    Ok(Reply::page(t!("remove-factor-title"), &[], view! { <RemoveFactorPage id name label warning ends_session /> }))
+}
+
+#[server(prefix = "/forms", endpoint = "account/remove", protocol = HtmlForm)]
+async fn remove_factor(factor: Input) -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    let state = request.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
+    let record = factor.text().parse().ok().and_then(|id| find_removable(&state, id)).ok_or(Refusal::NotEnrolled)?;
+    let removed = accounts.users.remove_factor(&request.context, record.id).await;
+    removed.map(|()| AccountOutcome::FactorRemoved(record.name.clone()).redirect()).or_else(redirect_if_factor_missing)
+}
+
+async fn summarize(form: RemoveFactor) -> UiResult<ActionSummary> {
+    let name = request()?.state().await?.factor_name(form.factor.text())?;
+    let label = t!("step-up-submit-remove-factor", name = name);
+    Ok(ActionSummary::new(t!("step-up-intro-remove-factor"), label).destructive())
+}
+
+fn find_removable(state: &SessionState, id: FactorId) -> Option<&FactorRecord> {
+    state.enrolled().filter(|record| is_second_factor(record)).chain(state.suspended()).find(|record| record.id == id)
+}
+
+#[component]
+pub(super) fn RemoveFactorPage(
+    id: FactorId,
+    name: String,
+    label: FactorLabel,
+    warning: Option<Message>,
+    ends_session: bool,
+) -> impl IntoView {
+    let action = RemoveFactor::PATH;
+    let hidden = vec![(field!(RemoveFactor.factor), id.to_string())];
+    // The step-up that follows may ask for the very factor that is being removed.
+    let lost = (starting_page() != Page::LOST_DEVICE)
+        .then(|| view! { <p class="footnote"><a href=Page::LOST_DEVICE.path()>{t!("lost-title")}</a></p> });
+    let warning = warning.map(|message| view! { <Note note=NoteView::wait(message) /> });
+    view! {
+        <CardPage>
+            <Emblem icon=IconName::Alert />
+            <Heading title=t!("remove-factor-heading", name = &name) />
+            {warning}
+            <Card>
+                <p>{t!("remove-factor-consequence")}</p>
+                {ends_session.then(|| view! { <p><strong>{t!("remove-factor-opened-this")}</strong></p> })}
+                <p class="quiet">{label.after_removal}" "{t!("remove-factor-email-follows")}</p>
+                <div class="actions">
+                    <ButtonForm once=true action label=t!("remove-factor-remove") kind=Kind::Danger hidden />
+                    <ButtonLink label=t!("remove-factor-back") href=starting_page().path() kind=Kind::Quiet />
+                </div>
+            </Card>
+            {lost}
+        </CardPage>
+    }
+}

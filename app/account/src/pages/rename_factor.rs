@@ -1,0 +1,80 @@
+//! `/account/rename`: asks for the new name of a factor.
+
+use postern_core::factor::is_second_factor;
+use postern_core::model::{FactorId, Refusal, Timestamp};
+use postern_web::ui::prelude::*;
+
+use super::flash::AccountOutcome;
+use crate::paths;
+use crate::service::Accounts;
+
+const PAGE: Page = paths::RENAME_FACTOR;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .account_page(PAGE, load_page)
+        .form::<Rename>(PAGE, &[field!(Rename.factor), field!(Rename.name)])
+        .with_summary(summarize_rename)
+}
+
+async fn load_page() -> UiResult {
+    let request = request()?;
+    let state = request.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
+    // A link names the factor in the query, and a rejected form in the flash message.
+    let linked = query("factor");
+    let flash = request.flash(PAGE).await?.filter(|_| linked.is_none()).unwrap_or_default();
+    let Some(id) = linked.as_deref().or(flash.echoed(field!(Rename.factor))) else {
+        return Ok(Reply::redirect(Page::SECURITY));
+    };
+    let Some(record) = state.enrolled().find(|record| is_second_factor(record) && record.id.to_string() == id) else {
+        return Ok(Reply::flash(flash.refusal().cloned().unwrap_or(Refusal::NotEnrolled), Page::SECURITY));
+    };
+    let page = view! { <RenameFactorPage id=record.id name=record.name.clone() flash now=state.now /> };
+    Ok(Reply::page(t!("security-rename"), &[], page))
+}
+
+#[server(prefix = "/forms", endpoint = "account/rename", protocol = HtmlForm)]
+async fn rename(factor: Input, name: Input) -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    let id = factor.text().parse().map_err(|_| Refusal::NotEnrolled)?;
+    accounts.users.rename_factor(&request.context, id, name.text()).await?;
+    Ok(AccountOutcome::FactorRenamed.redirect())
+}
+
+async fn summarize_rename(form: Rename) -> UiResult<ActionSummary> {
+    let old_name = request()?.state().await?.factor_name(form.factor.text())?;
+    Ok(ActionSummary::rename_factor(&old_name, form.name.text()))
+}
+
+#[component]
+pub(super) fn RenameFactorPage(id: FactorId, name: String, flash: FlashMessage, now: Timestamp) -> impl IntoView {
+    let note = flash.refusal().map(|refusal| describe(refusal, now, &DefaultWording));
+    let refused = matches!(flash.refusal(), Some(Refusal::BadSetting(_)));
+    let title = t!("security-rename", "label", name = &name);
+    let value = flash.echoed(field!(Rename.name)).map_or(name, str::to_owned);
+    view! {
+        <CardPage>
+            <Heading title />
+            {note.map(|note| view! { <Note note /> })}
+            <Card>
+                <PostForm once=true action=Rename::PATH class="stack">
+                    <input type="hidden" name=field!(Rename.factor) value=id.to_string() />
+                    <TextField
+                        label=t!("account-new-name")
+                        name=field!(Rename.name)
+                        value
+                        autocomplete="off"
+                        maxlength=40
+                        refused
+                        autofocus=true
+                    />
+                    <div class="actions">
+                        <Submit label=t!("account-save-name") />
+                        <ButtonLink label=t!("remove-factor-back") href=Page::SECURITY.path() kind=Kind::Quiet />
+                    </div>
+                </PostForm>
+            </Card>
+        </CardPage>
+    }
+}

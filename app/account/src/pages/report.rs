@@ -1,0 +1,192 @@
+//! `/not-me`: the target of "This wasn't me" links. Opening it changes nothing, because mail scanners follow links.
+
+use postern_core::engine::UseCaseError;
+use postern_core::metrics;
+use postern_core::model::Refusal;
+use postern_identity::email::ReportEffects;
+use postern_identity::i18n::{Message, time};
+use postern_web::session::Notes;
+use postern_web::ui::activity::describe_event;
+use postern_web::ui::prelude::*;
+
+use crate::paths;
+use crate::reports::{ReportLinkDetails, Reports, RestoreRequirement};
+
+const PAGE: Page = paths::REPORT_CHANGE;
+
+/// Session storage key for the link token and the report's effects. Keeps the token out of the result page's URL.
+const RESULT_SESSION_KEY: &str = "/not-me/report";
+
+pub fn routes(reports: Reports, notes: Notes) -> Routes {
+    Routes::new()
+        .page(PAGE, load_page)
+        .form::<Report>(PAGE, &[])
+        .form::<RestoreAddress>(PAGE, &[])
+        .without_expiry()
+        .provide(reports)
+        .provide(notes)
+}
+
+pub enum Stage {
+    Confirm(ReportLinkDetails),
+    Done(ReportEffects),
+    AlreadyReported,
+    Expired,
+}
+
+async fn load_page() -> UiResult {
+    let (request, reports) = context::<Reports>()?;
+    let stage_for_error =
+        |refusal: &Refusal| if *refusal == Refusal::LinkUsed { Stage::AlreadyReported } else { Stage::Expired };
+    let (ticket, stage) = if let Some(ticket) = query("ticket") {
+        match reports.preview(&request.context, &ticket).await {
+            Err(UseCaseError::Refused(refusal)) => (ticket, stage_for_error(&refusal)),
+            details => (ticket, Stage::Confirm(details?)),
+        }
+    } else if let Some(refusal) = request.flash(PAGE).await?.unwrap_or_default().refusal() {
+        (String::new(), stage_for_error(refusal))
+    } else {
+        let result = expect_context::<Notes>().get(&request.context, RESULT_SESSION_KEY).await?;
+        result.map_or((String::new(), Stage::Expired), |(ticket, effects)| (ticket, Stage::Done(effects)))
+    };
+    let restore = if ticket.is_empty() || matches!(stage, Stage::Expired) {
+        None
+    } else {
+        match reports.address_restore_requirement(&request.context, &ticket).await {
+            Err(UseCaseError::Refused(_)) => None,
+            requirement => requirement?,
+        }
+    };
+    let page = view! { <ReportPage stage ticket restore support=request.app.support.clone() /> };
+    Ok(Reply::page(t!("report-title"), &["local-time.js"], page))
+}
+
+#[server(prefix = "/forms", endpoint = "not-me", protocol = HtmlForm)]
+async fn report(ticket: Input) -> UiResult {
+    let (mut request, reports) = context::<Reports>()?;
+    let result = (ticket.text(), reports.report(&request.context, ticket.text()).await?);
+    // Reporting the change may have revoked the current session too.
+    if reports.users.load_session_state(&request.context).await.is_err() {
+        request = request.replace_with_visitor_session().await?;
+    }
+    metrics::best_effort("report", expect_context::<Notes>().put(&request.context, RESULT_SESSION_KEY, &result).await);
+    Ok(Reply::redirect(PAGE))
+}
+
+/// Restores the previous email address, or redirects to sign-in if a factor must be verified first.
+#[server(prefix = "/forms", endpoint = "not-me/restore", protocol = HtmlForm)]
+async fn restore_address(ticket: Input) -> UiResult {
+    let (request, reports) = context::<Reports>()?;
+    reports.address_restore_requirement(&request.context, ticket.text()).await?.ok_or(Refusal::LinkExpired)?;
+    let request = request.start_over().await?;
+    match reports.begin_address_restore(&request.context, ticket.text()).await? {
+        Some(session) => request.session.update(&session).await?,
+        None => return Ok(Reply::done(Outcome::AddressRestored, Page::SIGN_IN)),
+    }
+    Ok(Reply::redirect(Page::SIGN_IN))
+}
+
+/// `restore` is set if the link was sent to a previous email address of the account.
+#[component]
+pub(super) fn ReportPage(
+    stage: Stage,
+    ticket: String,
+    restore: Option<RestoreRequirement>,
+    support: Option<String>,
+) -> impl IntoView {
+    let restore = restore.map(|requirement| restore_card(requirement, ticket.clone()));
+    let support = support.as_deref();
+    let content = match stage {
+        Stage::Confirm(details) => confirmation(details, ticket, restore),
+        Stage::Done(effects) => result(&effects, restore, support),
+        Stage::AlreadyReported => invalid_link(message!("report-used"), t!("report-used", "next"), restore, support),
+        Stage::Expired => invalid_link(message!("report-expired"), t!("report-expired", "next"), None, support),
+    };
+    view! { <CardPage>{content}</CardPage> }
+}
+
+fn restore_card(requirement: RestoreRequirement, ticket: String) -> AnyView {
+    let content = if requirement == RestoreRequirement::Operator {
+        view! { <p>{t!("recovery-restore-needs-operator", contact = contact())}</p> }.into_any()
+    } else {
+        let hidden = vec![(field!(RestoreAddress.ticket), ticket)];
+        view! {
+            <p>{t!("recovery-restore-text")}</p>
+            {(requirement == RestoreRequirement::OlderFactor).then(|| view! { <p>{t!("recovery-restore-needs-factor")}</p> })}
+            <ButtonForm once=true action=RestoreAddress::PATH label=t!("recovery-restore") hidden />
+        }
+        .into_any()
+    };
+    view! { <Card><h2>{t!("recovery-restore-title")}</h2>{content}</Card> }.into_any()
+}
+
+fn confirmation(details: ReportLinkDetails, ticket: String, restore: Option<AnyView>) -> AnyView {
+    let ReportLinkDetails { kind, at, network, effects } = details;
+    let event = describe_event(kind, &t!("report-unnamed-factor"));
+    let hidden = vec![(field!(Report.ticket), ticket)];
+    let consequences = std::iter::once(t!("report-ends-sessions"))
+        .chain((effects.app_passwords > 0).then(|| t!("report-removes-app-passwords")))
+        .chain((effects.admin_tokens > 0).then(|| t!("end-sessions-admin-tokens")))
+        .chain(effects.suspended.iter().map(|name| t!("report-will-suspend", name = name)))
+        .chain(effects.needs_recovery.then(|| t!("report-will-need-recovery", contact = contact())));
+    let consequences = consequences.map(|consequence| view! { <li>{consequence}</li> }).collect_view();
+    view! {
+        <Heading title=t!("report-heading") lede=t!("report-intro") />
+        {restore}
+        <Card>
+            <Facts>
+                <Fact name=t!("report-what")><strong>{event}</strong></Fact>
+                <Fact name=t!("report-at")>
+                    <time datetime=at.rfc3339() data-local="">{time::day_and_time(at)}</time>
+                </Fact>
+                <Fact name=t!("report-from")>{network}</Fact>
+            </Facts>
+            <div class="aside">
+                <p>{t!("report-consequence")}</p>
+                <ul class="points">
+                    {consequences}
+                </ul>
+                <ButtonForm once=true action=Report::PATH label=t!("report-not-me") kind=Kind::Danger hidden />
+            </div>
+        </Card>
+    }
+    .into_any()
+}
+
+fn result(effects: &ReportEffects, restore: Option<AnyView>, support: Option<&str>) -> AnyView {
+    let summary = effects.summary();
+    let steps = effects.next_steps(support);
+    let can_sign_in = !effects.needs_recovery && restore.is_none();
+    let summary = summary.into_iter().map(|line| view! { <li>{line}</li> }).collect_view();
+    let steps = steps.into_iter().map(|step| view! { <li>{step}</li> }).collect_view();
+    view! {
+        <Heading title=t!("report-done-heading") lede=t!("report-done-intro") />
+        {restore}
+        <Card>
+            <h2>{t!("report-done-title")}</h2>
+            <ul class="points">{summary}</ul>
+            <h2>{t!("report-next-title")}</h2>
+            <ol class="steps">{steps}</ol>
+            {can_sign_in.then(|| view! { <p><ButtonLink label=t!("report-sign-in") href=Page::SIGN_IN.path() /></p> })}
+        </Card>
+    }
+    .into_any()
+}
+
+fn invalid_link(reason: Message, next: String, restore: Option<AnyView>, support: Option<&str>) -> AnyView {
+    let support = support.map(|contact| view! { <p class="quiet">{t!("error-support", contact = contact)}</p> });
+    let next = restore.unwrap_or_else(|| {
+        view! {
+            <p>{next}</p>
+            <p><ButtonLink label=t!("report-sign-in") href=Page::SIGN_IN.path() /></p>
+        }
+        .into_any()
+    });
+    view! {
+        <Emblem icon=IconName::Alert />
+        <Heading title=reason.title lede=reason.text />
+        {next}
+        {support}
+    }
+    .into_any()
+}

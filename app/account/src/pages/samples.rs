@@ -1,0 +1,390 @@
+//! The account pages in each of their states.
+
+use postern_core::factor::{email_code, hotp, security_key, totp};
+use postern_core::model::{
+    AddressError, AdminToken, AdminTokenValue, AppPassword, AppPasswordValue, BrowserName, Event, EventKind,
+    EventSource, FactorKind, FactorRecord, LastUse, NextAttempt, Permission, RadiusRefusal, Refusal, Secret, SendLimit,
+    Timestamp, TrustedBrowser,
+};
+use postern_identity::email::ReportEffects;
+use postern_sign_in::factors::built_in;
+use postern_sign_in::factors::email::EmailCode;
+use postern_sign_in::factors::webauthn::PasskeyDetails;
+use postern_sso::oidc::Device;
+use postern_web::ui::prelude::*;
+use postern_web::ui::samples::{Samples, at};
+
+use super::activity::ActivityPage;
+use super::change_address::ChangeAddressPage;
+use super::delete::DeletePage;
+use super::end_sessions::EndSessionsPage;
+use super::flash::AccountOutcome;
+use super::lost_device::{LostDevice, LostDevicePage};
+use super::method::{Authenticator, Method};
+use super::profile::{FromDirectory, Profile, ProfilePage};
+use super::remove_factor::RemoveFactorPage;
+use super::rename_factor::RenameFactorPage;
+use super::report::{ReportPage, Stage};
+use super::save_session::SaveSessionPage;
+use super::security::devices::{Access, ListedAppPassword};
+use super::security::{CodesLeft, Security, SecurityPage, SignInMethod};
+use crate::from_session::ClaimableFactor;
+use crate::paths;
+use crate::reports::{ReportLinkDetails, RestoreRequirement};
+
+const ADDRESS: &str = "ada@example.org";
+const PHONE: &str = "Ada\u{2019}s phone";
+const SUPPORT: &str = "the front desk, extension 12";
+
+pub fn samples(samples: &mut Samples) {
+    super::invitation::samples(samples);
+    super::confirm_token::samples(samples);
+    super::home::samples(samples);
+    super::connect::samples(samples);
+    super::add_factor::samples(samples);
+    security(samples);
+    activity_and_profile(samples);
+    lost_device(samples);
+    confirmations(samples);
+    change_address(samples);
+    save_session(samples);
+    report(samples);
+}
+
+fn ago(secs: i64) -> Timestamp {
+    Timestamp::from_millis(at().as_millis() - secs * 1000)
+}
+
+fn refused(refusal: Refusal, address: &str) -> FlashMessage {
+    FlashMessage::from(refusal).with("address", address)
+}
+
+fn record(id: u8, kind: FactorKind, name: &str) -> FactorRecord {
+    FactorRecord::confirmed([id; 16].into(), kind, name.to_owned(), Secret::new(Vec::new()), ago(40_000_000))
+}
+
+fn method(id: u8, authenticator: Authenticator, name: &str, used: Option<i64>) -> Method {
+    let kind = match authenticator {
+        Authenticator::App => totp::KIND,
+        Authenticator::Token => hotp::KIND,
+        _ => security_key::KIND,
+    };
+    let is_key = kind == security_key::KIND;
+    let kind_name = built_in(1).label(&kind).name;
+    let mut record = FactorRecord { last_used_at: used.map(ago), ..record(id, kind, name) };
+    record.provenance.needs_approval = is_key && used.is_none();
+    let is_used_here = is_key && used.is_none_or(|secs| secs < 3600);
+    let fingerprint = is_used_here.then(|| "1A2B-3C4D-5E6F-7A8B-9C0D".to_owned());
+    Method { record, kind_name, authenticator, is_passkey: is_key, fingerprint }
+}
+
+fn events() -> Vec<Event> {
+    use EventKind::*;
+    let kinds = [SignedIn, Reset, Enrolled, CodesRenewed, Unblocked, Passed, Renamed, Removed, Cloned]
+        .into_iter()
+        .chain([AddressChanged, SessionsEnded, SessionsEnded, Exported, Disowned, KeyApproved, RecoveryLinkIssued])
+        .chain([RecoveryLinkRedeemed, AddressReleased, AddressRestored, WrongAnswers, FactorLocked, SignedOut])
+        .map(|kind| (kind, if kind == Cloned { security_key::KIND } else { totp::KIND }))
+        .chain([SignedIn, AppPasswordCreated, AppPasswordRemoved, AccountMade].map(|kind| (kind, email_code::KIND)));
+    let source = || EventSource::Network("192.0.2.7".to_owned());
+    let event = |((kind, factor), n): (_, i64)| Event::new(ago(400 + n * n * 4000), kind, factor, source());
+    kinds.zip(0..).map(event).collect()
+}
+
+fn radius_events() -> Vec<Event> {
+    use EventKind::{ApplicationLocked, ApplicationUnlocked, RadiusAccepted, RadiusRefused};
+    let event = |kind| Event::of_application(ago(400), kind, EventSource::Network("192.0.2.7".to_owned()), "VPN");
+    let refusals = [
+        RadiusRefusal::WrongCode,
+        RadiusRefusal::ReplayedCode,
+        RadiusRefusal::Throttled { until: ago(-1800) },
+        RadiusRefusal::Locked,
+        RadiusRefusal::NotAllowed,
+        RadiusRefusal::Disabled,
+        RadiusRefusal::NoAuthenticator,
+        RadiusRefusal::MailboxNotVerified,
+    ];
+    let refused = refusals.map(|refusal| Event { refusal: Some(refusal), ..event(RadiusRefused) });
+    [RadiusAccepted, ApplicationUnlocked, ApplicationLocked].map(event).into_iter().chain(refused).collect()
+}
+
+fn app_password(name: &str, applications: &[&str], expired: Option<i64>, used: Option<i64>) -> ListedAppPassword {
+    let value = AppPasswordValue::new([0; 16].into(), [1; 16].into(), Default::default());
+    let mut password = AppPassword::new(&value, name.to_owned(), ago(5_000_000));
+    password.expires_at = expired.map(ago);
+    password.last_use = used.map(|used| LastUse { at: ago(used), network: "192.0.2.7".to_owned() });
+    ListedAppPassword { password, applications: applications.iter().map(ToString::to_string).collect() }
+}
+
+fn admin_token() -> AdminToken {
+    let value = AdminTokenValue(AppPasswordValue::new([0; 16].into(), [1; 16].into(), Default::default()));
+    let scopes = vec![Permission::ReadAccounts, Permission::SupportAccounts];
+    AdminToken::new(&value, "Personnel system".to_owned(), scopes, [1; 16].into(), ago(-2_000_000))
+}
+
+fn access() -> Access {
+    let [firefox, safari] = [("Firefox", "Linux"), ("Safari", "iPhone")]
+        .map(|(browser, system)| BrowserName { browser: Some(browser.into()), system: Some(system.into()) });
+    let device = |id: u8, browser, network: &str, used, applications: &[&str]| Device {
+        handle: [id; 16].into(),
+        is_program: false,
+        browser,
+        network: network.to_owned(),
+        last_used_at: ago(used),
+        applications: applications.iter().map(ToString::to_string).collect(),
+    };
+    let trusted = |id: u8, browser, used| {
+        let session = [id; 16].into();
+        let device = [id; 16].into();
+        TrustedBrowser {
+            session,
+            device,
+            handle: (id == 1).then(|| [id; 16].into()),
+            browser,
+            since: ago(used),
+            last_used: ago(used),
+            expires_at: ago(-2_000_000),
+        }
+    };
+    Access {
+        current: Some([1; 16].into()),
+        devices: vec![
+            device(1, firefox.clone(), "192.0.2.7", 0, &["Chat", "Wiki"]),
+            device(2, safari.clone(), "2001:db8:85a3:8d3::/64", 900, &["Chat"]),
+            device(3, BrowserName::default(), "198.51.100.23", 4000, &[]),
+            Device { is_program: true, ..device(4, firefox.clone(), "192.0.2.7", 9000, &["Deploy tool"]) },
+        ],
+        trusted: vec![trusted(1, firefox, 2400), trusted(2, safari, 900_000)],
+        app_passwords: vec![
+            app_password("Thunderbird", &["Calendar"], Some(-20_000_000), Some(240)),
+            app_password("Backup script", &["*.apps.example.org", "Wiki"], None, None),
+            app_password("Old tablet", &["Calendar"], Some(9_000), Some(10_000)),
+        ],
+        offers_app_passwords: true,
+    }
+}
+
+fn usual_account(flash: impl Into<FlashMessage>) -> Security {
+    let mut access = access();
+    access.devices.truncate(2);
+    access.trusted.clear();
+    access.app_passwords.truncate(1);
+    Security {
+        address: ADDRESS.to_owned(),
+        origin: "http://localhost:3000".to_owned(),
+        support: Some(SUPPORT.to_owned()),
+        signed_in_with: SignInMethod::Passkey,
+        level: 3,
+        flash: flash.into(),
+        methods: vec![
+            method(1, Authenticator::Synced, "iCloud Keychain", Some(2400)),
+            method(2, Authenticator::SecurityKey, "The blue key", Some(1_800_000)),
+            method(3, Authenticator::App, PHONE, Some(900_000)),
+        ],
+        suspended: Vec::new(),
+        tokens: Vec::new(),
+        codes: Some(CodesLeft { left: 8, total: 10, created_at: ago(39_000_000) }),
+        access,
+        admin_tokens: Vec::new(),
+        passkeys: Some(PasskeyDetails {
+            user: "p9Qmdm3yT0mXcJ9mUuVZ1g".to_owned(),
+            name: ADDRESS.to_owned(),
+            removed: vec!["3q2-7w".to_owned()],
+        }),
+    }
+}
+
+fn security(samples: &mut Samples) {
+    let usual = || usual_account(FlashMessage::default());
+    let after = |outcome: AccountOutcome| usual_account(FlashMessage::custom(&outcome));
+    let with_codes = |left| Security { codes: usual().codes.map(|all| CodesLeft { left, ..all }), ..usual() };
+    let with_methods =
+        |methods, signed_in_with, level| Security { methods, signed_in_with, level, codes: None, ..usual() };
+    let token = method(4, Authenticator::Token, "Hardware token", None);
+    let new_key = || method(5, Authenticator::Platform, "Windows Hello", None);
+    let mut with_new_key = usual();
+    with_new_key.methods.push(new_key());
+    let added = FlashMessage::from(Outcome::FactorAdded).with("name", "iCloud Keychain");
+    for (name, security) in [
+        ("usual", usual()),
+        ("mail-only", with_methods(Vec::new(), SignInMethod::Email, 1)),
+        ("token", with_methods(vec![token], SignInMethod::Code, 2)),
+        ("assigned-token", Security { tokens: vec!["TK0001".to_owned()], ..usual() }),
+        ("many-devices", Security { access: access(), admin_tokens: vec![admin_token()], ..usual() }),
+        ("unapproved-key", with_new_key),
+        ("suspended", Security { suspended: vec![new_key()], ..usual() }),
+        ("few-codes", with_codes(3)),
+        ("no-codes", with_codes(0)),
+        ("added", usual_account(added)),
+        ("key-verified", after(AccountOutcome::KeyVerified([1; 16].into()))),
+        ("removed", after(AccountOutcome::FactorRemoved("The old phone".to_owned()))),
+        ("last-needed", usual_account(Refusal::SecondFactorNeeded)),
+        ("codes-renewed", usual_account(Outcome::CodesRenewed)),
+        ("too-many-renewals", usual_account(Refusal::TooManyRenewals { until: ago(-1800) })),
+    ] {
+        samples.add(format!("security-{name}"), Page::SECURITY, || view! { <SecurityPage security now=at() /> });
+    }
+    let bad_name = FlashMessage::from(Refusal::BadSetting("name".to_owned())).with("name", "x".repeat(50));
+    for (name, flash) in [("ask", FlashMessage::default()), ("bad-name", bad_name)] {
+        let page = || view! { <RenameFactorPage id=[1; 16].into() name=PHONE.to_owned() flash now=at() /> };
+        samples.add(format!("rename-{name}"), paths::RENAME_FACTOR, page);
+    }
+}
+
+fn activity_and_profile(samples: &mut Samples) {
+    for (name, events) in [("activity", events()), ("activity-radius", radius_events())] {
+        samples.add(name, Page::ACTIVITY, || view! { <ActivityPage events catalog=built_in(1) now=at() /> });
+    }
+    for (name, is_self_service, flash) in [
+        ("usual", true, FlashMessage::default()),
+        ("managed", false, FlashMessage::default()),
+        ("synced", false, FlashMessage::default()),
+        ("address-changed", true, FlashMessage::custom(&AccountOutcome::AddressChanged(ADDRESS.to_owned()))),
+        ("not-reserved", true, refused(Refusal::AddressNotReserved, "ada@example.net")),
+    ] {
+        let profile = Profile {
+            address: ADDRESS.to_owned(),
+            user_name: "ada".to_owned(),
+            display_name: Some("Ada Lovelace".to_owned()),
+            created_at: ago(41_000_000),
+            may_change_address: is_self_service,
+            may_delete: is_self_service,
+            directory: (name == "synced")
+                .then(|| FromDirectory { sets_name: true, proposed_address: Some("ada.king@example.org".to_owned()) }),
+            flash,
+        };
+        samples.add(format!("profile-{name}"), Page::PROFILE, || view! { <ProfilePage profile now=at() /> });
+    }
+}
+
+fn lost_device(samples: &mut Samples) {
+    let with = |methods: Vec<Method>| LostDevice {
+        new_key_needs_approval: methods.iter().any(Method::is_approved_key),
+        methods,
+        codes_left: 7,
+        is_confirmed: true,
+        has_fresh_key: false,
+        devices: access().devices[1..2].to_vec(),
+        app_passwords: Vec::new(),
+        support: Some(SUPPORT.to_owned()),
+        flash: FlashMessage::default(),
+        next: Page::SECURITY,
+        return_address: None,
+    };
+    let all = || usual_account(FlashMessage::default()).methods;
+    let key = || method(1, Authenticator::SecurityKey, "The blue key", Some(900_000));
+    for (name, lost) in [
+        ("confirm", LostDevice { is_confirmed: false, ..with(all()) }),
+        ("several", with(all())),
+        ("only-key", LostDevice { flash: Outcome::RecoveryUsed.into(), next: Page::GATE, ..with(vec![key()]) }),
+        ("new-key", with(vec![key(), method(2, Authenticator::SecurityKey, "The red key", None)])),
+        ("token", with(vec![method(1, Authenticator::Token, "Hardware token", Some(900_000))])),
+        ("mail-only", LostDevice { devices: Vec::new(), ..with(Vec::new()) }),
+    ] {
+        samples.add(format!("lost-{name}"), Page::LOST_DEVICE, || view! { <LostDevicePage lost now=at() /> });
+    }
+}
+
+fn confirmations(samples: &mut Samples) {
+    for (name, kind, is_last, ends_session) in [
+        ("app", totp::KIND, false, false),
+        ("key", security_key::KIND, false, true),
+        ("last", totp::KIND, true, false),
+        ("last-of-this", hotp::KIND, true, true),
+    ] {
+        let label = built_in(1).label(&kind);
+        let warning = is_last.then(|| message!("remove-factor-is-last"));
+        let page = || view! { <RemoveFactorPage id=[1; 16].into() name=PHONE.to_owned() label warning ends_session /> };
+        samples.add(format!("remove-{name}"), Page::REMOVE_FACTOR, page);
+    }
+    for (name, flash) in [
+        ("ask", FlashMessage::default()),
+        ("missing", refused(Refusal::Missing, "")),
+        ("different", refused(Refusal::NotConfirmed, "grace@example.org")),
+    ] {
+        let page = || view! { <DeletePage address=ADDRESS.to_owned() is_reserved=true flash now=at() /> };
+        samples.add(format!("delete-{name}"), paths::DELETE_ACCOUNT, page);
+    }
+    for (name, others) in [("none", 0), ("one", 1), ("three", 3)] {
+        samples.add(format!("end-sessions-{name}"), paths::END_SESSIONS, || view! { <EndSessionsPage others /> });
+    }
+}
+
+fn change_address(samples: &mut Samples) {
+    let to = ADDRESS.parse().expect("valid address");
+    let next = NextAttempt::Left(4);
+    let code = EmailCode { to, digits: 6, expires_at: ago(-272), resend_at: ago(-18), next_attempt: next };
+    let too_many = Refusal::TooManySends { until: ago(-2400), limit: SendLimit::Network };
+    for (name, flash) in [
+        ("ask", FlashMessage::default()),
+        ("ask-bad", refused(Refusal::NotAnAddress(AddressError::Malformed), "ada@")),
+        ("ask-wait", refused(too_many, "ada@example.net")),
+        ("taken", refused(Refusal::AddressTaken, "grace@example.org")),
+        ("same", refused(Refusal::AddressOfAccount, ADDRESS)),
+        ("not-listed", refused(Refusal::SignUpClosed, "ada@elsewhere.example")),
+        ("sent", FlashMessage::default()),
+        ("sent-wrong", Refusal::Wrong { next, hint: None }.into()),
+        ("sent-expired", Refusal::NoPendingCode.into()),
+    ] {
+        let pending = name.starts_with("sent").then(|| code.clone());
+        let page = || view! { <ChangeAddressPage current=ADDRESS.to_owned() pending flash now=at() /> };
+        samples.add(format!("change-address-{name}"), Page::CHANGE_ADDRESS, page);
+    }
+}
+
+fn save_session(samples: &mut Samples) {
+    let factor = |id, kind, name, verified: Option<i64>| ClaimableFactor {
+        record: record(id, kind, name),
+        verified_at: verified.map(ago),
+        is_fresh: verified.is_some_and(|secs| secs <= 600),
+    };
+    let all = [
+        factor(0, email_code::KIND, ADDRESS, Some(60)),
+        factor(1, security_key::KIND, "The blue key", Some(120)),
+        factor(2, totp::KIND, "Authenticator app", Some(500)),
+        factor(3, hotp::KIND, "The grey token", Some(2000)),
+        factor(4, security_key::KIND, "The other key", None),
+    ];
+    for (name, factors, refusal, support) in [
+        ("all", &all[..3], None, None),
+        ("some-first", &all[..], None, None),
+        ("mail-alone", &all[..1], None, None),
+        ("exists", &all[..], Some(Refusal::AddressTaken), None),
+        ("none-made", &all[..], Some(Refusal::SignUpClosed), Some(SUPPORT.to_owned())),
+        ("none-made-alone", &all[..], Some(Refusal::SignUpClosed), None),
+        ("address-stale", &[factor(0, email_code::KIND, ADDRESS, Some(2000))][..], None, None),
+        ("no-address", &all[1..], None, None),
+        ("factor-stale", &all[..], Some(Refusal::NotRecentlyVerified), None),
+    ] {
+        let factors = factors.to_vec();
+        let flash = refusal.map(FlashMessage::from).unwrap_or_default();
+        let page =
+            || view! { <SaveSessionPage factors flash catalog=built_in(1) support back=Page::OVERVIEW now=at() /> };
+        samples.add(format!("keep-{name}"), "/keep", page);
+    }
+}
+
+fn report(samples: &mut Samples) {
+    let suspended = || vec!["The blue key".to_owned(), "Recovery codes".to_owned()];
+    let effects = |needs_recovery| ReportEffects {
+        sessions_ended: 3,
+        suspended: suspended(),
+        app_passwords: 1,
+        admin_tokens: 1,
+        needs_recovery,
+    };
+    let details =
+        |kind| ReportLinkDetails { kind, at: ago(90_000), network: "198.51.100.23".to_owned(), effects: effects(true) };
+    for (name, stage, restore) in [
+        ("ask", Stage::Confirm(details(EventKind::Removed)), None),
+        ("ask-address", Stage::Confirm(details(EventKind::AddressChanged)), Some(RestoreRequirement::Operator)),
+        ("done", Stage::Done(effects(false)), Some(RestoreRequirement::OlderFactor)),
+        ("done-alone", Stage::Done(effects(true)), None),
+        ("used", Stage::AlreadyReported, Some(RestoreRequirement::Link)),
+        ("gone", Stage::Expired, None),
+    ] {
+        let page =
+            || view! { <ReportPage stage ticket="8f2kq9".to_owned() restore support=Some(SUPPORT.to_owned()) /> };
+        samples.add(format!("not-me-{name}"), paths::REPORT_CHANGE, page);
+    }
+}

@@ -1,0 +1,218 @@
+//! The security page's sections on devices, trusted browsers, app passwords and admin tokens, and their forms.
+
+use postern_core::model::{AdminToken, AppPassword, BrowserName, DeviceHandle, Timestamp, TrustedBrowser};
+use postern_identity::i18n::{SLOT, browser_name};
+use postern_sso::gate::Gate;
+use postern_sso::oidc::Device;
+use postern_web::ui::activity::{browser_heading, browser_icon};
+use postern_web::ui::prelude::*;
+
+use super::PAGE;
+use crate::pages::flash::AccountOutcome;
+use crate::pages::items::{ItemLabel, Topic, badge, embed_date, embed_time, positive_badge};
+use crate::pages::method::last_used;
+use crate::paths;
+use crate::service::Accounts;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .form::<SignOutDevice>(PAGE, &[field!(SignOutDevice.device)])
+        .with_summary(summarize_sign_out_device)
+        .form::<RevokeTrust>(PAGE, &[])
+        .form::<RemoveAppPassword>(PAGE, &[field!(RemoveAppPassword.app_password)])
+        .with_summary(summarize_remove_app_password)
+}
+
+/// Signs out another device. A malformed handle is treated as a device that is signed out already.
+#[server(prefix = "/forms", endpoint = "account/sign-out-device", protocol = HtmlForm)]
+async fn sign_out_device(device: Input) -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    if let Ok(handle) = device.text().parse() {
+        accounts.sign_out_device(&request.context, handle).await?;
+    }
+    Ok(AccountOutcome::SessionEnded.redirect())
+}
+
+async fn summarize_sign_out_device(form: SignOutDevice) -> UiResult<ActionSummary> {
+    let (request, accounts) = context::<Accounts>()?;
+    let devices = accounts.devices(&*request.state().await?).await?;
+    let device = devices.iter().find(|it| it.handle.to_string() == form.device.text()).ok_or(UiError::BadRequest)?;
+    let device = format!("{}, {}", device.heading(), t!("account-from", network = &device.network));
+    let summary = ActionSummary::new(t!("step-up-intro-sign-out-device"), t!("step-up-submit-sign-out-device"));
+    Ok(summary.detail(t!("step-up-device"), device))
+}
+
+/// Revokes one trusted browser, or all of them if `browser` is empty.
+#[server(prefix = "/forms", endpoint = "account/distrust", protocol = HtmlForm)]
+async fn revoke_trust(browser: Input) -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    if let Ok(browser) = browser.optional().map(str::parse).transpose() {
+        accounts.revoke_browser_trust(&request.context, browser).await?;
+    }
+    Ok(AccountOutcome::TrustRevoked.redirect())
+}
+
+#[server(prefix = "/forms", endpoint = "account/remove-app-password", protocol = HtmlForm)]
+async fn remove_app_password(app_password: Input) -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    if let Ok(id) = app_password.text().parse() {
+        accounts.remove_app_password(&request.context, id).await?;
+    }
+    Ok(AccountOutcome::AppPasswordRemoved.redirect())
+}
+
+async fn summarize_remove_app_password(form: RemoveAppPassword) -> UiResult<ActionSummary> {
+    let state = request()?.state().await?;
+    let mut passwords = state.account().into_iter().flat_map(|account| &account.app_passwords);
+    let password = passwords.find(|it| it.id.to_string() == form.app_password.text()).ok_or(UiError::BadRequest)?;
+    let summary = ActionSummary::new(t!("step-up-intro-remove-app-password"), t!("step-up-submit-remove-app-password"));
+    Ok(summary.detail(t!("app-password-name"), &password.name))
+}
+
+/// The browsers and programs that have access to an account.
+pub struct Access {
+    pub current: Option<DeviceHandle>,
+    pub devices: Vec<Device>,
+    pub trusted: Vec<TrustedBrowser>,
+    pub app_passwords: Vec<ListedAppPassword>,
+    /// Whether there are applications that an app password could open.
+    pub offers_app_passwords: bool,
+}
+
+/// An app password with the names of its applications.
+pub struct ListedAppPassword {
+    pub password: AppPassword,
+    pub applications: Vec<String>,
+}
+
+pub fn list_app_passwords(passwords: &[AppPassword]) -> Vec<ListedAppPassword> {
+    let gate = expect_context::<Gate>();
+    passwords
+        .iter()
+        .map(|it| ListedAppPassword { password: it.clone(), applications: gate.application_names(it) })
+        .collect()
+}
+
+#[component]
+pub fn Devices(access: Access, now: Timestamp) -> impl IntoView {
+    let Access { current, mut devices, mut trusted, app_passwords, offers_app_passwords } = access;
+    let revoke_all = (trusted.len() > 1).then(|| {
+        view! { <ButtonForm action=RevokeTrust::PATH label=t!("account-revoke-trust-all") kind=Kind::Outlined /> }
+    });
+    let create = offers_app_passwords.then(|| {
+        view! { <ButtonLink label=t!("app-password-create") href=Page::NEW_APP_PASSWORD.path() kind=Kind::Outlined /> }
+    });
+    devices.sort_by_key(|device| Some(device.handle) != current);
+    let mut rows = Vec::new();
+    for device in devices {
+        let trust = trusted.extract_if(.., |browser| browser.handle == Some(device.handle)).next();
+        let is_current = Some(device.handle) == current;
+        rows.push(device_row(device, is_current, trust.as_ref(), now));
+    }
+    rows.extend(trusted.iter().map(|browser| trusted_row(browser, now)));
+    rows.extend(app_passwords.into_iter().map(|password| app_password_row(password, now)));
+    view! {
+        <Topic id="sessions" title=t!("account-sessions") text=t!("account-sessions-text")>
+            <ul class="items">{rows}</ul>
+            <div class="topic-actions">
+                {create}
+                {revoke_all}
+                <ButtonLink label=t!("account-end-others") href=paths::END_SESSIONS.path() kind=Kind::Danger />
+            </div>
+        </Topic>
+    }
+}
+
+/// Renders a device that is signed in. Any but the current one can be signed out.
+pub fn device_row(device: Device, is_current: bool, trust: Option<&TrustedBrowser>, now: Timestamp) -> AnyView {
+    let name = device.heading();
+    let icon = device.icon();
+    let mut badges = Vec::from_iter(is_current.then(|| positive_badge(t!("account-this-device"))));
+    badges.extend(trust.map(|_| badge(t!("account-trusted"))));
+    let active = embed_time(&t!("account-last-active", time = SLOT), device.last_used_at, now);
+    let mut facts = vec![active, device.network.clone().into_any()];
+    facts.extend(trust.map(trusted_until));
+    let sign_out = (!is_current).then(|| {
+        let hidden = vec![(field!(SignOutDevice.device), device.handle.to_string())];
+        let described = t!("account-sign-out-label", device = &name, network = &device.network);
+        view! { <ButtonForm action=SignOutDevice::PATH label=t!("layout-sign-out") kind=Kind::Outlined hidden described /> }
+    });
+    view! {
+        <li class="item">
+            <ItemLabel icon name badges facts applications=device.applications />
+            <div class="item-actions">{trust.map(revoke_trust_form)}{sign_out}</div>
+        </li>
+    }
+    .into_any()
+}
+
+/// Renders a trusted browser that is not signed in.
+fn trusted_row(trusted: &TrustedBrowser, now: Timestamp) -> AnyView {
+    let icon = browser_icon(&trusted.browser);
+    let name = browser_heading(&trusted.browser);
+    let facts =
+        vec![embed_time(&t!("account-last-active", time = SLOT), trusted.last_used, now), trusted_until(trusted)];
+    view! {
+        <li class="item">
+            <ItemLabel icon name badges=vec![badge(t!("account-trusted"))] facts />
+            <div class="item-actions">{revoke_trust_form(trusted)}</div>
+        </li>
+    }
+    .into_any()
+}
+
+fn trusted_until(trusted: &TrustedBrowser) -> AnyView {
+    embed_date(&t!("account-trusted-until", time = SLOT), trusted.expires_at)
+}
+
+fn revoke_trust_form(trusted: &TrustedBrowser) -> AnyView {
+    let hidden = vec![(field!(RevokeTrust.browser), trusted.session.to_string())];
+    let described = t!("account-revoke-trust-label", browser = browser_heading(&trusted.browser));
+    view! { <ButtonForm action=RevokeTrust::PATH label=t!("account-revoke-trust") kind=Kind::Outlined hidden described /> }
+        .into_any()
+}
+
+pub fn app_password_row(ListedAppPassword { password, applications }: ListedAppPassword, now: Timestamp) -> AnyView {
+    let mut facts = vec![last_used(password.last_use.as_ref().map(|last| last.at), now)];
+    facts.extend(password.last_use.map(|last| last.network.into_any()));
+    facts.extend(password.expires_at.map(|at| {
+        let text = if now < at {
+            t!("app-password-valid-until", time = SLOT)
+        } else {
+            t!("app-password-expired", time = SLOT)
+        };
+        embed_date(&text, at)
+    }));
+    let badges = vec![badge(t!("app-password-password"))];
+    let hidden = vec![(field!(RemoveAppPassword.app_password), password.id.to_string())];
+    let described = t!("app-password-remove-label", name = &password.name);
+    let label = t!("app-password-remove");
+    view! {
+        <li class="item">
+            <ItemLabel icon=IconName::Terminal name=password.name badges facts applications />
+            <div class="item-actions">
+                <ButtonForm once=true action=RemoveAppPassword::PATH label kind=Kind::Outlined hidden described />
+            </div>
+        </li>
+    }
+    .into_any()
+}
+
+#[component]
+pub fn AdminTokens(tokens: Vec<AdminToken>) -> impl IntoView {
+    let row = |token: AdminToken| {
+        let scopes: Vec<_> = token.scopes.iter().map(|scope| scope.scope()).collect();
+        let expiry = embed_date(&t!("app-password-valid-until", time = SLOT), token.expires_at);
+        let facts = vec![scopes.join(", ").into_any(), expiry];
+        view! { <li class="item"><ItemLabel icon=IconName::Terminal name=token.name facts /></li> }
+    };
+    let rows = tokens.into_iter().map(row).collect_view();
+    view! {
+        <Topic id="admin-tokens" title=t!("account-admin-tokens") text=t!("account-admin-tokens", "text")>
+            <ul class="items">{rows}</ul>
+            <div class="topic-actions">
+                <ButtonLink label=t!("account-admin-tokens", "manage") href=Page::ADMIN_API_TOKENS.path() kind=Kind::Outlined />
+            </div>
+        </Topic>
+    }
+}

@@ -1,0 +1,235 @@
+//! The security page's sections on sign-in methods, and their forms.
+
+use postern_core::engine::UseCaseError;
+use postern_core::factor::hotp;
+use postern_core::factor::security_key::{self, AuthenticationResponse};
+use postern_core::model::{Refusal, Timestamp};
+use postern_core::rules::limits;
+use postern_identity::i18n::{SLOT, support_contact};
+use postern_sign_in::factors::webauthn::{CeremonyForm, SecurityKeys};
+use postern_web::ui::prelude::*;
+
+use super::PAGE;
+use crate::pages::confirm_token::confirmation_url;
+use crate::pages::flash::AccountOutcome;
+use crate::pages::items::{ItemLabel, Topic, badge, embed_time};
+use crate::pages::method::Method;
+use crate::paths;
+use crate::service::Accounts;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .form::<ShowFingerprint>(PAGE, &[])
+        .form::<KeepFactor>(PAGE, &[field!(KeepFactor.factor)])
+        .with_summary(summarize_keep_factor)
+        .form::<ApproveKey>(PAGE, &[field!(ApproveKey.fingerprint)])
+        .with_summary(summarize_approve_key)
+}
+
+/// Verifies a key, after which this session may see its fingerprint.
+#[server(prefix = "/forms", endpoint = "account/fingerprint", protocol = HtmlForm)]
+async fn show_fingerprint(answer: Input) -> UiResult {
+    let (request, keys) = context::<SecurityKeys>()?;
+    request.state().await?.account().ok_or(Refusal::NoSession)?;
+    let answer = AuthenticationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadAssertion)?;
+    let passed = keys.finish_authentication(&request.context, &answer).await?;
+    Ok(AccountOutcome::KeyVerified(passed.factor).redirect())
+}
+
+#[server(prefix = "/forms", endpoint = "account/keep-factor", protocol = HtmlForm)]
+async fn keep_factor(factor: Input) -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    let id = factor.text().parse().map_err(|_| Refusal::NotEnrolled)?;
+    let name = accounts.keep_factor(&request.context, id).await?;
+    Ok(Reply::done(Outcome::FactorAdded, PAGE).with("name", name))
+}
+
+async fn summarize_keep_factor(form: KeepFactor) -> UiResult<ActionSummary> {
+    let name = request()?.state().await?.factor_name(form.factor.text())?;
+    let summary = ActionSummary::new(t!("step-up-intro-keep-factor"), t!("step-up-submit-keep-factor"));
+    Ok(summary.detail(t!("step-up-factor"), name))
+}
+
+#[server(prefix = "/forms", endpoint = "account/approve-key", protocol = HtmlForm)]
+async fn approve_key(fingerprint: Input) -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    match accounts.approve_key(&request.context, fingerprint.text()).await {
+        Ok(_) => Ok(AccountOutcome::KeyApproved.redirect()),
+        Err(UseCaseError::Refused(Refusal::NotEnrolled)) => {
+            Ok(AccountOutcome::UnknownFingerprint.redirect().with(field!(ApproveKey.fingerprint), fingerprint.text()))
+        }
+        Err(error) => Err(error.into()),
+    }
+}
+
+async fn summarize_approve_key(form: ApproveKey) -> UiResult<ActionSummary> {
+    let state = request()?.state().await?;
+    let fingerprint = form.fingerprint.text();
+    let key = security_key::find_by_fingerprint(state.enrolled(), fingerprint);
+    let name = key.map(|key| key.name.as_str()).unwrap_or_default();
+    let summary = ActionSummary::new(t!("step-up-intro-approve-key"), t!("step-up-submit-approve-key"));
+    Ok(summary.detail(t!("step-up-factor"), name).detail(t!("admin-fingerprint"), fingerprint))
+}
+
+/// `tokens` are the serial numbers of the hardware tokens that wait for confirmation.
+#[component]
+pub fn Methods(
+    methods: Vec<Method>,
+    tokens: Vec<String>,
+    address: String,
+    support: Option<String>,
+    flash: FlashMessage,
+    now: Timestamp,
+) -> impl IntoView {
+    let (text, email_role) = if methods.is_empty() {
+        (t!("account-no-factors"), t!("security-email", "alone"))
+    } else if methods.iter().any(|method| method.is_passkey) {
+        (t!("account-factors-text"), t!("security-email", "with-passkey"))
+    } else {
+        (t!("account-factors-text"), t!("security-email", "first"))
+    };
+    let email_facts = vec![view! { <Address address /> }.into_any(), email_role.into_any()];
+    let add_passkey = (methods.iter().filter(|method| method.is_key()).count() < limits::MAX_KEYS).then(|| {
+        let href = returning_to(Page::ADD_PASSKEY, PAGE);
+        view! { <ButtonLink label=t!("security-add-passkey") href icon=IconName::Plus /> }
+    });
+    // Every approval form accepts the fingerprint of any key, so a rejected one returns to the first.
+    let mut refused_fingerprint = flash.echoed(field!(ApproveKey.fingerprint)).map(str::to_owned);
+    let has_approved_key = methods.iter().any(Method::is_approved_key);
+    let contact = support_contact(support.as_deref());
+    let row = |method: &Method| {
+        let approval = method.needs_approval().then(|| {
+            let form = has_approved_key.then(|| approval_form(method, refused_fingerprint.take()));
+            view! { <div class="key-approval"><p>{t!("recovery-needs-approval", contact = &contact)}</p>{form}</div> }
+                .into_any()
+        });
+        let was_verified = matches!(flash.get(), Some(AccountOutcome::KeyVerified(id)) if id == method.record.id);
+        method_row(method, approval, was_verified || method.needs_approval(), now)
+    };
+    let rows: Vec<_> = methods.iter().map(row).collect();
+    let tokens: Vec<_> = tokens.iter().map(|serial| assigned_token(serial)).collect();
+    view! {
+        <Topic id="factors" title=t!("account-factors") text>
+            <ul class="items">
+                {rows}
+                {tokens}
+                <li class="item"><ItemLabel icon=IconName::Mail name=t!("security-email") facts=email_facts /></li>
+            </ul>
+            <div class="topic-actions">
+                {add_passkey}
+                <ButtonLink label=t!("account-add") href=returning_to(Page::ADD_FACTOR, PAGE) kind=Kind::Outlined />
+                <a class="topic-link" href=Page::LOST_DEVICE.path()>{t!("lost-title")}</a>
+            </div>
+        </Topic>
+    }
+}
+
+fn method_row(method: &Method, approval: Option<AnyView>, is_open: bool, now: Timestamp) -> AnyView {
+    let fingerprint = method.is_key().then(|| fingerprint(method));
+    let resync = (method.record.kind == hotp::KIND).then(|| {
+        let href = returning_to(Page::RESYNC_TOKEN, PAGE);
+        view! { <ButtonLink label=t!("security-resync") href kind=Kind::Outlined /> }
+    });
+    let href = format!("{}?factor={}", paths::RENAME_FACTOR, method.record.id);
+    let described = t!("security-rename", "label", name = &method.record.name);
+    let added_at = method.added_at();
+    view! {
+        <li>
+            <details open=is_open>
+                <summary class="item">
+                    {method.label(now)}
+                    <span class="item-toggle">{t!("security-details")}<Icon name=IconName::ChevronDown /></span>
+                </summary>
+                <div class="item-details">
+                    <dl>{fingerprint}<Fact name=t!("security-added")><Day at=added_at /></Fact></dl>
+                    <div class="item-actions">
+                        {resync}
+                        <ButtonLink label=t!("security-rename") href kind=Kind::Outlined described />
+                        {method.remove_link()}
+                    </div>
+                    {approval}
+                </div>
+            </details>
+        </li>
+    }
+    .into_any()
+}
+
+/// Shows a key's fingerprint, or offers to verify the key first.
+fn fingerprint(key: &Method) -> AnyView {
+    let value = if let Some(fingerprint) = key.fingerprint.clone() {
+        view! { <code class="fingerprint">{fingerprint}</code> }.into_any()
+    } else {
+        let described = format!("{}: {}", t!("recovery-fingerprint-hidden"), key.record.name);
+        view! {
+            <CeremonyForm action=ShowFingerprint::PATH options="/api/v1/security-keys/authentication" ceremony="get">
+                <Submit label=t!("recovery-fingerprint-hidden") kind=Kind::Quiet described />
+            </CeremonyForm>
+            <noscript>{t!("security-fingerprint", "no-scripts")}</noscript>
+        }
+        .into_any()
+    };
+    view! { <Fact name=t!("security-fingerprint")>{value}</Fact> }.into_any()
+}
+
+/// The fingerprint is typed, so that nobody approves a key that they have never held.
+fn approval_form(key: &Method, refused_value: Option<String>) -> AnyView {
+    let refused = refused_value.is_some();
+    let id = format!("fingerprint-{}", key.record.id);
+    let described = format!("{}: {}", t!("recovery-approve"), key.record.name);
+    view! {
+        <PostForm once=true action=ApproveKey::PATH>
+            <TextField
+                label=t!("recovery-enter-fingerprint")
+                name=field!(ApproveKey.fingerprint)
+                id
+                value=refused_value.unwrap_or_default()
+                hint=t!("security-approve-hint")
+                autocomplete="off"
+                mono=true
+                refused
+                autofocus=refused
+            >
+                <Submit label=t!("recovery-approve") kind=Kind::Outlined described />
+            </TextField>
+        </PostForm>
+    }
+    .into_any()
+}
+
+fn assigned_token(serial: &str) -> AnyView {
+    let href = returning_to(confirmation_url(serial), PAGE);
+    let label = t!("hardware-token-set-up", serial = serial);
+    let facts = vec![t!("notification-token-assigned").into_any()];
+    view! {
+        <li class="item">
+            <ItemLabel icon=IconName::Token name=t!("hotp-label-name") facts />
+            <div class="item-actions"><ButtonLink label href kind=Kind::Outlined /></div>
+        </li>
+    }
+    .into_any()
+}
+
+#[component]
+pub fn SuspendedMethods(methods: Vec<Method>, now: Timestamp) -> impl IntoView {
+    let row = |method: Method| {
+        let added = embed_time(&t!("account-added", time = SLOT), method.added_at(), now);
+        let described = format!("{}: {}", t!("recovery-keep"), method.record.name);
+        let hidden = vec![(field!(KeepFactor.factor), method.record.id.to_string())];
+        view! {
+            <li class="item">
+                {method.label_with(vec![badge(t!("security-suspended"))], added)}
+                <div class="item-actions">
+                    <ButtonForm once=true action=KeepFactor::PATH label=t!("recovery-keep") described kind=Kind::Outlined hidden />
+                    {method.remove_link()}
+                </div>
+            </li>
+        }
+    };
+    let rows = methods.into_iter().map(row).collect_view();
+    view! {
+        <Topic id="suspended" title=t!("recovery-review-title") text=t!("recovery-review-text")>
+            <ul class="items">{rows}</ul>
+        </Topic>
+    }
+}

@@ -1,0 +1,199 @@
+//! `/account/security`: sign-in methods, recovery codes and devices.
+
+pub(super) mod devices;
+mod methods;
+
+use postern_core::assurance;
+use postern_core::factor::{is_second_factor, recovery_codes, security_key};
+use postern_core::model::{AdminToken, FactorStrength, Refusal, Timestamp};
+use postern_identity::hardware_tokens::HardwareTokens;
+use postern_identity::i18n::SLOT;
+use postern_identity::users::SessionState;
+use postern_sign_in::factors::webauthn::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys, ScriptNotes, SecurityKeys};
+use postern_sso::gate::Gate;
+use postern_web::ui::path::NEW_RECOVERY_CODES;
+use postern_web::ui::prelude::*;
+
+use self::devices::{Access, AdminTokens, Devices, list_app_passwords};
+use self::methods::{Methods, SuspendedMethods};
+use super::flash::flash_note;
+use super::items::{ItemLabel, Topic, embed_date};
+use super::method::Method;
+use crate::service::Accounts;
+use crate::suggestion::FEW_RECOVERY_CODES;
+
+const PAGE: Page = Page::SECURITY;
+
+pub fn routes() -> GuardedRoutes {
+    Routes::new().account_page(PAGE, load_page).merge(methods::routes()).merge(devices::routes()).require_enrolment()
+}
+
+/// The view model of the page.
+pub struct Security {
+    pub address: String,
+    pub origin: String,
+    pub support: Option<String>,
+    pub signed_in_with: SignInMethod,
+    pub level: u8,
+    pub flash: FlashMessage,
+    pub methods: Vec<Method>,
+    pub suspended: Vec<Method>,
+    /// The serial numbers of the hardware tokens that wait for confirmation.
+    pub tokens: Vec<String>,
+    pub codes: Option<CodesLeft>,
+    pub access: Access,
+    /// The admin tokens that work.
+    pub admin_tokens: Vec<AdminToken>,
+    pub passkeys: Option<PasskeyDetails>,
+}
+
+#[derive(Clone, Copy)]
+pub struct CodesLeft {
+    pub left: usize,
+    pub total: usize,
+    pub created_at: Timestamp,
+}
+
+/// The strongest way in which a session has been authenticated, at its sign-in or later.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum SignInMethod {
+    Passkey,
+    Key,
+    Code,
+    RecoveryCode,
+    TrustedBrowser,
+    Email,
+}
+
+impl SignInMethod {
+    fn of(state: &SessionState) -> Self {
+        let user = state.user();
+        let proofs = user.proofs(state.session.handle);
+        let mut verified = proofs.iter().filter_map(|proof| user.factor(proof.factor));
+        if proofs.iter().any(|proof| proof.is_passkey_sign_in) {
+            Self::Passkey
+        } else if verified.clone().any(|factor| factor.kind == security_key::KIND) {
+            Self::Key
+        } else if verified.clone().any(is_second_factor) {
+            Self::Code
+        } else if verified.any(|factor| factor.kind == recovery_codes::KIND) {
+            Self::RecoveryCode
+        } else if user.session_origin(state.session.handle).is_some_and(|origin| origin.is_remembered) {
+            Self::TrustedBrowser
+        } else {
+            Self::Email
+        }
+    }
+
+    fn describe(self, is_strongest: bool) -> String {
+        match self {
+            Self::Passkey if is_strongest => t!("security-session", "passkey-strongest"),
+            Self::Passkey => t!("security-session", "passkey"),
+            Self::Key if is_strongest => t!("security-session", "key-strongest"),
+            Self::Key => t!("security-session", "key"),
+            Self::Code => t!("security-session", "code"),
+            Self::RecoveryCode => t!("security-session", "recovery-code"),
+            Self::TrustedBrowser => t!("security-session", "trusted"),
+            Self::Email => t!("security-session"),
+        }
+    }
+}
+
+async fn load_page() -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    let state = request.state().await?;
+    let account = state.account().ok_or(Refusal::NoSession)?;
+    let catalog = catalog();
+    let codes = state.recovery_codes_left()?.zip(state.factor_by_kind(&recovery_codes::KIND));
+    let security = Security {
+        address: state.account_address()?.to_string(),
+        origin: request.app.origin.clone(),
+        support: request.app.support.clone(),
+        signed_in_with: SignInMethod::of(&state),
+        level: state.level.number(),
+        flash: request.flash(PAGE).await?.unwrap_or_default(),
+        methods: Method::usable(&state, &catalog),
+        suspended: state.suspended().map(|record| Method::new(record, &state, &catalog)).collect(),
+        tokens: HardwareTokens::unconfirmed(state.user()).map(|token| token.serial.clone()).collect(),
+        codes: codes.map(|((left, total), record)| CodesLeft {
+            left,
+            total,
+            created_at: record.confirmed_at.unwrap_or(record.added_at),
+        }),
+        access: Access {
+            current: state.device(),
+            devices: accounts.devices(&state).await?,
+            trusted: accounts.trusted_browsers(&state).into_iter().cloned().collect(),
+            app_passwords: list_app_passwords(&account.app_passwords),
+            offers_app_passwords: expect_context::<Gate>().has_applications(),
+        },
+        admin_tokens: assurance::valid_admin_tokens(state.user(), state.now).cloned().collect(),
+        passkeys: expect_context::<SecurityKeys>().passkey_details(&state)?,
+    };
+    let mut scripts = vec!["local-time.js", "countdown.js", PASSKEYS_SCRIPT];
+    scripts.extend(has_hidden_fingerprint(&security.methods).then_some("security-key.js"));
+    Ok(Reply::page(t!("security-title"), &scripts, view! { <SecurityPage security now=state.now /> }))
+}
+
+fn has_hidden_fingerprint(methods: &[Method]) -> bool {
+    methods.iter().any(|method| method.is_key() && method.fingerprint.is_none())
+}
+
+#[component]
+pub(super) fn SecurityPage(security: Security, now: Timestamp) -> impl IntoView {
+    let Security { address, origin, support, flash, methods, suspended, tokens, codes, admin_tokens, .. } = security;
+    let note = flash_note(&flash, codes.map_or(0, |codes| codes.left), now);
+    let note = if has_hidden_fingerprint(&methods) {
+        Some(view! { <ScriptNotes note origin /> }.into_any())
+    } else {
+        note.map(|note| view! { <Note note /> }.into_any())
+    };
+    let has_method = !methods.is_empty();
+    let is_strongest = security.level == FactorStrength::Key.level();
+    view! {
+        <SingleColumn class="wide topics">
+            <div class="topics-head">
+                <Heading title=t!("security-title") />
+                <p class="signed-in-with" class:strongest=is_strongest>
+                    {is_strongest.then(|| view! { <Icon name=IconName::ShieldCheck /> })}
+                    {security.signed_in_with.describe(is_strongest)}
+                </p>
+            </div>
+            {note}
+            {(!suspended.is_empty()).then(|| view! { <SuspendedMethods methods=suspended now /> })}
+            <Methods methods tokens address support flash now />
+            <RecoveryCodes codes has_method />
+            <Devices access=security.access now />
+            {(!admin_tokens.is_empty()).then(|| view! { <AdminTokens tokens=admin_tokens /> })}
+            <Passkeys details=security.passkeys />
+        </SingleColumn>
+    }
+}
+
+#[component]
+fn RecoveryCodes(codes: Option<CodesLeft>, has_method: bool) -> impl IntoView {
+    let generate = |label| view! { <ButtonForm once=true action=NEW_RECOVERY_CODES label kind=Kind::Outlined /> };
+    let row = if let Some(CodesLeft { left, total, created_at }) = codes {
+        let name = t!("account-codes-left", count = left, total = total);
+        let created = embed_date(&t!("account-codes-created", time = SLOT), created_at);
+        let advice = (left <= FEW_RECOVERY_CODES).then(|| view! { <span class="few">{t!("account-few-codes")}</span> });
+        let facts = std::iter::once(created).chain(advice.map(IntoAny::into_any)).collect();
+        let dots = (0..total).map(|n| view! { <span class="dot" class:spent={n >= left} /> });
+        view! {
+            <ItemLabel icon=IconName::FileText name facts />
+            <div class="item-actions">
+                <span class="dots" aria-hidden="true">{dots.collect_view()}</span>
+                {generate(t!("account-renew"))}
+            </div>
+        }
+        .into_any()
+    } else {
+        let advice = if has_method { t!("security-codes-needed") } else { t!("account-codes-later") };
+        view! {
+            <ItemLabel icon=IconName::FileText name=t!("account-no-codes") facts=vec![advice.into_any()] />
+            {has_method.then(|| view! { <div class="item-actions">{generate(t!("account-get-codes"))}</div> })}
+        }
+        .into_any()
+    };
+    view! { <Topic id="codes" title=t!("account-codes") text=t!("account-codes-text")><div class="item">{row}</div></Topic> }
+}

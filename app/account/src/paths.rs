@@ -1,0 +1,15 @@
+//! The paths of the pages that no other crate links to.
+
+postern_web::pages! {
+    /// Target of the link in an invitation.
+    INVITATION = "/invitation";
+    /// How to connect to an application that uses RADIUS.
+    CONNECT = "/account/connect";
+    RENAME_FACTOR = "/account/rename";
+    END_SESSIONS = "/account/sessions";
+    DELETE_ACCOUNT = "/account/delete";
+    /// Confirms a hardware token that an operator has assigned.
+    CONFIRM_TOKEN = "/account/hardware-token";
+    /// Target of the "This wasn't me" link in notifications.
+    REPORT_CHANGE = "/not-me";
+}

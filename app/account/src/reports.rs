@@ -1,0 +1,192 @@
+//! "This wasn't me" links, which let users report an unauthorised change from a notification email. Each link carries
+//! an encrypted token, and its use is tracked in the account record.
+
+use std::sync::Arc;
+
+use postern_core::assurance;
+use postern_core::engine::Result;
+use postern_core::factor::email_code::{self, KIND as EMAIL};
+use postern_core::model::{EventKind, FactorId, PendingSignIn, Refusal, Session, SessionContext, Timestamp, User};
+use postern_core::rules::limits;
+use postern_identity::audit::{Action, Actor, AuditLog};
+use postern_identity::backend::Backend;
+use postern_identity::email::{AccountChange, ReportEffects, ReportTicket, report_link};
+use postern_identity::i18n;
+use postern_identity::users::{ApiKeys, Suspension, UserEdit, UserRepository, Users};
+
+/// The event behind a "This wasn't me" link, and the effects of reporting it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ReportLinkDetails {
+    pub kind: EventKind,
+    pub at: Timestamp,
+    pub network: String,
+    pub effects: ReportEffects,
+}
+
+/// What a user needs in order to undo an email address change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RestoreRequirement {
+    /// The emailed link is sufficient, because the account has never had a second factor.
+    Link,
+    /// The user must also verify a factor enrolled before the email address changed.
+    OlderFactor,
+    /// No factor predating the change is usable, so an operator must restore the email address.
+    Operator,
+}
+
+/// Handles "This wasn't me" reports and restores replaced addresses.
+#[derive(Clone)]
+pub struct Reports {
+    backend: Arc<Backend>,
+    pub(super) users: Users,
+    repository: UserRepository,
+    audit: AuditLog,
+    api_keys: Arc<dyn ApiKeys>,
+}
+
+impl Reports {
+    pub const fn new(
+        backend: Arc<Backend>,
+        users: Users,
+        repository: UserRepository,
+        audit: AuditLog,
+        api_keys: Arc<dyn ApiKeys>,
+    ) -> Self {
+        Self { backend, users, repository, audit, api_keys }
+    }
+
+    /// Decrypts a link token, checks its expiry and loads its account.
+    async fn load_report_ticket(&self, context: &SessionContext, token: &str) -> Result<(ReportTicket, User)> {
+        let Some(ticket) = report_link::open(&self.backend, token) else {
+            tracing::info!(target: "postern::auth", result = "forged ticket", network = %context.network);
+            return Err(Refusal::LinkExpired.into());
+        };
+        let now = self.backend.now();
+        let found = self.repository.load(ticket.user, now).await?.filter(|_| now < ticket.expires_at);
+        Ok((ticket, found.ok_or(Refusal::LinkExpired)?.0))
+    }
+
+    /// Returns the details of a "This wasn't me" link without consuming it.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::LinkExpired`] if the link is invalid, void or expired; [`Refusal::LinkUsed`] if it was used.
+    pub async fn preview(&self, context: &SessionContext, token: &str) -> Result<ReportLinkDetails> {
+        let (ticket, user) = self.load_report_ticket(context, token).await?;
+        let effects = ticket.effects(&user, self.backend.settings.session_timeouts, self.backend.now())?;
+        Ok(ReportLinkDetails { kind: ticket.kind, at: ticket.at, network: i18n::event_source(&ticket.source), effects })
+    }
+
+    /// Reports a change as unauthorised, in one commit; see [`assurance::report`].
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::preview`].
+    pub async fn report(&self, context: &SessionContext, token: &str) -> Result<ReportEffects> {
+        let (ticket, _) = self.load_report_ticket(context, token).await?;
+        let id = ticket.user;
+        let mut tx = self.backend.begin();
+        let effects = loop {
+            let mut edit = self.users.edit(&mut tx, id).await?.ok_or(Refusal::LinkExpired)?;
+            let effects = ticket.effects(&edit.user, self.backend.settings.session_timeouts, tx.now)?;
+            let since = ticket.first_reportable_change(&edit.user);
+            assurance::report(&mut edit.user, ticket.scope.address, since, tx.now);
+            self.api_keys.suspend_keys(&mut tx, id, &edit.user, Suspension::Reported(since)).await?;
+            self.record_report(&mut edit, context, &ticket, &effects)?;
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await?.is_done() {
+                break effects;
+            }
+        };
+        tracing::info!(target: "postern::auth", user = %id, network = %context.network, "unauthorised change reported");
+        Ok(effects)
+    }
+
+    /// Logs a report, and confirms it to the current address and to the one that has made it.
+    fn record_report(
+        &self,
+        UserEdit { id, user, effects, .. }: &mut UserEdit<'_>,
+        context: &SessionContext,
+        ticket: &ReportTicket,
+        outcome: &ReportEffects,
+    ) -> Result<()> {
+        effects.log_external(EventKind::Disowned, context.network.into())?;
+        let event = self.audit.event(Action::AccountReported, Actor::ANONYMOUS, Some(context.network));
+        effects.audit.push(event.about(*id, user));
+        effects.notify(user, context, &AccountChange::Reported(outcome.clone()))?;
+        if let Some(former) = ticket.former_address(user, effects.now) {
+            effects.copy_to(email_code::State::read(&former.record.state)?.address);
+        }
+        Ok(())
+    }
+
+    /// Returns what is needed to restore the email address that the link was sent to, or `None` if that address was not
+    /// replaced. Also works after the change has been reported.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::LinkExpired`] if the link is invalid or expired.
+    pub async fn address_restore_requirement(
+        &self,
+        context: &SessionContext,
+        token: &str,
+    ) -> Result<Option<RestoreRequirement>> {
+        let (ticket, user) = self.load_report_ticket(context, token).await?;
+        let now = self.backend.now();
+        Ok(ticket.former_address(&user, now).and_then(|former| restore_requirement(&user, former.record.id, now)))
+    }
+
+    /// Starts restoring the email address that the link was sent to. Returns a session with a pending sign-in if a
+    /// factor must be verified first, or `None` if the address was restored immediately.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::LinkExpired`] if the link cannot restore an address.
+    pub async fn begin_address_restore(&self, context: &SessionContext, token: &str) -> Result<Option<Session>> {
+        let (ticket, user) = self.load_report_ticket(context, token).await?;
+        let id = ticket.user;
+        let now = self.backend.now();
+        let former = &ticket.former_address(&user, now).ok_or(Refusal::LinkExpired)?.record;
+        let address = email_code::State::read(&former.state)?.address;
+        // An operator may have released the address, and somebody else may have it now.
+        let owner = self.repository.find_by_address(&address, now).await?;
+        if owner.is_some_and(|owner| owner.id != id) {
+            return Err(Refusal::AddressTaken.into());
+        }
+        if restore_requirement(&user, former.id, now) == Some(RestoreRequirement::OlderFactor) {
+            let epoch = user.sign_in_epoch().unwrap_or_default();
+            let session = self.users.with_time_to_sign_in(context).session;
+            let expires_at = session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
+            let pending =
+                PendingSignIn { user: id, address, proved_at: now, epoch, expires_at, restores: Some(former.id) };
+            return Ok(Some(Session { pending: Some(pending), ..session }));
+        }
+        let owner = self.users.account_context(context, id, now);
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.users.edit(&mut tx, id).await?.ok_or(Refusal::LinkExpired)?;
+            let former = ticket.former_address(&edit.user, tx.now).ok_or(Refusal::LinkExpired)?.record.id;
+            if restore_requirement(&edit.user, former, tx.now) != Some(RestoreRequirement::Link) {
+                return Err(Refusal::LinkExpired.into());
+            }
+            edit.restore_address(former, &owner)?;
+            edit.effects.log(&edit.user, &owner, &EMAIL, EventKind::AddressRestored)?;
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(None);
+            }
+        }
+    }
+}
+
+fn restore_requirement(user: &User, address: FactorId, now: Timestamp) -> Option<RestoreRequirement> {
+    let account = user.account.as_ref()?;
+    let former = account.former_address(address, now)?;
+    Some(if !account.has_had_second_factor && !assurance::requires_second_factor(user) {
+        RestoreRequirement::Link
+    } else if user.factors.iter().any(|factor| assurance::can_restore(factor, former)) {
+        RestoreRequirement::OlderFactor
+    } else {
+        RestoreRequirement::Operator
+    })
+}

@@ -1,0 +1,404 @@
+//! Management of an account by its owner: activity, sessions, address, language, export and deletion.
+
+use std::sync::Arc;
+
+use postern_core::assurance::{self, AccountAction};
+use postern_core::engine::{InternalError, Result};
+use postern_core::factor::email_code::{KIND as EMAIL, Purpose, STRENGTH};
+use postern_core::factor::security_key;
+use postern_core::model::{
+    AppPasswordId, Code, DeviceHandle, EmailAddress, Event, FactorId, Language, Proof, Refusal, SessionContext,
+    SessionHandle, Timestamp, TrustedBrowser, User,
+};
+use postern_directory::proposed_address;
+use postern_identity::applications::{ApplicationVerdict, Principal, Registry};
+use postern_identity::audit::Action;
+use postern_identity::backend::Backend;
+use postern_identity::deletion::{AccountDeletion, DeletionReason};
+use postern_identity::email::{AccountChange, CodeForm};
+use postern_identity::users::{
+    ActivityLog, AuthEvent, SessionState, UserRepository, Users, address_of, checked_display_name, has_address, log,
+    log_result, set_address,
+};
+use postern_sign_in::factors::email::{EmailCodes, SendReceipt};
+use postern_sso::oidc::{Device, Provider};
+
+/// Lets owners create and manage their accounts.
+#[derive(Clone)]
+pub struct Accounts {
+    pub(super) backend: Arc<Backend>,
+    pub(super) users: Users,
+    pub(super) email_codes: EmailCodes,
+    pub(super) repository: UserRepository,
+    pub(super) activity: ActivityLog,
+    deletion: AccountDeletion,
+    provider: Provider,
+    pub(super) registry: Registry,
+}
+
+impl Accounts {
+    pub fn new(
+        backend: Arc<Backend>,
+        users: Users,
+        repository: UserRepository,
+        email_codes: EmailCodes,
+        deletion: AccountDeletion,
+        provider: Provider,
+        registry: Registry,
+    ) -> Self {
+        Self {
+            activity: ActivityLog::new(Arc::clone(&backend)),
+            backend,
+            users,
+            repository,
+            email_codes,
+            deletion,
+            provider,
+            registry,
+        }
+    }
+
+    /// Returns the user's activity log, newest first.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSession`] if the session has ended.
+    pub async fn activity(&self, context: &SessionContext) -> Result<Vec<Event>> {
+        let now = self.backend.now();
+        self.users.load(context, now).await?;
+        Ok(self.activity.list(context.session.user, now).await?)
+    }
+
+    /// Returns the applications that are meant for the account, including those for which it needs another factor.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn applications(&self, state: &SessionState) -> Result<Vec<ApplicationVerdict>> {
+        let catalog = self.registry.current().await?;
+        let principal = Principal::of(state.user(), catalog.groups(), &self.backend.settings)?;
+        let verdicts = principal.iter().flat_map(|principal| catalog.verdicts(principal, state.now));
+        Ok(verdicts.filter(|verdict| verdict.access.is_entitled()).collect())
+    }
+
+    /// Returns the browsers and programs that are signed in to the account, most recently used first.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn devices(&self, state: &SessionState) -> Result<Vec<Device>> {
+        Ok(self.provider.devices(state.session.user, state.user()).await?)
+    }
+
+    /// Ends the session and the grants of another device, and its trust. Does nothing if it is not signed in.
+    ///
+    /// # Errors
+    /// Fails if the current session has ended or needs a step-up.
+    pub async fn sign_out_device(&self, context: &SessionContext, device: DeviceHandle) -> Result<()> {
+        let is_signed_in = self.users.is_signed_in_on(context.session.user, device).await?;
+        self.users
+            .update(context, |user, effects| {
+                self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
+                if !is_signed_in || user.session(context.session.handle).is_some_and(|own| own.is_on(device)) {
+                    return Ok(());
+                }
+                assurance::revoke_device(user, device);
+                effects.record(user, context, &EMAIL, &AccountChange::SessionsEnded)
+            })
+            .await
+    }
+
+    /// Ends the account's other sessions and pending sign-ins. Also forgets all other known browsers, so their next
+    /// sign-in triggers a new-browser notification, and ends all OpenID Connect grants and admin tokens.
+    ///
+    /// # Errors
+    /// Fails if the current session has ended or needs a step-up.
+    pub async fn end_other_sessions(&self, context: &SessionContext) -> Result<()> {
+        let current = context.session.handle;
+        let state = self.users.load_session_state(context).await?;
+        // A corrupt list of grants must not keep the owner from ending them.
+        let devices = self.provider.devices(state.session.user, state.user()).await;
+        let devices = InternalError::skip_unreadable(devices.map(Some))?.unwrap_or_default();
+        let has_other_devices = devices.iter().any(|device| Some(device.handle) != state.device());
+        let has_grants = devices.iter().any(|device| !device.applications.is_empty());
+        self.users
+            .update(context, |user, effects| {
+                self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
+                let ends_others = has_other_devices || user.sessions.len() > 1 || !user.admin_tokens().is_empty();
+                if let Some(account) = &mut user.account {
+                    account.forget_devices_except(&context.browser.devices);
+                    account.end_sign_ins();
+                    account.revoke_admin_tokens();
+                }
+                user.sessions.retain(|session| session.handle == current);
+                if ends_others {
+                    return effects.record(user, context, &EMAIL, &AccountChange::SessionsEnded);
+                }
+                // No other device was left, but the grants of this one have ended.
+                effects
+                    .audit
+                    .extend(has_grants.then(|| self.users.session_event(Action::SessionsEnded, user, context)));
+                Ok(())
+            })
+            .await?;
+        // A new session id also locks out whoever has a copy of this session's cookie.
+        context.rotation.request();
+        Ok(())
+    }
+
+    /// Returns the address that the directory has for the account, if the owner can change to it.
+    pub fn proposed_address<'s>(&self, state: &'s SessionState) -> Option<&'s EmailAddress> {
+        proposed_address(state.user()).filter(|address| self.backend.settings.sign_up.allows_change_to(address))
+    }
+
+    /// Checks that the session may change the address to `new`.
+    async fn authorize_address_change(
+        &self,
+        context: &SessionContext,
+        new: Option<&EmailAddress>,
+    ) -> Result<SessionState> {
+        let state = self.users.load_session_state(context).await?;
+        state.account().ok_or(Refusal::NoSession)?;
+        self.users.authorize(address_action(state.user(), new), context, state.user(), state.now)?;
+        Ok(state)
+    }
+
+    /// Sends a verification code to the new email address. If owners may not change their address, it must be the one
+    /// that the directory proposes.
+    ///
+    /// # Errors
+    /// Fails if the address is invalid, unchanged or disallowed, a rate limit is hit, or a step-up is needed.
+    pub async fn begin_address_change(&self, context: &SessionContext, address: &str) -> Result<SendReceipt> {
+        let new = address.parse::<EmailAddress>();
+        let state = self.authorize_address_change(context, new.as_ref().ok()).await?;
+        let new = new.map_err(Refusal::from)?;
+        if has_address(state.user(), &new)? {
+            return Err(Refusal::AddressOfAccount.into());
+        }
+        if !self.backend.settings.sign_up.allows_change_to(&new) {
+            return Err(Refusal::SignUpClosed.into());
+        }
+        self.email_codes.send(context, CodeForm::ChangeAddress, address).await
+    }
+
+    /// Verifies `code` and switches the account to the new email address. Ends all other sessions, since they were
+    /// authenticated with the old address.
+    ///
+    /// # Errors
+    /// Fails if the code is wrong or expired, the address is taken, or a step-up is needed.
+    pub async fn finish_address_change(&self, context: &SessionContext, code: &Code) -> Result<EmailAddress> {
+        // Authorise first, so that a rejected request does not consume the code.
+        let pending = self.email_codes.pending(context, Purpose::ChangeAddress).await?;
+        self.authorize_address_change(context, pending.as_ref().map(|code| &code.to)).await?;
+        let outcome = match self.email_codes.consume(context, Purpose::ChangeAddress, code).await {
+            Ok(address) => self.change_address(context, address).await,
+            Err(error) => Err(error),
+        };
+        log_result(context, &EMAIL, AuthEvent::AddressChanged, outcome)
+    }
+
+    async fn change_address(&self, context: &SessionContext, address: EmailAddress) -> Result<EmailAddress> {
+        let handle = context.session.handle;
+        let new_id = self.backend.entropy.id::<FactorId>();
+        self.users
+            .update(context, |user, effects| {
+                let strength =
+                    self.users.authorize(address_action(user, Some(&address)), context, user, effects.now)?;
+                effects.notify(user, context, &AccountChange::AddressReplaced(address.masked()))?;
+                let previous = user.find_by_kind(&EMAIL).filter(|record| record.id != new_id).cloned();
+                let factor = set_address(user, &address, Some(handle), new_id, effects.now)?;
+                // Also end passkey-only sessions, which are not tied to the old email address.
+                user.sessions.retain(|session| session.handle == handle);
+                user.record_proof(handle, Proof::new(factor, STRENGTH, effects.now));
+                effects.record(user, context, &EMAIL, &AccountChange::AddressChanged(address.masked()))?;
+                if let Some((previous, account)) = previous.filter(|it| it.id != factor).zip(user.account.as_mut()) {
+                    account.trusted_browsers.clear();
+                    account.end_sign_ins();
+                    account.remember_address(previous, strength, effects.now);
+                }
+                Ok(())
+            })
+            .await?;
+        Ok(address)
+    }
+
+    /// Releases a previous email address so that it can be used to sign up again.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::AddressNotReserved`] for any other address; [`Refusal::AddressReplaced`] while it can be restored.
+    pub async fn release_former_address(&self, context: &SessionContext, address: &str) -> Result<()> {
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.users.edit_own(&mut tx, context).await?;
+            edit.user.account.as_ref().ok_or(Refusal::NoSession)?;
+            self.users.authorize(AccountAction::ChangeAddress, context, &edit.user, tx.now)?;
+            let address: EmailAddress = address.parse().map_err(Refusal::from)?;
+            self.users.release_address(&mut tx, &address, Some(edit.id)).await?;
+            edit.effects.record(&edit.user, context, &EMAIL, &AccountChange::AddressReleased(address.masked()))?;
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Sets the language of an account's pages and emails.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSession`] unless the session is signed in.
+    pub async fn set_language(&self, context: &SessionContext, language: Language) -> Result<()> {
+        self.users
+            .update(context, |user, _| {
+                user.account.as_mut().ok_or(Refusal::NoSession)?.language = language;
+                Ok(())
+            })
+            .await
+    }
+
+    /// Sets the name by which applications address the owner. A blank name removes it.
+    ///
+    /// # Errors
+    /// Fails if the name is invalid or comes from the directory, or the session has ended or needs a step-up.
+    pub async fn set_display_name(&self, context: &SessionContext, name: &str) -> Result<()> {
+        let name = checked_display_name(name)?;
+        self.users
+            .update(context, |user, effects| {
+                let account = user.account.as_mut().ok_or(Refusal::NoSession)?;
+                if account.has_name_from_directory() {
+                    return Err(Refusal::OperatorOnly.into());
+                }
+                account.display_name.clone_from(&name);
+                self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
+                effects.audit.push(self.users.session_event(Action::AccountRenamed, user, context));
+                Ok(())
+            })
+            .await
+    }
+
+    /// Deletes the account and ends all its sessions. `confirmation` must be the account's email address. If the
+    /// account has a second factor, the address stays reserved unless `releases_address` is set.
+    ///
+    /// # Errors
+    /// Fails if `confirmation` does not match, or the session has ended or needs a step-up.
+    pub async fn delete(&self, context: &SessionContext, confirmation: &str, releases_address: bool) -> Result<()> {
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.users.edit_own(&mut tx, context).await?;
+            self.authorize_deletion(context, &edit.user, confirmation, tx.now)?;
+            edit.effects.notify(&edit.user, context, &AccountChange::Deleted)?;
+            let event = self.users.session_event(Action::AccountDeleted, &edit.user, context);
+            self.deletion.stage(&mut tx, edit, DeletionReason::Requested { releases_address }, event).await?;
+            if tx.commit().await?.is_done() {
+                log(context, &EMAIL, AuthEvent::AccountDeleted);
+                return Ok(());
+            }
+        }
+    }
+
+    /// Checks that this session may delete the account and that `confirmation` is its address.
+    fn authorize_deletion(
+        &self,
+        context: &SessionContext,
+        user: &User,
+        confirmation: &str,
+        now: Timestamp,
+    ) -> Result<()> {
+        if user.account.is_none() {
+            return Err(Refusal::NoSession.into());
+        }
+        self.users.authorize(AccountAction::Delete, context, user, now)?;
+        let address = address_of(user)?.ok_or(Refusal::NoSession)?;
+        let is_confirmed =
+            confirmation.parse::<EmailAddress>().is_ok_and(|parsed| parsed.normalized() == address.normalized());
+        if is_confirmed { Ok(()) } else { Err(Refusal::NotConfirmed.into()) }
+    }
+
+    /// Returns the trusted browsers of the account, the oldest first.
+    pub fn trusted_browsers<'s>(&self, state: &'s SessionState) -> Vec<&'s TrustedBrowser> {
+        self.users.trusted_browsers(state.user(), state.now)
+    }
+
+    /// Revokes the trusted browser identified by `session`, or all of them if `None`. Does not end any session.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSession`] if the session has ended.
+    pub async fn revoke_browser_trust(&self, context: &SessionContext, session: Option<SessionHandle>) -> Result<()> {
+        self.users
+            .update(context, |user, effects| {
+                if let Some(account) = &mut user.account {
+                    let before = account.trusted_browsers.clone();
+                    match session {
+                        Some(session) => account.trusted_browsers.remove(session),
+                        None => account.trusted_browsers.clear(),
+                    }
+                    if account.trusted_browsers != before {
+                        effects.audit.push(self.users.session_event(Action::TrustRevoked, user, context));
+                    }
+                }
+                Ok(())
+            })
+            .await
+    }
+
+    /// Makes a suspended factor usable again, and returns its name.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::NotEnrolled`] if the factor is not suspended, or any error from [`assurance::authorize`].
+    pub async fn keep_factor(&self, context: &SessionContext, id: FactorId) -> Result<String> {
+        self.users
+            .update(context, |user, effects| {
+                let factor = user.suspended().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?.clone();
+                self.users.authorize(AccountAction::KeepFactor(id), context, user, effects.now)?;
+                assurance::keep_factor(user, id, effects.now);
+                let change =
+                    AccountChange::FactorAdded { name: factor.name.clone(), provider: None, is_before_codes: false };
+                effects.record(user, context, &factor.kind, &change)?;
+                Ok(factor.name)
+            })
+            .await
+    }
+
+    /// Approves the security key with this fingerprint for assurance level 3, and returns its name.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::NotEnrolled`] if the key is not awaiting approval, or any error from [`assurance::authorize`].
+    pub async fn approve_key(&self, context: &SessionContext, fingerprint: &str) -> Result<String> {
+        self.users
+            .update(context, |user, effects| {
+                let unapproved = user.factors.iter().filter(|factor| factor.provenance.needs_approval);
+                let key =
+                    security_key::find_by_fingerprint(unapproved, fingerprint).ok_or(Refusal::NotEnrolled)?.clone();
+                self.users.authorize(AccountAction::ApproveKey, context, user, effects.now)?;
+                assurance::approve_key(user, key.id, effects.now);
+                effects.record(user, context, &key.kind, &AccountChange::KeyApproved(key.name.clone()))?;
+                Ok(key.name)
+            })
+            .await
+    }
+
+    /// Removes an app password. Does nothing if there is none with this id.
+    ///
+    /// # Errors
+    /// Fails if the session has ended or needs a step-up.
+    pub async fn remove_app_password(&self, context: &SessionContext, id: AppPasswordId) -> Result<()> {
+        self.users
+            .update(context, |user, effects| {
+                self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
+                let passwords = &mut user.account.as_mut().ok_or(Refusal::NoSession)?.app_passwords;
+                let Some(index) = passwords.iter().position(|password| password.id == id) else {
+                    return Ok(());
+                };
+                let name = passwords.remove(index).name;
+                effects.record(user, context, &EMAIL, &AccountChange::AppPasswordRemoved(name))
+            })
+            .await
+    }
+}
+
+/// Returns the action that a change to the address `new` is.
+fn address_action(user: &User, new: Option<&EmailAddress>) -> AccountAction {
+    match proposed_address(user).zip(new) {
+        Some((proposed, new)) if proposed.normalized() == new.normalized() => AccountAction::ConfirmProposedAddress,
+        _ => AccountAction::ChangeAddress,
+    }
+}

@@ -1,0 +1,113 @@
+//! The one thing that an account should do next for its security.
+
+use std::time::Duration;
+
+use postern_core::engine::Result;
+use postern_core::factor::security_key;
+use postern_core::model::{Account, EmailAddress, Refusal, SessionContext};
+use postern_identity::applications::{AccessVerdict, ApplicationVerdict, Principal, UpcomingLevel};
+use postern_identity::hardware_tokens::HardwareTokens;
+use postern_identity::users::SessionState;
+
+use super::service::Accounts;
+
+/// With this many recovery codes or fewer, new ones are recommended.
+pub(super) const FEW_RECOVERY_CODES: usize = 3;
+
+/// How long "Not now" hides the suggestion of a passkey.
+const DISMISSAL_PERIOD: Duration = Duration::from_hours(30 * 24);
+
+/// A suggestion. The most urgent one comes first.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Suggestion {
+    ReviewSuspended,
+    ConfirmToken {
+        serial: String,
+    },
+    MeetUpcomingLevel {
+        application: String,
+        upcoming: UpcomingLevel,
+    },
+    AddSecondFactor,
+    GetRecoveryCodes {
+        left: usize,
+    },
+    /// The directory has a new address for the account.
+    ConfirmAddress {
+        address: String,
+    },
+    /// `needed_by` is the name of an application that cannot be opened without one.
+    AddPasskey {
+        needed_by: Option<String>,
+    },
+}
+
+impl Accounts {
+    /// Returns the most urgent suggestion for an account that has these `applications`.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn suggestion(
+        &self,
+        state: &SessionState,
+        applications: &[ApplicationVerdict],
+    ) -> Result<Option<Suggestion>> {
+        if state.suspended().next().is_some() {
+            return Ok(Some(Suggestion::ReviewSuspended));
+        }
+        if let Some(token) = HardwareTokens::unconfirmed(state.user()).next() {
+            return Ok(Some(Suggestion::ConfirmToken { serial: token.serial.clone() }));
+        }
+        if let Some((application, upcoming)) = self.upcoming_levels(state).await?.into_iter().next() {
+            return Ok(Some(Suggestion::MeetUpcomingLevel { application, upcoming }));
+        }
+        if !state.has_second_factor() {
+            return Ok(Some(Suggestion::AddSecondFactor));
+        }
+        let left = state.recovery_codes_left()?.map_or(0, |(left, _)| left);
+        if left <= FEW_RECOVERY_CODES {
+            return Ok(Some(Suggestion::GetRecoveryCodes { left }));
+        }
+        if let Some(address) = self.proposed_address(state).filter(|address| !is_former_address(state, address)) {
+            return Ok(Some(Suggestion::ConfirmAddress { address: address.to_string() }));
+        }
+        let dismissed_at = state.account().and_then(|account| account.passkey_suggestion_dismissed_at);
+        let is_dismissed = dismissed_at.is_some_and(|at| state.now < at + DISMISSAL_PERIOD);
+        if is_dismissed || state.enrolled().any(|factor| factor.kind == security_key::KIND) {
+            return Ok(None);
+        }
+        let locked = applications.iter().find(|it| matches!(it.access, AccessVerdict::LevelTooLow { .. }));
+        Ok(Some(Suggestion::AddPasskey { needed_by: locked.map(|it| it.name.clone()) }))
+    }
+
+    /// Returns the names of the applications that will soon need a factor that the account lacks, each with its
+    /// upcoming level. The earliest comes first.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn upcoming_levels(&self, state: &SessionState) -> Result<Vec<(String, UpcomingLevel)>> {
+        let catalog = self.registry.current().await?;
+        let principal = Principal::of(state.user(), catalog.groups(), &self.backend.settings)?;
+        let levels = principal.iter().flat_map(|principal| catalog.upcoming_levels(principal, state.now));
+        Ok(levels.map(|(application, upcoming)| (application.name.clone(), upcoming)).collect())
+    }
+
+    /// Hides the suggestion of a passkey for 30 days, on all devices.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSession`] unless the session is signed in.
+    pub async fn dismiss_passkey_suggestion(&self, context: &SessionContext) -> Result<()> {
+        self.users
+            .update(context, |user, effects| {
+                user.account.as_mut().ok_or(Refusal::NoSession)?.passkey_suggestion_dismissed_at = Some(effects.now);
+                Ok(())
+            })
+            .await
+    }
+}
+
+/// Somebody who has left an address on purpose is not urged to return to it.
+fn is_former_address(state: &SessionState, address: &EmailAddress) -> bool {
+    let mut history = state.account().into_iter().flat_map(Account::address_history);
+    history.any(|former| former.normalized() == address.normalized())
+}

@@ -1,0 +1,89 @@
+## Imported files. Names of columns and fields are not translated.
+
+import-no-address-column = Die Datei hat keine Spalte mit E-Mail-Adressen. Nennen Sie sie in der ersten Zeile „email“.
+import-no-address = Die E-Mail-Adresse fehlt.
+import-invalid-address = „{ $value }“ ist keine gültige E-Mail-Adresse.
+import-unknown-status = Der Status „{ $value }“ ist unbekannt. Verwenden Sie „active“ oder „suspended“ oder löschen Sie die Spalte.
+import-invalid-group = „{ $name }“ ist kein Gruppenname. Ein Name hat bis zu 32 Buchstaben von a bis z, Ziffern, Punkte, Binde- und Unterstriche und keine Leerzeichen. Trennen Sie Gruppen mit Kommas.
+import-skipped-inactive = Übersprungen, weil die Person in der Datei als gesperrt oder deaktiviert markiert ist.
+import-skipped-no-address = Übersprungen, weil die Person keine E-Mail-Adresse hat.
+import-skipped-has-account = Übersprungen, weil die Person ein Konto hat. Das Konto bleibt unverändert.
+import-groups-given = Vergebene Gruppen: { $groups }
+import-groups-created = Neue Gruppen, die erstellt wurden: { $groups }
+import-groups-removed = Aus früheren Einladungen entfernte Gruppen: { $groups }
+import-ignored-columns = Ignorierte Spalten: { $columns }
+import-more-entries = und { $count } weitere
+import-duplicate = Ein früherer Eintrag hat dieselbe Seriennummer oder denselben Seed.
+import-listed-before = „{ $value }“ ist schon aufgeführt ({ $place }).
+import-address-reserved = Die Adresse ist für ein früheres Konto reserviert. Geben Sie sie zuerst frei.
+import-name-taken = Der Benutzername ist vergeben.
+import-settings-differ = Das Token ist mit anderem Typ, Algorithmus, anderer Stellenzahl oder Periode bekannt. Wenn es nie bestätigt wurde, nehmen Sie es zurück und importieren Sie es erneut.
+import-seed-in-use = Token { $serial } hat denselben Seed.
+import-seed-retired = Dieses Token wurde benutzt und dann gelöscht. Es kann nicht wieder importiert werden.
+import-serial-in-use = Ein Token mit dieser Seriennummer und einem anderen Seed wird oder wurde verwendet.
+import-more-problems = Weitere Probleme: { $count }
+
+## Admin console
+
+admin-reason-disabled = Das Konto ist deaktiviert.
+admin-invitation-report = Eingeladen: { $count }.
+    .already-invited = Schon eingeladen: { $count }.
+    .have-account = Schon mit Konto: { $count }.
+    .inactive = Inaktiv oder ohne Adresse: { $count }.
+admin-token-report = Importiert: { $imported }. Schon bekannt: { $already_known }. Übersprungen: { $skipped }.
+admin-refusal-forbidden = Dafür haben Sie keine Berechtigung.
+admin-refusal-key-not-confirmed = Für Ihre Rolle ist kein Sicherheitsschlüssel bestätigt.
+admin-refusal-invalid-token = Das Verwaltungs-Token fehlt, ist falsch, ist abgelaufen oder wurde widerrufen.
+admin-refusal-not-with-token = Ein Verwaltungs-Token kann keine Rolle vergeben, keinen Schlüssel dafür bestätigen und kein Konto mit einer Rolle aktivieren. Verwenden Sie die Konsole oder die Kommandozeile.
+admin-refusal-own-account = Mit Ihrem eigenen Konto können Sie das hier nicht tun. Verwenden Sie Ihre Seiten „Sicherheit“ und „Profil“ oder fragen Sie einen anderen Administrator.
+admin-refusal-no-account = Dieses Konto gibt es nicht.
+admin-refusal-ambiguous = Mehrere Konten haben oder hatten diese Adresse. Verwenden Sie einen Benutzernamen oder eine ID.
+admin-refusal-former-address = Derzeit hat kein Konto diese Adresse. Um das Konto zu ändern, das sie hatte, verwenden Sie seinen Benutzernamen oder seine aktuelle Adresse.
+admin-refusal-unknown-fingerprint = Kein Schlüssel dieses Kontos hat diesen Fingerabdruck. Lassen Sie ihn sich noch einmal vorlesen.
+admin-refusal-no-invitation = Für diese Adresse gibt es keine Einladung.
+admin-refusal-never-signed-in = Die Einladung wurde noch nicht angenommen.
+admin-refusal-no-reminder-needed = Diese Person hat bereits einen solchen Faktor.
+admin-refusal-administrators-invitation = Diese Einladung stammt von einem Administrator. Sie können sie erneut senden, aber nur ein Administrator kann sie ändern oder widerrufen.
+admin-refusal-no-hardware-token = Kein Hardware-Token hat diese Seriennummer.
+admin-refusal-choose-person = Wählen Sie eine Person.
+admin-refusal-no-admin-token = Sie haben kein solches API-Token. Vielleicht wurde es schon widerrufen.
+admin-refusal-not-token-assignee = Diese Person hat das Token nicht mehr.
+admin-refusal-token-assigned = Dieses Token ist jemandem zugewiesen. Nehmen Sie es zuerst zurück.
+admin-refusal-last-administrator = Das ist der letzte Administrator. Vergeben Sie die Rolle zuerst an eine andere Person und bestätigen Sie deren Schlüssel.
+admin-refusal-no-directory = Es ist kein Verzeichnis verbunden. Um eines zu verbinden, setzen Sie ldap.url und starten Sie Postern neu.
+admin-refusal-directory-busy = Ein Verzeichnisabgleich läuft gerade. Versuchen Sie es danach noch einmal.
+admin-refusal-not-linked = Dieses Konto ist nicht mit dem Verzeichnis verknüpft.
+admin-refusal-name-from-directory = Dieser Name stammt aus dem Verzeichnis. Ändern Sie ihn dort.
+admin-refusal-group-from-directory = Die Mitgliedschaft in der Gruppe { $name } stammt aus dem Verzeichnis. Entfernen Sie die Person dort aus der Gruppe.
+admin-refusal-disabled-by-directory = Das Verzeichnis hat dieses Konto deaktiviert. Aktivieren Sie die Person dort oder heben Sie zuerst die Verknüpfung auf.
+admin-refusal-still-in-directory = Diese Person ist im Verzeichnis noch aktiv. Entfernen Sie sie zuerst dort oder deaktivieren Sie stattdessen das Konto.
+admin-refusal-test-email-failed = Die Test-E-Mail wurde nicht gesendet: { $reply }
+admin-refusal-too-many-test-emails = Sie haben zu viele Test-E-Mails gesendet. Nächster Versuch: { $time }.
+admin-refusal-too-many-emails = Zu viele Einladungen oder Erinnerungen für dieses Postfach. Nächster Versuch: { $time }.
+admin-refusal-too-many = Ein Konto kann höchstens 32 Gruppen, 5 Hardware-Tokens und 10 API-Tokens haben.
+admin-refusal-invalid-file = Nichts wurde gespeichert. Beheben Sie diese Probleme und versuchen Sie es dann noch einmal:
+admin-refusal-audit-log = Das Audit-Protokoll wurde verändert oder beschädigt:
+admin-refusal-address-taken = Für diese Adresse gibt es schon ein Konto.
+admin-refusal-address-not-reserved = Das ist keine reservierte frühere Adresse.
+admin-refusal-other = Die Anfrage wurde abgelehnt ({ $code }).
+
+## OpenID Connect: what operators see
+
+application-radius-client-taken = Die Quelladresse { $client } gehört zur Anwendung { $name }.
+admin-application-read-only = Diese Anwendung ist in einer Konfigurationsdatei oder durch die Demo festgelegt und lässt sich hier nicht ändern.
+admin-refusal-no-application = Diese Anwendung gibt es nicht.
+admin-refusal-application-name = Eine andere Anwendung hat diesen Namen.
+admin-refusal-gate-needs-https = Eine Anwendung hinter einem Proxy braucht wegen des Cookies einen public_origin mit https. Für die Entwicklung gibt es „postern dev-cert“.
+admin-refusal-no-secret = Diese Anwendung hat kein Secret.
+admin-refusal-previous-secret = Die Anwendung hat zwei Secrets. Entfernen Sie zuerst das bisherige.
+admin-refusal-application-changed = Nichts wurde gespeichert, weil die Anwendung geändert wurde, seit Sie diese Seite geöffnet haben. Dies sind ihre aktuellen Einstellungen.
+admin-refusal-changed-since-preview = Nichts wurde gespeichert, weil das Ergebnis vom angezeigten abweichen würde. Prüfen Sie es noch einmal.
+admin-refusal-no-previous-secret = Die Anwendung hat kein bisheriges Secret.
+admin-refusal-no-group = Die Gruppe { $name } gibt es nicht. Prüfen Sie den Namen, oder erstellen Sie zuerst die Gruppe.
+admin-refusal-no-group-chosen = Wählen Sie eine Gruppe.
+admin-refusal-group-deleted = Diese Gruppe gibt es nicht mehr.
+admin-refusal-group-name = Die Gruppe { $name } gibt es bereits.
+admin-refusal-group-in-use = Diese Gruppe hat Zugang zu Anwendungen: { $applications }. Ändern Sie diese zuerst.
+admin-refusal-group-in-file = Eine Konfigurationsdatei nennt die Gruppe { $name }. Ändern Sie zuerst die Datei.
+admin-refusal-too-many-groups = Es kann höchstens { $count } Gruppen geben.
+admin-refusal-too-many-applications = Es können höchstens { $count } Anwendungen registriert werden.

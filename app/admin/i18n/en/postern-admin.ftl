@@ -1,0 +1,89 @@
+## Imported files. Names of columns and fields are not translated.
+
+import-no-address-column = The file has no column with email addresses. Name it “email” in the first line.
+import-no-address = The email address is missing.
+import-invalid-address = “{ $value }” is not a valid email address.
+import-unknown-status = The status “{ $value }” is unknown. Use “active” or “suspended”, or delete the column.
+import-invalid-group = “{ $name }” is not a group name. A name has up to 32 letters from a to z, digits, dots, dashes and underscores, and no spaces. Separate groups with commas.
+import-skipped-inactive = Skipped, because the file marks the person as suspended or disabled.
+import-skipped-no-address = Skipped, because the person has no email address.
+import-skipped-has-account = Skipped, because the person has an account. The account is unchanged.
+import-groups-given = Groups given: { $groups }
+import-groups-created = New groups, which were created: { $groups }
+import-groups-removed = Groups removed from earlier invitations: { $groups }
+import-ignored-columns = Ignored columns: { $columns }
+import-more-entries = and { $count } more
+import-duplicate = An earlier entry has the same serial number or seed.
+import-listed-before = “{ $value }” is already listed ({ $place }).
+import-address-reserved = The address is reserved for a former account. Release it first.
+import-name-taken = The user name is taken.
+import-settings-differ = The token is known with another type, algorithm, number of digits or period. If it was never confirmed, take it back from its holder and import it again.
+import-seed-in-use = Token { $serial } has the same seed.
+import-seed-retired = This token was used and then deleted, so it cannot be imported again.
+import-serial-in-use = A token with this serial number and another seed is or was in use.
+import-more-problems = Further problems: { $count }
+
+## Admin console
+
+admin-reason-disabled = The account is disabled.
+admin-invitation-report = Invited: { $count }.
+    .already-invited = Already invited: { $count }.
+    .have-account = Already have an account: { $count }.
+    .inactive = Inactive or without an address: { $count }.
+admin-token-report = Imported: { $imported }. Already known: { $already_known }. Skipped: { $skipped }.
+admin-refusal-forbidden = You do not have permission to do this.
+admin-refusal-key-not-confirmed = No security key is confirmed for your role.
+admin-refusal-invalid-token = The admin token is missing, wrong, expired or revoked.
+admin-refusal-not-with-token = An admin token cannot grant a role, confirm a key for one, or enable an account that has one. Use the console or the command line.
+admin-refusal-own-account = You cannot do this to your own account here. Use your Security or Profile page, or ask another administrator.
+admin-refusal-no-account = There is no such account.
+admin-refusal-ambiguous = Several accounts have or had this address. Use a user name or an ID.
+admin-refusal-former-address = No account has this address now. To change the account that had it, use its user name or current address.
+admin-refusal-unknown-fingerprint = No key of this account has this fingerprint. Ask the person to read it again.
+admin-refusal-no-invitation = This address has no invitation.
+admin-refusal-never-signed-in = The invitation has not been accepted yet.
+admin-refusal-no-reminder-needed = This person has such a factor already.
+admin-refusal-administrators-invitation = An administrator sent this invitation. You can resend it, but only an administrator can change or revoke it.
+admin-refusal-no-hardware-token = No hardware token has this serial number.
+admin-refusal-choose-person = Choose a person.
+admin-refusal-no-admin-token = You have no such API token. It may have been revoked already.
+admin-refusal-not-token-assignee = This person no longer has the token.
+admin-refusal-token-assigned = This token is assigned to someone. Take it back first.
+admin-refusal-last-administrator = This is the last administrator. Grant the role to someone else and confirm their key first.
+admin-refusal-no-directory = No directory is connected. To connect one, set ldap.url and restart Postern.
+admin-refusal-directory-busy = A directory run is in progress. Try again when it has finished.
+admin-refusal-not-linked = This account is not linked to the directory.
+admin-refusal-name-from-directory = This name comes from the directory. Change it there.
+admin-refusal-group-from-directory = The directory puts this person in the group { $name }. Remove them from the group there.
+admin-refusal-disabled-by-directory = The directory has disabled this account. Enable the person there, or unlink the account first.
+admin-refusal-still-in-directory = This person is still enabled in the directory. Remove them there first, or disable the account instead.
+admin-refusal-test-email-failed = The test email was not sent: { $reply }
+admin-refusal-too-many-test-emails = You have sent too many test emails. Next attempt: { $time }.
+admin-refusal-too-many-emails = Too many invitations or reminders for this mailbox. Next attempt: { $time }.
+admin-refusal-too-many = An account can have at most 32 groups, 5 hardware tokens and 10 API tokens.
+admin-refusal-invalid-file = Nothing was saved. Correct these problems, then try again:
+admin-refusal-audit-log = The audit log was modified or damaged:
+admin-refusal-address-taken = An account with this address already exists.
+admin-refusal-address-not-reserved = This is not a reserved former address.
+admin-refusal-other = The request was refused ({ $code }).
+
+## OpenID Connect: what operators see
+
+application-radius-client-taken = The source address { $client } belongs to the application { $name }.
+admin-application-read-only = This application is defined in a configuration file or by the demo, and cannot be changed here.
+admin-refusal-no-application = There is no such application.
+admin-refusal-application-name = Another application has this name.
+admin-refusal-gate-needs-https = An application behind a proxy needs a public_origin with https, because of the gate’s cookie. For development, see “postern dev-cert”.
+admin-refusal-no-secret = This application has no secret.
+admin-refusal-previous-secret = The application has two secrets. Remove the previous one first.
+admin-refusal-application-changed = Nothing was saved, because the application has been changed since you opened this page. These are its current settings.
+admin-refusal-changed-since-preview = Nothing was saved, because the result would differ from what you were shown. Check it again.
+admin-refusal-no-previous-secret = The application has no previous secret.
+admin-refusal-no-group = There is no group { $name }. Check the name, or create the group first.
+admin-refusal-no-group-chosen = Choose a group.
+admin-refusal-group-deleted = This group no longer exists.
+admin-refusal-group-name = The group { $name } exists already.
+admin-refusal-group-in-use = Applications allow this group: { $applications }. Change them first.
+admin-refusal-group-in-file = A configuration file names the group { $name }. Change the file first.
+admin-refusal-too-many-groups = There can be at most { $count } groups.
+admin-refusal-too-many-applications = At most { $count } applications can be registered.

@@ -1,0 +1,89 @@
+## Imported files. Names of columns and fields are not translated.
+
+import-no-address-column = Le fichier n’a pas de colonne d’adresses e-mail. Nommez-la « email » dans la première ligne.
+import-no-address = L’adresse e-mail est manquante.
+import-invalid-address = « { $value } » n’est pas une adresse e-mail valide.
+import-unknown-status = Le statut « { $value } » est inconnu. Utilisez « active » ou « suspended », ou supprimez la colonne.
+import-invalid-group = « { $name } » n’est pas un nom de groupe. Un nom comporte jusqu’à 32 lettres de a à z, chiffres, points, tirets et tirets bas, sans espaces. Séparez les groupes par des virgules.
+import-skipped-inactive = Personne ignorée, car le fichier l’indique comme suspendue ou désactivée.
+import-skipped-no-address = Personne ignorée, car elle n’a pas d’adresse e-mail.
+import-skipped-has-account = Personne ignorée, car elle a un compte. Le compte reste inchangé.
+import-groups-given = Groupes attribués : { $groups }
+import-groups-created = Nouveaux groupes, qui ont été créés : { $groups }
+import-groups-removed = Groupes retirés d’invitations antérieures : { $groups }
+import-ignored-columns = Colonnes ignorées : { $columns }
+import-more-entries = et { $count } de plus
+import-duplicate = Une entrée précédente a le même numéro de série ou la même clé secrète.
+import-listed-before = « { $value } » figure déjà dans la liste ({ $place }).
+import-address-reserved = L’adresse est réservée pour un ancien compte. Libérez-la d’abord.
+import-name-taken = Le nom d’utilisateur est déjà pris.
+import-settings-differ = Le jeton est connu avec un autre type, algorithme, nombre de chiffres ou une autre période. S’il n’a jamais été confirmé, reprenez-le et importez-le de nouveau.
+import-seed-in-use = Le jeton { $serial } a la même clé secrète.
+import-seed-retired = Ce jeton a servi puis a été supprimé. Il ne peut plus être importé.
+import-serial-in-use = Un jeton avec ce numéro de série et une autre clé secrète est ou a été utilisé.
+import-more-problems = Autres problèmes : { $count }
+
+## Admin console
+
+admin-reason-disabled = Le compte est désactivé.
+admin-invitation-report = Personnes invitées : { $count }.
+    .already-invited = Déjà invitées : { $count }.
+    .have-account = Ayant déjà un compte : { $count }.
+    .inactive = Inactives ou sans adresse : { $count }.
+admin-token-report = Importés : { $imported }. Déjà connus : { $already_known }. Ignorés : { $skipped }.
+admin-refusal-forbidden = Vous n’avez pas l’autorisation d’effectuer cette action.
+admin-refusal-key-not-confirmed = Aucune clé de sécurité n’est confirmée pour votre rôle.
+admin-refusal-invalid-token = Le jeton d’administration est manquant, incorrect, expiré ou révoqué.
+admin-refusal-not-with-token = Un jeton d’administration ne peut ni attribuer un rôle, ni confirmer une clé pour un rôle, ni réactiver un compte qui en a un. Utilisez la console ou la ligne de commande.
+admin-refusal-own-account = Vous ne pouvez pas effectuer cette action ici sur votre propre compte. Utilisez vos pages « Sécurité » et « Profil » ou adressez-vous à un autre administrateur.
+admin-refusal-no-account = Ce compte n’existe pas.
+admin-refusal-ambiguous = Plusieurs comptes ont ou ont eu cette adresse. Utilisez un nom d’utilisateur ou un ID.
+admin-refusal-former-address = Aucun compte n’a cette adresse actuellement. Pour modifier le compte qui l’avait, utilisez son nom d’utilisateur ou son adresse actuelle.
+admin-refusal-unknown-fingerprint = Aucune clé de ce compte n’a cette empreinte. Demandez à la personne de la relire.
+admin-refusal-no-invitation = Il n’y a pas d’invitation pour cette adresse.
+admin-refusal-never-signed-in = L’invitation n’a pas encore été acceptée.
+admin-refusal-no-reminder-needed = Cette personne a déjà un tel facteur.
+admin-refusal-administrators-invitation = Cette invitation provient d’un administrateur. Vous pouvez la renvoyer, mais seul un administrateur peut la modifier ou la révoquer.
+admin-refusal-no-hardware-token = Aucun jeton matériel ne porte ce numéro de série.
+admin-refusal-choose-person = Choisissez une personne.
+admin-refusal-no-admin-token = Vous n’avez pas ce jeton d’API. Il a peut-être déjà été révoqué.
+admin-refusal-not-token-assignee = Cette personne n’a plus ce jeton.
+admin-refusal-token-assigned = Ce jeton est attribué à quelqu’un. Reprenez-le d’abord.
+admin-refusal-last-administrator = C’est le dernier administrateur. Attribuez d’abord le rôle à une autre personne et confirmez sa clé.
+admin-refusal-no-directory = Aucun annuaire n’est connecté. Pour en connecter un, définissez ldap.url et redémarrez Postern.
+admin-refusal-directory-busy = Une synchronisation de l’annuaire est en cours. Réessayez quand elle sera terminée.
+admin-refusal-not-linked = Ce compte n’est pas lié à l’annuaire.
+admin-refusal-name-from-directory = Ce nom provient de l’annuaire. Modifiez-le dans l’annuaire.
+admin-refusal-group-from-directory = L’appartenance au groupe { $name } provient de l’annuaire. Retirez la personne du groupe dans l’annuaire.
+admin-refusal-disabled-by-directory = L’annuaire a désactivé ce compte. Activez la personne dans l’annuaire ou dissociez d’abord le compte.
+admin-refusal-still-in-directory = Cette personne est toujours active dans l’annuaire. Retirez-la d’abord de l’annuaire ou désactivez plutôt le compte.
+admin-refusal-test-email-failed = L’e-mail de test n’a pas été envoyé : { $reply }
+admin-refusal-too-many-test-emails = Vous avez envoyé trop d’e-mails de test. Prochain essai : { $time }.
+admin-refusal-too-many-emails = Trop d’invitations ou de rappels pour cette boîte aux lettres. Prochain essai : { $time }.
+admin-refusal-too-many = Un compte peut avoir au plus 32 groupes, 5 jetons matériels et 10 jetons d’API.
+admin-refusal-invalid-file = Rien n’a été enregistré. Corrigez ces problèmes, puis réessayez :
+admin-refusal-audit-log = Le journal d’audit a été modifié ou endommagé :
+admin-refusal-address-taken = Un compte existe déjà avec cette adresse.
+admin-refusal-address-not-reserved = Ce n’est pas une ancienne adresse réservée.
+admin-refusal-other = La requête a été refusée ({ $code }).
+
+## OpenID Connect: what operators see
+
+application-radius-client-taken = L’adresse source { $client } appartient à l’application { $name }.
+admin-application-read-only = Cette application est définie dans un fichier de configuration ou par la démo, et ne peut pas être modifiée ici.
+admin-refusal-no-application = Cette application n’existe pas.
+admin-refusal-application-name = Une autre application porte ce nom.
+admin-refusal-gate-needs-https = Une application derrière un proxy exige un public_origin en https, à cause du cookie. Pour le développement, voir « postern dev-cert ».
+admin-refusal-no-secret = Cette application n’a pas de secret.
+admin-refusal-previous-secret = L’application a deux secrets. Supprimez d’abord l’ancien.
+admin-refusal-application-changed = Rien n’a été enregistré, car l’application a été modifiée depuis l’ouverture de cette page. Voici ses paramètres actuels.
+admin-refusal-changed-since-preview = Rien n’a été enregistré, car le résultat serait différent de celui qui était affiché. Vérifiez-le à nouveau.
+admin-refusal-no-previous-secret = L’application n’a pas d’ancien secret.
+admin-refusal-no-group = Le groupe { $name } n’existe pas. Vérifiez le nom, ou créez d’abord le groupe.
+admin-refusal-no-group-chosen = Choisissez un groupe.
+admin-refusal-group-deleted = Ce groupe n’existe plus.
+admin-refusal-group-name = Le groupe { $name } existe déjà.
+admin-refusal-group-in-use = Des applications autorisent ce groupe : { $applications }. Modifiez-les d’abord.
+admin-refusal-group-in-file = Un fichier de configuration mentionne le groupe { $name }. Modifiez d’abord le fichier.
+admin-refusal-too-many-groups = Il ne peut pas y avoir plus de { $count } groupes.
+admin-refusal-too-many-applications = Vous pouvez enregistrer au plus { $count } applications.

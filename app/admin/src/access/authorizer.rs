@@ -1,0 +1,140 @@
+//! Decides who an operator is and what they may do.
+
+use std::sync::Arc;
+
+use axum::extract::FromRequestParts;
+use axum::response::{IntoResponse, Response};
+use http::header;
+use http::request::Parts;
+use postern_core::assurance;
+use postern_core::engine::InternalError;
+use postern_core::model::{AdminTokenValue, Network, Permission, SessionContext};
+use postern_core::port::Count;
+use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
+use postern_core::rules::step_up::MAX_PROOF_AGE;
+use postern_identity::audit::{Actor, ActorKind, ActorToken};
+use postern_identity::users::SessionState;
+use postern_web::api::ToProblem;
+use postern_web::api::header::bearer_token;
+use postern_web::session::Notes;
+
+use super::error::{AccessRefusal, Result};
+use crate::administration::Administration;
+use crate::error::RequestRefusal;
+use crate::operator::{Identity, step_up};
+use crate::targets::has_confirmed_key;
+
+/// The session note that makes a session the demo's administrator.
+const DEMO_NOTE: &str = "/admin/demo";
+
+/// Hands out the [`Administration`] with the permissions of a request. Routes get nothing else, so they cannot forget to
+/// authenticate.
+#[derive(Clone)]
+pub struct Authorizer(Administration);
+
+impl Authorizer {
+    pub fn new(admin: &Administration) -> Self {
+        Self(admin.clone())
+    }
+
+    /// Authorises a session. Its role works only if a confirmed key has proved it.
+    ///
+    /// # Errors
+    ///
+    /// `Forbidden` without a role, `KeyNotConfirmed` without a confirmed key, and otherwise a step-up with that key.
+    pub fn for_session(&self, context: &SessionContext, state: &SessionState) -> Result<Administration, AccessRefusal> {
+        let user = state.user();
+        let grant = user.role().ok_or(RequestRefusal::Forbidden)?;
+        let Some(proof) = assurance::role_proof(user, context.session.handle) else {
+            return Err(if has_confirmed_key(user) { step_up().into() } else { AccessRefusal::KeyNotConfirmed });
+        };
+        Ok(self.0.acting_as(Identity {
+            actor: Actor::account(ActorKind::Session, context.session.user, user),
+            permissions: grant.role.permissions().to_vec(),
+            network: Some(context.network),
+            is_stale: state.now > proof.at + MAX_PROOF_AGE,
+            key: Some(proof.factor),
+            session: Some(context.clone()),
+        }))
+    }
+
+    /// Authorises an admin token.
+    ///
+    /// # Errors
+    ///
+    /// `InvalidToken`, or `TooManyInvalidTokens` once the network is rate limited. A valid token is never limited.
+    pub async fn for_token(&self, text: &str, network: Network) -> Result<Administration> {
+        let backend = &self.0.dependencies.backend;
+        let value = text.parse::<AdminTokenValue>().ok();
+        if let Some(value) = &value
+            && let Some((user, _)) = self.0.dependencies.repository.load(value.0.user, backend.now()).await?
+            && let Some(grant) = user.role()
+            && let Some(token) = assurance::valid_admin_tokens(&user, backend.now()).find(|token| token.matches(value))
+        {
+            let permissions = token.scopes.iter().copied().filter(|scope| grant.role.permissions().contains(scope));
+            return Ok(self.0.acting_as(Identity {
+                actor: Actor {
+                    token: Some(ActorToken { id: token.id, name: token.name.clone() }),
+                    ..Actor::account(ActorKind::AdminToken, value.0.user, &user)
+                },
+                permissions: permissions.collect(),
+                network: Some(network),
+                is_stale: false,
+                key: None,
+                session: None,
+            }));
+        }
+        let id = value.map(|value| value.0.id.to_string()).unwrap_or_default();
+        if let Count::Over(until) =
+            backend.count_auth_failure(network, "admin-token-refusals", &id, backend.now()).await?
+        {
+            return Err(AccessRefusal::TooManyInvalidTokens { until }.into());
+        }
+        tracing::info!(target: "postern::auth", result = "refused", %network, "admin token");
+        Err(AccessRefusal::InvalidToken.into())
+    }
+
+    /// Makes a session the demo's administrator for an hour. The sample company must exist, because its creation marks
+    /// the store as a demo's.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn admit_as_demo_administrator(&self, context: &SessionContext) -> Result<(), InternalError> {
+        self.notes().put_with_ttl(context, DEMO_NOTE, &true, VISITOR_SESSION_LIFETIME).await
+    }
+
+    /// Returns the demo's administrator, if the portal is a demo and the session was admitted. It cannot manage roles,
+    /// because that needs a key that was confirmed for the role.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn for_demo(&self, context: &SessionContext) -> Result<Option<Administration>, InternalError> {
+        if !self.0.dependencies.backend.settings.is_demo
+            || self.notes().get::<bool>(context, DEMO_NOTE).await?.is_none()
+        {
+            return Ok(None);
+        }
+        let permissions = Permission::ALL.into_iter().filter(|it| *it != Permission::ManageRoles).collect();
+        let network = Some(context.network);
+        Ok(Some(self.0.acting_as(Identity { permissions, network, ..Identity::unrestricted(ActorKind::Demo, None) })))
+    }
+
+    fn notes(&self) -> Notes {
+        Notes::new(Arc::clone(&self.0.dependencies.backend))
+    }
+}
+
+impl FromRequestParts<Authorizer> for Administration {
+    type Rejection = Response;
+
+    async fn from_request_parts(request: &mut Parts, authorizer: &Authorizer) -> Result<Self, Response> {
+        let network = request.extensions.get().copied().unwrap_or(Network::LOCAL);
+        let admin = match bearer_token(&request.headers) {
+            Some(token) => authorizer.for_token(token, network).await,
+            None => Err(AccessRefusal::InvalidToken.into()),
+        };
+        admin.map_err(|error| ([(header::WWW_AUTHENTICATE, "Bearer")], error.to_problem()).into_response())
+    }
+}

@@ -1,0 +1,63 @@
+//! The refusals of the use cases for changes to accounts.
+
+use postern_web::api::problem_kind::BAD_SETTING;
+use postern_web::api::{Problem, ToProblem};
+use serde::{Deserialize, Serialize};
+
+use super::problems::{DISABLED_BY_DIRECTORY, LAST_ADMINISTRATOR, OWN_ACCOUNT, STILL_IN_DIRECTORY};
+use crate::email::EmailRefusal;
+use crate::error::{AdminError, RequestRefusal, wraps};
+use crate::problems::NAME_FROM_DIRECTORY;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum AccountRefusal {
+    Request(RequestRefusal),
+    Email(EmailRefusal),
+    /// Operators change their own factors and address on their own account pages, which ask for the right proof.
+    OwnAccount,
+    /// None of the account's keys has the fingerprint.
+    UnknownFingerprint,
+    LastAdministrator,
+    /// The directory sets the account's name.
+    NameFromDirectory,
+    /// Only the directory has disabled the account, so no operator can enable it.
+    DisabledByDirectory,
+    /// The account cannot be deleted while its entry is enabled.
+    StillInDirectory,
+}
+
+wraps!(AccountRefusal, Email(EmailRefusal));
+
+pub(super) type Result<T, E = AdminError<AccountRefusal>> = std::result::Result<T, E>;
+
+impl AccountRefusal {
+    /// Explains the refusal in the current language.
+    pub fn message(&self) -> String {
+        match self {
+            Self::Request(refusal) => refusal.message(),
+            Self::Email(refusal) => refusal.message(),
+            Self::OwnAccount => t!("admin-refusal-own-account"),
+            Self::UnknownFingerprint => t!("admin-refusal-unknown-fingerprint"),
+            Self::LastAdministrator => t!("admin-refusal-last-administrator"),
+            Self::NameFromDirectory => t!("admin-refusal-name-from-directory"),
+            Self::DisabledByDirectory => t!("admin-refusal-disabled-by-directory"),
+            Self::StillInDirectory => t!("admin-refusal-still-in-directory"),
+        }
+    }
+}
+
+impl ToProblem for AccountRefusal {
+    fn to_problem(&self) -> Problem {
+        let kind = match self {
+            Self::Request(refusal) => return refusal.to_problem(),
+            Self::Email(refusal) => return refusal.to_problem(),
+            Self::OwnAccount => OWN_ACCOUNT,
+            Self::UnknownFingerprint => BAD_SETTING,
+            Self::LastAdministrator => LAST_ADMINISTRATOR,
+            Self::NameFromDirectory => NAME_FROM_DIRECTORY,
+            Self::DisabledByDirectory => DISABLED_BY_DIRECTORY,
+            Self::StillInDirectory => STILL_IN_DIRECTORY,
+        };
+        Problem::new(kind, self.message())
+    }
+}

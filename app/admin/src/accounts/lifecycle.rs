@@ -1,0 +1,128 @@
+//! Disables, enables and deletes accounts.
+
+use postern_core::assurance;
+use postern_core::engine::Transaction;
+use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
+use postern_core::model::{Refusal, SourceEntry};
+use postern_identity::audit::Action;
+use postern_identity::deletion::DeletionReason;
+use postern_identity::email::AccountChange;
+use postern_identity::users::{Suspension, UserEdit, address_of, tables};
+
+use super::error::{AccountRefusal, Result};
+use super::service::AccountService;
+use crate::error::RequestRefusal;
+use crate::targets::{AccountRef, account_mut, has_confirmed_key};
+
+impl AccountService {
+    /// Disables an account: ends all its access, voids what it has issued, suspends its API keys and reserves its
+    /// addresses. Its factors, groups and history are kept, and it is never deleted as unused.
+    ///
+    /// # Errors
+    ///
+    /// `LastAdministrator` if no other would remain.
+    /// Also fails if the account is not found, or the operator may not change it.
+    pub async fn disable(&self, account: AccountRef<'_>) -> Result<()> {
+        let id = self.targets.find_leaver(SupportAccounts, account).await?;
+
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.targets.edit(&mut tx, id).await?;
+            self.require_successor(&mut tx, &edit).await?;
+            assurance::disable(&mut edit.user, tx.now);
+            self.api_keys.suspend_keys(&mut tx, id, &edit.user, Suspension::Disabled).await?;
+            self.targets.save(&mut tx, edit, self.operator.event(Action::AccountDisabled).into()).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Lets a disabled account sign in again, and lifts the suspension of its API keys. Nothing else is revived. If
+    /// the directory has disabled it too, it stays disabled until the directory enables it.
+    ///
+    /// # Errors
+    ///
+    /// `DisabledByDirectory`, `NotWithToken` for an account with a role, or an address that is taken.
+    /// Also fails if the account is not found, or the operator may not change it.
+    pub async fn enable(&self, account: AccountRef<'_>) -> Result<()> {
+        let id = self.targets.find_target(SupportAccounts, account).await?.id;
+
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.targets.edit(&mut tx, id).await?;
+            if edit.user.role().is_some() {
+                self.operator.require_person()?;
+            }
+            let account = account_mut(&mut edit.user)?;
+            if account.disabled_at.take().is_none() && account.disabled_by_directory_at().is_some() {
+                return Err(AccountRefusal::DisabledByDirectory.into());
+            }
+            self.resume_if_enabled(&mut tx, &edit).await?;
+            self.targets.save(&mut tx, edit, self.operator.event(Action::AccountEnabled).into()).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Resumes the API keys of an account, unless an operator or the directory still has it disabled.
+    pub(crate) async fn resume_if_enabled(&self, tx: &mut Transaction<'_>, edit: &UserEdit<'_>) -> Result<()> {
+        if edit.user.is_disabled() {
+            return Ok(());
+        }
+        // A restore can leave two accounts with one address.
+        let address = address_of(&edit.user)?.ok_or(RequestRefusal::NoAccount)?;
+        if self.repository.address_owner(tx, &address).await? != Some(edit.id) {
+            return Err(Refusal::AddressTaken.into());
+        }
+        Ok(self.api_keys.suspend_keys(tx, edit.id, &edit.user, Suspension::Enabled).await?)
+    }
+
+    /// Deletes the account and all data that belongs to it, except its audit events. The directory must not have the
+    /// person enabled, because it would want an account for them again.
+    ///
+    /// # Errors
+    ///
+    /// `StillInDirectory`, or `LastAdministrator` if no other would remain.
+    /// Also fails if the account is not found, or the operator may not change it.
+    pub async fn delete(&self, account: AccountRef<'_>) -> Result<()> {
+        let id = self.targets.find_leaver(ManageAccounts, account).await?;
+
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.targets.edit(&mut tx, id).await?;
+            self.require_successor(&mut tx, &edit).await?;
+            if account_mut(&mut edit.user)?.source_entry().is_some_and(SourceEntry::is_enabled) {
+                return Err(AccountRefusal::StillInDirectory.into());
+            }
+            edit.effects.notify_of_operator(&edit.user, &AccountChange::Deleted)?;
+            let reason = DeletionReason::Requested { releases_address: false };
+            self.deletion.stage(&mut tx, edit, reason, self.operator.event(Action::AccountDeleted)).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Like [`require_other_administrator`], except for the command line, which can appoint one at any time.
+    pub(super) async fn require_successor(&self, tx: &mut Transaction<'_>, leaver: &UserEdit<'_>) -> Result<()> {
+        if self.operator.is_command_line() { Ok(()) } else { require_other_administrator(tx, leaver).await }
+    }
+}
+
+/// Checks that an administrator whose role is about to end leaves another one who could take over. The commit fails if
+/// that one loses the role meanwhile.
+pub(crate) async fn require_other_administrator(tx: &mut Transaction<'_>, leaver: &UserEdit<'_>) -> Result<()> {
+    if !leaver.user.is_administrator() {
+        return Ok(());
+    }
+    let others = tx.get(&tables::administrators()).await?.unwrap_or_default();
+    for id in others.into_iter().filter(|id| *id != leaver.id) {
+        let other = tx.get(&tables::user(id)).await?.unwrap_or_default();
+        if other.is_administrator() && (has_confirmed_key(&other) || !has_confirmed_key(&leaver.user)) {
+            return Ok(());
+        }
+    }
+    Err(AccountRefusal::LastAdministrator.into())
+}

@@ -1,0 +1,23 @@
+//! The problem types for changes to accounts.
+
+use postern_web::api::problem_kind::{ADDRESS_TAKEN, ALREADY_ENROLLED};
+use postern_web::api::{problem_kinds, refusal_sets};
+
+use crate::email::TOO_MANY_EMAILS;
+use crate::problems::{ADDRESS_NOT_RESERVED, ADDRESS_RESERVED, NAME_FROM_DIRECTORY, NOT_WITH_TOKEN, TARGET_DISABLED};
+
+problem_kinds! {
+    OWN_ACCOUNT: FORBIDDEN "own-account" "Own account" "Operators change their own factors on their account pages.";
+    LAST_ADMINISTRATOR: CONFLICT "last-administrator" "Last administrator"
+        "The change would leave the portal without an administrator.";
+    DISABLED_BY_DIRECTORY: CONFLICT "disabled-by-directory" "Disabled by the directory"
+        "Only the directory can enable this account.";
+    STILL_IN_DIRECTORY: CONFLICT "still-in-directory" "Still in the directory"
+        "The account can't be deleted while its entry in the directory is enabled.";
+}
+
+refusal_sets! {
+    AccountUpdate: NOT_WITH_TOKEN, OWN_ACCOUNT, LAST_ADMINISTRATOR, TARGET_DISABLED, ADDRESS_TAKEN, ADDRESS_RESERVED,
+        ALREADY_ENROLLED, NAME_FROM_DIRECTORY, DISABLED_BY_DIRECTORY, STILL_IN_DIRECTORY, TOO_MANY_EMAILS;
+    AddressRelease: ADDRESS_NOT_RESERVED;
+}

@@ -1,0 +1,79 @@
+//! Grants and revokes roles.
+
+use postern_core::model::Permission::ManageRoles;
+use postern_core::model::{Role, RoleGrant};
+use postern_identity::audit::Action;
+use postern_identity::email::AccountChange;
+
+use super::error::Result;
+use super::service::AccountService;
+use crate::error::RequestRefusal;
+use crate::targets::{AccountRef, Change, account_mut};
+
+impl AccountService {
+    /// Gives an account a role, which replaces any other. It works once a key is confirmed for it: here by its
+    /// `fingerprint`, or later by [`Self::approve_key`].
+    ///
+    /// # Errors
+    ///
+    /// `NotWithToken`, `UnknownFingerprint`, or `LastAdministrator` if no other would remain.
+    /// Also fails if the account is not found, or the operator may not change it.
+    pub async fn grant_role(&self, account: AccountRef<'_>, role: Role, fingerprint: Option<&str>) -> Result<()> {
+        let id = self.targets.find_target(ManageRoles, account).await?.id;
+        self.operator.require_person()?;
+
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.targets.edit(&mut tx, id).await?;
+            if role != Role::Administrator {
+                self.require_successor(&mut tx, &edit).await?;
+            }
+            let account = account_mut(&mut edit.user)?;
+            // The help desk may have issued it.
+            account.recovery_link = None;
+            let old = account.role.take();
+            if old.as_ref().is_some_and(|old| ![old.role, Role::Administrator].contains(&role)) {
+                account.changes.withdraw_all(tx.now);
+            }
+            // A key that was confirmed for a lesser role must be confirmed again.
+            let kept = old.filter(|old| [role, Role::Administrator].contains(&old.role));
+            let (confirmed_keys, tokens) = kept.map(|old| (old.confirmed_keys, old.tokens)).unwrap_or_default();
+            account.role = Some(RoleGrant { role, confirmed_keys, tokens });
+            if let Some(fingerprint) = fingerprint {
+                self.confirm_key(&mut edit, fingerprint)?;
+            }
+            self.targets
+                .save(&mut tx, edit, self.targets.notified_change(AccountChange::RoleChanged(Some(role))))
+                .await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Takes an account's role away, with its admin tokens and the invitations and recovery links that it has issued.
+    ///
+    /// # Errors
+    ///
+    /// An account without a role, or `LastAdministrator` if no other would remain.
+    /// Also fails if the account is not found, or the operator may not change it.
+    pub async fn revoke_role(&self, account: AccountRef<'_>) -> Result<()> {
+        let id = self.targets.find_target(ManageRoles, account).await?.id;
+
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.targets.edit(&mut tx, id).await?;
+            self.require_successor(&mut tx, &edit).await?;
+            let account = account_mut(&mut edit.user)?;
+            let grant = account.role.take().ok_or_else(|| RequestRefusal::invalid("role"))?;
+            account.changes.withdraw_all(tx.now);
+            let event = self.operator.event(Action::RoleRevoked).detail(grant.role.name());
+            self.targets
+                .save(&mut tx, edit, Change { event, notification: Some(AccountChange::RoleChanged(None)) })
+                .await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+}

@@ -1,0 +1,369 @@
+//! Changes to accounts by operators. Each is one commit with its audit event. Owners are notified of changes to their
+//! factors, address and role, which exposes social engineering of operators.
+
+use std::sync::Arc;
+
+use postern_core::assurance;
+use postern_core::engine::InternalError;
+use postern_core::factor::{email_code, security_key};
+use postern_core::model::Permission::{self, ManageAccounts, SupportAccounts};
+use postern_core::model::{
+    DeviceHandle, EmailAddress, FactorId, PendingInvitation, RecoveryLink, Refusal, Secret, User,
+};
+use postern_core::rules::limits;
+use postern_identity::applications::Registry;
+use postern_identity::audit::{Action, AuditLog};
+use postern_identity::backend::Backend;
+use postern_identity::deletion::AccountDeletion;
+use postern_identity::email::AccountChange;
+use postern_identity::users::records::RecoveryTicket;
+use postern_identity::users::{
+    ApiKeys, FoundAccount, RECOVER, UserEdit, UserRepository, Users, address_of, checked_display_name, has_address,
+    is_valid_invitation, set_address, tables,
+};
+use postern_sso::radius;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::error::{AccountRefusal, Result};
+use crate::administration::Administration;
+use crate::email::EmailService;
+use crate::error::RequestRefusal;
+use crate::invitations::InvitationService;
+use crate::operator::Operator;
+use crate::targets::{AccountRef, Change, Targets, account_mut, record_change};
+
+/// A recovery link, which the operator must deliver out of band.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct IssuedRecoveryLink {
+    /// The link. It works once, together with an email code.
+    #[schema(value_type = String)]
+    pub url: Secret<String>,
+    /// When the link expires.
+    pub expires_at: String,
+}
+
+/// Changes accounts: their factors, sessions, names, addresses, roles and state.
+#[derive(Clone)]
+pub struct AccountService {
+    pub(super) operator: Operator,
+    pub(super) targets: Targets,
+    invitations: InvitationService,
+    email_service: EmailService,
+    pub(super) backend: Arc<Backend>,
+    users: Users,
+    pub(super) repository: UserRepository,
+    audit: AuditLog,
+    registry: Registry,
+    pub(super) api_keys: Arc<dyn ApiKeys>,
+    pub(super) deletion: AccountDeletion,
+}
+
+impl Administration {
+    /// Returns the use cases for changes to accounts.
+    pub fn accounts(&self) -> AccountService {
+        AccountService {
+            operator: self.operator().clone(),
+            targets: self.targets(),
+            invitations: self.invitations(),
+            email_service: self.email(),
+            backend: self.dependencies.backend.clone(),
+            users: self.dependencies.users.clone(),
+            repository: self.dependencies.repository.clone(),
+            audit: self.dependencies.audit.clone(),
+            registry: self.dependencies.registry.clone(),
+            api_keys: self.dependencies.api_keys.clone(),
+            deletion: self.dependencies.deletion.clone(),
+        }
+    }
+}
+
+impl AccountService {
+    /// Resets the account's failed attempt counters, including those for email codes, and lifts its RADIUS lockouts.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the account is not found, or the operator may not change it.
+    pub async fn unblock(&self, account: AccountRef<'_>) -> Result<()> {
+        let found = self.targets.find_target(SupportAccounts, account).await?;
+        self.reset_email_code_failures(&found.user).await?;
+        self.targets
+            .update_account(found.id, |edit| {
+                self.reset_attempts(edit);
+                radius::clear_failures(edit);
+                Ok(self.targets.notified_change(AccountChange::Unblocked))
+            })
+            .await
+    }
+
+    /// Removes all second factors, recovery codes and app passwords, and ends all sessions. An account that had a
+    /// second factor then needs a [recovery link](Self::issue_recovery_link).
+    ///
+    /// # Errors
+    ///
+    /// `OwnAccount` for the operator's own.
+    /// Also fails if the account is not found, or the operator may not change it.
+    pub async fn reset_factors(&self, account: AccountRef<'_>) -> Result<()> {
+        let found = self.find_other_target(SupportAccounts, account).await?;
+        self.reset_email_code_failures(&found.user).await?;
+        self.targets
+            .update_account(found.id, |edit| {
+                // The failed attempts applied to the factors being removed.
+                self.reset_attempts(edit);
+                let user = &mut edit.user;
+                assurance::revoke_factors(user, None, |factor| factor.kind != email_code::KIND);
+                assurance::revoke_access(user, None);
+                account_mut(user)?.forget_devices();
+                Ok(self.targets.notified_change(AccountChange::FactorsReset))
+            })
+            .await
+    }
+
+    /// Removes one usable or suspended second factor. The account's required assurance level is unchanged.
+    ///
+    /// # Errors
+    ///
+    /// An unknown factor, or `OwnAccount` for the operator's own.
+    /// Also fails if the account is not found, or the operator may not change it.
+    pub async fn remove_factor(&self, account: AccountRef<'_>, id: FactorId) -> Result<()> {
+        let account = self.find_other_target(SupportAccounts, account).await?.id;
+        self.targets.update_account(account, |edit| self.revoke_factor(&mut edit.user, id)).await
+    }
+
+    fn revoke_factor(&self, user: &mut User, id: FactorId) -> Result<Change> {
+        let factor = user.any_factor(id).filter(|factor| factor.kind != email_code::KIND);
+        let factor = factor.ok_or_else(|| RequestRefusal::invalid("factor"))?.clone();
+        assurance::revoke_factors(user, None, |factor| factor.id == id);
+        let mut change = self.targets.notified_change(AccountChange::FactorRemoved(factor.name));
+        change.event.factor = Some(factor.kind);
+        Ok(change)
+    }
+
+    /// Approves a security key for assurance level 3. A suspended key becomes usable again. If the account has a role,
+    /// the key is also confirmed for it.
+    ///
+    /// # Errors
+    ///
+    /// `UnknownFingerprint`, or `NotWithToken` for an account with a role.
+    /// Also fails if the account is not found, or the operator may not change it.
+    pub async fn approve_key(&self, account: AccountRef<'_>, fingerprint: &str) -> Result<()> {
+        self.targets
+            .update_account(self.targets.find_target(SupportAccounts, account).await?.id, |edit| {
+                Ok(self.targets.notified_change(self.confirm_key(edit, fingerprint)?))
+            })
+            .await
+    }
+
+    /// Approves the key with this fingerprint, and confirms it for the account's role if it has one.
+    pub(super) fn confirm_key(&self, edit: &mut UserEdit<'_>, fingerprint: &str) -> Result<AccountChange> {
+        let UserEdit { id, user, effects, .. } = edit;
+        if user.role().is_some() {
+            self.operator.require_person()?;
+        }
+        let key = security_key::find_by_fingerprint(user.all_factors(), fingerprint);
+        let key = key.ok_or(AccountRefusal::UnknownFingerprint)?.clone();
+        let was_approved = assurance::is_approved_key(user, key.id);
+        assurance::keep_factor(user, key.id, self.backend.now());
+        assurance::approve_key(user, key.id, self.backend.now());
+        let others: Vec<FactorId> = user.all_factors().map(|it| it.id).filter(|id| *id != key.id).collect();
+        if let Some(grant) = &mut account_mut(user)?.role {
+            grant.confirmed_keys.retain(|id| others.contains(id));
+            grant.confirmed_keys.push(key.id);
+            // The fingerprint stays out of the log, because whoever confirms a key must get it from its owner.
+            let event = self.operator.event(Action::RoleKeyConfirmed).about(*id, user);
+            effects.audit.push(event.detail(format_args!("{} ({})", key.name, key.id)));
+        }
+        Ok(if was_approved { AccountChange::KeyConfirmed(key.name) } else { AccountChange::KeyApproved(key.name) })
+    }
+
+    /// Returns a link that, together with an email code, lets the owner enrol new factors. The link is single-use,
+    /// expires after 24 hours, replaces any earlier link and is never emailed.
+    ///
+    /// # Errors
+    ///
+    /// A disabled account, or `OwnAccount` for the operator's own.
+    /// Also fails if the account is not found, or the operator may not change it.
+    pub async fn issue_recovery_link(&self, account: AccountRef<'_>) -> Result<IssuedRecoveryLink> {
+        self.recover(account, &[]).await
+    }
+
+    /// Like [`Self::issue_recovery_link`], and [removes](Self::remove_factor) the `lost` factors in the same commit.
+    ///
+    /// # Errors
+    ///
+    /// A disabled account, an unknown factor, or `OwnAccount` for the operator's own.
+    /// Also fails if the account is not found, or the operator may not change it.
+    pub async fn recover(&self, account: AccountRef<'_>, lost: &[FactorId]) -> Result<IssuedRecoveryLink> {
+        let found = self.find_other_target(SupportAccounts, account).await?;
+        self.reset_email_code_failures(&found.user).await?;
+
+        let mut tx = self.backend.begin();
+        let link = loop {
+            let issuer = self.operator.issue(&mut tx).await?;
+            let link = RecoveryLink { nonce: self.backend.entropy.id(), issued_at: tx.now, issuer };
+            let mut edit = self.targets.edit(&mut tx, found.id).await?;
+            if edit.user.is_disabled() {
+                return Err(Refusal::AccountDisabled.into());
+            }
+            for id in lost {
+                let change = self.revoke_factor(&mut edit.user, *id)?;
+                record_change(&mut edit, change)?;
+            }
+            account_mut(&mut edit.user)?.recovery_link = Some(link);
+            // A lockout would block enrolling a replacement factor.
+            self.reset_attempts(&mut edit);
+            self.targets.save(&mut tx, edit, self.targets.notified_change(AccountChange::RecoveryLinkIssued)).await?;
+            if tx.commit().await?.is_done() {
+                break link;
+            }
+        };
+        let url =
+            self.backend.seal_link(RECOVER, &tables::recovery_ticket(), &RecoveryTicket { user: found.id, link })?;
+        let expires_at = (link.issued_at + limits::RECOVERY_LINK_LIFETIME).rfc3339();
+        Ok(IssuedRecoveryLink { url: Secret::new(url), expires_at })
+    }
+
+    /// Changes an account's email address. Revokes all access, and all "This wasn't me", recovery and invitation links.
+    /// An invitation that is still valid is sent to the new address.
+    ///
+    /// # Errors
+    ///
+    /// An address that is taken or reserved, or `TooManyEmails` for an invited account.
+    /// Also fails if the account is not found, or the operator may not change it.
+    pub async fn set_address(&self, account: AccountRef<'_>, new: &EmailAddress) -> Result<()> {
+        let id = self.targets.find_target(ManageAccounts, account).await?.id;
+
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.targets.edit(&mut tx, id).await?;
+            let UserEdit { user, effects, .. } = &mut edit;
+            if !has_address(user, new)? {
+                effects.notify_of_operator(user, &AccountChange::AddressReplaced(new.masked()))?;
+            }
+            set_address(user, new, None, self.backend.entropy.id(), tx.now)?;
+            // Nobody has shown yet that they can read this mailbox.
+            user.find_by_kind_mut(&email_code::KIND).into_iter().for_each(|email| email.last_used_at = None);
+            assurance::revoke_access(user, None);
+            let account = account_mut(user)?;
+            account.recovery_link = None;
+            account.changes.invalidate_links(tx.now);
+            if let Some(invitation) = &mut account.invitation {
+                invitation.link_nonce = None;
+                invitation.is_rejected = false;
+            }
+            if let Some(invitation) = account.invitation
+                && is_valid_invitation(&mut tx, invitation).await?
+            {
+                let resent_by = self.operator.issue(&mut tx).await?;
+                let catalog = self.registry.current().await?;
+                let invitation = PendingInvitation { resent_by, ..invitation };
+                self.invitations.send_invitation(&mut tx, &mut edit, invitation, catalog.groups()).await?;
+                if !tx.is_retry() {
+                    self.email_service.count_email_to(new).await?;
+                }
+            }
+            let Change { event, notification } =
+                self.targets.notified_change(AccountChange::AddressChanged(new.masked()));
+            self.targets.save(&mut tx, edit, Change { event: event.address(new), notification }).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Releases a reserved former email address, making it available for sign-up.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::AddressNotReserved`] if the address is free or is the current address of an account.
+    pub async fn release_address(&self, address: &EmailAddress) -> Result<()> {
+        self.operator.require(ManageAccounts)?;
+
+        let mut tx = self.backend.begin();
+        loop {
+            self.users.release_address(&mut tx, address, None).await?;
+            self.audit.stage(&mut tx, self.operator.event(Action::AddressReleased).address(address))?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Revokes the account's sessions, pending sign-ins, trusted browsers and admin tokens.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the account is not found, or the operator may not change it.
+    pub async fn end_all_sessions(&self, account: AccountRef<'_>) -> Result<()> {
+        self.targets
+            .update_account(
+                self.targets.find_target(SupportAccounts, account).await?.id,
+                |UserEdit { user, .. }| {
+                    user.sessions.clear();
+                    let account = account_mut(user)?;
+                    account.end_sign_ins();
+                    account.trusted_browsers.clear();
+                    account.revoke_admin_tokens();
+                    Ok(self.targets.notified_change(AccountChange::SessionsEnded))
+                },
+            )
+            .await
+    }
+
+    /// Ends the session and the grants of one device, and its trust.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the account is not found, or the operator may not change it. A device that is not signed in is an
+    /// invalid value.
+    pub async fn sign_out_device(&self, account: AccountRef<'_>, device: DeviceHandle) -> Result<()> {
+        let id = self.targets.find_target(SupportAccounts, account).await?.id;
+        if !self.users.is_signed_in_on(id, device).await? {
+            return Err(RequestRefusal::invalid("device").into());
+        }
+        self.targets
+            .update_account(id, |UserEdit { user, .. }| {
+                assurance::revoke_device(user, device);
+                Ok(self.targets.notified_change(AccountChange::SessionsEnded))
+            })
+            .await
+    }
+
+    /// Sets the display name. A blank name removes it.
+    ///
+    /// # Errors
+    ///
+    /// An invalid name, or `NameFromDirectory`.
+    /// Also fails if the account is not found, or the operator may not change it.
+    pub async fn set_display_name(&self, account: AccountRef<'_>, name: &str) -> Result<()> {
+        let found = self.targets.find_target(SupportAccounts, account).await?;
+        let name = checked_display_name(name)?;
+        self.targets
+            .update_account(found.id, |UserEdit { user, .. }| {
+                let account = account_mut(user)?;
+                if account.has_name_from_directory() {
+                    return Err(AccountRefusal::NameFromDirectory.into());
+                }
+                account.display_name.clone_from(&name);
+                Ok(self.operator.event(Action::AccountRenamed).into())
+            })
+            .await
+    }
+
+    /// Finds the target of a change with which the last administrator could lock themselves out.
+    async fn find_other_target(&self, permission: Permission, account: AccountRef<'_>) -> Result<FoundAccount> {
+        let found = self.targets.find_target(permission, account).await?;
+        if self.operator.actor().id == Some(found.id) { Err(AccountRefusal::OwnAccount.into()) } else { Ok(found) }
+    }
+
+    fn reset_attempts(&self, edit: &mut UserEdit<'_>) {
+        let id = edit.id;
+        edit.effects.resets.extend(self.users.factors().kinds().map(|kind| tables::attempts(id, &kind)));
+    }
+
+    /// This counter is a rate limit of an address, and so is no part of the account's commit.
+    async fn reset_email_code_failures(&self, user: &User) -> Result<(), InternalError> {
+        let Some(address) = address_of(user)? else { return Ok(()) };
+        Ok(self.backend.store.reset_attempts(&self.users.code_failures_key(&address)).await?)
+    }
+}

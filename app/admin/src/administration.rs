@@ -1,0 +1,75 @@
+//! The entry to the use cases, for one operator.
+
+use std::sync::Arc;
+
+use postern_directory::DirectorySync;
+use postern_identity::applications::{Monitor, Registry};
+use postern_identity::audit::{ActorKind, AuditLog};
+use postern_identity::backend::Backend;
+use postern_identity::deletion::AccountDeletion;
+use postern_identity::email::EmailQueue;
+use postern_identity::hardware_tokens::HardwareTokens;
+use postern_identity::users::{ActivityLog, ApiKeys, People, UserRepository, Users};
+use postern_sso::oidc::Provider;
+
+use super::operator::{Identity, Operator};
+use crate::upkeep::Upkeep;
+
+/// What the services of the areas are built from. Each takes only what it needs.
+pub struct Dependencies {
+    pub backend: Arc<Backend>,
+    pub users: Users,
+    pub repository: UserRepository,
+    pub people: People,
+    pub activity: ActivityLog,
+    pub audit: AuditLog,
+    pub emails: EmailQueue,
+    pub hardware_tokens: HardwareTokens,
+    pub registry: Registry,
+    pub monitor: Monitor,
+    pub provider: Provider,
+    pub api_keys: Arc<dyn ApiKeys>,
+    pub deletion: AccountDeletion,
+    pub upkeep: Upkeep,
+    pub directory: DirectorySync,
+}
+
+/// Hands out the service of each area, bound to one operator. An area adds the method that builds its own.
+#[derive(Clone)]
+pub struct Administration {
+    pub(crate) dependencies: Arc<Dependencies>,
+    operator: Operator,
+}
+
+impl Administration {
+    /// Returns the use cases as the command line has them. It needs no role, because it has access to the store.
+    pub fn new(dependencies: Dependencies) -> Self {
+        Self::bind(Arc::new(dependencies), Identity::unrestricted(ActorKind::CommandLine, None))
+    }
+
+    /// Returns the use cases for a command that this Unix user runs.
+    #[must_use]
+    pub fn for_command(&self, user: &str) -> Self {
+        self.acting_as(Identity::unrestricted(ActorKind::CommandLine, Some(user.to_owned())))
+    }
+
+    /// Returns the use cases with which the demo creates and removes its sample company.
+    #[must_use]
+    pub fn for_sample_company(&self) -> Self {
+        self.acting_as(Identity::unrestricted(ActorKind::Demo, None))
+    }
+
+    pub const fn operator(&self) -> &Operator {
+        &self.operator
+    }
+
+    pub(crate) fn acting_as(&self, identity: Identity) -> Self {
+        Self::bind(Arc::clone(&self.dependencies), identity)
+    }
+
+    fn bind(dependencies: Arc<Dependencies>, identity: Identity) -> Self {
+        let Dependencies { backend, users, audit, .. } = &*dependencies;
+        let operator = Operator::new(identity, Arc::clone(backend), users.clone(), audit.clone());
+        Self { dependencies, operator }
+    }
+}

@@ -1,0 +1,126 @@
+//! Admin tokens, which let a program use a part of a role.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::factor::email_code;
+use postern_core::model::{
+    AdminToken, AdminTokenValue, AppPasswordId, AppPasswordValue, FactorId, Permission, Secret, SessionContext,
+};
+use postern_identity::audit::Action;
+use postern_identity::backend::Backend;
+use postern_identity::email::AccountChange;
+use postern_identity::users::{Users, checked_name};
+
+use super::error::{ApiTokenRefusal, Result};
+use crate::administration::Administration;
+use crate::error::RequestRefusal;
+use crate::operator::{Operator, step_up};
+use crate::targets::account_mut;
+
+/// The maximum number of admin tokens of an account.
+const MAX_TOKENS: usize = 10;
+
+/// The longest lifetime of an admin token, in days.
+const MAX_TOKEN_DAYS: u64 = 365;
+
+/// The parameters of a new admin token.
+#[derive(Clone, Copy, Debug)]
+pub struct NewAdminToken<'a> {
+    pub name: &'a str,
+    /// A subset of the creator's permissions. Not empty.
+    pub scopes: &'a [Permission],
+    /// The lifetime: 1 to 365 days.
+    pub days: u64,
+}
+
+/// Creates and revokes the admin tokens of the operator.
+#[derive(Clone)]
+pub struct ApiTokenService {
+    operator: Operator,
+    backend: Arc<Backend>,
+    users: Users,
+}
+
+impl Administration {
+    /// Returns the use cases for admin tokens.
+    pub fn api_tokens(&self) -> ApiTokenService {
+        ApiTokenService {
+            operator: self.operator().clone(),
+            backend: self.dependencies.backend.clone(),
+            users: self.dependencies.users.clone(),
+        }
+    }
+}
+
+impl ApiTokenService {
+    /// Returns the operator's session and key. Only a session with a fresh key manages tokens, never another token.
+    ///
+    /// # Errors
+    ///
+    /// `Forbidden` unless the operator is a session, and a step-up unless it is fresh.
+    pub fn owner(&self) -> Result<(&SessionContext, FactorId), RequestRefusal> {
+        let identity = &self.operator.identity;
+        let owner = identity.session.as_ref().zip(identity.key).ok_or(RequestRefusal::Forbidden)?;
+        if identity.is_stale { Err(step_up()) } else { Ok(owner) }
+    }
+
+    /// Creates an admin token for the operator, notifies them, and returns its value, which is not stored.
+    ///
+    /// # Errors
+    ///
+    /// Fails if a parameter is invalid, the account has 10 tokens, or the operator is not a session with a fresh key.
+    pub async fn create(&self, new: NewAdminToken<'_>) -> Result<Secret<String>> {
+        let (context, key) = self.owner()?;
+        let id = context.session.user;
+        let name = checked_name(new.name)?;
+        if new.scopes.is_empty() || !new.scopes.iter().all(|scope| self.operator.has(*scope)) {
+            return Err(RequestRefusal::invalid("scope").into());
+        }
+        if !(1..=MAX_TOKEN_DAYS).contains(&new.days) {
+            return Err(RequestRefusal::invalid("days").into());
+        }
+        let entropy = &*self.backend.entropy;
+        let value = AdminTokenValue(AppPasswordValue::new(id, entropy.id(), entropy.id()));
+        let scopes: Vec<_> = Permission::ALL.into_iter().filter(|scope| new.scopes.contains(scope)).collect();
+
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.users.edit(&mut tx, id).await?.ok_or(RequestRefusal::Forbidden)?;
+            // The session may have been ended since it was authorised, and the token must not outlive that.
+            let is_current = self.operator.is_still_authorised(&edit.user);
+            let grant = account_mut(&mut edit.user)?.role.as_mut().filter(|_| is_current);
+            let tokens = &mut grant.ok_or(RequestRefusal::Forbidden)?.tokens;
+            tokens.retain(|token| tx.now < token.expires_at);
+            if tokens.len() >= MAX_TOKENS {
+                return Err(ApiTokenRefusal::TooMany.into());
+            }
+            let expires_at = tx.now + Duration::from_hours(24 * new.days);
+            tokens.push(AdminToken::new(&value, name.clone(), scopes.clone(), key, expires_at));
+            let change = AccountChange::AdminTokenCreated(name.clone());
+            edit.effects.record(&edit.user, context, &email_code::KIND, &change)?;
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(value.to_text());
+            }
+        }
+    }
+
+    /// Revokes one of the operator's admin tokens. Does nothing if there is none with this id.
+    ///
+    /// # Errors
+    ///
+    /// Fails unless the operator is a session with a fresh key.
+    pub async fn revoke(&self, token: AppPasswordId) -> Result<()> {
+        let (context, _) = self.owner()?;
+        let id = context.session.user;
+        let revoked = self.users.update_account(id, |user, effects| {
+            let grant = user.account.as_mut().and_then(|account| account.role.as_mut());
+            if let Some(token) = grant.and_then(|grant| grant.tokens.extract_if(.., |it| it.id == token).next()) {
+                effects.audit.push(self.operator.event(Action::AdminTokenRevoked).about(id, user).detail(token.name));
+            }
+            Ok(())
+        });
+        Ok(revoked.await?)
+    }
+}

@@ -1,0 +1,283 @@
+//! Works out whom a change to an application affects, with the rules that decide requests.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use postern_core::engine::InternalError;
+use postern_core::model::Permission::ReadAccounts;
+use postern_core::model::{Timestamp, UserId};
+use postern_core::rules::gate::{Method, Requirement, Rules, Target};
+use postern_identity::applications::{AccessVerdict, Application, Groups, Principal, ProxyConnection};
+use postern_identity::users::AccountState;
+use postern_identity::users::records::PersonRow;
+
+use super::error::{ApplicationRefusal, Result};
+use super::service::ApplicationService;
+use super::views::{AffectedPeople, AffectedPerson, Impact};
+
+/// How many people of each kind are named.
+const MAX_LISTED: usize = 1_000;
+
+/// How many active people an application admits, apart from its path rules, and which levels they can meet.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct LevelCoverage {
+    pub admitted: usize,
+    /// How many of them could open it at level 1, 2 and 3.
+    pub by_level: [usize; 3],
+    /// How many more it admits who have never signed in.
+    pub invited: usize,
+}
+
+impl LevelCoverage {
+    /// Returns how many could open the application at a level from 1 to 3.
+    pub fn meeting(self, level: u8) -> usize {
+        self.by_level[usize::from(level.clamp(1, 3)) - 1]
+    }
+}
+
+/// What the requests to some places must meet before and after a change. An empty list is public.
+struct Difference {
+    /// Empty unless the application is behind a proxy.
+    urls: Vec<String>,
+    before: Vec<Requirement>,
+    after: Vec<Requirement>,
+}
+
+impl ApplicationService {
+    /// Counts the people whom an application admits. `application` is an id or a name.
+    ///
+    /// # Errors
+    /// Fails if the operator may not read accounts, or there is no such application.
+    pub async fn level_coverage(&self, application: &str) -> Result<LevelCoverage> {
+        self.operator.require(ReadAccounts)?;
+        let catalog = self.registry.current().await?;
+        let requirement = &catalog.find(application).ok_or(ApplicationRefusal::NotFound)?.requirement;
+        let now = self.backend.now();
+        let mut coverage = LevelCoverage::default();
+        let count = |_, row: &PersonRow| {
+            if row.standing.state != AccountState::Disabled
+                && let Some(principal) = Principal::of_row(row, catalog.groups(), &self.backend.settings, now)
+                && requirement.for_account(&principal.address, &principal.groups).is_some()
+            {
+                if row.standing.state == AccountState::Invited {
+                    coverage.invited += 1;
+                    return;
+                }
+                coverage.admitted += 1;
+                for (count, level) in coverage.by_level.iter_mut().zip(1..) {
+                    *count += usize::from(principal.reachable_level >= principal.minimum_level.max(level));
+                }
+            }
+        };
+        self.people.for_each(count).await?;
+        Ok(coverage)
+    }
+
+    pub(super) async fn impact(
+        &self,
+        before: &Application,
+        after: &Application,
+        groups: &Groups,
+    ) -> Result<Impact, InternalError> {
+        // A level that starts later must not hide what is open until then.
+        let immediate = differences(before, after);
+        // A start date that stays as it is has been announced before.
+        let keeps_start = before.upcoming_level == after.upcoming_level;
+        let before = if keeps_start { with_upcoming_level(before) } else { before.clone() };
+        let differences = differences(&before, &with_upcoming_level(after));
+        let mut impact = Impact {
+            public_urls: urls(differences.iter().filter(|difference| difference.after.is_empty())),
+            ..Impact::default()
+        };
+        if differences.is_empty() && immediate.is_empty() {
+            return Ok(impact);
+        }
+        let now = self.backend.now();
+        let add = |id, row: &PersonRow| {
+            if row.standing.state != AccountState::Disabled
+                && let Some(principal) = Principal::of_row(row, groups, &self.backend.settings, now)
+            {
+                impact.add_restrictions(id, row, &principal, &differences, now);
+                impact.add_relaxations(id, row, &principal, differences.iter().chain(&immediate), now);
+            }
+        };
+        self.people.for_each(add).await?;
+        for people in
+            [&mut impact.lose_access, &mut impact.need_factor, &mut impact.gain_access, &mut impact.may_need_email_code]
+        {
+            people.total = people.items.len();
+            people.items.sort();
+            people.items.truncate(MAX_LISTED);
+        }
+        Ok(impact)
+    }
+}
+
+impl Impact {
+    fn add_restrictions(
+        &mut self,
+        id: UserId,
+        row: &PersonRow,
+        principal: &Principal,
+        differences: &[Difference],
+        now: Timestamp,
+    ) {
+        let mut lost = Vec::new();
+        let mut out_of_reach = Vec::new();
+        let mut by_domain = Vec::new();
+        let mut is_admitted = false;
+        let mut lacks_factor = false;
+        let with_old_code = principal.with_old_email_code();
+        let needs_code =
+            |requirements| with_old_code.explain_all(requirements, now) == AccessVerdict::MailboxNotVerified;
+        for difference in differences {
+            let before = principal.explain_all(&difference.before, now);
+            let after = principal.explain_all(&difference.after, now);
+            if before.is_entitled() && !after.is_entitled() {
+                lost.push(difference);
+            }
+            self.needs_stronger_proof |= before.is_entitled() && difference.needs_stronger_proof(principal);
+            if before.is_entitled() && needs_code(&difference.after) && !needs_code(&difference.before) {
+                by_domain.push(difference);
+            }
+            is_admitted |= matches!(after, AccessVerdict::Allowed { .. });
+            lacks_factor |= matches!(after, AccessVerdict::LevelTooLow { .. });
+            if let AccessVerdict::LevelTooLow { level, .. } = after
+                && after != before
+                && row.standing.state != AccountState::Invited
+            {
+                self.needed_level = self.needed_level.max(level);
+                out_of_reach.push(difference);
+            }
+        }
+        if row.standing.state == AccountState::Invited {
+            self.invited += usize::from(is_admitted || lacks_factor);
+        } else {
+            self.ready += usize::from(is_admitted && !lacks_factor);
+        }
+        self.lose_access.add(id, row, principal, lost);
+        self.need_factor.add(id, row, principal, out_of_reach);
+        self.may_need_email_code.add(id, row, principal, by_domain);
+    }
+
+    fn add_relaxations<'d>(
+        &mut self,
+        id: UserId,
+        row: &PersonRow,
+        principal: &Principal,
+        differences: impl Iterator<Item = &'d Difference>,
+        now: Timestamp,
+    ) {
+        let mut gained = Vec::new();
+        for difference in differences {
+            let before = principal.explain_all(&difference.before, now);
+            let after = principal.explain_all(&difference.after, now);
+            let is_newly_listed = !before.is_entitled() && after.is_entitled();
+            let comes_within_reach = matches!(before, AccessVerdict::LevelTooLow { .. }) && after.is_allowed();
+            if is_newly_listed || comes_within_reach {
+                gained.push(difference);
+            }
+            self.accepts_weaker_proof |=
+                before.is_entitled() && after.is_entitled() && difference.accepts_weaker_proof(principal);
+        }
+        self.gain_access.add(id, row, principal, gained);
+    }
+}
+
+impl AffectedPeople {
+    /// Adds a person, unless `places` is empty.
+    fn add(&mut self, id: UserId, row: &PersonRow, principal: &Principal, places: Vec<&Difference>) {
+        if !places.is_empty() {
+            self.items.push(AffectedPerson {
+                address: principal.address.normalized(),
+                user_name: row.user_name.clone(),
+                id: id.to_string(),
+                level: principal.reachable_level,
+                urls: urls(places),
+            });
+        }
+    }
+}
+
+impl Difference {
+    fn needs_stronger_proof(&self, principal: &Principal) -> bool {
+        let (old_level, old_age) = strictest(&self.before, principal);
+        let (new_level, new_age) = strictest(&self.after, principal);
+        new_level > old_level || new_age < old_age
+    }
+
+    /// What becomes public is reported as such.
+    fn accepts_weaker_proof(&self, principal: &Principal) -> bool {
+        let (old_level, old_age) = strictest(&self.before, principal);
+        let (new_level, new_age) = strictest(&self.after, principal);
+        !self.after.is_empty() && (new_level < old_level || new_age > old_age)
+    }
+}
+
+/// Returns the highest level and the shortest freshness that apply to an account.
+fn strictest(requirements: &[Requirement], principal: &Principal) -> (u8, Duration) {
+    let rules = requirements.iter().filter_map(|it| it.for_account(&principal.address, &principal.groups));
+    rules.fold((0, Duration::MAX), |(level, age), rule| {
+        (level.max(rule.level), age.min(rule.max_age.unwrap_or(Duration::MAX)))
+    })
+}
+
+fn urls<'d>(differences: impl IntoIterator<Item = &'d Difference>) -> Vec<String> {
+    let urls: BTreeSet<&String> = differences.into_iter().flat_map(|difference| &difference.urls).collect();
+    urls.into_iter().cloned().collect()
+}
+
+fn with_upcoming_level(application: &Application) -> Application {
+    let mut application = application.clone();
+    if let Some(upcoming) = application.upcoming_level {
+        application.requirement.level = upcoming.level;
+    }
+    application
+}
+
+/// Returns the distinct ways in which requests are decided differently.
+fn differences(before: &Application, after: &Application) -> Vec<Difference> {
+    let (Some(old), Some(new)) = (before.proxy(), after.proxy()) else {
+        let before = vec![before.requirement.clone()];
+        let after = vec![after.requirement.clone()];
+        return Vec::from_iter((before != after).then_some(Difference { urls: Vec::new(), before, after }));
+    };
+    // The hosts of an application have the same rules, so one stands for those that are kept, removed or added.
+    let kept = old.hosts.iter().find(|host| new.hosts.contains(host));
+    let removed = old.hosts.iter().find(|host| !new.hosts.contains(host));
+    let added = new.hosts.iter().find(|host| !old.hosts.contains(host));
+    let both = ProxyConnection {
+        hosts: [kept, removed, added].into_iter().flatten().cloned().collect(),
+        paths: [old.paths.as_slice(), &new.paths].concat(),
+    };
+    // One method stands for all those that no rule names.
+    let mut methods = vec![Method::get()];
+    for method in both.paths.iter().flat_map(|rule| rule.methods.clone()).chain(Method::parse("ANY-OTHER")) {
+        if !methods.contains(&method) {
+            methods.push(method);
+        }
+    }
+    let old_rules = before.rules().unwrap_or_default();
+    let new_rules = after.rules().unwrap_or_default();
+    let mut differences = Vec::<Difference>::new();
+    for url in both.urls() {
+        for method in &methods {
+            let before = requirements(&old_rules, &url, method);
+            let after = requirements(&new_rules, &url, method);
+            let url = url.to_string();
+            match differences.iter_mut().find(|known| known.before == before && known.after == after) {
+                Some(known) if !known.urls.contains(&url) => known.urls.push(url),
+                None if before != after => differences.push(Difference { urls: vec![url], before, after }),
+                _ => {}
+            }
+        }
+    }
+    differences
+}
+
+fn requirements(rules: &Rules, url: &Target, method: &Method) -> Vec<Requirement> {
+    match rules.requirements(url, method) {
+        Ok(requirements) => requirements.into_iter().cloned().collect(),
+        Err(_) => vec![Requirement::NOBODY],
+    }
+}

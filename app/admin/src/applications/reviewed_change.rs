@@ -1,0 +1,100 @@
+//! Saves a change to an application that an operator has reviewed, and reminds those who have to add a factor.
+
+use postern_core::metrics;
+use postern_core::model::Permission::ManageAccounts;
+use postern_identity::applications::{ApplicationFields, InvalidField, UpcomingLevel};
+
+use super::error::{ApplicationRefusal, Result};
+use super::service::ApplicationService;
+use super::views::{AffectedPerson, ApplicationView, Impact};
+use crate::email::Reminder;
+use crate::error::AdminError;
+
+/// A change to an application, and what the operator has chosen in its review.
+pub struct ReviewedChange<'a> {
+    /// The settings of the preview, in which a new level applies at once.
+    pub settings: ApplicationFields,
+    /// The version of the settings that the preview started from.
+    pub version: &'a str,
+    /// The [digest](super::ApplicationChange::digest) of the preview.
+    pub digest: &'a str,
+    /// Required if the change raises the level, and ignored otherwise.
+    pub start: Option<LevelStart<'a>>,
+    /// Whether to email those who have to add a factor.
+    pub sends_reminders: bool,
+}
+
+/// When a stricter level starts to apply.
+#[derive(Clone, Copy)]
+pub enum LevelStart<'a> {
+    Now,
+    /// A day in UTC, such as `2027-03-22`.
+    On(&'a str),
+}
+
+/// What saving a [`ReviewedChange`] has done.
+pub struct ChangeReport {
+    /// The application after the change.
+    pub application: ApplicationView,
+    /// Whether a stricter level applies from now on.
+    pub has_raised_level: bool,
+    /// The stricter level that the change has announced.
+    pub announced_level: Option<UpcomingLevel>,
+    pub reminders_sent: usize,
+    pub reminders_failed: usize,
+}
+
+impl ApplicationService {
+    /// Saves a change if it still does what its preview has shown. A reminder that fails is only counted.
+    ///
+    /// # Errors
+    /// As [`Self::change_as_previewed`], and `Invalid` if a stricter level has no start.
+    pub async fn save_reviewed_change(&self, application: &str, change: ReviewedChange<'_>) -> Result<ChangeReport> {
+        self.operator.require(ManageAccounts)?;
+        let ReviewedChange { mut settings, version, digest, start, sends_reminders } = change;
+        let before = self.get(application).await?.application;
+        // These are the people of the review. The change itself leaves out those for whom its date is not new.
+        let impact =
+            if sends_reminders { self.preview_change(&before.id, &settings).await?.impact } else { Impact::default() };
+        let raises_level = settings.level.is_some_and(|level| level > before.level);
+        if raises_level {
+            let start = start.ok_or(ApplicationRefusal::Invalid(InvalidField::LevelFrom))?;
+            settings.level_from = match start {
+                LevelStart::Now => None,
+                LevelStart::On(day) => Some(day.to_owned()),
+            };
+        }
+        let after = self.change_as_previewed(&before.id, version, digest, &settings).await?.application;
+        let announced_level = after.upcoming_level().filter(|_| raises_level);
+        let reminder = Reminder {
+            level: impact.needed_level,
+            application: Some(after.name.clone()),
+            starts_at: announced_level.map(|upcoming| upcoming.from),
+        };
+        let people = impact.need_factor.items;
+        let reminders_sent = self.send_reminders(&people, &reminder).await;
+        Ok(ChangeReport {
+            has_raised_level: after.level > before.level,
+            application: after,
+            announced_level,
+            reminders_sent,
+            reminders_failed: people.len() - reminders_sent,
+        })
+    }
+
+    /// Returns how many people were reminded. The change is saved by now, so a failure must not hide that.
+    async fn send_reminders(&self, people: &[AffectedPerson], reminder: &Reminder) -> usize {
+        let mut sent = 0;
+        for person in people {
+            match self.email_service.remind(&person.id, reminder).await {
+                Ok(()) => sent += 1,
+                Err(AdminError::Refused(_)) => {}
+                Err(AdminError::InternalError(error)) => {
+                    metrics::best_effort::<()>("reminder", Err(error));
+                    break;
+                }
+            }
+        }
+        sent
+    }
+}

@@ -1,0 +1,448 @@
+//! Registering, changing and inspecting applications.
+
+use std::sync::Arc;
+
+use data_encoding::{BASE32_NOPAD, HEXLOWER};
+use postern_core::engine::Transaction;
+use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
+use postern_core::model::{GroupId, GroupName, Secret, Timestamp};
+use postern_identity::applications::{
+    AccessVerdict, Application, ApplicationFields, Catalog, Connection, Monitor, Registry, SecretHash, Source,
+};
+use postern_identity::audit::{Action, AuditEvent, AuditLog, detail};
+use postern_identity::backend::Backend;
+use postern_identity::users::{People, UserRepository};
+use postern_sso::oidc::{Claims, Provider};
+use serde_json::json;
+
+use super::error::{ApplicationRefusal, MAX_APPLICATIONS, Result};
+use super::views::{ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView, ConnectionKind};
+use crate::administration::Administration;
+use crate::digest::plan_digest;
+use crate::email::EmailService;
+use crate::error::RequestRefusal;
+use crate::operator::Operator;
+use crate::targets::{AccountRef, Targets};
+
+/// Registers, changes and shows applications.
+#[derive(Clone)]
+pub struct ApplicationService {
+    pub(super) operator: Operator,
+    pub(super) targets: Targets,
+    pub(super) email_service: EmailService,
+    pub(super) backend: Arc<Backend>,
+    pub(super) repository: UserRepository,
+    pub(super) people: People,
+    audit: AuditLog,
+    pub(super) registry: Registry,
+    monitor: Monitor,
+    pub(super) provider: Provider,
+}
+
+impl Administration {
+    /// Returns the use cases for applications.
+    pub fn applications(&self) -> ApplicationService {
+        ApplicationService {
+            operator: self.operator().clone(),
+            targets: self.targets(),
+            email_service: self.email(),
+            backend: self.dependencies.backend.clone(),
+            repository: self.dependencies.repository.clone(),
+            people: self.dependencies.people.clone(),
+            audit: self.dependencies.audit.clone(),
+            registry: self.dependencies.registry.clone(),
+            monitor: self.dependencies.monitor.clone(),
+            provider: self.dependencies.provider.clone(),
+        }
+    }
+}
+
+impl ApplicationService {
+    /// Returns all applications, ordered by name.
+    ///
+    /// # Errors
+    /// Fails if the operator may not read accounts.
+    pub async fn list(&self) -> Result<Vec<ApplicationView>> {
+        self.operator.require(ReadAccounts)?;
+        let catalog = self.registry.refresh().await?;
+        let ids: Vec<&str> = catalog.applications().map(|application| application.id.as_str()).collect();
+        let last_requests = self.monitor.last_requests(&ids).await?;
+        Ok(catalog.applications().zip(last_requests).map(|(it, at)| self.view(&catalog, it, at)).collect())
+    }
+
+    /// Returns an application. Here and below, `application` is an id or a name.
+    ///
+    /// # Errors
+    /// Fails if the operator may not read accounts, or there is no such application.
+    pub async fn get(&self, application: &str) -> Result<ApplicationDetails> {
+        self.operator.require(ReadAccounts)?;
+        let catalog = self.registry.refresh().await?;
+        let application = catalog.find(application).ok_or(ApplicationRefusal::NotFound)?;
+        let refusals = self.monitor.refusals(&application.id).await?.into_iter().map(Into::into).collect();
+        Ok(ApplicationDetails { application: self.load_view(&catalog, application).await?, refusals })
+    }
+
+    /// Returns whether an account can use an application, and the claims about it with all scopes. There are none unless
+    /// the application uses OpenID Connect.
+    ///
+    /// # Errors
+    /// Fails if the operator may not read accounts, or there is no such application or account.
+    pub async fn preview_claims(&self, application: &str, account: AccountRef<'_>) -> Result<(AccessVerdict, Claims)> {
+        self.operator.require(ReadAccounts)?;
+        let catalog = self.registry.refresh().await?;
+        let application = catalog.find(application).ok_or(ApplicationRefusal::NotFound)?;
+        let found = self.targets.find_account(account).await?;
+        let verdict =
+            self.targets.principal(&found.user, &catalog)?.explain_application(application, self.backend.now());
+        let claims = match application.connection {
+            Connection::OpenId(_) => Provider::preview_claims(found.id, &found.user, catalog.groups())?,
+            Connection::ReverseProxy(_) | Connection::Radius(_) => Claims::default(),
+        };
+        Ok((verdict, claims))
+    }
+
+    /// Registers an application under a new id.
+    ///
+    /// # Errors
+    /// Fails if the operator may not manage accounts, a field is invalid, a group is unknown, or the name or a host is
+    /// not available.
+    pub async fn register(&self, fields: &ApplicationFields) -> Result<ApplicationCredentials> {
+        self.operator.require(ManageAccounts)?;
+        let id = HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>());
+        let secret = if fields.radius_clients.is_some() {
+            Some(self.new_shared_secret())
+        } else {
+            (fields.hosts.is_none() && fields.public != Some(true)).then(|| self.new_client_secret())
+        };
+        let application = fields.create(id, Source::Store, secret.as_ref().map(|it| it.expose().as_str()));
+        let application = application.map_err(ApplicationRefusal::Invalid)?;
+
+        let mut tx = self.backend.begin();
+        loop {
+            let catalog = self.registry.read(&mut tx).await?;
+            if catalog.applications().filter(|other| other.source == Source::Store).count() >= MAX_APPLICATIONS {
+                return Err(ApplicationRefusal::TooMany.into());
+            }
+            let stored = self.check_application(&catalog, &application, None)?;
+            let event = self.application_event(Action::ApplicationRegistered, &application);
+            self.stage_application(&mut tx, &stored, event).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(self.credentials(&catalog, &application, secret));
+            }
+        }
+    }
+
+    /// Says what [`Self::change`] would do, and changes nothing.
+    ///
+    /// # Errors
+    /// Fails as that does, except that reading accounts is permission enough.
+    pub async fn preview_change(&self, application: &str, fields: &ApplicationFields) -> Result<ApplicationChange> {
+        self.operator.require(ReadAccounts)?;
+        let catalog = self.registry.refresh().await?;
+        let current = find_stored(&catalog, application)?;
+        let changed = fields.change(current, self.backend.now()).map_err(ApplicationRefusal::Invalid)?;
+        self.check_application(&catalog, &changed, Some(current))?;
+        self.describe_change(&catalog, current, &changed).await
+    }
+
+    /// Changes those settings of an application that `fields` gives. They apply to sessions and tokens with their next
+    /// use.
+    ///
+    /// # Errors
+    /// Fails as [`Self::register`] does, or if the application is not in the store.
+    pub async fn change(&self, application: &str, fields: &ApplicationFields) -> Result<ApplicationChange> {
+        self.commit_change(application, None, None, fields).await
+    }
+
+    /// Like [`Self::change`], for a form that has shown this [version](ApplicationFields::version) of the
+    /// settings, and would undo a later one.
+    ///
+    /// # Errors
+    /// Also `ChangedMeanwhile`, if the settings have another version.
+    pub async fn change_version(
+        &self,
+        application: &str,
+        version: &str,
+        fields: &ApplicationFields,
+    ) -> Result<ApplicationChange> {
+        self.commit_change(application, Some(version), None, fields).await
+    }
+
+    /// Like [`Self::change_version`], after a preview that had this [digest](ApplicationChange::digest).
+    ///
+    /// # Errors
+    /// Also `ChangedSincePreview`, if the change would admit other groups or addresses than in the preview.
+    pub async fn change_as_previewed(
+        &self,
+        application: &str,
+        version: &str,
+        digest: &str,
+        fields: &ApplicationFields,
+    ) -> Result<ApplicationChange> {
+        self.commit_change(application, Some(version), Some(digest), fields).await
+    }
+
+    async fn commit_change(
+        &self,
+        application: &str,
+        version: Option<&str>,
+        digest: Option<&str>,
+        fields: &ApplicationFields,
+    ) -> Result<ApplicationChange> {
+        self.operator.require(ManageAccounts)?;
+
+        let mut tx = self.backend.begin();
+        loop {
+            let catalog = self.registry.read(&mut tx).await?;
+            let current = find_stored(&catalog, application)?;
+            if version.is_some_and(|shown| shown != ApplicationFields::from(current).version()) {
+                return Err(ApplicationRefusal::ChangedMeanwhile.into());
+            }
+            let changed = fields.change(current, tx.now).map_err(ApplicationRefusal::Invalid)?;
+            let stored = self.check_application(&catalog, &changed, Some(current))?;
+            let change = ApplicationChange { saved: true, ..self.describe_change(&catalog, current, &changed).await? };
+            if digest.is_some_and(|shown| shown != change.digest) {
+                return Err(ApplicationRefusal::ChangedSincePreview.into());
+            }
+            if changed == *current {
+                return Ok(change);
+            }
+            let event = self.application_event(Action::ApplicationChanged, &changed);
+            self.stage_application(&mut tx, &stored, event.detail(changed_settings(current, &changed))).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(change);
+            }
+        }
+    }
+
+    /// Gives an application a new secret. The previous one works until it is [removed](Self::remove_previous_secret).
+    ///
+    /// # Errors
+    /// Fails if the operator may not manage accounts, or the application is not in the store, has no secret, or still
+    /// has a previous one.
+    pub async fn replace_secret(&self, application: &str) -> Result<ApplicationCredentials> {
+        let replace = |connection: &mut Connection| match connection {
+            Connection::OpenId(openid) if !openid.is_public() && openid.previous_secret.is_none() => {
+                let secret = self.new_client_secret();
+                openid.previous_secret = openid.secret.replace(SecretHash::of(secret.expose()));
+                Ok(secret)
+            }
+            Connection::Radius(radius) if radius.previous_secret.is_none() => {
+                let secret = self.new_shared_secret();
+                radius.previous_secret = Some(std::mem::replace(&mut radius.secret, secret.clone()));
+                Ok(secret)
+            }
+            _ => Err(ApplicationRefusal::PreviousSecretExists),
+        };
+        let (changed, secret) = self.change_secrets(application, Action::ApplicationSecretReplaced, replace).await?;
+        Ok(self.credentials(&self.registry.last_known(), &changed, Some(secret)))
+    }
+
+    /// Ends the secret that an application had before its current one.
+    ///
+    /// # Errors
+    /// Fails if the operator may not manage accounts, or the application is not in the store or has no such secret.
+    pub async fn remove_previous_secret(&self, application: &str) -> Result<()> {
+        let remove = |connection: &mut Connection| {
+            let removed = match connection {
+                Connection::OpenId(openid) => openid.previous_secret.take().map(drop),
+                Connection::Radius(radius) => radius.previous_secret.take().map(drop),
+                Connection::ReverseProxy(_) => None,
+            };
+            removed.ok_or(ApplicationRefusal::NoPreviousSecret)
+        };
+        self.change_secrets(application, Action::ApplicationSecretRemoved, remove).await.map(drop)
+    }
+
+    async fn change_secrets<T>(
+        &self,
+        application: &str,
+        action: Action,
+        change: impl Fn(&mut Connection) -> Result<T, ApplicationRefusal>,
+    ) -> Result<(Application, T)> {
+        self.operator.require(ManageAccounts)?;
+
+        let mut tx = self.backend.begin();
+        loop {
+            let catalog = self.registry.read(&mut tx).await?;
+            let mut changed = find_stored(&catalog, application)?.clone();
+            if !changed.connection.has_secret() {
+                return Err(ApplicationRefusal::NoSecret.into());
+            }
+            let outcome = change(&mut changed.connection)?;
+            let event = self.application_event(action, &changed);
+            self.stage_application(&mut tx, &with_group_ids(&catalog, &changed)?, event).await?;
+            if tx.commit().await?.is_done() {
+                return Ok((changed, outcome));
+            }
+        }
+    }
+
+    /// Removes an application. Its OpenID Connect tokens end, and no rule of its own covers its hosts any more.
+    ///
+    /// # Errors
+    /// Fails if the operator may not manage accounts, or the application is not in the store.
+    pub async fn remove(&self, application: &str) -> Result<()> {
+        self.operator.require(ManageAccounts)?;
+
+        let mut tx = self.backend.begin();
+        loop {
+            self.operator.authorise_again(&mut tx).await?;
+            let catalog = self.registry.read(&mut tx).await?;
+            let application = find_stored(&catalog, application)?;
+            self.registry.delete_application(&mut tx, &application.id)?;
+            self.audit.stage(&mut tx, self.application_event(Action::ApplicationRemoved, application))?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Publishes new signing keys, and returns when they begin to sign: after a day, so that no sign-in fails. With
+    /// `drop_old`, they sign at once and all others are withdrawn.
+    ///
+    /// # Errors
+    /// Fails if the operator may not manage accounts.
+    pub async fn rotate_signing_keys(&self, drop_old: bool) -> Result<Timestamp> {
+        self.operator.require(ManageAccounts)?;
+        Ok(self.provider.rotate_keys(drop_old, self.operator.event(Action::SigningKeysRotated)).await?)
+    }
+
+    /// Checks an application against the others, the groups and the configuration, and returns its stored form. What it
+    /// keeps of `current` is not checked again, so that a new file never stands in the way of another change.
+    fn check_application(
+        &self,
+        catalog: &Catalog,
+        application: &Application,
+        current: Option<&Application>,
+    ) -> Result<Application<GroupId>, ApplicationRefusal> {
+        let name = application.audit_name();
+        let keeps_name = current.is_some_and(|current| current.audit_name() == name);
+        if !keeps_name && catalog.applications().any(|other| other.audit_name() == name) {
+            return Err(ApplicationRefusal::NameTaken);
+        }
+        let known_problems = current.map(|current| catalog.host_problems(current)).unwrap_or_default();
+        if let Some((host, problem)) =
+            catalog.host_problems(application).into_iter().find(|it| !known_problems.contains(it))
+        {
+            return Err(ApplicationRefusal::InvalidHost { host, problem });
+        }
+        let was_contested = current.and_then(|current| catalog.contested_radius_client(current));
+        if let Some((client, name)) =
+            catalog.contested_radius_client(application).filter(|it| Some(it) != was_contested.as_ref())
+        {
+            return Err(ApplicationRefusal::RadiusClientTaken { client, name });
+        }
+        if current.is_none() && application.proxy().is_some() && !self.backend.settings.origin.starts_with("https:") {
+            return Err(ApplicationRefusal::GateNeedsHttps);
+        }
+        Ok(with_group_ids(catalog, application)?)
+    }
+
+    async fn stage_application(
+        &self,
+        tx: &mut Transaction<'_>,
+        application: &Application<GroupId>,
+        event: AuditEvent,
+    ) -> Result<()> {
+        self.operator.authorise_again(tx).await?;
+        self.registry.put_application(tx, application)?;
+        Ok(self.audit.stage(tx, event)?)
+    }
+
+    async fn describe_change(
+        &self,
+        catalog: &Catalog,
+        current: &Application,
+        changed: &Application,
+    ) -> Result<ApplicationChange> {
+        let impact = self.impact(current, changed, catalog.groups()).await?;
+        let application = self.load_view(catalog, changed).await?;
+        let admitted = json!([application.settings.who, application.settings.paths]);
+        let digest = plan_digest(&admitted, changed.groups(), catalog.groups());
+        Ok(ApplicationChange { application, impact, saved: false, digest })
+    }
+
+    async fn load_view(&self, catalog: &Catalog, application: &Application) -> Result<ApplicationView> {
+        let last_request = self.monitor.last_requests(&[&application.id]).await?.pop().flatten();
+        Ok(self.view(catalog, application, last_request))
+    }
+
+    fn view(&self, catalog: &Catalog, application: &Application, last_request: Option<Timestamp>) -> ApplicationView {
+        ApplicationView {
+            id: application.id.clone(),
+            name: application.name.clone(),
+            client_id: application.openid().map(|_| application.id.clone()),
+            connection: match application.connection {
+                Connection::OpenId(_) => ConnectionKind::OpenId,
+                Connection::ReverseProxy(_) => ConnectionKind::ReverseProxy,
+                Connection::Radius(_) => ConnectionKind::Radius,
+            },
+            source: application.source,
+            level: application.requirement.level,
+            last_request_at: last_request.map(Timestamp::rfc3339),
+            warnings: catalog.warnings(application, &self.backend.settings),
+            settings: application.into(),
+        }
+    }
+
+    fn application_event(&self, action: Action, application: &Application) -> AuditEvent {
+        self.operator.event(action).application(application.audited()).detail(&application.id)
+    }
+
+    /// Returns 256 random bits in letters and digits, which every client sends unchanged.
+    fn new_client_secret(&self) -> Secret<String> {
+        let bytes = Secret::new([(); 2].map(|()| self.backend.entropy.id::<[u8; 16]>()).concat());
+        Secret::new(HEXLOWER.encode(bytes.expose()))
+    }
+
+    /// Returns 160 random bits in 32 letters and digits. Some RADIUS clients take no more characters.
+    fn new_shared_secret(&self) -> Secret<String> {
+        let mut bytes = zeroize::Zeroizing::new([0; 20]);
+        self.backend.entropy.fill(&mut *bytes);
+        Secret::new(BASE32_NOPAD.encode(&*bytes))
+    }
+
+    fn credentials(
+        &self,
+        catalog: &Catalog,
+        application: &Application,
+        secret: Option<Secret<String>>,
+    ) -> ApplicationCredentials {
+        let (client_secret, secret) = if application.radius().is_some() { (None, secret) } else { (secret, None) };
+        ApplicationCredentials {
+            id: application.id.clone(),
+            issuer: application.openid().map(|_| self.provider.issuer().to_owned()),
+            client_id: application.openid().map(|_| application.id.clone()),
+            client_secret,
+            secret,
+            warnings: catalog.warnings(application, &self.backend.settings),
+        }
+    }
+}
+
+fn find_stored<'c>(catalog: &'c Catalog, text: &str) -> Result<&'c Application, ApplicationRefusal> {
+    let application = catalog.find(text).ok_or(ApplicationRefusal::NotFound)?;
+    if application.source == Source::Store { Ok(application) } else { Err(ApplicationRefusal::ReadOnly) }
+}
+
+fn with_group_ids(catalog: &Catalog, application: &Application) -> Result<Application<GroupId>, RequestRefusal> {
+    let id = |name: &GroupName| catalog.groups().find(name).map(|group| group.id);
+    match application.groups().into_iter().find(|name| id(name).is_none()) {
+        Some(unknown) => Err(RequestRefusal::UnknownGroup { field: "who".into(), name: unknown }),
+        None => Ok(application.map_groups(&id)),
+    }
+}
+
+/// Names the settings that differ, for the audit log. Only the level comes with its value, because others hold addresses.
+fn changed_settings(before: &Application, after: &Application) -> String {
+    let before = json!(ApplicationFields::from(before));
+    let settings = ApplicationFields::from(after);
+    let after = json!(settings);
+    let changed = after.as_object().into_iter().flatten().filter(|(name, value)| before[name] != **value);
+    let names = changed.map(|(name, _)| match settings.level {
+        Some(level) if name == "level" => detail::new_level(level),
+        _ => name.clone(),
+    });
+    names.collect::<Vec<_>>().join(", ")
+}

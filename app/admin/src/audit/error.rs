@@ -1,0 +1,43 @@
+//! The refusals of the use cases for the audit log.
+
+use postern_web::api::{Problem, ToProblem};
+use serde::{Deserialize, Serialize};
+
+use super::problems::AUDIT_LOG_MODIFIED;
+use crate::error::{AdminError, RequestRefusal, wraps};
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum AuditRefusal {
+    Request(RequestRefusal),
+    /// Verification has found these problems.
+    Modified(Vec<String>),
+}
+
+wraps!(AuditRefusal);
+
+pub(super) type Result<T, E = AdminError<AuditRefusal>> = std::result::Result<T, E>;
+
+impl AuditRefusal {
+    /// Explains the refusal in the current language.
+    pub fn message(&self) -> String {
+        match self {
+            Self::Request(refusal) => refusal.message(),
+            Self::Modified(_) => t!("admin-refusal-audit-log"),
+        }
+    }
+
+    /// Returns one line for each problem of the log.
+    pub fn details(&self) -> Vec<String> {
+        if let Self::Modified(problems) = self { problems.clone() } else { Vec::new() }
+    }
+}
+
+impl ToProblem for AuditRefusal {
+    fn to_problem(&self) -> Problem {
+        let kind = match self {
+            Self::Request(refusal) => return refusal.to_problem(),
+            Self::Modified(_) => AUDIT_LOG_MODIFIED,
+        };
+        Problem::new(kind, [vec![self.message()], self.details()].concat().join(" "))
+    }
+}

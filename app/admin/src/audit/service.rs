@@ -1,0 +1,286 @@
+//! Reads, exports and verifies the audit log.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures::stream::{self, BoxStream, StreamExt as _};
+use postern_core::engine::{InternalError, Paged};
+use postern_core::metrics;
+use postern_core::model::Permission::ReadAuditLog;
+use postern_core::model::{Timestamp, UserId};
+use postern_core::port::Order;
+use postern_identity::applications::{Application, ApplicationFields, Catalog, Registry, Source};
+use postern_identity::audit::{
+    Action, ApplicationFilter, AuditEvent, AuditFilter, AuditLog, AuditRecord, AuditedApplication, TextSearch,
+    Verification,
+};
+use postern_identity::import::non_blank;
+use postern_identity::users::records::PersonRow;
+use postern_identity::users::{People, UserRepository};
+use serde::{Deserialize, Serialize};
+use url::Url;
+use utoipa::IntoParams;
+
+use super::error::Result;
+use super::export::ExportFormat;
+use crate::administration::Administration;
+use crate::error::RequestRefusal;
+use crate::operator::Operator;
+use crate::targets::Targets;
+use crate::upkeep::Upkeep;
+use crate::views::{NamedPerson, PAGE_SIZE};
+
+/// The number of events that an export holds in memory.
+const EXPORT_BATCH: usize = 1_000;
+
+/// Up to this number of people, a filter offers all of them.
+const MAX_OFFERED_PEOPLE: usize = 200;
+
+/// The maximum length of a search, in characters.
+const MAX_SEARCH_LENGTH: usize = 254;
+
+/// Selects audit events. Blank members are ignored.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct AuditQuery {
+    /// The actor or subject: an id, a user name, or a current or former address. Ids and user names also find the
+    /// events of deleted accounts.
+    pub account: Option<String>,
+    /// The id, the name or a host of an application. Also finds its events from before it was renamed.
+    pub application: Option<String>,
+    /// An action such as `session.signed_in`, or the part before its dot. Commas separate alternatives.
+    pub action: Option<String>,
+    /// A part of the name or address of a person, of the name or a host of an application, or of an event's details.
+    pub search: Option<String>,
+    /// The first day (`2027-01-31`, UTC), or a time (RFC 3339).
+    pub since: Option<String>,
+    /// The last day, or the first time that is excluded.
+    pub until: Option<String>,
+}
+
+/// An event, with the current names of what it is about. Each is `None` if that does not exist any more.
+#[derive(Clone, Debug)]
+pub struct AuditEntry {
+    pub event: AuditEvent,
+    pub actor: Option<NamedPerson>,
+    pub subject: Option<NamedPerson>,
+    pub application: Option<NamedApplication>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NamedApplication {
+    pub id: String,
+    pub name: String,
+}
+
+impl NamedApplication {
+    fn of(event: &AuditEvent, catalog: &Catalog) -> Option<Self> {
+        let recorded = event.application.as_ref()?;
+        let application = match &event.application_id {
+            Some(id) => catalog.find(id).filter(|application| application.id == *id),
+            None => catalog.find(recorded),
+        }?;
+        // Under a wildcard of the rules file, the host says more than the name.
+        let name = if application.source == Source::RulesFile { recorded } else { &application.name };
+        Some(Self { id: application.id.clone(), name: name.clone() })
+    }
+}
+
+/// What the filters of the audit log offer, ordered by name.
+#[derive(Clone, Debug, Default)]
+pub struct AuditChoices {
+    pub people: Vec<NamedPerson>,
+    pub applications: Vec<NamedApplication>,
+}
+
+/// Reads, exports and verifies the audit log.
+#[derive(Clone)]
+pub struct AuditService {
+    operator: Operator,
+    targets: Targets,
+    repository: UserRepository,
+    people: People,
+    audit: AuditLog,
+    registry: Registry,
+    upkeep: Upkeep,
+}
+
+impl Administration {
+    /// Returns the use cases for the audit log.
+    pub fn audit(&self) -> AuditService {
+        AuditService {
+            operator: self.operator().clone(),
+            targets: self.targets(),
+            repository: self.dependencies.repository.clone(),
+            people: self.dependencies.people.clone(),
+            audit: self.dependencies.audit.clone(),
+            registry: self.dependencies.registry.clone(),
+            upkeep: self.dependencies.upkeep.clone(),
+        }
+    }
+}
+
+impl AuditService {
+    /// Returns a page of audit events, newest first. A page may be short or empty and still have a successor.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read the audit log, or a member of the query is invalid.
+    pub async fn events(&self, query: &AuditQuery, cursor: Option<String>) -> Result<Paged<AuditRecord>> {
+        let filter = self.prepare_query(query).await?;
+        Ok(self.audit.page(&filter, Order::Descending, cursor, PAGE_SIZE).await?.map(AuditRecord::from))
+    }
+
+    /// Returns the same page as [`Self::events`], with the names that people and applications have now.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::events`].
+    pub async fn entries(&self, query: &AuditQuery, cursor: Option<String>) -> Result<Paged<AuditEntry>> {
+        let filter = self.prepare_query(query).await?;
+        let page = self.audit.page(&filter, Order::Descending, cursor, PAGE_SIZE).await?;
+        let ids = page.items.iter().flat_map(|event| [event.actor.id, event.subject_id()]).flatten();
+        let people = self.name_people(ids.collect()).await?;
+        let people: HashMap<UserId, NamedPerson> = people.into_iter().map(|person| (person.id, person)).collect();
+        let catalog = self.registry.current().await?;
+        Ok(page.map(|event| AuditEntry {
+            actor: event.actor.id.and_then(|id| people.get(&id).cloned()),
+            subject: event.subject_id().and_then(|id| people.get(&id).cloned()),
+            application: NamedApplication::of(&event, &catalog),
+            event,
+        }))
+    }
+
+    /// Returns all applications and all people. If there are too many people, returns only those in `relevant`.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read the audit log.
+    pub async fn choices(&self, mut relevant: BTreeSet<UserId>) -> Result<AuditChoices> {
+        self.operator.require(ReadAuditLog)?;
+        if self.people.total().await? <= MAX_OFFERED_PEOPLE {
+            self.people.for_each(|id, _| relevant.extend([id])).await?;
+        }
+        let mut people = self.name_people(relevant).await?;
+        people.sort_by_cached_key(|person| (person.name().to_lowercase(), person.user_name.clone()));
+        let catalog = self.registry.current().await?;
+        let applications =
+            catalog.applications().map(|it| NamedApplication { id: it.id.clone(), name: it.name.clone() });
+        Ok(AuditChoices { people, applications: applications.collect() })
+    }
+
+    /// Leaves deleted accounts out.
+    async fn name_people(&self, ids: BTreeSet<UserId>) -> Result<Vec<NamedPerson>, InternalError> {
+        let accounts = self.repository.load_accounts(&Vec::from_iter(ids)).await?;
+        Ok(accounts.iter().filter_map(NamedPerson::of).collect())
+    }
+
+    /// Streams the matching events, oldest first and in constant memory. The export is audited itself.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::events`].
+    pub async fn export(
+        &self,
+        query: &AuditQuery,
+        format: ExportFormat,
+    ) -> Result<BoxStream<'static, Result<String, InternalError>>> {
+        let filter = Arc::new(self.prepare_query(query).await?);
+        let audit = self.audit.clone();
+        metrics::best_effort("audit event", audit.record(self.operator.event(Action::AuditExported)).await);
+        // The state is the cursor. `None` ends the stream.
+        let batches = stream::try_unfold(Some(None), move |state| {
+            let filter = Arc::clone(&filter);
+            let audit = audit.clone();
+            async move {
+                let Some(cursor) = state else { return Ok(None) };
+                let page = audit.page(&filter, Order::Ascending, cursor, EXPORT_BATCH).await?.map(AuditRecord::from);
+                Ok(Some((format.encode(page.items), page.next.map(Some))))
+            }
+        });
+        Ok(stream::iter([Ok(format.header())]).chain(batches).boxed())
+    }
+
+    /// Checks the hash chains of the whole audit log.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read the audit log.
+    pub async fn verify(&self) -> Result<Verification> {
+        self.operator.require(ReadAuditLog)?;
+        self.upkeep.catch_up().await;
+        Ok(self.audit.verify().await?)
+    }
+
+    async fn prepare_query(&self, query: &AuditQuery) -> Result<AuditFilter> {
+        self.operator.require(ReadAuditLog)?;
+        self.upkeep.catch_up().await;
+        let catalog = self.registry.current().await?;
+        let account = match non_blank(query.account.as_ref()) {
+            Some(account) => Some(self.targets.find_id(&account).await?),
+            None => None,
+        };
+        let search = match non_blank(query.search.as_ref()) {
+            Some(text) => Some(self.prepare_search(text, &catalog).await?),
+            None => None,
+        };
+        let since = non_blank(query.since.as_ref()).map(Timestamp::parse_day_or_time);
+        Ok(AuditFilter {
+            account,
+            application: non_blank(query.application.as_ref()).map(|text| application_filter(text, &catalog)),
+            actions: non_blank(query.action.as_ref()).map(parse_actions).transpose()?,
+            search,
+            since: since.transpose().map_err(|_| RequestRefusal::invalid("since"))?,
+            until: non_blank(query.until.as_ref()).map(parse_until).transpose()?,
+        })
+    }
+
+    async fn prepare_search(&self, text: &str, catalog: &Catalog) -> Result<TextSearch> {
+        if text.chars().count() > MAX_SEARCH_LENGTH {
+            return Err(RequestRefusal::invalid("search").into());
+        }
+        let text = text.trim().to_lowercase();
+        let mut accounts = HashSet::new();
+        let collect_account = |id, row: &PersonRow| {
+            if row.display_name.iter().chain([&row.address]).any(|name| name.contains(&text)) {
+                accounts.insert(id);
+            }
+        };
+        self.people.for_each(collect_account).await?;
+        let applications = catalog.applications().filter(|it| names_of(it).any(|name| name.contains(&text)));
+        let applications = applications.flat_map(|it| [it.id.clone(), it.audit_name()]).collect();
+        Ok(TextSearch { text, accounts, applications })
+    }
+}
+
+/// Returns the name and the hosts of an application, in lower case. With OpenID Connect, these are the hosts of its
+/// redirect URIs.
+fn names_of(application: &Application) -> impl Iterator<Item = String> {
+    let fields = ApplicationFields::from(application);
+    let urls = fields.redirect_uris.into_iter().flatten().chain(application.url.clone());
+    let of_urls = urls.filter_map(|url| Some(Url::parse(&url).ok()?.host_str()?.to_owned()));
+    fields.hosts.into_iter().flatten().chain(of_urls).chain([application.audit_name()])
+}
+
+fn application_filter(text: &str, catalog: &Catalog) -> ApplicationFilter {
+    let name = text.to_lowercase();
+    // A host under a wildcard of the rules file is recorded as itself, and does not stand for the others.
+    let at_host = || catalog.application_at(&name).filter(|application| application.source == Source::Store);
+    let current = catalog.find(text).or_else(at_host).map(Application::audited);
+    ApplicationFilter { given: AuditedApplication { id: Some(text.to_owned()), name }, current }
+}
+
+fn parse_actions(text: &str) -> Result<Vec<Action>, RequestRefusal> {
+    let names = || text.split(',').map(str::trim);
+    if !names().all(|name| Action::ALL.iter().any(|action| action.is_selected_by(name))) {
+        return Err(RequestRefusal::invalid("action"));
+    }
+    Ok(Action::ALL.iter().copied().filter(|action| names().any(|name| action.is_selected_by(name))).collect())
+}
+
+/// Returns the first time that is excluded. After a day, that is the next midnight.
+fn parse_until(text: &str) -> Result<Timestamp, RequestRefusal> {
+    let after_day = |_| Timestamp::parse_day_or_time(text).map(|day| day + Duration::from_hours(24));
+    text.parse::<Timestamp>().or_else(after_day).map_err(|_| RequestRefusal::invalid("until"))
+}

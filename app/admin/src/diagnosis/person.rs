@@ -1,0 +1,89 @@
+//! Gathers what the console shows about one person.
+
+use std::net::IpAddr;
+
+use postern_core::assurance;
+use postern_core::engine::InternalError;
+use postern_core::model::Permission::ReadAccounts;
+use postern_core::model::{Event, EventKind, EventSource, Network};
+use postern_identity::applications::ApplicationAccess;
+use postern_identity::users::inviter_name;
+use postern_sso::oidc::Device;
+
+use super::service::{Circumstances, DiagnosisService, Findings};
+use crate::error::Result;
+use crate::groups::GroupView;
+use crate::inspection::AccountView;
+use crate::invitations::has_administrators_grants;
+use crate::targets::AccountRef;
+
+/// Everything about one person.
+#[derive(Clone, Debug)]
+pub struct Person {
+    pub account: AccountView,
+    pub sign_in: Findings,
+    /// All applications, ordered by name.
+    pub applications: Vec<ApplicationAccess>,
+    /// Most recently used first.
+    pub devices: Vec<Device>,
+    /// The person's own activity log, newest first.
+    pub activity: Vec<Event>,
+    /// The person's groups.
+    pub groups: Vec<GroupView>,
+    /// The ids of the factors that are hardware tokens from the inventory.
+    pub token_factors: Vec<String>,
+    /// Who has sent the invitation, until it is accepted.
+    pub inviter: Option<String>,
+    /// Whether the invitation is one that only an administrator may revoke or replace.
+    pub has_administrators_grants: bool,
+    /// Whether an email code alone does not sign the person in.
+    pub requires_second_factor: bool,
+    /// Whether this is the operator's own account.
+    pub is_operator: bool,
+}
+
+impl DiagnosisService {
+    /// Loads a person. Rate limits are checked for the network of their last sign-in. `mail_failure` says why this
+    /// process cannot send email.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read accounts, or no single account matches.
+    pub async fn person(&self, account: AccountRef<'_>, mail_failure: Option<String>) -> Result<Person> {
+        self.operator.require(ReadAccounts)?;
+        let found = self.targets.find_account(account).await?;
+        let user = &found.user;
+        let now = self.backend.now();
+        let account = self.inspection.account_view(&found).await?;
+        let activity = self.activity.list(found.id, now).await?;
+        let circumstances = Circumstances { network: last_network(&activity), mail_failure };
+        let catalog = self.registry.current().await?;
+        let devices = InternalError::skip_unreadable(self.provider.devices(found.id, user).await.map(Some))?;
+        let mut groups = if account.groups.is_empty() { Vec::new() } else { self.groups.list().await? };
+        groups.retain(|group| account.groups.iter().any(|name| name.as_str() == group.name));
+        let inviter = match user.invitation() {
+            Some(invitation) => inviter_name(&mut self.backend.begin(), *invitation).await?,
+            None => None,
+        };
+        let tokens = user.account.iter().flat_map(|account| &account.hardware_tokens);
+        Ok(Person {
+            account,
+            sign_in: self.examine_account(&found, &circumstances).await?,
+            applications: catalog.explain_applications(&self.targets.principal(user, &catalog)?, now),
+            devices: devices.unwrap_or_default(),
+            activity,
+            groups,
+            token_factors: tokens.map(|token| token.factor.to_string()).collect(),
+            inviter,
+            has_administrators_grants: has_administrators_grants(user),
+            requires_second_factor: assurance::requires_second_factor(user),
+            is_operator: self.operator.actor().id == Some(found.id),
+        })
+    }
+}
+
+fn last_network(activity: &[Event]) -> Option<Network> {
+    let sign_in = activity.iter().find(|event| matches!(event.kind, EventKind::SignedIn | EventKind::AccountMade))?;
+    let EventSource::Network(network) = &sign_in.source else { return None };
+    network.split('/').next()?.parse::<IpAddr>().ok().map(Network::from)
+}

@@ -1,0 +1,109 @@
+//! What the use cases for diagnosing sign-ins return. Times are RFC 3339.
+
+use postern_core::model::{DisplayAddress, SendLimit};
+use postern_identity::applications::ApplicationVerdict;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::views::AddressMembers;
+
+/// A reason why somebody cannot sign in, or cannot use the account fully.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "reason", rename_all = "kebab-case")]
+pub enum Reason {
+    /// An operator has disabled the account.
+    Disabled,
+    /// The directory has disabled the account, because its entry is disabled, has expired or is missing.
+    DisabledByDirectory,
+    /// There is no account. Signing in creates one.
+    NoAccount,
+    /// There is no account, and the sign-up policy does not allow creating one.
+    SignUpClosed,
+    /// The account has not signed in yet. Its invitation is valid until this time.
+    Invited { until: String },
+    /// The directory has added the account, and nobody has sent its invitation yet.
+    InvitationNotSent,
+    /// The account has never signed in, and its invitation has expired.
+    InvitationExpired,
+    /// The account has never signed in, and its invitation was revoked: by an operator, or with its sender's role.
+    InvitationRevoked,
+    /// There is no account, and the address is a subaddress of a disabled one.
+    MailboxDisabled,
+    /// The factor is in backoff after too many failed attempts.
+    FactorWaits { factor: String, until: String },
+    /// The factor is locked out until the owner verifies another factor or an operator unblocks the account.
+    FactorBlocked { factor: String },
+    /// The RADIUS application with this name is in backoff for the account after wrong codes.
+    ApplicationWaits { application: String, until: String },
+    /// No usable second factor remains, so sign-in requires a recovery link.
+    RecoveryLinkNeeded,
+    /// A "This wasn't me" report has suspended factors.
+    FactorsSuspended,
+    /// Assurance level 3 requires a usable, approved security key, which the account lacks.
+    ApprovedKeyNeeded,
+    /// The email address is reserved because it used to belong to an account with a second factor.
+    AddressReserved,
+    /// An email rate limit blocks new codes until the given time.
+    SendsUsedUp { limit: SendLimit, until: String },
+    /// Email codes were lengthened to eight digits after too many failed attempts.
+    LongerCodes,
+    /// Portal policy requires the account to enrol a second factor first.
+    SecondFactorNeeded,
+    /// Every recovery code is used.
+    NoRecoveryCodeLeft,
+    /// A recovery link works until this time.
+    RecoveryLinkIssued { until: String },
+    /// This build does not have the kind of the factor with this name.
+    FactorUnsupported { name: String },
+    /// The stored state of the factor with this name is corrupt.
+    FactorDamaged { name: String },
+    /// The key with this name was registered while the portal had another host.
+    KeyForOtherHost { name: String, host: String },
+    /// A key was refused because its signature counter did not increase, and none was accepted since.
+    KeyCloned,
+    /// An operator has set the address, and no email code was verified since.
+    AddressNotVerified,
+    /// The account has a role, but no key with which it works.
+    RoleKeyNeeded,
+    /// No email can be sent.
+    MailServerDown { reply: String },
+    /// The mail server has rejected the last email.
+    EmailRejected { reply: String },
+    /// An attempt to send the last email has failed, and will be repeated.
+    EmailDelayed { reply: String },
+    /// The last email could not be sent in time.
+    EmailExpired,
+    /// The person's network cannot start a session until this time.
+    TooManySessions { until: String },
+    /// The store fails its health check, for example because its disk is full or nearly so.
+    StoreUnhealthy { problem: String },
+}
+
+/// A way to sign in. All but `passkey` and `invitation` begin with an email code.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "kebab-case")]
+pub enum SignInMethod {
+    Passkey,
+    SecondFactor,
+    RecoveryCode,
+    TrustedBrowser,
+    EmailCode,
+    RecoveryLink,
+    Invitation,
+}
+
+/// Why somebody cannot sign in or open an application.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Diagnosis {
+    #[serde(flatten)]
+    #[schema(value_type = AddressMembers, inline)]
+    pub address: DisplayAddress,
+    /// The ways to sign in that work now. Empty if the person cannot sign in.
+    pub sign_in_methods: Vec<SignInMethod>,
+    /// What prevents or restricts signing in. Each has a `reason`, such as `disabled` or `factor-blocked`.
+    #[schema(value_type = Vec<Object>)]
+    pub reasons: Vec<Reason>,
+    /// The applications. Each has a `name`, a `url` or null, and an `access` with a `verdict`, such as `locked`.
+    #[schema(value_type = Vec<Object>)]
+    pub applications: Vec<ApplicationVerdict>,
+}

@@ -1,0 +1,276 @@
+//! Brings one account in line with its entry, in one commit. Nothing here touches an existing account's address, factors,
+//! recovery link or role.
+
+use std::slice;
+use std::sync::Arc;
+
+use postern_core::assurance;
+use postern_core::engine::{InternalError, Transaction};
+use postern_core::model::{
+    Account, DirectoryLink, EntryStatus, FactorRecord, GroupId, GroupName, MAX_MEMBERSHIPS, PendingInvitation,
+    SourceEntry, User,
+};
+use postern_directory::plan::Change;
+use postern_directory::{ChangeKind, EntryProblemKind};
+use postern_identity::applications::Groups;
+use postern_identity::audit::Action;
+use postern_identity::backend::Backend;
+use postern_identity::users::{
+    ApiKeys, Suspension, UserEdit, Users, address_factor, address_of, has_unverified_address, user_names,
+};
+
+use crate::accounts::{AccountRefusal, AccountService, require_other_administrator};
+use crate::administration::Administration;
+use crate::error::{AdminError, RequestRefusal, wraps};
+use crate::groups::{GroupRefusal, GroupService};
+use crate::invitations::InvitationService;
+use crate::operator::Operator;
+use crate::targets::{Targets, account_mut, record_change};
+
+/// Why a change is not applied. The run reports it, and goes on.
+#[derive(PartialEq, Eq)]
+enum ApplyRefusal {
+    Request(RequestRefusal),
+    Account(AccountRefusal),
+    Group(GroupRefusal),
+    /// The account is no longer the one for which the change was planned.
+    Outdated,
+}
+
+wraps!(ApplyRefusal, Account(AccountRefusal), Group(GroupRefusal));
+
+type Result<T, E = AdminError<ApplyRefusal>> = std::result::Result<T, E>;
+
+/// Applies the changes of a plan, as one actor.
+#[derive(Clone)]
+pub(super) struct Applier {
+    pub(super) operator: Operator,
+    targets: Targets,
+    groups: GroupService,
+    accounts: AccountService,
+    invitations: InvitationService,
+    backend: Arc<Backend>,
+    users: Users,
+    api_keys: Arc<dyn ApiKeys>,
+}
+
+impl Administration {
+    pub(super) fn applier(&self) -> Applier {
+        Applier {
+            operator: self.operator().clone(),
+            targets: self.targets(),
+            groups: self.groups(),
+            accounts: self.accounts(),
+            invitations: self.invitations(),
+            backend: self.dependencies.backend.clone(),
+            users: self.dependencies.users.clone(),
+            api_keys: self.dependencies.api_keys.clone(),
+        }
+    }
+}
+
+impl Applier {
+    /// Creates mapped groups, so that applications can admit them even while they are empty.
+    pub(super) async fn create_mapped_groups(&self, names: &[GroupName]) -> Result<(), InternalError> {
+        for name in names {
+            match self.create_mapped_group(name).await {
+                // A refusal means that there are too many groups. The members of this one are then reported.
+                Ok(()) | Err(AdminError::Refused(_)) => {}
+                Err(AdminError::InternalError(error)) => return Err(error),
+            }
+        }
+        Ok(())
+    }
+
+    async fn create_mapped_group(&self, name: &GroupName) -> Result<()> {
+        let mut tx = self.backend.begin();
+        loop {
+            self.groups.stage_groups(&mut tx, slice::from_ref(name)).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Checks that the operator may let an entry decide about this account, which includes enabling it.
+    pub(super) fn check_may_link(&self, user: &User) -> Result<(), RequestRefusal> {
+        self.operator.check_target(user)?;
+        if user.role().is_some() { self.operator.require_person() } else { Ok(()) }
+    }
+
+    /// Applies a change. Returns why it could not, if the reason is this account's alone.
+    pub(super) async fn apply_directory_change(
+        &self,
+        change: &Change<'_>,
+        invites: bool,
+    ) -> Result<Option<EntryProblemKind>, InternalError> {
+        match self.commit_directory_change(change, invites).await {
+            Ok(()) => Ok(None),
+            Err(AdminError::Refused(ApplyRefusal::Account(AccountRefusal::LastAdministrator))) => {
+                self.apply_without_disabling(change).await?;
+                Ok(Some(EntryProblemKind::LastAdministrator))
+            }
+            Err(error) => skip_account(error).map(|()| Some(EntryProblemKind::NotApplied)),
+        }
+    }
+
+    /// The last administrator stays enabled, but loses the directory's groups and the applications that those open.
+    async fn apply_without_disabling(&self, change: &Change<'_>) -> Result<(), InternalError> {
+        let mut change = change.clone();
+        change.after.status = EntryStatus::Enabled;
+        change.after.groups.clear();
+        if change.before() == Some(&change.after) {
+            return Ok(());
+        }
+        self.commit_directory_change(&change, false).await.or_else(skip_account)
+    }
+
+    async fn commit_directory_change(&self, change: &Change<'_>, invites: bool) -> Result<()> {
+        let mut tx = self.backend.begin();
+        loop {
+            let groups = self.groups.stage_groups(&mut tx, &change.after.groups).await?;
+            let mut edit = match change.account {
+                Some(account) => self.targets.edit(&mut tx, account.id).await?,
+                None => self.create_joiner(&mut tx, change).await?,
+            };
+            self.check_planned_for(change, &edit.user, &groups.all)?;
+            self.follow_entry(&mut tx, &mut edit, change, change.after.with_groups(groups.ids), &groups.all).await?;
+            if change.kind() == ChangeKind::Create
+                && invites
+                && let Some(invitation) = edit.user.invitation().copied()
+            {
+                self.invitations.send_invitation(&mut tx, &mut edit, invitation, &groups.all).await?;
+            }
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Begins the account of a joiner. Nobody can sign in to it until its invitation is sent.
+    async fn create_joiner(&self, tx: &mut Transaction<'_>, change: &Change<'_>) -> Result<UserEdit<'_>> {
+        self.operator.authorise_again(tx).await?;
+        let address = change.after.address.as_ref().ok_or_else(|| RequestRefusal::invalid("address"))?;
+        let id = self.backend.entropy.id();
+        let user_name = user_names::generate_from(&self.backend, tx, id, change.user_name.as_deref()).await?;
+        let mut account = Account::new(user_name, change.language.unwrap_or_default(), tx.now);
+        account.invitation = Some(PendingInvitation::unsent(tx.now));
+        let mut edit = self.users.create(tx, id);
+        edit.user.account = Some(account);
+        let email = address_factor(address, self.backend.entropy.id(), tx.now);
+        // Nobody has shown yet that they can read this mailbox.
+        edit.user.factors.push(FactorRecord { last_used_at: None, ..email });
+        Ok(edit)
+    }
+
+    /// Checks that the account is still the one for which the change was planned, or confirmed.
+    fn check_planned_for(&self, change: &Change<'_>, user: &User, groups: &Groups) -> Result<()> {
+        let followed = user.account.as_ref().and_then(Account::source_entry);
+        let followed = followed.map(|entry| entry.with_groups(groups.names(&entry.groups)));
+        let is_adoptable = match change.account {
+            Some(planned) if change.kind() == ChangeKind::Adopt => {
+                self.check_may_link(user)?;
+                let has_same_address = address_of(user)?.is_some_and(|it| it.normalized() == planned.address);
+                let needs_resolution = user.role().is_some() || has_unverified_address(user);
+                has_same_address && (change.is_resolution || !needs_resolution)
+            }
+            _ => true,
+        };
+        let follows_same_entry = followed.as_ref() == change.before();
+        if follows_same_entry && is_adoptable { Ok(()) } else { Err(ApplyRefusal::Outdated.into()) }
+    }
+
+    /// Gives an account the name, the groups and the status of `entry`, each with its audit event.
+    async fn follow_entry(
+        &self,
+        tx: &mut Transaction<'_>,
+        edit: &mut UserEdit<'_>,
+        change: &Change<'_>,
+        entry: SourceEntry,
+        groups: &Groups,
+    ) -> Result<()> {
+        let address = address_of(&edit.user)?.ok_or(RequestRefusal::NoAccount)?;
+        let account = account_mut(&mut edit.user)?;
+        let mut events = Vec::new();
+        match change.kind() {
+            ChangeKind::Create => {
+                events.push(self.operator.event(Action::DirectoryAccountAdded).address(&address).detail(&entry.dn));
+            }
+            ChangeKind::Adopt => events.push(self.operator.event(Action::DirectoryLinked).detail(&entry.dn)),
+            ChangeKind::Disable | ChangeKind::Update | ChangeKind::Enable => {}
+        }
+        if entry.display_name.is_some() && entry.display_name != account.display_name {
+            account.display_name.clone_from(&entry.display_name);
+            if change.kind() != ChangeKind::Create {
+                events.push(self.operator.event(Action::AccountRenamed));
+            }
+        }
+        if let Some(proposed) = entry.proposed_address(&address.normalized())
+            && account.source_entry().and_then(|before| before.address.as_ref()) != Some(proposed)
+        {
+            events.push(self.operator.event(Action::AddressProposed).address(proposed));
+        }
+        for (action, name) in follow_groups(account, &entry.groups, groups)? {
+            events.push(self.operator.event(action).detail(name));
+        }
+        let disabled_at = account.disabled_by_directory_at();
+        let is_enabled = entry.is_enabled();
+        account.directory = Some(Box::new(DirectoryLink { entry, disabled_at }));
+        if is_enabled && disabled_at.is_some() {
+            self.mark_enabled(tx, edit).await?;
+            events.push(self.operator.event(Action::AccountEnabled));
+        } else if !is_enabled && disabled_at.is_none() {
+            self.mark_disabled(tx, edit).await?;
+            events.push(self.operator.event(Action::AccountDisabled));
+        }
+        Ok(events.into_iter().try_for_each(|event| record_change(edit, event.into()))?)
+    }
+
+    async fn mark_disabled(&self, tx: &mut Transaction<'_>, edit: &mut UserEdit<'_>) -> Result<()> {
+        // This holds for the command line too, which may be linking the entry.
+        require_other_administrator(tx, edit).await?;
+        assurance::disable_by_directory(&mut edit.user, tx.now);
+        Ok(self.api_keys.suspend_keys(tx, edit.id, &edit.user, Suspension::Disabled).await?)
+    }
+
+    async fn mark_enabled(&self, tx: &mut Transaction<'_>, edit: &mut UserEdit<'_>) -> Result<()> {
+        if let Some(link) = &mut account_mut(&mut edit.user)?.directory {
+            link.disabled_at = None;
+        }
+        Ok(self.accounts.resume_if_enabled(tx, edit).await?)
+    }
+}
+
+/// Replaces the groups that the directory gives with `wanted`, and returns those that the account has left and joined.
+/// Others stay. One that an operator gave and the directory gives too is the directory's from now on.
+fn follow_groups<'g>(
+    account: &mut Account,
+    wanted: &[GroupId],
+    groups: &'g Groups,
+) -> Result<Vec<(Action, &'g GroupName)>, GroupRefusal> {
+    let is_lost = |id: &GroupId| account.has_group_from_directory(*id) && !wanted.contains(id);
+    let left: Vec<GroupId> = account.groups.iter().copied().filter(is_lost).collect();
+    let joined: Vec<GroupId> = wanted.iter().copied().filter(|id| !account.groups.contains(id)).collect();
+    account.groups.retain(|id| !left.contains(id) && !groups.is_deleted(*id));
+    account.groups.extend(&joined);
+    account.groups.sort();
+    if !joined.is_empty() && account.groups.len() > MAX_MEMBERSHIPS {
+        return Err(GroupRefusal::TooManyMemberships);
+    }
+    let left = left.into_iter().map(|id| (Action::GroupLeft, id));
+    let joined = joined.into_iter().map(|id| (Action::GroupJoined, id));
+    Ok(left.chain(joined).filter_map(|(action, id)| Some((action, groups.name(id)?))).collect())
+}
+
+/// Lets a run go on after an error that concerns one account. An outage of the store ends it.
+fn skip_account(error: AdminError<ApplyRefusal>) -> Result<(), InternalError> {
+    match error {
+        AdminError::Refused(_) => Ok(()),
+        AdminError::InternalError(error @ InternalError::Store(_)) => Err(error),
+        AdminError::InternalError(error) => {
+            tracing::error!(%error, "a directory run has skipped an account");
+            Ok(())
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! Decides whether the operator has confirmed the changes that wait in a plan, and records that they have.
+
+use postern_core::engine::InternalError;
+use postern_directory::plan::Plan;
+use postern_identity::audit::Action;
+
+use super::{DirectoryRequest, DirectoryRun};
+use crate::directory::error::Result;
+use crate::directory::service::DirectoryService;
+use crate::error::AdminError;
+
+/// What a request means for the changes that wait.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Confirmation {
+    /// The operator has confirmed nothing, or nothing waits any more.
+    Absent,
+    /// The operator has confirmed exactly these changes.
+    Valid,
+    /// The operator has confirmed other changes, or has lost their role since the run began.
+    Outdated,
+}
+
+impl DirectoryRun {
+    /// Returns what the request means for `plan`. A valid confirmation is stored and audited first.
+    pub(super) async fn record_confirmation(&self, plan: &Plan<'_>) -> Result<Confirmation, InternalError> {
+        let confirmation = self.confirmation_of(plan);
+        if confirmation != Confirmation::Valid {
+            return Ok(confirmation);
+        }
+        match self.commit_confirmation(plan.waiting.len()).await {
+            Ok(()) => Ok(Confirmation::Valid),
+            Err(AdminError::Refused(_)) => Ok(Confirmation::Outdated),
+            Err(AdminError::InternalError(error)) => Err(error),
+        }
+    }
+
+    fn confirmation_of(&self, plan: &Plan<'_>) -> Confirmation {
+        let compare_with = |confirmed: Option<&str>| match plan.digest() {
+            None => Confirmation::Absent,
+            Some(digest) if confirmed == Some(digest.as_str()) => Confirmation::Valid,
+            Some(_) => Confirmation::Outdated,
+        };
+        match &self.request {
+            DirectoryRequest::Confirm(digest) => compare_with(Some(digest)),
+            DirectoryRequest::ConfirmPrinted => compare_with(self.active.printed_digest.as_deref()),
+            // Nothing waits that could be confirmed instead, so the portal would never get past its first run.
+            DirectoryRequest::Link { .. } if plan.is_first_run_with_only_a_resolution() => Confirmation::Valid,
+            _ => Confirmation::Absent,
+        }
+    }
+
+    async fn commit_confirmation(&self, changes: usize) -> Result<()> {
+        let DirectoryService { operator, backend, audit, .. } = &self.service;
+        let mut tx = backend.begin();
+        loop {
+            operator.authorise_again(&mut tx).await?;
+            self.active.stage_confirmation(&mut tx).await?;
+            audit.stage(&mut tx, operator.event(Action::DirectoryConfirmed).detail(changes))?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+}

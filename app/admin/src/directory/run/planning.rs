@@ -1,0 +1,57 @@
+//! Collects what the planner needs to know of the portal.
+
+use postern_core::engine::InternalError;
+use postern_directory::plan::{self, Entries, KnownAccount, Plan, Resolution, Situation};
+use postern_identity::applications::Groups;
+use postern_identity::users::records::PersonRow;
+
+use super::{DirectoryRequest, DirectoryRun};
+
+impl DirectoryRun {
+    /// Returns what a plan needs to know about all accounts. It comes from the list of people, so that a run without
+    /// changes loads no account. Each change is checked against the account itself when it is applied.
+    pub(super) async fn known_accounts(&self, groups: &Groups) -> Result<Vec<KnownAccount>, InternalError> {
+        self.service.people.check_complete().await?;
+        let mut accounts = Vec::new();
+        let add = |id, row: &PersonRow| {
+            accounts.push(KnownAccount {
+                id,
+                address: row.addresses.first().cloned().unwrap_or_default(),
+                user_name: row.user_name.clone(),
+                display_name: row.display_name.clone(),
+                has_unverified_address: row.has_unverified_address,
+                has_role: row.has_role,
+                groups: groups.names(&row.groups),
+                entry: row.entry.as_ref().map(|entry| entry.with_groups(groups.names(&entry.groups))),
+            });
+        };
+        self.service.people.for_each(add).await?;
+        Ok(accounts)
+    }
+
+    /// Returns the plan that brings `accounts` in line with `entries`. `groups` are those that exist.
+    pub(super) async fn plan<'a>(
+        &self,
+        entries: &Entries,
+        accounts: &'a [KnownAccount],
+        groups: &Groups,
+    ) -> Result<Plan<'a>, InternalError> {
+        let reserved = self.service.repository.in_use(&plan::unclaimed_addresses(entries, accounts)).await?;
+        let mapped_groups = self.active.settings().groups.iter().map(|mapping| &mapping.name);
+        let situation = Situation {
+            accounts,
+            reserved,
+            missing_groups: mapped_groups.filter(|name| groups.find(name).is_none()).cloned().collect(),
+            // Once all accounts are unlinked, the directory may be another one.
+            is_first_run: self.active.is_first || accounts.iter().all(|account| account.entry.is_none()),
+            resolution: self.resolution(),
+            now: self.service.backend.now(),
+        };
+        Ok(plan::plan(entries, &situation))
+    }
+
+    fn resolution(&self) -> Option<Resolution> {
+        let DirectoryRequest::Link { entry, address } = &self.request else { return None };
+        Some(Resolution { entry: entry.clone(), address: address.clone() })
+    }
+}

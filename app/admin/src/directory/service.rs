@@ -1,0 +1,124 @@
+//! The state of the directory, and the link between an account and its entry.
+
+use std::sync::Arc;
+
+use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
+use postern_directory::{DirectorySettings, DirectoryStatus, DirectorySync, Report};
+use postern_identity::applications::Registry;
+use postern_identity::audit::{Action, ActorKind, AuditLog};
+use postern_identity::backend::Backend;
+use postern_identity::users::{People, UserRepository};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::apply::Applier;
+use super::error::{DirectoryRefusal, Result};
+use crate::administration::Administration;
+use crate::operator::{Identity, Operator};
+use crate::targets::{AccountRef, Targets, account_mut};
+
+/// The state of the directory runs, and their latest plan.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct DirectoryDetails {
+    pub status: DirectoryStatus,
+    /// Of the latest run or preview that could read the directory.
+    pub report: Option<Report>,
+}
+
+/// Shows the state of the directory, starts its runs and unlinks accounts.
+#[derive(Clone)]
+pub struct DirectoryService {
+    pub(super) operator: Operator,
+    pub(super) targets: Targets,
+    pub(super) backend: Arc<Backend>,
+    pub(super) repository: UserRepository,
+    pub(super) people: People,
+    pub(super) audit: AuditLog,
+    pub(super) registry: Registry,
+    pub(super) directory: DirectorySync,
+    /// Is recorded for what the operator decides.
+    pub(super) as_operator: Arc<Applier>,
+    /// Is recorded for all other changes.
+    pub(super) as_directory: Arc<Applier>,
+}
+
+impl Administration {
+    /// Returns the use cases for the directory.
+    pub fn directory(&self) -> DirectoryService {
+        DirectoryService {
+            operator: self.operator().clone(),
+            targets: self.targets(),
+            backend: self.dependencies.backend.clone(),
+            repository: self.dependencies.repository.clone(),
+            people: self.dependencies.people.clone(),
+            audit: self.dependencies.audit.clone(),
+            registry: self.dependencies.registry.clone(),
+            directory: self.dependencies.directory.clone(),
+            as_operator: Arc::new(self.applier()),
+            as_directory: Arc::new(self.acting_as(Identity::unrestricted(ActorKind::Directory, None)).applier()),
+        }
+    }
+}
+
+impl DirectoryService {
+    /// Returns the settings of the directory, or `None` if the portal has none.
+    pub fn settings(&self) -> Option<&DirectorySettings> {
+        self.directory.settings()
+    }
+
+    /// Returns the state of the directory runs, or `None` if the portal has no directory.
+    ///
+    /// # Errors
+    /// Fails if the operator may not read accounts.
+    pub async fn status(&self) -> Result<Option<DirectoryStatus>> {
+        self.operator.require(ReadAccounts)?;
+        Ok(self.directory.status().await?)
+    }
+
+    /// Returns the report of the latest run or preview that could read the directory.
+    ///
+    /// # Errors
+    /// Fails if the operator may not read accounts.
+    pub async fn report(&self) -> Result<Option<Report>> {
+        self.operator.require(ReadAccounts)?;
+        Ok(self.directory.report().await?)
+    }
+
+    /// Returns both the status and the report.
+    ///
+    /// # Errors
+    /// `NotConfigured`. Fails if the operator may not read accounts.
+    pub async fn details(&self) -> Result<DirectoryDetails> {
+        let status = self.status().await?.ok_or(DirectoryRefusal::NotConfigured)?;
+        Ok(DirectoryDetails { status, report: self.report().await? })
+    }
+
+    /// Counts the accounts that are linked to an entry, even if the portal has no directory any more.
+    ///
+    /// # Errors
+    /// Fails if the operator may not read accounts.
+    pub async fn linked_accounts(&self) -> Result<usize> {
+        self.operator.require(ReadAccounts)?;
+        let mut count = 0;
+        self.people.for_each(|_, row| count += usize::from(row.entry.is_some())).await?;
+        Ok(count)
+    }
+
+    /// Makes an account independent of the directory. It keeps its name and its groups. If the directory has disabled it,
+    /// it stays disabled until an operator enables it. An entry that still exists can adopt it again.
+    ///
+    /// # Errors
+    /// `NotLinked`.
+    /// Also fails if the account is not found, or the operator may not change it.
+    pub async fn unlink(&self, account: AccountRef<'_>) -> Result<()> {
+        let id = self.targets.find_target(ManageAccounts, account).await?.id;
+        self.targets
+            .update_account(id, |edit| {
+                let account = account_mut(&mut edit.user)?;
+                account.disabled_at = account.disabled_since();
+                let link = account.directory.take().ok_or(DirectoryRefusal::NotLinked)?;
+                Ok(self.operator.event(Action::DirectoryUnlinked).detail(link.entry.dn).into())
+            })
+            .await
+    }
+}

@@ -1,0 +1,66 @@
+//! The refusals of the use cases for test emails and reminders.
+
+use postern_core::model::Timestamp;
+use postern_web::api::{Problem, ToProblem};
+use serde::{Deserialize, Serialize};
+
+use super::problems::{NEVER_SIGNED_IN, NO_REMINDER_NEEDED, TEST_EMAIL_FAILED, TOO_MANY_EMAILS, TOO_MANY_TEST_EMAILS};
+use crate::error::{AdminError, RequestRefusal, wraps};
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum EmailRefusal {
+    Request(RequestRefusal),
+    /// The recipient's mailbox has reached its limit of invitations and reminders.
+    TooManyEmails {
+        until: Timestamp,
+    },
+    TooManyTestEmails {
+        until: Timestamp,
+    },
+    /// The mail server did not accept a test email. `reply` is its reply, or why there was none.
+    TestEmailFailed {
+        reply: String,
+    },
+    /// The person is only invited.
+    NeverSignedIn,
+    /// The person has the factor that a reminder would ask for.
+    NoReminderNeeded,
+}
+
+wraps!(EmailRefusal);
+
+pub(super) type Result<T, E = AdminError<EmailRefusal>> = std::result::Result<T, E>;
+
+impl EmailRefusal {
+    /// Explains the refusal in the current language.
+    pub fn message(&self) -> String {
+        match self {
+            Self::Request(refusal) => refusal.message(),
+            Self::TooManyEmails { until } => {
+                t!("admin-refusal-too-many-emails", time = postern_identity::i18n::time::day_and_time(*until))
+            }
+            Self::TooManyTestEmails { until } => {
+                t!("admin-refusal-too-many-test-emails", time = postern_identity::i18n::time::day_and_time(*until))
+            }
+            Self::TestEmailFailed { reply } => t!("admin-refusal-test-email-failed", reply = reply),
+            Self::NeverSignedIn => t!("admin-refusal-never-signed-in"),
+            Self::NoReminderNeeded => t!("admin-refusal-no-reminder-needed"),
+        }
+    }
+}
+
+impl ToProblem for EmailRefusal {
+    fn to_problem(&self) -> Problem {
+        let kind = match self {
+            Self::Request(refusal) => return refusal.to_problem(),
+            Self::TooManyEmails { until } => return Problem::new(TOO_MANY_EMAILS, self.message()).retry_at(*until),
+            Self::TooManyTestEmails { until } => {
+                return Problem::new(TOO_MANY_TEST_EMAILS, self.message()).retry_at(*until);
+            }
+            Self::TestEmailFailed { .. } => TEST_EMAIL_FAILED,
+            Self::NeverSignedIn => NEVER_SIGNED_IN,
+            Self::NoReminderNeeded => NO_REMINDER_NEEDED,
+        };
+        Problem::new(kind, self.message())
+    }
+}

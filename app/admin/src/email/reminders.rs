@@ -1,0 +1,85 @@
+//! Asks people by email to add a second factor or a passkey.
+
+use postern_core::model::Permission::SupportAccounts;
+use postern_core::model::{Refusal, Timestamp, User};
+use postern_core::rules::level;
+use postern_identity::audit::Action;
+use postern_identity::users::records::strongest_factor;
+use postern_identity::users::{address_of, stage_queued_email};
+use postern_identity::{email, i18n};
+
+use super::error::{EmailRefusal, Result};
+use super::service::EmailService;
+use crate::error::RequestRefusal;
+use crate::targets::{AccountRef, account_mut};
+
+/// What a person is asked to add, and why.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reminder {
+    /// 2 for any second factor, 3 for a passkey or a security key.
+    pub level: u8,
+    /// The name of the application that needs this level.
+    pub application: Option<String>,
+    /// When the application starts to need it. `None` if it does already.
+    pub starts_at: Option<Timestamp>,
+}
+
+impl Reminder {
+    pub const SECOND_FACTOR: Self = Self { level: level::SECOND_FACTOR, application: None, starts_at: None };
+    pub const PASSKEY: Self = Self { level: level::PASSKEY, application: None, starts_at: None };
+
+    /// Checks that the person can sign in to add something, and lacks it.
+    pub fn check(&self, user: &User) -> Result<(), EmailRefusal> {
+        if user.is_disabled() {
+            return Err(Refusal::AccountDisabled.into());
+        }
+        if user.is_invited() {
+            return Err(EmailRefusal::NeverSignedIn);
+        }
+        if strongest_factor(user).level() >= self.level {
+            return Err(EmailRefusal::NoReminderNeeded);
+        }
+        Ok(())
+    }
+
+    const fn needs_passkey(&self) -> bool {
+        self.level >= level::PASSKEY
+    }
+}
+
+impl EmailService {
+    /// Emails a reminder in the person's language. Its link leads to the sign-in, and grants nothing.
+    ///
+    /// # Errors
+    ///
+    /// `NoReminderNeeded` if the person has such a factor, `NeverSignedIn` if they are only invited,
+    /// `TooManyEmails` and [`Refusal::AccountDisabled`].
+    /// Also fails if the account is not found, or the operator may not change it.
+    pub async fn remind(&self, account: AccountRef<'_>, reminder: &Reminder) -> Result<()> {
+        let id = self.targets.find_target(SupportAccounts, account).await?.id;
+        let catalog = self.registry.current().await?;
+
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.targets.edit(&mut tx, id).await?;
+            reminder.check(&edit.user)?;
+            let address = address_of(&edit.user)?.ok_or(RequestRefusal::NoAccount)?;
+            if !tx.is_retry() {
+                self.count_email_to(&address).await?;
+            }
+            let mut event = self.operator.event(Action::ReminderSent).address(&address);
+            if let Some(application) = reminder.application.as_ref().and_then(|name| catalog.find(name)) {
+                event = event.application(application.audited());
+            }
+            let needed_by = reminder.application.as_deref().map(|application| (application, reminder.starts_at));
+            let render = || email::reminder(self.emails.sender(), address, reminder.needs_passkey(), needed_by, tx.now);
+            let email = i18n::with_language(account_mut(&mut edit.user)?.language, render);
+            stage_queued_email(&mut tx, id, &email)?;
+            self.emails.stage(&mut tx, email)?;
+            self.targets.save(&mut tx, edit, event.into()).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+}

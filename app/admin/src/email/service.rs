@@ -1,0 +1,137 @@
+//! The state of the mail server, test emails, and the limit on emails to a mailbox.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use data_encoding::HEXLOWER;
+use postern_core::engine::InternalError;
+use postern_core::metrics;
+use postern_core::model::Permission::{ReadAccounts, SupportAccounts};
+use postern_core::model::{Email, EmailAddress, SessionHandle, Timestamp};
+use postern_core::port::{Count, Mailer, Window};
+use postern_identity::applications::Registry;
+use postern_identity::audit::{Action, AuditEvent, AuditLog, Subject};
+use postern_identity::backend::Backend;
+use postern_identity::email::EmailQueue;
+use postern_identity::i18n;
+use postern_identity::users::{UserRepository, Users};
+
+use super::error::{EmailRefusal, Result};
+use super::tables;
+use crate::administration::Administration;
+use crate::operator::Operator;
+use crate::targets::Targets;
+
+/// The rate limit on the test emails of one operator.
+const TEST_EMAILS: Window = Window { limit: 10, span: Duration::from_mins(10) };
+
+/// What all instances know about the mail server.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct MailStatus {
+    /// When it last accepted an email, to the minute. `None` if it has accepted none in the last 24 hours.
+    pub last_sent_at: Option<Timestamp>,
+    /// When it last accepted a test email from the console. `None` if it never has.
+    pub tested_at: Option<Timestamp>,
+}
+
+/// Sends test emails and reminders, and limits the emails to a mailbox.
+#[derive(Clone)]
+pub struct EmailService {
+    pub(super) operator: Operator,
+    pub(super) targets: Targets,
+    pub(super) backend: Arc<Backend>,
+    users: Users,
+    repository: UserRepository,
+    audit: AuditLog,
+    pub(super) emails: EmailQueue,
+    pub(super) registry: Registry,
+}
+
+impl Administration {
+    /// Returns the use cases for test emails and reminders.
+    pub fn email(&self) -> EmailService {
+        EmailService {
+            operator: self.operator().clone(),
+            targets: self.targets(),
+            backend: self.dependencies.backend.clone(),
+            users: self.dependencies.users.clone(),
+            repository: self.dependencies.repository.clone(),
+            audit: self.dependencies.audit.clone(),
+            emails: self.dependencies.emails.clone(),
+            registry: self.dependencies.registry.clone(),
+        }
+    }
+}
+
+impl EmailService {
+    /// Returns when the mail server last accepted an email, and a test email.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read accounts.
+    pub async fn status(&self) -> Result<MailStatus> {
+        self.operator.require(ReadAccounts)?;
+        let tested = self.backend.records.load(&tables::email_tested(), self.backend.now()).await;
+        let tested_at = InternalError::skip_unreadable(tested)?.map(|(at, _)| at);
+        Ok(MailStatus { last_sent_at: self.emails.last_sent_at().await?, tested_at })
+    }
+
+    /// Sends a test email, bypassing the queue, and waits for the mail server's reply. If an account has the address,
+    /// the email is in its language and becomes its last email. The demo shows it to the session `requested_by`.
+    ///
+    /// # Errors
+    ///
+    /// `TestEmailFailed` with the reply, and `TooManyTestEmails` after 10 in 10 minutes. Needs `accounts:support`.
+    pub async fn send_test(
+        &self,
+        mailer: &dyn Mailer,
+        to: &EmailAddress,
+        requested_by: Option<SessionHandle>,
+    ) -> Result<()> {
+        self.operator.require(SupportAccounts)?;
+        let now = self.backend.now();
+        let counter = tables::test_emails(self.operator.actor().id);
+        if let Count::Over(until) = self.backend.store.count(&counter, &TEST_EMAILS, now).await? {
+            return Err(EmailRefusal::TooManyTestEmails { until }.into());
+        }
+        let found = self.repository.find_by_address(to, now).await?;
+        let subject = found.as_ref().and_then(|found| Subject::new(found.id, &found.user));
+        self.commit_event(AuditEvent { subject, ..self.operator.event(Action::TestEmailSent).address(to) }).await?;
+
+        let language = found.and_then(|found| found.user.account).map_or_else(i18n::current, |it| it.language);
+        let email = i18n::with_language(language, || email::test(self.emails.sender(), to.clone(), now));
+        // There is no second attempt.
+        let email = Email { requested_by, expires_at: now, ..email };
+        let id = HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>());
+        let result = mailer.deliver(&email, &id).await;
+        // The operator learns the result even if it cannot be stored.
+        metrics::best_effort("last email", self.users.record_delivery(&email, result.as_ref().copied()).await);
+        result.map_err(|error| EmailRefusal::TestEmailFailed { reply: error.reason().to_owned() })?;
+        metrics::best_effort("passed test email", self.record_passed_test(now).await);
+        Ok(())
+    }
+
+    /// Counts an invitation or a reminder. Call it before the first commit, and not again after a conflict.
+    pub(crate) async fn count_email_to(&self, to: &EmailAddress) -> Result<()> {
+        match self.emails.count_mass_email(to).await? {
+            Count::Within(_) => Ok(()),
+            Count::Over(until) => Err(EmailRefusal::TooManyEmails { until }.into()),
+        }
+    }
+
+    async fn commit_event(&self, event: AuditEvent) -> Result<()> {
+        let mut tx = self.backend.begin();
+        loop {
+            self.operator.authorise_again(&mut tx).await?;
+            self.audit.stage(&mut tx, event.clone())?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    async fn record_passed_test(&self, now: Timestamp) -> Result<(), InternalError> {
+        self.backend.records.put(&tables::email_tested(), &now, None, now).await?;
+        self.emails.record_sent().await
+    }
+}

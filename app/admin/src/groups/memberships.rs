@@ -1,0 +1,112 @@
+//! Changes the groups of an account.
+
+use std::slice;
+
+use postern_core::model::Permission::ManageAccounts;
+use postern_core::model::{Account, Group, GroupName, MAX_MEMBERSHIPS};
+use postern_identity::applications::Groups;
+use postern_identity::audit::Action;
+
+use super::error::{GroupRefusal, Result};
+use super::service::{GroupService, StagedGroups, find_group};
+use crate::targets::{AccountRef, account_mut, record_change};
+
+impl GroupService {
+    /// Adds an account to a group. Returns whether that has created the group, which the caller must announce.
+    ///
+    /// # Errors
+    /// `TooMany` if the group cannot be created, or `TooManyMemberships`.
+    /// Also fails if the account is not found, or the operator may not change it.
+    pub async fn add_member(&self, account: AccountRef<'_>, group: &GroupName) -> Result<bool> {
+        let group = slice::from_ref(group);
+        self.commit_memberships(account, MembershipChange { create: group, join: group, leave: &[] }).await
+    }
+
+    /// Removes an account from a group.
+    ///
+    /// # Errors
+    /// As [`Self::change_memberships`].
+    pub async fn remove_member(&self, account: AccountRef<'_>, group: &GroupName) -> Result<()> {
+        self.change_memberships(account, &[], slice::from_ref(group)).await
+    }
+
+    /// Adds an account to some groups and removes it from others, in one commit. Its other groups stay.
+    ///
+    /// # Errors
+    /// `NotFound` unless all these groups exist, `FromDirectory` for leaving one that the directory gives, and
+    /// `TooManyMemberships`
+    /// if the account would be in more than 32.
+    /// Also fails if the account is not found, or the operator may not change it.
+    pub async fn change_memberships(
+        &self,
+        account: AccountRef<'_>,
+        join: &[GroupName],
+        leave: &[GroupName],
+    ) -> Result<()> {
+        self.commit_memberships(account, MembershipChange { create: &[], join, leave }).await.map(drop)
+    }
+
+    /// Returns whether a group was created.
+    async fn commit_memberships(&self, account: AccountRef<'_>, change: MembershipChange<'_>) -> Result<bool> {
+        let id = self.targets.find_target(ManageAccounts, account).await?.id;
+
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.targets.edit(&mut tx, id).await?;
+            let StagedGroups { created, all, .. } = self.stage_groups(&mut tx, change.create).await?;
+            let changes = change.apply(account_mut(&mut edit.user)?, &all)?;
+            if changes.is_empty() {
+                return Ok(false);
+            }
+            for (action, group) in changes {
+                record_change(&mut edit, self.operator.event(action).detail(&group.name).into())?;
+            }
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(!created.is_empty());
+            }
+        }
+    }
+}
+
+/// A change to the groups of one account.
+#[derive(Clone, Copy)]
+struct MembershipChange<'a> {
+    /// The groups to create first, unless they exist.
+    create: &'a [GroupName],
+    join: &'a [GroupName],
+    leave: &'a [GroupName],
+}
+
+impl MembershipChange<'_> {
+    /// Changes an account's groups, and returns those that it has left and joined.
+    fn apply<'g>(self, account: &mut Account, groups: &'g Groups) -> Result<Vec<(Action, &'g Group)>, GroupRefusal> {
+        let mut leaving = self.leave.iter().filter_map(|name| groups.find(name));
+        if let Some(group) = leaving.find(|group| account.has_group_from_directory(group.id)) {
+            return Err(GroupRefusal::FromDirectory(group.name.clone()));
+        }
+        let ids = &mut account.groups;
+        let mut changes = Vec::new();
+        ids.retain(|id| !groups.is_deleted(*id));
+        for name in self.leave {
+            let group = find_group(groups, name)?;
+            if ids.contains(&group.id) {
+                ids.retain(|id| *id != group.id);
+                changes.push((Action::GroupLeft, group));
+            }
+        }
+        for name in self.join {
+            let group = find_group(groups, name)?;
+            if ids.contains(&group.id) {
+                continue;
+            }
+            if ids.len() >= MAX_MEMBERSHIPS {
+                return Err(GroupRefusal::TooManyMemberships);
+            }
+            ids.push(group.id);
+            changes.push((Action::GroupJoined, group));
+        }
+        ids.sort();
+        Ok(changes)
+    }
+}

@@ -1,0 +1,253 @@
+//! Creating, renaming and deleting groups.
+
+use std::collections::{BTreeMap, HashMap};
+use std::sync::Arc;
+
+use postern_core::engine::Transaction;
+use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
+use postern_core::model::{Group, GroupId, GroupName};
+use postern_core::rules::gate::{Requirement, Rule};
+use postern_directory::DirectorySync;
+use postern_identity::applications::{Application, Catalog, Groups, Registry};
+use postern_identity::audit::{Action, AuditLog, detail};
+use postern_identity::backend::Backend;
+use postern_identity::users::{People, Users};
+
+use super::error::{GroupRefusal, MAX_GROUPS, Result};
+use super::views::{GroupApplication, GroupDetails, GroupFields, GroupView};
+use crate::administration::Administration;
+use crate::error::RequestRefusal;
+use crate::operator::Operator;
+use crate::targets::Targets;
+
+/// The groups that a transaction gives to an account.
+pub(crate) struct StagedGroups {
+    /// Sorted.
+    pub ids: Vec<GroupId>,
+    /// Those that the transaction creates.
+    pub created: Vec<GroupName>,
+    /// All groups, as they are after the commit.
+    pub all: Arc<Groups>,
+}
+
+/// Manages groups and their members.
+#[derive(Clone)]
+pub struct GroupService {
+    pub(super) operator: Operator,
+    pub(super) targets: Targets,
+    pub(super) backend: Arc<Backend>,
+    pub(super) users: Users,
+    people: People,
+    audit: AuditLog,
+    registry: Registry,
+    directory: DirectorySync,
+}
+
+impl Administration {
+    /// Returns the use cases for groups.
+    pub fn groups(&self) -> GroupService {
+        GroupService {
+            operator: self.operator().clone(),
+            targets: self.targets(),
+            backend: self.dependencies.backend.clone(),
+            users: self.dependencies.users.clone(),
+            people: self.dependencies.people.clone(),
+            audit: self.dependencies.audit.clone(),
+            registry: self.dependencies.registry.clone(),
+            directory: self.dependencies.directory.clone(),
+        }
+    }
+}
+
+impl GroupService {
+    /// Returns all groups, ordered by name.
+    ///
+    /// # Errors
+    /// Fails if the operator may not read accounts.
+    pub async fn list(&self) -> Result<Vec<GroupView>> {
+        self.operator.require(ReadAccounts)?;
+        let catalog = self.registry.refresh().await?;
+        self.group_views(&catalog, catalog.groups().iter().collect()).await
+    }
+
+    /// Returns the group with this id.
+    ///
+    /// # Errors
+    /// Fails if the operator may not read accounts, or there is no such group.
+    pub async fn get(&self, id: &str) -> Result<GroupDetails> {
+        self.operator.require(ReadAccounts)?;
+        let catalog = self.registry.refresh().await?;
+        let id = id.parse::<GroupId>().ok();
+        let group = catalog.groups().iter().find(|group| Some(group.id) == id).ok_or(GroupRefusal::UnknownId)?;
+        let applications = applications_by_group(&catalog).remove(&group.name).unwrap_or_default();
+        let applications = applications.into_iter().map(|it| GroupApplication::new(it, &group.name)).collect();
+        Ok(GroupDetails {
+            name: group.name.clone(),
+            group: self.group_view(&catalog, group).await?,
+            applications,
+            is_in_file: self.check_not_in_file(&catalog, &group.name).is_err(),
+        })
+    }
+
+    /// Creates a group without members.
+    ///
+    /// # Errors
+    /// Fails if the operator may not manage accounts, a field is invalid, or the name is taken.
+    pub async fn create(&self, fields: &GroupFields) -> Result<GroupView> {
+        self.operator.require(ManageAccounts)?;
+        let name = fields.name()?.ok_or_else(|| RequestRefusal::invalid("name"))?;
+        let group = Group { id: self.backend.entropy.id(), name, description: fields.description(None)? };
+
+        let mut tx = self.backend.begin();
+        loop {
+            self.operator.authorise_again(&mut tx).await?;
+            let catalog = self.registry.read(&mut tx).await?;
+            self.stage_new_group(&mut tx, catalog.groups(), &group)?;
+            if tx.commit().await?.is_done() {
+                return Ok(self.describe_group(&group, 0, &applications_by_group(&catalog)));
+            }
+        }
+    }
+
+    /// Renames a group, or changes its description. Members and stored applications keep it.
+    ///
+    /// # Errors
+    /// Fails as [`Self::create`] does, if there is no such group, or if a file has the old or the new name.
+    pub async fn change(&self, group: &GroupName, fields: &GroupFields) -> Result<GroupView> {
+        self.operator.require(ManageAccounts)?;
+
+        let mut tx = self.backend.begin();
+        loop {
+            self.operator.authorise_again(&mut tx).await?;
+            let catalog = self.registry.read(&mut tx).await?;
+            let current = find_group(catalog.groups(), group)?;
+            let name = fields.name()?.unwrap_or_else(|| current.name.clone());
+            // A file still matches a name whose case has changed.
+            if name != current.name {
+                check_available(catalog.groups(), &name)?;
+                self.check_not_in_file(&catalog, &current.name)?;
+                self.check_not_in_file(&catalog, &name)?;
+            }
+            let is_renamed = name.as_str() != current.name.as_str();
+            let detail = if is_renamed { detail::renaming(&current.name, &name) } else { name.to_string() };
+            let changed = Group { id: current.id, name, description: fields.description(current.description.clone())? };
+            let before = self.group_view(&catalog, current).await?;
+            self.registry.put_group(&mut tx, &changed)?;
+            self.audit.stage(&mut tx, self.operator.event(Action::GroupChanged).detail(detail))?;
+            if tx.commit().await?.is_done() {
+                return Ok(GroupView { name: changed.name.into(), description: changed.description, ..before });
+            }
+        }
+    }
+
+    /// Deletes a group, which takes it from all its members. Returns what it was.
+    ///
+    /// # Errors
+    /// Fails if the operator may not manage accounts, there is no such group, or an application uses it.
+    pub async fn delete(&self, group: &GroupName) -> Result<GroupView> {
+        self.operator.require(ManageAccounts)?;
+
+        let mut tx = self.backend.begin();
+        loop {
+            self.operator.authorise_again(&mut tx).await?;
+            let catalog = self.registry.read(&mut tx).await?;
+            let group = find_group(catalog.groups(), group)?;
+            let view = self.group_view(&catalog, group).await?;
+            self.check_not_in_file(&catalog, &group.name)?;
+            if !view.applications.is_empty() {
+                return Err(GroupRefusal::InUse(view.applications.into_iter().take(10).collect()).into());
+            }
+            self.registry.delete_group(&mut tx, group.id)?;
+            self.audit.stage(&mut tx, self.operator.event(Action::GroupDeleted).detail(&group.name))?;
+            if tx.commit().await?.is_done() {
+                return Ok(view);
+            }
+        }
+    }
+
+    /// Looks up the groups of these names, and creates those that do not exist in the transaction.
+    pub(crate) async fn stage_groups(&self, tx: &mut Transaction<'_>, names: &[GroupName]) -> Result<StagedGroups> {
+        let all = Arc::clone(self.registry.read(tx).await?.groups());
+        let mut staged = StagedGroups { ids: Vec::new(), created: Vec::new(), all };
+        for name in names {
+            if let Some(group) = staged.all.find(name) {
+                staged.ids.push(group.id);
+                continue;
+            }
+            let group = Group { id: self.backend.entropy.id(), name: name.clone(), description: None };
+            self.stage_new_group(tx, &staged.all, &group)?;
+            staged.ids.push(group.id);
+            staged.created.push(name.clone());
+            Arc::make_mut(&mut staged.all).insert(group);
+        }
+        staged.ids.sort();
+        staged.ids.dedup();
+        Ok(staged)
+    }
+
+    fn stage_new_group(&self, tx: &mut Transaction<'_>, others: &Groups, group: &Group) -> Result<()> {
+        check_available(others, &group.name)?;
+        if others.count() >= MAX_GROUPS {
+            return Err(GroupRefusal::TooMany.into());
+        }
+        self.registry.put_group(tx, group)?;
+        Ok(self.audit.stage(tx, self.operator.event(Action::GroupCreated).detail(&group.name))?)
+    }
+
+    /// Files name groups, so a change of name would change whom they admit, or which group the directory fills.
+    fn check_not_in_file(&self, catalog: &Catalog, name: &GroupName) -> Result<(), GroupRefusal> {
+        let in_rules = catalog.gate().rules.iter().filter_map(Rule::requirement);
+        let in_apps = catalog.declarations().applications.iter().map(|application| &application.requirement);
+        let is_named = in_rules.chain(in_apps).flat_map(Requirement::groups).any(|group| group == name);
+        let is_mapped = self.directory.mapping(name).is_some();
+        if is_named || is_mapped { Err(GroupRefusal::InFile(name.clone())) } else { Ok(()) }
+    }
+
+    async fn group_view(&self, catalog: &Catalog, group: &Group) -> Result<GroupView> {
+        Ok(self.group_views(catalog, vec![group]).await?.remove(0))
+    }
+
+    async fn group_views(&self, catalog: &Catalog, groups: Vec<&Group>) -> Result<Vec<GroupView>> {
+        let mut members = HashMap::<GroupId, usize>::new();
+        self.people.for_each(|_, row| row.groups.iter().for_each(|id| *members.entry(*id).or_default() += 1)).await?;
+        let applications = applications_by_group(catalog);
+        let view = |group: &Group| {
+            self.describe_group(group, members.get(&group.id).copied().unwrap_or_default(), &applications)
+        };
+        Ok(groups.into_iter().map(view).collect())
+    }
+
+    fn describe_group(
+        &self,
+        group: &Group,
+        members: usize,
+        applications: &BTreeMap<GroupName, Vec<&Application>>,
+    ) -> GroupView {
+        GroupView {
+            id: group.id.to_string(),
+            name: group.name.to_string(),
+            description: group.description.clone(),
+            members,
+            applications: applications.get(&group.name).into_iter().flatten().map(|it| it.name.clone()).collect(),
+            directory_dn: self.directory.mapping(&group.name).map(|mapping| mapping.dn.clone()),
+        }
+    }
+}
+
+fn applications_by_group(catalog: &Catalog) -> BTreeMap<GroupName, Vec<&Application>> {
+    let mut applications = BTreeMap::<GroupName, Vec<&Application>>::new();
+    for application in catalog.applications() {
+        for group in application.groups() {
+            applications.entry(group).or_default().push(application);
+        }
+    }
+    applications
+}
+
+pub(super) fn find_group<'g>(groups: &'g Groups, name: &GroupName) -> Result<&'g Group, GroupRefusal> {
+    groups.find(name).ok_or_else(|| GroupRefusal::NotFound(name.clone()))
+}
+
+fn check_available(groups: &Groups, name: &GroupName) -> Result<(), GroupRefusal> {
+    groups.find(name).map_or(Ok(()), |other| Err(GroupRefusal::NameTaken(other.name.clone())))
+}

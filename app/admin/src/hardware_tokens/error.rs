@@ -1,0 +1,70 @@
+//! The refusals of the use cases for hardware tokens.
+
+use postern_identity::import::FileProblem;
+use postern_web::api::problem_kind::BAD_SETTING;
+use postern_web::api::{Problem, ToProblem};
+use serde::{Deserialize, Serialize};
+
+use super::problems::{HARDWARE_TOKEN_ASSIGNED, NO_HARDWARE_TOKEN, NOT_THE_ASSIGNEE, TOO_MANY_HARDWARE_TOKENS};
+use crate::error::{AdminError, RequestRefusal, wraps};
+use crate::import_report::FileProblems;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum HardwareTokenRefusal {
+    Request(RequestRefusal),
+    NotFound,
+    /// Somebody has the hardware token.
+    Assigned,
+    /// The account that was to give the hardware token back does not have it.
+    NotAssignee,
+    /// A form that needs a person was submitted without one.
+    NobodyChosen,
+    /// The account has the maximum number of hardware tokens.
+    TooMany,
+    /// Nothing was imported.
+    InvalidFile(FileProblems),
+}
+
+wraps!(HardwareTokenRefusal);
+
+pub(super) type Result<T, E = AdminError<HardwareTokenRefusal>> = std::result::Result<T, E>;
+
+impl HardwareTokenRefusal {
+    /// Explains the refusal in the current language.
+    pub fn message(&self) -> String {
+        match self {
+            Self::Request(refusal) => refusal.message(),
+            Self::NotFound => t!("admin-refusal-no-hardware-token"),
+            Self::Assigned => t!("admin-refusal-token-assigned"),
+            Self::NotAssignee => t!("admin-refusal-not-token-assignee"),
+            Self::NobodyChosen => t!("admin-refusal-choose-person"),
+            Self::TooMany => t!("admin-refusal-too-many"),
+            Self::InvalidFile(_) => t!("admin-refusal-invalid-file"),
+        }
+    }
+
+    /// Returns one line for each problem of a file.
+    pub fn details(&self) -> Vec<String> {
+        if let Self::InvalidFile(problems) = self { problems.lines() } else { Vec::new() }
+    }
+}
+
+impl ToProblem for HardwareTokenRefusal {
+    fn to_problem(&self) -> Problem {
+        let kind = match self {
+            Self::Request(refusal) => return refusal.to_problem(),
+            Self::NotFound => NO_HARDWARE_TOKEN,
+            Self::Assigned => HARDWARE_TOKEN_ASSIGNED,
+            Self::NotAssignee => NOT_THE_ASSIGNEE,
+            Self::NobodyChosen | Self::InvalidFile(_) => BAD_SETTING,
+            Self::TooMany => TOO_MANY_HARDWARE_TOKENS,
+        };
+        Problem::new(kind, [vec![self.message()], self.details()].concat().join(" "))
+    }
+}
+
+impl From<Vec<FileProblem>> for HardwareTokenRefusal {
+    fn from(problems: Vec<FileProblem>) -> Self {
+        Self::InvalidFile(FileProblems::new(problems))
+    }
+}

@@ -1,0 +1,340 @@
+//! Imports hardware tokens, and assigns them to accounts.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use postern_core::engine::{InternalError, Paged, Transaction};
+use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
+use postern_core::model::{AssignedToken, Network, Secret, UserId};
+use postern_core::port::{WorkOrder, WorkPriority};
+use postern_identity::audit::{Action, AuditLog};
+use postern_identity::backend::Backend;
+use postern_identity::email::AccountChange;
+use postern_identity::hardware_tokens::{
+    HardwareTokens, InventoryRecord, SeedFile, TokenSeed, assigned_serials, read_seed_file, tables,
+};
+use postern_identity::i18n;
+use postern_identity::import::FileProblem;
+use postern_identity::users::{self, UserRepository, Users};
+
+use super::error::{HardwareTokenRefusal, Result};
+use super::views::{HardwareTokenView, InventoryToken, TokenImportReport};
+use crate::administration::Administration;
+use crate::operator::Operator;
+use crate::targets::{AccountRef, Change, Targets, account_mut};
+
+/// The number of tokens on a page.
+const PAGE_SIZE: usize = 100;
+
+/// How many pages of the inventory one search reads.
+const MAX_SEARCHED_PAGES: usize = 100;
+
+/// The maximum number of tokens that are assigned to one account.
+const MAX_ASSIGNED: usize = 5;
+
+/// Selects tokens. The default selects all.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct TokenFilter {
+    /// A part of the serial number, in any case.
+    pub search: String,
+    pub is_assigned: Option<bool>,
+}
+
+impl TokenFilter {
+    fn matches(&self, record: &InventoryRecord) -> bool {
+        self.is_assigned.is_none_or(|is_assigned| is_assigned == record.user.is_some())
+            && record.serial.to_ascii_lowercase().contains(&self.search.trim().to_ascii_lowercase())
+    }
+}
+
+/// Imports hardware tokens, and assigns them to accounts.
+#[derive(Clone)]
+pub struct HardwareTokenService {
+    operator: Operator,
+    targets: Targets,
+    backend: Arc<Backend>,
+    users: Users,
+    repository: UserRepository,
+    audit: AuditLog,
+    hardware_tokens: HardwareTokens,
+}
+
+impl Administration {
+    /// Returns the use cases for hardware tokens.
+    pub fn hardware_tokens(&self) -> HardwareTokenService {
+        HardwareTokenService {
+            operator: self.operator().clone(),
+            targets: self.targets(),
+            backend: self.dependencies.backend.clone(),
+            users: self.dependencies.users.clone(),
+            repository: self.dependencies.repository.clone(),
+            audit: self.dependencies.audit.clone(),
+            hardware_tokens: self.dependencies.hardware_tokens.clone(),
+        }
+    }
+}
+
+impl HardwareTokenService {
+    /// Imports the tokens of a PSKC or CSV file; see [`read_seed_file`] and [`Self::add_tokens`].
+    ///
+    /// # Errors
+    ///
+    /// `InvalidFile` with the problems of the file.
+    pub async fn import(&self, file: Secret<String>, password: Secret<String>) -> Result<TokenImportReport> {
+        self.operator.require(ManageAccounts)?;
+        let language = i18n::current();
+        let now = self.backend.now();
+        let read = move || i18n::with_language(language, || read_seed_file(file.expose(), password.expose(), now));
+        let order = WorkOrder::new(WorkPriority::Creation, Network::LOCAL);
+        self.add_tokens(self.backend.blocking_pool.execute(order, read).await?.map_err(HardwareTokenRefusal::from)?)
+            .await
+    }
+
+    /// Adds tokens to the inventory. Nothing is written unless all of them are valid. Known tokens are left as they
+    /// are, so that an import can be repeated and never resets a counter. Another seed or other settings correct a
+    /// token that is not assigned and was never used. Tokens that were used and then deleted are skipped.
+    ///
+    /// # Errors
+    ///
+    /// `InvalidFile` if a serial number or a seed belongs to another token, or a token cannot be corrected.
+    pub async fn add_tokens(
+        &self,
+        SeedFile { tokens, skipped, ignored_columns }: SeedFile,
+    ) -> Result<TokenImportReport> {
+        self.operator.require(ManageAccounts)?;
+        let mut report = TokenImportReport { skipped, ignored_columns, ..TokenImportReport::default() };
+        let mut problems = Vec::new();
+        let mut serials = BTreeSet::new();
+        let mut seeds = BTreeSet::new();
+        let mut new_tokens = Vec::new();
+        for token in tokens {
+            let seed_key = tables::seed(&self.backend.lookup, &token.state);
+            let seed_owner = self.backend.records.load(&seed_key, self.backend.now()).await?;
+            let known = self.hardware_tokens.load(&token.serial).await?;
+            let has_same_seed =
+                known.as_ref().is_some_and(|known| tables::seed(&self.backend.lookup, &known.state) == seed_key);
+            if !serials.insert(token.serial.clone()) || !seeds.insert(seed_key.untyped()) {
+                problems.push(FileProblem::new(&token.serial, t!("import-duplicate")));
+            } else if seed_owner.as_ref().is_some_and(|(owner, _)| owner == tables::RETIRED_SEED) {
+                report.skipped.push(FileProblem::new(&token.serial, t!("import-seed-retired")));
+            } else if let Some((other, _)) = seed_owner.filter(|(serial, _)| *serial != token.serial) {
+                problems.push(FileProblem::new(&token.serial, t!("import-seed-in-use", serial = other)));
+            } else if has_same_seed && known.as_ref().is_some_and(|known| known.state.has_same_settings(&token.state)) {
+                report.already_known += 1;
+            } else if known.as_ref().is_some_and(|known| !is_replaceable(known)) {
+                let reason = if has_same_seed { t!("import-settings-differ") } else { t!("import-serial-in-use") };
+                problems.push(FileProblem::new(&token.serial, reason));
+            } else {
+                new_tokens.push(token);
+            }
+        }
+        if !problems.is_empty() {
+            return Err(HardwareTokenRefusal::from(problems).into());
+        }
+        for token in new_tokens {
+            self.add_token(token).await?;
+            report.imported += 1;
+        }
+        Ok(report)
+    }
+
+    /// Fails with `Contended` if a concurrent import has taken the seed or the serial number.
+    async fn add_token(&self, TokenSeed { serial, state }: TokenSeed) -> Result<(), InternalError> {
+        let seed_key = tables::seed(&self.backend.lookup, &state);
+        let key = tables::token(&serial);
+        let mut tx = self.backend.begin();
+        let is_seed_free = tx.get(&seed_key).await?.is_none_or(|owner| owner == serial);
+        let is_serial_free = tx.get(&key).await?.is_none_or(|known| is_replaceable(&known));
+        tx.put(&seed_key, &serial, None)?;
+        self.audit.stage(&mut tx, self.operator.event(Action::HardwareTokenImported).detail(&serial))?;
+        tx.put(&key, &InventoryRecord { serial, state, was_used: false, user: None }, None)?;
+        if is_seed_free && is_serial_free && tx.commit().await?.is_done() {
+            Ok(())
+        } else {
+            Err(InternalError::Contended)
+        }
+    }
+
+    /// Assigns a token to an account, whose owner then confirms it, or with `None` to nobody. Whoever had it loses the
+    /// factor.
+    ///
+    /// # Errors
+    ///
+    /// `NotFound`, or if the account is not found, or the operator may not change it or the previous one.
+    pub async fn assign(&self, serial: &str, account: Option<AccountRef<'_>>) -> Result<()> {
+        self.operator.require(SupportAccounts)?;
+        let target = match account {
+            Some(account) => Some(self.targets.find_target(SupportAccounts, account).await?.id),
+            None => None,
+        };
+        self.move_token(serial, target, |_| Ok(())).await
+    }
+
+    /// Like [`Self::assign`], but takes the token from nobody.
+    ///
+    /// # Errors
+    ///
+    /// Also `Assigned`.
+    pub async fn assign_free(&self, serial: &str, account: AccountRef<'_>) -> Result<()> {
+        let target = self.targets.find_target(SupportAccounts, account).await?.id;
+        let check = |assignee: Option<UserId>| assignee.map_or(Ok(()), |_| Err(HardwareTokenRefusal::Assigned));
+        self.move_token(serial, Some(target), check).await
+    }
+
+    /// Takes a token from this account, which loses the factor.
+    ///
+    /// # Errors
+    ///
+    /// `NotAssignee`, or as [`Self::assign`].
+    pub async fn take_back(&self, serial: &str, account: AccountRef<'_>) -> Result<()> {
+        let expected = self.targets.find_target(SupportAccounts, account).await?.id;
+        let check = |assignee| if assignee == Some(expected) { Ok(()) } else { Err(HardwareTokenRefusal::NotAssignee) };
+        self.move_token(serial, None, check).await
+    }
+
+    /// Gives a token to `target`, if `check` accepts its present assignee.
+    async fn move_token(
+        &self,
+        serial: &str,
+        target: Option<UserId>,
+        check: impl Fn(Option<UserId>) -> Result<(), HardwareTokenRefusal> + Sync,
+    ) -> Result<()> {
+        let key = tables::token(serial);
+
+        let mut tx = self.backend.begin();
+        loop {
+            self.operator.authorise_again(&mut tx).await?;
+            let record = tx.get(&key).await?.ok_or(HardwareTokenRefusal::NotFound)?;
+            check(assignee(&mut tx, &record).await?)?;
+            if let Some(previous) = record.user.filter(|previous| Some(*previous) != target) {
+                self.take_token_from(&mut tx, previous, serial).await?;
+            }
+            if let Some(target) = target {
+                self.give_token_to(&mut tx, target, serial).await?;
+            }
+            // Read again, because taking the token back has updated its state.
+            let record = tx.get(&key).await?.ok_or(HardwareTokenRefusal::NotFound)?;
+            tx.put(&key, &InventoryRecord { user: target, ..record }, None)?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    async fn take_token_from(&self, tx: &mut Transaction<'_>, id: UserId, serial: &str) -> Result<()> {
+        // After a restore, the inventory can name an account that is gone.
+        let Some(mut edit) = self.users.edit(tx, id).await? else { return Ok(()) };
+        self.operator.check_target(&edit.user)?;
+        let notification =
+            HardwareTokens::take_back(tx, &mut edit.user, serial).await?.map(AccountChange::FactorRemoved);
+        let event = self.operator.event(Action::HardwareTokenWithdrawn).detail(serial);
+        Ok(self.targets.save(tx, edit, Change { event, notification }).await?)
+    }
+
+    async fn give_token_to(&self, tx: &mut Transaction<'_>, id: UserId, serial: &str) -> Result<()> {
+        let mut edit = self.targets.edit(tx, id).await?;
+        let tokens = &mut account_mut(&mut edit.user)?.hardware_tokens;
+        if tokens.iter().all(|token| token.serial != serial) {
+            if tokens.len() >= MAX_ASSIGNED {
+                return Err(HardwareTokenRefusal::TooMany.into());
+            }
+            let factor = self.backend.entropy.id();
+            tokens.push(AssignedToken { serial: serial.to_owned(), factor, last_state: Secret::new(Vec::new()) });
+        }
+        Ok(self
+            .targets
+            .save(tx, edit, self.targets.notified_change(AccountChange::TokenAssigned(serial.to_owned())))
+            .await?)
+    }
+
+    /// Deletes a token that nobody has, with its seed. If it was used, a hash of the seed is kept, because importing it
+    /// again would reset its counter.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not manage accounts, there is no such token, or somebody has it.
+    pub async fn delete(&self, serial: &str) -> Result<()> {
+        self.operator.require(ManageAccounts)?;
+        let key = tables::token(serial);
+
+        let mut tx = self.backend.begin();
+        loop {
+            self.operator.authorise_again(&mut tx).await?;
+            let record = tx.get(&key).await?.ok_or(HardwareTokenRefusal::NotFound)?;
+            if assignee(&mut tx, &record).await?.is_some() {
+                return Err(HardwareTokenRefusal::Assigned.into());
+            }
+            let seed_key = tables::seed(&self.backend.lookup, &record.state);
+            if is_replaceable(&record) {
+                tx.delete(&seed_key);
+            } else {
+                tx.put(&seed_key, &tables::RETIRED_SEED.to_owned(), None)?;
+            }
+            tx.delete(&key);
+            self.audit.stage(&mut tx, self.operator.event(Action::HardwareTokenDeleted).detail(serial))?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Returns the token with this serial number.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read accounts, or there is no such token.
+    pub async fn get(&self, serial: &str) -> Result<InventoryToken> {
+        self.operator.require(ReadAccounts)?;
+        let record = self.hardware_tokens.load(serial).await?.ok_or(HardwareTokenRefusal::NotFound)?;
+        let accounts = self.repository.load_accounts(record.user.as_slice()).await?;
+        Ok(InventoryToken::new(record, &accounts))
+    }
+
+    /// Returns a page of the inventory, ordered by serial number.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read accounts.
+    pub async fn list(&self, cursor: Option<String>) -> Result<Paged<HardwareTokenView>> {
+        let Paged { items, next } = self.find(&TokenFilter::default(), cursor).await?;
+        Ok(Paged { items: items.into_iter().map(Into::into).collect(), next })
+    }
+
+    /// Returns a page of the tokens that match. It searches at most 10,000, so a short page can have a next one.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read accounts.
+    pub async fn find(&self, filter: &TokenFilter, cursor: Option<String>) -> Result<Paged<InventoryToken>> {
+        self.operator.require(ReadAccounts)?;
+        let mut records = Vec::new();
+        let mut next = cursor;
+        for _ in 0..MAX_SEARCHED_PAGES {
+            let page = self.hardware_tokens.page(next, PAGE_SIZE).await?;
+            records.extend(page.items.into_iter().filter(|record| filter.matches(record)));
+            next = page.next;
+            if next.is_none() || records.len() > PAGE_SIZE {
+                break;
+            }
+        }
+        if records.len() > PAGE_SIZE {
+            records.truncate(PAGE_SIZE);
+            next = records.last().map(|record| record.serial.clone());
+        }
+        let ids: Vec<UserId> = records.iter().filter_map(|record| record.user).collect();
+        let accounts = self.repository.load_accounts(&ids).await?;
+        Ok(Paged { items: records.into_iter().map(|record| InventoryToken::new(record, &accounts)).collect(), next })
+    }
+}
+
+/// Returns the account that has a token. After a restore, the inventory can name one that does not.
+async fn assignee(tx: &mut Transaction<'_>, token: &InventoryRecord) -> Result<Option<UserId>, InternalError> {
+    let Some(id) = token.user else { return Ok(None) };
+    let user = tx.get(&users::tables::user(id)).await?.unwrap_or_default();
+    Ok(assigned_serials(&user).contains(&token.serial).then_some(id))
+}
+
+/// Returns whether an import may correct the seed or the settings of a token.
+const fn is_replaceable(token: &InventoryRecord) -> bool {
+    !token.was_used && token.user.is_none()
+}

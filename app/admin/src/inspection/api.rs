@@ -1,0 +1,55 @@
+//! The routes of the admin API for listing and showing accounts.
+
+use axum::extract::Query;
+use postern_web::api::prelude::*;
+
+use super::service::AccountQuery;
+use super::views::{AccountPage, AccountView};
+use crate::access::Authorizer;
+use crate::administration::Administration;
+use crate::api::{AccountPath, Cursor, TAG};
+use crate::problems::{NamedAccount, TokenRoute};
+
+pub(crate) fn routes() -> ApiRouter<Authorizer> {
+    routes!(list_accounts).merge(routes!(get_account))
+}
+
+/// List accounts
+///
+/// Returns up to 50 accounts, including invited ones, and how many match in all.
+#[utoipa::path(
+    get,
+    path = "/accounts",
+    operation_id = "listAccounts",
+    tag = TAG.name,
+    security(("adminToken" = ["accounts:read"])),
+    params(AccountQuery, Cursor),
+    responses(
+        (status = OK, description = "A page of accounts.", body = AccountPage),
+        ErrorResponses<TokenRoute>,
+    ),
+)]
+async fn list_accounts(
+    admin: Administration,
+    Query(query): Query<AccountQuery>,
+    Query(Cursor { cursor }): Query<Cursor>,
+) -> ApiResult<Json<AccountPage>> {
+    Ok(Json(admin.inspection().accounts(&query, cursor).await?))
+}
+
+/// Get an account
+#[utoipa::path(
+    get,
+    path = "/accounts/{account}",
+    operation_id = "getAccount",
+    tag = TAG.name,
+    security(("adminToken" = ["accounts:read"])),
+    params(AccountPath),
+    responses(
+        (status = OK, description = "The account.", body = AccountView),
+        ErrorResponses<(TokenRoute, NamedAccount)>,
+    ),
+)]
+async fn get_account(admin: Administration, Path(path): Path<AccountPath>) -> ApiResult<Json<AccountView>> {
+    Ok(Json(admin.inspection().account(&path.account).await?))
+}

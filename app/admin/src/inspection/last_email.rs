@@ -1,0 +1,45 @@
+//! What became of the last email to a person, as operators see it.
+
+use postern_core::model::{EmailKind, Timestamp};
+use postern_identity::users::records::{EmailOutcome, EmailRecord};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// The last email to a person's current address.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct LastEmail {
+    /// `code`, `invitation`, `reminder`, `notification`, `api-key` or `test`.
+    #[schema(value_type = String, example = "invitation")]
+    pub kind: EmailKind,
+    /// What became of it.
+    pub status: EmailStatus,
+    /// When it reached this status.
+    pub at: String,
+    /// The mail server's reply, without addresses, codes and links, or why the server could not be reached. Null unless
+    /// an attempt has failed.
+    #[schema(example = "550 5.1.1 no such user")]
+    pub reply: Option<String>,
+}
+
+/// What became of an email. `sent` means that the mail server accepted it, `waiting` that it is queued or will be tried
+/// again, `rejected` that the mail server refused it for good, and `expired` that no attempt succeeded in time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum EmailStatus {
+    Sent,
+    Waiting,
+    Rejected,
+    Expired,
+}
+
+impl LastEmail {
+    pub(crate) fn new(EmailRecord { kind, expires_at, outcome, at, .. }: EmailRecord, now: Timestamp) -> Self {
+        let (status, at, reply) = match outcome {
+            EmailOutcome::Sent => (EmailStatus::Sent, at, None),
+            EmailOutcome::Rejected(reply) => (EmailStatus::Rejected, at, Some(reply)),
+            EmailOutcome::Waiting(reply) if now < expires_at => (EmailStatus::Waiting, at, reply),
+            EmailOutcome::Waiting(reply) => (EmailStatus::Expired, expires_at, reply),
+        };
+        Self { kind, status, at: at.rfc3339(), reply }
+    }
+}

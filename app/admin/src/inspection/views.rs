@@ -1,0 +1,248 @@
+//! What the use cases for listing and showing accounts return. Times are RFC 3339.
+
+use postern_core::model::{Account, AdminToken, DisplayAddress, GroupName, Role};
+use postern_directory::LinkView;
+use postern_identity::users::AccountState;
+use postern_sso::oidc::DeviceView;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::last_email::LastEmail;
+use crate::views::AddressMembers;
+
+/// Who has disabled an account. Neither can enable it for the other.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum DisabledBy {
+    Operator,
+    Directory,
+}
+
+impl DisabledBy {
+    pub fn of(account: &Account) -> Vec<Self> {
+        let operator = account.disabled_at.map(|_| Self::Operator);
+        let directory = account.disabled_by_directory_at().map(|_| Self::Directory);
+        operator.into_iter().chain(directory).collect()
+    }
+}
+
+/// A page of a list of accounts.
+#[derive(Clone, Debug, Default, Serialize, ToSchema)]
+#[schema(as = AccountList)]
+pub struct AccountPage {
+    /// The accounts.
+    pub items: Vec<AccountSummary>,
+    /// The `cursor` of the next page, or null at the end.
+    pub next: Option<String>,
+    /// How many accounts match, on all pages.
+    pub total: usize,
+}
+
+/// An account in a list.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AccountSummary {
+    /// The id, which never changes.
+    pub id: String,
+    /// The unique name. From the first sign-in on, it never changes and is never reused.
+    pub user_name: String,
+    /// Whether the account is invited, active or disabled.
+    pub state: AccountState,
+    /// The name of the person.
+    pub display_name: Option<String>,
+    #[serde(flatten)]
+    #[schema(value_type = AddressMembers, inline)]
+    pub address: DisplayAddress,
+    /// When the account was created.
+    pub created_at: String,
+    /// When the account was last used, or null if the person has never signed in.
+    pub last_used_at: Option<String>,
+    /// When the account was disabled, or null if it is enabled.
+    pub disabled_at: Option<String>,
+    /// `administrator`, `help-desk`, `auditor` or null.
+    #[schema(value_type = Option<String>)]
+    pub role: Option<Role>,
+    /// Enrolled factor kinds other than email, oldest first.
+    pub factors: Vec<String>,
+    /// The number of live sessions.
+    pub sessions: usize,
+    /// The number of app passwords.
+    pub app_passwords: usize,
+    /// The groups, sorted.
+    #[schema(value_type = Vec<String>)]
+    pub groups: Vec<GroupName>,
+    /// The last email to the current address, or null if there was none.
+    pub last_email: Option<LastEmail>,
+    /// The entry of the directory that the account follows, or null.
+    pub directory: Option<LinkView>,
+    /// Whether the person is a joiner from the directory whose invitation has not been sent yet.
+    pub has_unsent_invitation: bool,
+}
+
+impl AccountSummary {
+    /// Returns whether the directory gives this group, so that no operator can take it away.
+    pub fn has_group_from_directory(&self, group: &GroupName) -> bool {
+        self.directory.as_ref().is_some_and(|link| link.groups.contains(group))
+    }
+
+    /// Returns the display name, or else the user name.
+    pub fn name(&self) -> &str {
+        self.display_name.as_deref().unwrap_or(&self.user_name)
+    }
+}
+
+/// The details of an account.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AccountView {
+    /// The id, which never changes.
+    pub id: String,
+    /// The unique name. From the first sign-in on, it never changes and is never reused.
+    pub user_name: String,
+    /// Whether the account is invited, active or disabled.
+    pub state: AccountState,
+    /// The name of the person.
+    pub display_name: Option<String>,
+    #[serde(flatten)]
+    #[schema(value_type = AddressMembers, inline)]
+    pub address: DisplayAddress,
+    /// The addresses that the account had before, oldest first.
+    pub former_addresses: Vec<String>,
+    /// When the account was created.
+    pub created_at: String,
+    /// When the account was last used, or null if the person has never signed in.
+    pub last_used_at: Option<String>,
+    /// When the account was disabled, or null if it is enabled.
+    pub disabled_at: Option<String>,
+    /// `administrator`, `help-desk`, `auditor` or null.
+    #[schema(value_type = Option<String>)]
+    pub role: Option<Role>,
+    /// The groups, sorted.
+    #[schema(value_type = Vec<String>)]
+    pub groups: Vec<GroupName>,
+    /// The second factors, including suspended ones.
+    pub factors: Vec<FactorView>,
+    /// The serial numbers of assigned hardware tokens that the owner has not confirmed.
+    pub unconfirmed_tokens: Vec<String>,
+    /// Active sessions, most recently used first.
+    pub sessions: Vec<SessionView>,
+    /// The browsers and programs that have a session or tokens, most recently used first.
+    pub devices: Vec<DeviceView>,
+    /// The number of app passwords.
+    pub app_passwords: usize,
+    /// The names of the RADIUS applications that failed attempts have locked. `unblock` unlocks them.
+    pub locked_applications: Vec<String>,
+    /// The account's tokens for the admin API that work, oldest first.
+    pub admin_tokens: Vec<AdminTokenView>,
+    /// The most recent events that the owner sees, newest first.
+    pub activity: Vec<EventView>,
+    /// How many older events `activity` leaves out. The audit log has all of them.
+    pub older_events: usize,
+    /// The last email to the current address, or null if there was none.
+    pub last_email: Option<LastEmail>,
+    /// Who has disabled the account. Empty if it is enabled.
+    pub disabled_by: Vec<DisabledBy>,
+    /// The entry of the directory that the account follows, or null.
+    pub directory: Option<LinkView>,
+    /// Whether the person is a joiner from the directory whose invitation has not been sent yet.
+    pub has_unsent_invitation: bool,
+}
+
+impl AccountView {
+    /// Returns the groups that operators have given, and can take away.
+    pub fn operator_groups(&self) -> impl Iterator<Item = &GroupName> {
+        self.groups.iter().filter(|group| self.directory.as_ref().is_none_or(|link| !link.groups.contains(group)))
+    }
+
+    /// Returns the display name, or else the user name.
+    pub fn name(&self) -> &str {
+        self.display_name.as_deref().unwrap_or(&self.user_name)
+    }
+}
+
+/// A second factor of an account.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct FactorView {
+    /// The id of the factor.
+    pub id: String,
+    /// The kind, such as `totp`.
+    pub kind: String,
+    /// The name that the owner chose.
+    pub name: String,
+    /// The provider that a passkey claims, if it is a known one. It is not verified: never approve a key because of it.
+    pub provider: Option<String>,
+    /// When the factor was added.
+    pub added_at: String,
+    /// When the factor was last verified.
+    pub last_used_at: Option<String>,
+    /// Number of unused recovery codes. Null for other factors.
+    pub left: Option<usize>,
+    /// The fingerprint of a security key. Only the command line gets it: whoever approves a key asks its owner.
+    pub fingerprint: Option<String>,
+    /// Whether the key gives only level 2 until it is approved.
+    pub needs_approval: bool,
+    /// Whether the account's role works with this key.
+    pub confirmed_for_role: bool,
+    /// Whether a "This wasn't me" report has suspended the factor.
+    pub suspended: bool,
+}
+
+/// A session of an account.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct SessionView {
+    /// The browser and operating system.
+    pub browser: String,
+    /// The network from which the session was last used.
+    pub network: String,
+    /// When the sign-in took place.
+    pub begun_at: String,
+    /// When the session was last used.
+    pub last_seen_at: String,
+}
+
+/// A token for the admin API. Its value is never shown again.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AdminTokenView {
+    /// The id, which audit events give as `actor_token_id`.
+    pub id: String,
+    /// The name that the owner chose.
+    pub name: String,
+    /// The scopes, such as `accounts:read`.
+    pub scopes: Vec<String>,
+    /// When the token expires.
+    pub expires_at: String,
+}
+
+impl From<&AdminToken> for AdminTokenView {
+    fn from(token: &AdminToken) -> Self {
+        Self {
+            id: token.id.to_string(),
+            name: token.name.clone(),
+            scopes: token.scopes.iter().map(|scope| scope.scope().to_owned()).collect(),
+            expires_at: token.expires_at.rfc3339(),
+        }
+    }
+}
+
+/// An entry of an account's activity.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct EventView {
+    /// When it happened.
+    pub at: String,
+    /// What happened.
+    pub what: String,
+    /// The kind of factor.
+    pub factor: String,
+    /// Where the request came from.
+    pub network: String,
+    /// The name that the application had, if the event concerns one.
+    pub application: Option<String>,
+    /// Why an attempt over RADIUS was refused, such as `wrong_code` or `locked`. Null for other events.
+    pub reason: Option<String>,
+}
+
+/// The invited people whose invitation the mail server has rejected.
+#[derive(Clone, Debug, Default)]
+pub struct RejectedInvitations {
+    pub count: usize,
+    /// The newest three.
+    pub first: Vec<AccountSummary>,
+}

@@ -1,0 +1,181 @@
+//! Invites the people in a file, after a trial of every row.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use postern_core::model::Permission::SupportAccounts;
+use postern_core::model::{EmailAddress, GroupName, Language, Refusal};
+use postern_identity::applications::Groups;
+use postern_identity::import::FileProblem;
+use postern_identity::users::Invitee;
+use serde_json::json;
+
+use super::error::{InvitationRefusal, Result};
+use super::invitees::InviteeFile;
+use super::service::{EarlierGroups, InvitationService, Staged};
+use super::views::{Invitation, InvitationReport};
+use crate::digest::plan_digest;
+use crate::email::EmailRefusal;
+use crate::error::{AdminError, RequestRefusal};
+use crate::groups::{GroupRefusal, MAX_GROUPS};
+
+/// A file that has been checked.
+struct ImportPlan {
+    /// The people to invite, each with the result of a trial.
+    trials: Vec<(Invitee, Staged)>,
+    /// Says who is not invited.
+    report: InvitationReport,
+    digest: String,
+}
+
+/// What an import would do.
+#[derive(Clone, Debug)]
+pub struct ImportPreview {
+    /// The invitations that it would send, in the order of the file.
+    pub people: Vec<PlannedInvitation>,
+    pub report: InvitationReport,
+    /// Identifies these invitations, for [`InvitationService::import_as_previewed`].
+    pub digest: String,
+}
+
+#[derive(Clone, Debug)]
+pub struct PlannedInvitation {
+    pub invitation: Invitation,
+    /// Whether it creates the account. Otherwise it replaces an earlier invitation.
+    pub is_new: bool,
+    /// Whether the file gives the user name. One that Postern chooses can differ from that of the preview.
+    pub has_chosen_user_name: bool,
+    /// Whether the organisation has configured its email domains, and the address is at none of them.
+    pub is_external: bool,
+}
+
+impl InvitationService {
+    /// Invites the people in a CSV file. `groups` are added to those of each row, and `language` is the default for
+    /// new accounts. Nothing is written unless all rows are valid, and then each person is one commit. People who have
+    /// signed in or have this very invitation are skipped, so repeating an interrupted import completes it.
+    ///
+    /// # Errors
+    ///
+    /// `InvalidFile` with the bad rows.
+    pub async fn import(&self, csv: &str, groups: &[GroupName], language: Language) -> Result<InvitationReport> {
+        let plan = self.try_import(csv, groups, language).await?;
+        self.commit_import(plan).await
+    }
+
+    /// Like [`Self::import`], after a preview that had this [digest](ImportPreview::digest).
+    ///
+    /// # Errors
+    ///
+    /// Also `ChangedSincePreview`, if the invitations would differ from those of the preview. None is sent then.
+    pub async fn import_as_previewed(
+        &self,
+        csv: &str,
+        groups: &[GroupName],
+        language: Language,
+        digest: &str,
+    ) -> Result<InvitationReport> {
+        let plan = self.try_import(csv, groups, language).await?;
+        if plan.digest != digest {
+            return Err(InvitationRefusal::ChangedSincePreview.into());
+        }
+        self.commit_import(plan).await
+    }
+
+    async fn commit_import(&self, plan: ImportPlan) -> Result<InvitationReport> {
+        let ImportPlan { trials, mut report, .. } = plan;
+        for (invitee, _) in trials {
+            let staged = self.commit_invitation(&invitee, EarlierGroups::Replace).await?;
+            report.add(&staged.invitation, &staged.earlier_groups);
+        }
+        Ok(report)
+    }
+
+    /// Returns what [`Self::import`] would do, and changes nothing.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::import`].
+    pub async fn preview_import(&self, csv: &str, groups: &[GroupName], language: Language) -> Result<ImportPreview> {
+        let ImportPlan { trials, mut report, digest } = self.try_import(csv, groups, language).await?;
+        let mut people = Vec::new();
+        for (invitee, Staged { invitation, earlier_groups, is_new, .. }) in trials {
+            report.add(&invitation, &earlier_groups);
+            let has_chosen_user_name = invitee.user_name.is_some();
+            let is_external = self.is_external(&invitee.address);
+            people.push(PlannedInvitation { invitation, is_new, has_chosen_user_name, is_external });
+        }
+        Ok(ImportPreview { people, report, digest })
+    }
+
+    fn is_external(&self, address: &EmailAddress) -> bool {
+        let settings = &self.backend.settings;
+        let mailbox = address.without_subaddress();
+        let mut domains = settings.sign_up.domains().chain(&settings.domains).peekable();
+        domains.peek().is_some() && !domains.any(|domain| domain.matches(&mailbox))
+    }
+
+    /// Checks a file, and changes nothing.
+    async fn try_import(&self, csv: &str, groups: &[GroupName], language: Language) -> Result<ImportPlan> {
+        self.operator.require(SupportAccounts)?;
+        let InviteeFile { rows, skipped, ignored_columns } =
+            InviteeFile::read(csv, groups, language).map_err(InvitationRefusal::from)?;
+        let mut report = InvitationReport { skipped, ignored_columns, ..InvitationReport::default() };
+        let mut problems = Vec::new();
+        let mut trials = Vec::new();
+        let mut first_places = BTreeMap::<String, String>::new();
+        let mut emails_per_mailbox = BTreeMap::<String, u32>::new();
+        for (place, invitee) in rows {
+            self.require_for(&invitee)?;
+            let Invitee { address, user_name, .. } = &invitee;
+            let keys = [Some(address.normalized()), user_name.as_ref().map(ToString::to_string)];
+            if let Some((value, first)) = keys.iter().flatten().find_map(|key| first_places.get_key_value(key)) {
+                let reason = t!("import-listed-before", value = value.as_str(), place = first.as_str());
+                problems.push(FileProblem::new(&place, reason));
+                continue;
+            }
+            first_places.extend(keys.into_iter().flatten().map(|key| (key, place.clone())));
+            // A trial, whose transaction is dropped.
+            match self.stage_invitation(&mut self.backend.begin(), &invitee, EarlierGroups::Replace).await {
+                Ok(staged) if staged.is_repetition => report.already_invited += 1,
+                Ok(staged) => {
+                    let planned = emails_per_mailbox.entry(address.without_subaddress()).or_default();
+                    if let Some(until) = self.emails.next_mass_email_at(address, *planned).await? {
+                        problems.push(FileProblem::new(&place, EmailRefusal::TooManyEmails { until }.message()));
+                    }
+                    *planned += 1;
+                    trials.push((invitee, staged));
+                }
+                Err(AdminError::Refused(InvitationRefusal::Request(RequestRefusal::Shared(
+                    Refusal::AddressTaken | Refusal::AccountDisabled,
+                )))) => {
+                    report.have_account += 1;
+                    report.skipped.push(FileProblem::new(&address.to_string(), t!("import-skipped-has-account")));
+                }
+                Err(AdminError::Refused(refusal)) => problems.push(FileProblem::new(&place, refusal.message())),
+                Err(error) => return Err(error),
+            }
+        }
+        if !problems.is_empty() {
+            return Err(InvitationRefusal::from(problems).into());
+        }
+        let existing = Arc::clone(self.registry.refresh().await?.groups());
+        let named = trials.iter().flat_map(|(invitee, _)| &invitee.groups);
+        let new_groups: BTreeSet<&GroupName> = named.filter(|name| existing.find(name).is_none()).collect();
+        if existing.count() + new_groups.len() > MAX_GROUPS {
+            return Err(GroupRefusal::TooMany.into());
+        }
+        let digest = import_digest(&trials, &existing);
+        Ok(ImportPlan { trials, report, digest })
+    }
+}
+
+/// Leaves out what differs from one trial to the next: the expiry, and the user names that Postern chooses.
+fn import_digest(trials: &[(Invitee, Staged)], groups: &Groups) -> String {
+    let rows = trials.iter().map(|(invitee, Staged { invitation, earlier_groups, is_new, .. })| {
+        let user_name = invitee.user_name.as_ref().map(ToString::to_string);
+        let address = invitee.address.normalized();
+        json!([address, user_name, invitation.display_name, invitation.groups, earlier_groups, is_new])
+    });
+    let names = trials.iter().flat_map(|(invitee, _)| invitee.groups.iter().cloned());
+    plan_digest(&serde_json::Value::Array(rows.collect()), names, groups)
+}

@@ -1,0 +1,238 @@
+//! Reads the people to invite from forms, JSON and CSV files, including the exports of Google Workspace and Microsoft
+//! Entra.
+
+use std::collections::BTreeSet;
+
+use postern_core::model::{EmailAddress, GroupName, Language, MAX_MEMBERSHIPS};
+use postern_identity::import::{Csv, Field, FileProblem, Row, column_key, non_blank, quoted};
+use postern_identity::users::{Invitee, checked_display_name};
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use crate::error::RequestRefusal;
+
+/// Beside one of the other names, `address` is a postal address.
+const ADDRESS: Field = &["email", "emailaddress", "mail", "address"];
+
+const NAME: Field = &["displayname", "name"];
+
+const FIRST_NAME: Field = &["firstname", "givenname"];
+
+const LAST_NAME: Field = &["lastname", "surname"];
+
+const USER_NAME: Field = &["username"];
+
+const GROUPS: Field = &["groups", "group"];
+
+const LANGUAGE: Field = &["language"];
+
+const STATUS: Field = &["accountenabled", "status"];
+
+const SUSPENDED: Field = &["suspended", "disabled"];
+
+const FIELDS: [Field; 9] = [ADDRESS, NAME, FIRST_NAME, LAST_NAME, USER_NAME, GROUPS, LANGUAGE, STATUS, SUSPENDED];
+
+/// A person to invite.
+#[derive(Clone, Debug, Deserialize, ToSchema)]
+#[schema(as = Invitee)]
+pub struct InviteeFields {
+    /// The email address.
+    #[schema(format = "email", example = "ada@example.org")]
+    pub address: String,
+    /// The name of the person, up to 64 characters.
+    #[schema(example = "Ada Lovelace")]
+    pub name: Option<String>,
+    /// The user name, up to 20 characters. Needs `accounts:manage`.
+    #[schema(example = "ada")]
+    pub username: Option<String>,
+    /// The groups of the new account, separated by commas or semicolons. Those that do not exist are created.
+    #[schema(example = "staff, finance")]
+    pub groups: Option<String>,
+    /// The language of the email.
+    #[schema(example = "en")]
+    pub language: Option<String>,
+}
+
+impl InviteeFields {
+    /// Adds `groups`. `default_language` is for a new account.
+    ///
+    /// # Errors
+    ///
+    /// Fails for the first invalid field.
+    pub fn parse(&self, groups: &[GroupName], default_language: Language) -> Result<Invitee, RequestRefusal> {
+        let invalid = RequestRefusal::invalid;
+        let name = self.name.as_deref().unwrap_or_default();
+        let user_name = non_blank(self.username.as_ref()).map(str::parse).transpose();
+        let language = non_blank(self.language.as_ref()).map(str::parse).transpose();
+        Ok(Invitee {
+            address: self.address.parse().map_err(|_| invalid("address"))?,
+            display_name: checked_display_name(name).map_err(|_| invalid("name"))?,
+            user_name: user_name.map_err(|_| invalid("username"))?,
+            groups: parse_groups(self.groups.as_deref().unwrap_or_default(), groups)?,
+            language: language.map_err(|_| invalid("language"))?,
+            default_language,
+        })
+    }
+}
+
+/// Parses a list of groups that is separated by commas or semicolons, and adds `others`. The result is sorted. A space
+/// separates nothing, so that `Former Admins` never gives `admins`.
+///
+/// # Errors
+///
+/// Fails for an invalid name, or for more than 32 groups.
+pub fn parse_groups(text: &str, others: &[GroupName]) -> Result<Vec<GroupName>, RequestRefusal> {
+    let mut groups: BTreeSet<GroupName> = others.iter().cloned().collect();
+    for name in text.split([',', ';']).map(str::trim).filter(|name| !name.is_empty()) {
+        groups.insert(name.parse().map_err(|_| RequestRefusal::InvalidGroup(quoted(name)))?);
+    }
+    if groups.len() > MAX_MEMBERSHIPS {
+        return Err(RequestRefusal::invalid("groups"));
+    }
+    Ok(groups.into_iter().collect())
+}
+
+/// The contents of a CSV file with people.
+#[derive(Debug)]
+pub(super) struct InviteeFile {
+    /// The people to invite, each with the name of its line.
+    pub rows: Vec<(String, Invitee)>,
+    /// The people whom the file marks as inactive, or as having no mailbox.
+    pub skipped: Vec<FileProblem>,
+    pub ignored_columns: Vec<String>,
+}
+
+enum Person {
+    Active(Invitee),
+    Inactive { address: String },
+    WithoutMailbox,
+}
+
+impl InviteeFile {
+    /// Reads a file. Without a header, it is a list of addresses. `groups` are added to those of each row, and
+    /// `language` is the default. Fails with the problems of all rows.
+    pub fn read(text: &str, groups: &[GroupName], language: Language) -> Result<Self, Vec<FileProblem>> {
+        let mut csv = Csv::parse(text).map_err(|problem| vec![problem])?;
+        let no_address_column = || vec![FileProblem::new("", t!("import-no-address-column"))];
+        let header = match csv.take_header(&FIELDS) {
+            Some(header) => header,
+            None if csv.first_row().iter().skip(1).all(|cell| cell.is_empty()) => vec!["address".to_owned()],
+            None => return Err(no_address_column()),
+        };
+        let table = csv.into_table(&header, &FIELDS).map_err(|problem| vec![problem])?;
+        if !table.has(ADDRESS) {
+            return Err(no_address_column());
+        }
+        // Entra also lists accounts without a mailbox. A user principal name looks like an address, but need not be
+        // one.
+        let is_from_entra = header.iter().any(|name| column_key(name) == "userprincipalname");
+        let people = table.convert(|row| match row.get(ADDRESS) {
+            None if is_from_entra => Ok(Person::WithoutMailbox),
+            Some(address) if !is_active(row)? => Ok(Person::Inactive { address: address.to_owned() }),
+            _ => read_invitee(row, groups, language).map(Person::Active),
+        })?;
+        let mut file = Self { rows: Vec::new(), skipped: Vec::new(), ignored_columns: table.ignored_columns() };
+        for (line, person) in people {
+            match person {
+                Person::Active(invitee) => file.rows.push((line, invitee)),
+                Person::Inactive { address } => {
+                    file.skipped.push(FileProblem::new(&address, t!("import-skipped-inactive")));
+                }
+                Person::WithoutMailbox => file.skipped.push(FileProblem::new(&line, t!("import-skipped-no-address"))),
+            }
+        }
+        Ok(file)
+    }
+}
+
+/// Reads `suspended`, Google's `Status` or Entra's `accountEnabled`. An unknown value may mean a leaver, so it is
+/// refused.
+fn is_active(row: &Row<'_>) -> Result<bool, String> {
+    if let Some(value) = row.get(SUSPENDED)
+        && value.to_lowercase().parse::<bool>().map_err(|_| t!("import-unknown-status", value = quoted(value)))?
+    {
+        return Ok(false);
+    }
+    let Some(status) = row.get(STATUS) else { return Ok(true) };
+    match status.to_lowercase().as_str() {
+        "active" | "enabled" | "true" => Ok(true),
+        "suspended" | "archived" | "disabled" | "inactive" | "false" => Ok(false),
+        _ => Err(t!("import-unknown-status", value = quoted(status))),
+    }
+}
+
+fn read_invitee(row: &Row<'_>, groups: &[GroupName], language: Language) -> Result<Invitee, String> {
+    let address = row.get(ADDRESS).ok_or_else(|| t!("import-no-address"))?;
+    if address.parse::<EmailAddress>().is_err() {
+        return Err(t!("import-invalid-address", value = quoted(address)));
+    }
+    let cell = |field| row.get(field).map(str::to_owned);
+    let name_parts: Vec<&str> = row.get(FIRST_NAME).into_iter().chain(row.get(LAST_NAME)).collect();
+    let fields = InviteeFields {
+        address: address.to_owned(),
+        name: cell(NAME).or_else(|| Some(name_parts.join(" "))),
+        username: cell(USER_NAME),
+        groups: cell(GROUPS),
+        language: cell(LANGUAGE),
+    };
+    fields.parse(groups, language).map_err(|refusal| refusal.message())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn read(text: &str) -> Result<InviteeFile, Vec<FileProblem>> {
+        InviteeFile::read(text, &[], Language::English)
+    }
+
+    #[test]
+    fn name_with_a_space_is_never_split_into_groups() {
+        for list in ["staff,admins", "staff, admins, Staff", "staff;admins;"] {
+            let groups = parse_groups(list, &[]).expect(list);
+            assert_eq!(groups.iter().map(GroupName::as_str).collect::<Vec<_>>(), ["admins", "staff"]);
+        }
+        for list in ["former admins", "former admins, staff", "staff; former admins"] {
+            assert_eq!(
+                parse_groups(list, &[]),
+                Err(RequestRefusal::InvalidGroup("former admins".to_owned())),
+                "{list}"
+            );
+        }
+    }
+
+    #[test]
+    fn user_principal_name_is_never_taken_for_an_address() {
+        let file = read("userPrincipalName,mail\nprinter@example.org,").expect("a file");
+        assert_eq!(file.rows, []);
+        assert_eq!(file.skipped, [FileProblem::new("Line 2", t!("import-skipped-no-address"))]);
+        let problems = read("userPrincipalName,displayName\nada@example.org,Ada").expect_err("no address");
+        assert_eq!(problems, [FileProblem::new("", t!("import-no-address-column"))]);
+    }
+
+    #[test]
+    fn file_with_only_unknown_columns_is_rejected_for_its_header() {
+        let problems = read("Nom;Courriel\nAda;ada@example.org").expect_err("no address");
+        assert_eq!(problems, [FileProblem::new("", t!("import-no-address-column"))]);
+    }
+
+    #[test]
+    fn invalid_address_is_quoted() {
+        let problems = read("email,name\nada@,Ada\n,Bruno").expect_err("two bad rows");
+        let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();
+        assert_eq!(problems, ["Line 2: “ada@” is not a valid email address.", "Line 3: The email address is missing."]);
+    }
+
+    #[test]
+    fn suspended_people_are_skipped() {
+        let file = read("email,Suspended\nada@example.org,FALSE\nbruno@example.org,TRUE").expect("a file");
+        assert_eq!(file.rows.len(), 1);
+        assert_eq!(file.skipped, [FileProblem::new("bruno@example.org", t!("import-skipped-inactive"))]);
+    }
+
+    #[test]
+    fn unknown_status_is_rejected() {
+        let problems = read("email,status\nada@example.org,Left").expect_err("an unknown status");
+        assert!(problems[0].reason.contains("Left"), "{problems:?}");
+    }
+}

@@ -1,0 +1,365 @@
+//! Sends and revokes invitations. An invitation creates the account.
+
+use std::sync::Arc;
+
+use postern_core::engine::{Paged, Transaction};
+use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
+use postern_core::model::{
+    Account, EmailAddress, FactorRecord, GroupId, GroupName, MAX_MEMBERSHIPS, PendingInvitation, Refusal, User, UserId,
+    UserName,
+};
+use postern_core::rules::limits;
+use postern_identity::applications::{Groups, Registry};
+use postern_identity::audit::Action;
+use postern_identity::backend::Backend;
+use postern_identity::email::{self, EmailQueue};
+use postern_identity::i18n;
+use postern_identity::users::records::InvitationTicket;
+use postern_identity::users::{
+    AccountFilter, AccountOrder, INVITATION, Invitee, People, UserEdit, UserRepository, Users, address_factor,
+    address_of, inviter_address, stage_queued_email, tables, user_names,
+};
+
+use super::error::{InvitationRefusal, Result};
+use super::views::Invitation;
+use crate::administration::Administration;
+use crate::email::EmailService;
+use crate::error::{AdminError, RequestRefusal};
+use crate::groups::{GroupRefusal, GroupService};
+use crate::operator::Operator;
+use crate::targets::{AccountRef, Targets, account_mut};
+
+/// The number of invitations on a page.
+const PAGE_SIZE: usize = 200;
+
+/// An invitation that is part of a transaction.
+pub(super) struct Staged {
+    pub invitation: Invitation,
+    /// The groups that the account had before.
+    pub earlier_groups: Vec<GroupName>,
+    /// Whether the person had a valid invitation that gives the same.
+    pub is_repetition: bool,
+    /// Whether the invitation creates the account.
+    pub is_new: bool,
+}
+
+/// What an invitation does to the groups of somebody who was invited before.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum EarlierGroups {
+    /// For a file, which says everything about a person, and whose report names the groups that were removed.
+    Replace,
+    KeepUnlessGiven,
+}
+
+/// Invites people, one at a time or from a file.
+#[derive(Clone)]
+pub struct InvitationService {
+    pub(super) operator: Operator,
+    targets: Targets,
+    pub(super) groups: GroupService,
+    email_service: EmailService,
+    pub(super) backend: Arc<Backend>,
+    users: Users,
+    repository: UserRepository,
+    people: People,
+    pub(super) emails: EmailQueue,
+    pub(super) registry: Registry,
+}
+
+impl Administration {
+    /// Returns the use cases for invitations.
+    pub fn invitations(&self) -> InvitationService {
+        InvitationService {
+            operator: self.operator().clone(),
+            targets: self.targets(),
+            groups: self.groups(),
+            email_service: self.email(),
+            backend: self.dependencies.backend.clone(),
+            users: self.dependencies.users.clone(),
+            repository: self.dependencies.repository.clone(),
+            people: self.dependencies.people.clone(),
+            emails: self.dependencies.emails.clone(),
+            registry: self.dependencies.registry.clone(),
+        }
+    }
+}
+
+impl InvitationService {
+    /// Creates an invited account and emails its invitation, which admits the person even if sign-up is closed. Somebody
+    /// who was invited before gets a new one, and keeps their names and language unless `invitee` has others. Their
+    /// groups are replaced if `invitee` has any. Groups that do not exist are created, and the result names them.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the address or the user name is in use or reserved. Giving a user name or groups, and changing an
+    /// administrator's invitation, need `accounts:manage`.
+    pub async fn invite(&self, invitee: Invitee) -> Result<Invitation> {
+        self.require_for(&invitee)?;
+        Ok(self.commit_invitation(&invitee, EarlierGroups::KeepUnlessGiven).await?.invitation)
+    }
+
+    /// Sends an invitation again with a new link, even an expired one, and extends it. Nothing else changes, not even
+    /// who vouches for it. The extension ends with the operator's role.
+    ///
+    /// # Errors
+    ///
+    /// `NotFound` if the address has none, or it was accepted or revoked, and `TooManyEmails`.
+    pub async fn resend(&self, address: &EmailAddress) -> Result<Invitation> {
+        self.operator.require(SupportAccounts)?;
+
+        let mut tx = self.backend.begin();
+        loop {
+            let resent_by = self.operator.issue(&mut tx).await?;
+            let (mut edit, invitation) = self.edit_invitation(&mut tx, address).await?;
+            let catalog = self.registry.current().await?;
+            let invitation = PendingInvitation { resent_by, ..invitation };
+            let sent = self.send_invitation(&mut tx, &mut edit, invitation, catalog.groups()).await?;
+            if !tx.is_retry() {
+                self.email_service.count_email_to(address).await?;
+            }
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(sent);
+            }
+        }
+    }
+
+    /// Revokes an invitation. The account stays, without its groups, and cannot sign in until it is invited again.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::resend`]. Revoking an administrator's invitation needs `accounts:manage`.
+    pub async fn revoke(&self, address: &EmailAddress) -> Result<()> {
+        self.operator.require(SupportAccounts)?;
+
+        let mut tx = self.backend.begin();
+        loop {
+            self.operator.authorise_again(&mut tx).await?;
+            let (mut edit, _) = self.edit_invitation(&mut tx, address).await?;
+            if has_administrators_grants(&edit.user) && !self.operator.has(ManageAccounts) {
+                return Err(self.operator.refuse(InvitationRefusal::FromAdministrator, ManageAccounts.scope()).into());
+            }
+            self.users.revoke_invitation(&mut tx, &mut edit).await?;
+            self.targets
+                .save(&mut tx, edit, self.operator.event(Action::InvitationRevoked).address(address).into())
+                .await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Returns a page of the invitations that were neither accepted nor revoked, sorted by address.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read accounts.
+    pub async fn list(&self, cursor: Option<String>) -> Result<Paged<Invitation>> {
+        self.operator.require(ReadAccounts)?;
+        let filter = AccountFilter { has_invitation: true, ..AccountFilter::default() };
+        let page = self
+            .people
+            .page(&filter, AccountOrder::Address.into(), self.targets.open_cursor(cursor)?, PAGE_SIZE)
+            .await?;
+        let accounts = self.repository.load_accounts(&page.ids).await?;
+        let catalog = self.registry.refresh().await?;
+        let now = self.backend.now();
+        let items = accounts.iter().filter_map(|found| Invitation::of(&found.user, catalog.groups(), now)).collect();
+        Ok(Paged { items, next: page.next })
+    }
+
+    pub(super) fn require_for(&self, invitee: &Invitee) -> Result<(), RequestRefusal> {
+        self.operator.require(SupportAccounts)?;
+        if invitee.needs_administrator() { self.operator.require(ManageAccounts) } else { Ok(()) }
+    }
+
+    pub(super) async fn commit_invitation(&self, invitee: &Invitee, earlier_groups: EarlierGroups) -> Result<Staged> {
+        let mut tx = self.backend.begin();
+        loop {
+            let staged = self.stage_invitation(&mut tx, invitee, earlier_groups).await?;
+            if !tx.is_retry() {
+                self.email_service.count_email_to(&invitee.address).await?;
+            }
+            if tx.commit().await?.is_done() {
+                return Ok(staged);
+            }
+        }
+    }
+
+    pub(super) async fn stage_invitation(
+        &self,
+        tx: &mut Transaction<'_>,
+        invitee: &Invitee,
+        earlier_groups: EarlierGroups,
+    ) -> Result<Staged> {
+        let issuer = self.operator.issue(tx).await?;
+        let invited = self.edit_invited(tx, &invitee.address).await?;
+        let is_new = invited.is_none();
+        let mut edit = match invited {
+            Some(edit) => edit,
+            None => self.create_invited(tx, invitee).await?,
+        };
+        let groups = self.groups.stage_groups(tx, &invitee.groups).await?;
+        let account = account_mut(&mut edit.user)?;
+        account.groups.retain(|id| groups.all.name(*id).is_some());
+        let earlier = account.clone();
+        let is_from_administrator = self.operator.has(ManageAccounts);
+        let invitation = if is_from_administrator || !has_administrators_grants(&edit.user) {
+            if earlier_groups == EarlierGroups::Replace || !groups.ids.is_empty() {
+                replace_groups(account_mut(&mut edit.user)?, &groups.ids)?;
+            }
+            self.apply_invitee(tx, &mut edit, invitee).await?;
+            PendingInvitation {
+                expires_at: tx.now,
+                is_revoked: false,
+                is_from_administrator,
+                issuer,
+                resent_by: None,
+                link_nonce: None,
+                is_rejected: false,
+                is_unsent: false,
+            }
+        } else {
+            // The help desk can only send an administrator's invitation again.
+            let changes_name = invitee.display_name.is_some() && invitee.display_name != earlier.display_name;
+            let Some(invitation) = earlier.invitation.filter(|it| !it.is_revoked && !changes_name) else {
+                return Err(self.operator.refuse(InvitationRefusal::FromAdministrator, ManageAccounts.scope()).into());
+            };
+            PendingInvitation { resent_by: issuer, ..invitation }
+        };
+        let had_the_same =
+            |it: PendingInvitation| it.is_open(tx.now) && it.is_from_administrator == invitation.is_from_administrator;
+        let is_repetition =
+            earlier.invitation.is_some_and(had_the_same) && gives_the_same(&earlier, account_mut(&mut edit.user)?);
+        let sent = self.send_invitation(tx, &mut edit, invitation, &groups.all).await?;
+        let invitation = Invitation { created_groups: groups.created, ..sent };
+        self.users.save(tx, edit).await?;
+        Ok(Staged { invitation, earlier_groups: groups.all.names(&earlier.groups), is_repetition, is_new })
+    }
+
+    /// Gives an invited account the names and the language of `invitee`.
+    async fn apply_invitee(&self, tx: &mut Transaction<'_>, edit: &mut UserEdit<'_>, invitee: &Invitee) -> Result<()> {
+        let account = account_mut(&mut edit.user)?;
+        let changes_name = invitee.display_name.is_some() && invitee.display_name != account.display_name;
+        if changes_name && account.has_name_from_directory() {
+            return Err(InvitationRefusal::NameFromDirectory.into());
+        }
+        account.display_name = invitee.display_name.clone().or(account.display_name.take());
+        account.language = invitee.language.unwrap_or(account.language);
+        let is_newly_vouched_for = self.operator.has(ManageAccounts)
+            && account.directory.is_none()
+            && account.invitation.is_some_and(|earlier| !earlier.is_from_administrator);
+        if invitee.user_name.is_some() || is_newly_vouched_for {
+            account.user_name = self.user_name_for(tx, edit.id, invitee).await?;
+        }
+        Ok(())
+    }
+
+    async fn create_invited(&self, tx: &mut Transaction<'_>, invitee: &Invitee) -> Result<UserEdit<'_>> {
+        let id = self.backend.entropy.id();
+        let user_name = self.user_name_for(tx, id, invitee).await?;
+        let mut edit = self.users.create(tx, id);
+        edit.user.account = Some(Account::new(user_name, invitee.default_language, tx.now));
+        let email = address_factor(&invitee.address, self.backend.entropy.id(), tx.now);
+        // Nobody has shown yet that they can read this mailbox.
+        edit.user.factors.push(FactorRecord { last_used_at: None, ..email });
+        Ok(edit)
+    }
+
+    async fn user_name_for(&self, tx: &mut Transaction<'_>, id: UserId, invitee: &Invitee) -> Result<UserName> {
+        match &invitee.user_name {
+            Some(name) if user_names::is_available(&self.backend, tx, name, id).await? => Ok(name.clone()),
+            Some(_) => Err(InvitationRefusal::UserNameTaken.into()),
+            None => {
+                Ok(user_names::generate(&self.backend, tx, id, &invitee.address, self.operator.has(ManageAccounts))
+                    .await?)
+            }
+        }
+    }
+
+    /// Begins a change to the invited account that has an address. Returns `None` if no account has it.
+    async fn edit_invited(&self, tx: &mut Transaction<'_>, address: &EmailAddress) -> Result<Option<UserEdit<'_>>> {
+        let Some(found) = self.repository.find_by_address(address, tx.now).await? else { return Ok(None) };
+        let Some(mut edit) = self.users.edit(tx, found.id).await? else { return Ok(None) };
+        if !edit.user.is_invited() {
+            return Err(Refusal::AddressTaken.into());
+        }
+        if edit.user.is_disabled() {
+            return Err(Refusal::AccountDisabled.into());
+        }
+        self.operator.check_target(&edit.user)?;
+        self.users.end_withdrawn_invitation(tx, &mut edit).await?;
+        Ok(Some(edit))
+    }
+
+    /// Like [`Self::edit_invited`], for an invitation that was not revoked.
+    async fn edit_invitation(
+        &self,
+        tx: &mut Transaction<'_>,
+        address: &EmailAddress,
+    ) -> Result<(UserEdit<'_>, PendingInvitation)> {
+        let edit = match self.edit_invited(tx, address).await {
+            Err(AdminError::Refused(InvitationRefusal::Request(RequestRefusal::Shared(Refusal::AddressTaken)))) => None,
+            edit => edit?,
+        };
+        let invitation = edit.as_ref().and_then(|edit| edit.user.invitation().copied()).filter(|it| !it.is_revoked);
+        Ok(edit.zip(invitation).ok_or(InvitationRefusal::NotFound)?)
+    }
+
+    /// Gives an account an invitation that lasts from now on, with its email and its audit event. The links in earlier
+    /// emails become void.
+    pub(crate) async fn send_invitation(
+        &self,
+        tx: &mut Transaction<'_>,
+        edit: &mut UserEdit<'_>,
+        invitation: PendingInvitation,
+        groups: &Groups,
+    ) -> Result<Invitation, AdminError<RequestRefusal>> {
+        let now = tx.now;
+        let expires_at = now + limits::INVITATION_LIFETIME;
+        let address = address_of(&edit.user)?.ok_or(RequestRefusal::NoAccount)?;
+        let inviter = inviter_address(tx, invitation).await?;
+        let ticket = InvitationTicket { user: edit.id, nonce: self.backend.entropy.id() };
+        let link = self.backend.seal_link(INVITATION, &tables::invitation_ticket(), &ticket)?;
+        let account = account_mut(&mut edit.user)?;
+        let link_nonce = Some(ticket.nonce);
+        account.invitation =
+            Some(PendingInvitation { expires_at, link_nonce, is_rejected: false, is_unsent: false, ..invitation });
+        let mut event = self.operator.event(Action::InvitationSent).address(&address);
+        let names: Vec<String> = groups.names(&account.groups).into_iter().map(String::from).collect();
+        event.detail = (!names.is_empty()).then(|| names.join(" "));
+        let render = || email::invitation(self.emails.sender(), address, inviter.as_deref(), link, now);
+        let email = i18n::with_language(account.language, render);
+        stage_queued_email(tx, edit.id, &email)?;
+        self.emails.stage(tx, email)?;
+        tx.put(&tables::last_invitation(), &expires_at, Some(expires_at))?;
+        edit.effects.audit.push(event.about(edit.id, &edit.user));
+        Ok(Invitation::of(&edit.user, groups, now).ok_or(RequestRefusal::NoAccount)?)
+    }
+
+    /// Sends a new invitation to somebody who has never signed in, also after the last one was revoked.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::invite`], or if the account is not found.
+    pub async fn invite_again(&self, account: AccountRef<'_>) -> Result<Invitation> {
+        let mut user = self.targets.find_target(SupportAccounts, account).await?.user;
+        let address = address_of(&user)?.ok_or(RequestRefusal::NoAccount)?;
+        self.invite(Invitee::new(address, account_mut(&mut user)?.language)).await
+    }
+}
+
+fn replace_groups(account: &mut Account, groups: &[GroupId]) -> Result<(), GroupRefusal> {
+    account.replace_operator_groups(groups);
+    if account.groups.len() > MAX_MEMBERSHIPS { Err(GroupRefusal::TooManyMemberships) } else { Ok(()) }
+}
+
+/// Returns whether an invited account has something that only an administrator can give.
+pub(crate) fn has_administrators_grants(user: &User) -> bool {
+    user.invitation().is_some_and(|invitation| invitation.is_from_administrator)
+        || user.account.as_ref().is_some_and(|account| !account.groups.is_empty())
+}
+
+fn gives_the_same(a: &Account, b: &Account) -> bool {
+    a.user_name == b.user_name && a.display_name == b.display_name && a.groups == b.groups && a.language == b.language
+}

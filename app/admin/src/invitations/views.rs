@@ -1,0 +1,133 @@
+//! What the use cases for invitations return. Times are RFC 3339.
+
+use std::collections::BTreeMap;
+
+use postern_core::model::{DisplayAddress, GroupName, Timestamp, User};
+use postern_identity::applications::Groups;
+use postern_identity::import::FileProblem;
+use postern_identity::users::address_of;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::import_report::{describe_omissions, first_entries};
+use crate::views::AddressMembers;
+
+/// The invitation of an account that has not signed in yet.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Invitation {
+    #[serde(flatten)]
+    #[schema(value_type = AddressMembers, inline)]
+    pub address: DisplayAddress,
+    /// The name of the person.
+    pub display_name: Option<String>,
+    /// The user name of the account.
+    pub user_name: String,
+    /// The groups that the account starts with.
+    #[schema(value_type = Vec<String>)]
+    pub groups: Vec<GroupName>,
+    /// Those of the groups that sending the invitation has created.
+    #[schema(value_type = Vec<String>)]
+    pub created_groups: Vec<GroupName>,
+    /// When the invitation expires.
+    pub until: String,
+    /// Whether it has expired.
+    pub expired: bool,
+    /// False for a joiner from the directory who has not been emailed yet. Such an invitation admits nobody, and its
+    /// `until` is when the account was created.
+    pub sent: bool,
+}
+
+impl Invitation {
+    /// Returns `None` unless the user is an account with an invitation that was not revoked.
+    pub fn of(user: &User, groups: &Groups, now: Timestamp) -> Option<Self> {
+        let account = user.account.as_ref()?;
+        let invitation = account.invitation.filter(|invitation| !invitation.is_revoked)?;
+        let sent = !account.has_unsent_invitation();
+        Some(Self {
+            address: (&address_of(user).ok()??).into(),
+            display_name: account.display_name.clone(),
+            user_name: account.user_name.to_string(),
+            groups: groups.names(&account.groups),
+            created_groups: Vec::new(),
+            until: invitation.expires_at.rfc3339(),
+            expired: sent && invitation.expires_at <= now,
+            sent,
+        })
+    }
+}
+
+/// What an import of invitations did.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct InvitationReport {
+    /// The number of emails that were sent.
+    pub invited: usize,
+    /// The number of people who had this invitation already.
+    pub already_invited: usize,
+    /// The number of people who have an account, which is left as it is.
+    pub have_account: usize,
+    /// The people who were skipped: those with an account, and those whom the file marks as inactive or as having no
+    /// mailbox.
+    pub skipped: Vec<FileProblem>,
+    /// The groups that were given, each with the number of its invitations.
+    #[schema(example = json!({ "staff": 40 }))]
+    pub groups: BTreeMap<String, usize>,
+    /// The groups that were taken from earlier invitations, each with the number of these.
+    #[schema(example = json!({}))]
+    pub removed_groups: BTreeMap<String, usize>,
+    /// The groups that did not exist, and were created.
+    pub created_groups: Vec<String>,
+    /// The columns of the file that were not read.
+    pub ignored_columns: Vec<String>,
+}
+
+impl InvitationReport {
+    /// Counts an invitation that was sent. `earlier_groups` are those of the invitation that it has replaced.
+    pub(super) fn add(&mut self, invitation: &Invitation, earlier_groups: &[GroupName]) {
+        self.invited += 1;
+        for group in &invitation.created_groups {
+            // In a preview, each invitation with a new group would create it.
+            if !self.created_groups.iter().any(|known| known.eq_ignore_ascii_case(group.as_str())) {
+                self.created_groups.push(group.to_string());
+            }
+        }
+        for group in &invitation.groups {
+            *self.groups.entry(group.to_string()).or_default() += 1;
+        }
+        for group in earlier_groups.iter().filter(|group| !invitation.groups.contains(group)) {
+            *self.removed_groups.entry(group.to_string()).or_default() += 1;
+        }
+    }
+
+    /// Returns a summary in the current language: a line with the numbers, then the groups, the ignored columns and a
+    /// line for each skipped person. Each list is cut after `max_listed` entries.
+    pub fn describe(&self, max_listed: usize) -> String {
+        let Self { invited, already_invited, have_account, skipped, groups, removed_groups, .. } = self;
+        let list = |groups: &BTreeMap<String, usize>| {
+            first_entries(groups.iter().map(|(group, count)| format!("{group} ({count})")), max_listed).join(", ")
+        };
+        let inactive = skipped.len() - have_account;
+        let mut numbers = vec![t!("admin-invitation-report", count = invited)];
+        if *already_invited > 0 {
+            numbers.push(t!("admin-invitation-report", "already-invited", count = already_invited));
+        }
+        if *have_account > 0 {
+            numbers.push(t!("admin-invitation-report", "have-account", count = have_account));
+        }
+        if inactive > 0 {
+            numbers.push(t!("admin-invitation-report", "inactive", count = inactive));
+        }
+        let mut lines = vec![numbers.join(" ")];
+        if !groups.is_empty() {
+            lines.push(t!("import-groups-given", groups = list(groups)));
+        }
+        if !self.created_groups.is_empty() {
+            let names = first_entries(self.created_groups.iter().cloned(), max_listed);
+            lines.push(t!("import-groups-created", groups = names.join(", ")));
+        }
+        if !removed_groups.is_empty() {
+            lines.push(t!("import-groups-removed", groups = list(removed_groups)));
+        }
+        lines.extend(describe_omissions(&self.ignored_columns, skipped, max_listed));
+        lines.join("\n")
+    }
+}

@@ -1,0 +1,146 @@
+//! Administration. The console (`/admin`), the API (`/api/v1/admin`) and the command line call the same use cases.
+//!
+//! Each area is a folder with its service and, where it has any, its refusals, problem types and routes. Services come
+//! from an [`Administration`], which is bound to one [`Operator`]. Routes get that only from the [`Authorizer`].
+//!
+//! May use `postern-core`, `postern-identity`, `postern-web`, `postern-sso` and `postern-directory`.
+//!
+//! | folder | service | contents |
+//! |---|---|---|
+//! | `access` | [`Authorizer`] | authenticating sessions and admin tokens |
+//! | `accounts` | [`AccountService`] | changes to accounts |
+//! | `api_tokens` | [`ApiTokenService`] | admin tokens |
+//! | `applications` | [`ApplicationService`] | applications |
+//! | `audit` | [`AuditService`] | the audit log |
+//! | `diagnosis` | [`DiagnosisService`] | diagnosing sign-ins |
+//! | `directory` | [`DirectoryService`] | the directory |
+//! | `email` | [`EmailService`] | test emails and reminders |
+//! | `groups` | [`GroupService`] | groups |
+//! | `hardware_tokens` | [`HardwareTokenService`] | hardware tokens |
+//! | `inspection` | [`InspectionService`] | listing and showing accounts |
+//! | `invitations` | [`InvitationService`] | invitations |
+//! | `overview` | [`OverviewService`] | the overview |
+//! | `people` | [`PeopleService`] | the list of people |
+//! | `status_api` | [`LogFilters`] | the status routes, which take a password and no role |
+//! | [`upkeep`] | [`Upkeep`](upkeep::Upkeep) | background work on accounts: follow-ups, summarised failures, unused accounts |
+//!
+//! The areas share `operator`, which checks permissions, `targets`, which finds and saves accounts, and `error`.
+
+#[macro_use]
+extern crate postern_identity;
+
+mod access;
+mod accounts;
+mod administration;
+mod api;
+mod api_tokens;
+mod applications;
+mod audit;
+mod diagnosis;
+mod digest;
+mod directory;
+mod email;
+mod error;
+mod groups;
+mod hardware_tokens;
+mod import_report;
+mod inspection;
+mod invitations;
+mod operation;
+mod operator;
+mod overview;
+mod people;
+mod problems;
+mod refusal;
+mod spreadsheet;
+pub mod status_api;
+mod targets;
+pub mod upkeep;
+mod views;
+
+use std::sync::Arc;
+
+pub use access::{AccessRefusal, Authorizer};
+pub use accounts::{AccountRefusal, AccountService, IssuedRecoveryLink};
+pub use administration::{Administration, Dependencies};
+pub use api_tokens::{ApiTokenRefusal, ApiTokenService, NewAdminToken};
+pub use applications::{
+    AdmittedPeople, AdmittedPerson, AffectedPeople, AffectedPerson, ApplicationChange, ApplicationCredentials,
+    ApplicationDetails, ApplicationProfile, ApplicationRefusal, ApplicationService, ApplicationView, ChangeReport,
+    ConnectionKind, ConnectionSettings, Impact, LevelCoverage, LevelStart, PortalAddress, RadiusServer, RefusalView,
+    ReviewedChange,
+};
+pub use audit::{
+    AuditChoices, AuditEntry, AuditQuery, AuditRefusal, AuditService, ExportFormat, ExportQuery, NamedApplication,
+    export_response,
+};
+pub use diagnosis::{Diagnosis, DiagnosisService, Findings, Person, Reason, SignInMethod};
+pub use directory::{DirectoryDetails, DirectoryRefusal, DirectoryRequest, DirectoryRun, DirectoryService, RunResult};
+pub use email::{EmailRefusal, EmailService, MailStatus, Reminder};
+pub use error::{AdminError, RequestRefusal, parse};
+pub use groups::{GroupApplication, GroupDetails, GroupFields, GroupRefusal, GroupService, GroupView};
+pub use hardware_tokens::{
+    HardwareTokenRefusal, HardwareTokenService, HardwareTokenView, InventoryToken, TokenAssignee, TokenFilter,
+    TokenImportReport,
+};
+pub use import_report::{FileProblems, first_entries};
+pub use inspection::{
+    AccountPage, AccountQuery, AccountSummary, AccountView, AdminTokenView, DisabledBy, EmailStatus, EventView,
+    FactorView, InspectionService, LastEmail, RejectedInvitations, SessionView,
+};
+pub use invitations::{
+    ImportPreview, Invitation, InvitationRefusal, InvitationReport, InvitationService, InviteeFields,
+    PlannedInvitation, parse_groups,
+};
+pub use operation::{AccountOperation, OperationKind};
+pub use operator::Operator;
+pub use overview::{Administrators, Overview, OverviewService, Totals};
+pub use people::{
+    BulkAction, BulkEntry, BulkPreview, BulkRefusal, BulkResults, ListedPerson, MAX_BULK, PeopleList, PeopleService,
+    Selection, Skip,
+};
+pub use refusal::{AdminRefusal, Result};
+pub use status_api::{Admin, AdminAuthenticator, LogFilter, LogFilters, Login};
+pub use targets::{AccountRef, has_confirmed_key};
+pub use views::{NamedPerson, PAGE_SIZE};
+
+use postern_web::api::ApiRouter;
+use postern_web::ui::Routes;
+
+translations!();
+
+/// Returns the routes of the API that take an admin token.
+pub fn routes(admin: &Administration, process: Arc<dyn status_api::Process>) -> Routes {
+    Routes::new().api(api_routes(process).with_state(Authorizer::new(admin)))
+}
+
+fn api_routes(process: Arc<dyn status_api::Process>) -> ApiRouter<Authorizer> {
+    let problems = [
+        problems::ALL,
+        access::problems::ALL,
+        api_tokens::problems::ALL,
+        accounts::problems::ALL,
+        applications::problems::ALL,
+        audit::problems::ALL,
+        directory::problems::ALL,
+        email::problems::ALL,
+        groups::problems::ALL,
+        hardware_tokens::problems::ALL,
+        invitations::problems::ALL,
+    ];
+
+    ApiRouter::tagged(api::TAG)
+        .problems(&problems.concat())
+        .merge(inspection::api::routes())
+        .merge(diagnosis::api::routes(process))
+        .merge(operation::routes())
+        .merge(accounts::api::routes())
+        .merge(invitations::api::routes())
+        .merge(hardware_tokens::api::routes())
+        .merge(audit::api::routes())
+        .merge(applications::api::routes())
+        .merge(groups::api::routes())
+        .merge(directory::api::routes())
+        .with_prefix(api::PREFIX)
+        .describe(api::description)
+}

@@ -1,0 +1,134 @@
+//! Who is calling the use cases, and the checks of their permissions.
+
+use std::sync::Arc;
+
+use postern_core::assurance;
+use postern_core::engine::Transaction;
+use postern_core::factor::security_key;
+use postern_core::model::{FactorId, FactorStrength, Issuer, Network, Permission, Refusal, SessionContext, User};
+use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
+use postern_identity::backend::Backend;
+use postern_identity::users::{Users, tables};
+
+use super::error::{RequestRefusal, Result};
+
+/// Who is calling the use cases, and what they may do.
+pub(crate) struct Identity {
+    pub actor: Actor,
+    pub permissions: Vec<Permission>,
+    pub network: Option<Network>,
+    /// Whether changes need a step-up first.
+    pub is_stale: bool,
+    /// The confirmed key that proved the session.
+    pub key: Option<FactorId>,
+    pub session: Option<SessionContext>,
+}
+
+impl Identity {
+    /// Returns an operator who may do everything.
+    pub fn unrestricted(kind: ActorKind, name: Option<String>) -> Self {
+        let actor = Actor { kind, name, ..Actor::ANONYMOUS };
+        Self { actor, permissions: Permission::ALL.to_vec(), network: None, is_stale: false, key: None, session: None }
+    }
+}
+
+/// Checks what one operator may do, and attributes audit events to them.
+#[derive(Clone)]
+pub struct Operator {
+    pub(crate) identity: Arc<Identity>,
+    backend: Arc<Backend>,
+    users: Users,
+    audit: AuditLog,
+}
+
+impl Operator {
+    pub(crate) fn new(identity: Identity, backend: Arc<Backend>, users: Users, audit: AuditLog) -> Self {
+        Self { identity: Arc::new(identity), backend, users, audit }
+    }
+
+    pub fn actor(&self) -> &Actor {
+        &self.identity.actor
+    }
+
+    /// Returns whether the operator has access to the store itself.
+    pub(crate) fn is_command_line(&self) -> bool {
+        self.identity.actor.kind == ActorKind::CommandLine
+    }
+
+    /// Returns whether the operator has a permission, even if using it needs a step-up.
+    pub fn has(&self, permission: Permission) -> bool {
+        self.identity.permissions.contains(&permission)
+    }
+
+    /// Checks that the operator may use a permission now.
+    ///
+    /// # Errors
+    ///
+    /// `Forbidden`, or a step-up if the permission allows changes and the session is not fresh.
+    pub fn require(&self, permission: Permission) -> Result<(), RequestRefusal> {
+        match (self.has(permission), permission.is_write() && self.identity.is_stale) {
+            (false, _) => Err(self.refuse(RequestRefusal::Forbidden, permission.scope())),
+            (true, true) => Err(step_up()),
+            (true, false) => Ok(()),
+        }
+    }
+
+    /// Checks that the operator may change this account. Whoever could change an account with a role could take it over.
+    pub(crate) fn check_target(&self, user: &User) -> Result<(), RequestRefusal> {
+        if user.role().is_some() { self.require(Permission::ManageRoles) } else { Ok(()) }
+    }
+
+    /// Checks that the operator is a person. A stolen admin token must not produce a role that outlasts it.
+    pub(crate) fn require_person(&self) -> Result<(), RequestRefusal> {
+        if self.identity.actor.kind == ActorKind::AdminToken {
+            return Err(self.refuse(RequestRefusal::NotWithToken, "not with a token"));
+        }
+        Ok(())
+    }
+
+    /// Records that the operator has tried something that they may not do. `missing` says what they lack.
+    pub(crate) fn refuse<R>(&self, refusal: R, missing: &str) -> R {
+        self.audit.count_failure(self.event(Action::OperatorRefused).detail(missing));
+        refusal
+    }
+
+    /// Stamps something that the operator issues, so that it ends with their role. Returns `None` if the operator has
+    /// no account.
+    pub(crate) async fn issue(&self, tx: &mut Transaction<'_>) -> Result<Option<Issuer>> {
+        let Some(id) = self.identity.actor.id else { return Ok(None) };
+        self.authorise_again(tx).await?;
+        let mut edit = self.users.edit(tx, id).await?.ok_or(RequestRefusal::Forbidden)?;
+        let change = edit.user.account.as_mut().ok_or(RequestRefusal::NoAccount)?.changes.advance(tx.now);
+        self.users.save(tx, edit).await?;
+        Ok(Some(Issuer { account: id, change }))
+    }
+
+    /// Makes the commit depend on the operator's role, which may have ended since the request was authorised. Otherwise
+    /// two administrators could lock each other out at the same moment.
+    pub(crate) async fn authorise_again(&self, tx: &mut Transaction<'_>) -> Result<()> {
+        let Some(id) = self.identity.actor.id else { return Ok(()) };
+        let user = tx.get(&tables::user(id)).await?.unwrap_or_default();
+        if self.is_still_authorised(&user) { Ok(()) } else { Err(RequestRefusal::Forbidden.into()) }
+    }
+
+    /// Returns whether the operator's session or token still has its permissions. `user` is the operator's account.
+    pub(crate) fn is_still_authorised(&self, user: &User) -> bool {
+        let Identity { actor, permissions, session, .. } = &*self.identity;
+        let has_permissions =
+            user.role().is_some_and(|grant| permissions.iter().all(|it| grant.role.permissions().contains(it)));
+        let has_session = session.as_ref().is_some_and(|it| assurance::role_proof(user, it.session.handle).is_some());
+        let mut tokens = assurance::valid_admin_tokens(user, self.backend.now());
+        let has_token = actor.token.as_ref().is_some_and(|presented| tokens.any(|token| token.id == presented.id));
+        has_permissions && (has_session || has_token)
+    }
+
+    /// Returns an audit event by this operator.
+    pub fn event(&self, action: Action) -> AuditEvent {
+        let event = self.audit.event(action, self.identity.actor.clone(), self.identity.network);
+        AuditEvent { level: self.identity.key.map(|_| FactorStrength::Key.level()), ..event }
+    }
+}
+
+pub(crate) fn step_up() -> RequestRefusal {
+    Refusal::StepUp { with: vec![security_key::KIND] }.into()
+}

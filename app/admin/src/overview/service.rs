@@ -1,0 +1,155 @@
+//! What the console's overview reports about the whole portal.
+
+use std::sync::Arc;
+
+use postern_core::engine::InternalError;
+use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
+use postern_core::model::{Timestamp, UserId};
+use postern_core::rules::level;
+use postern_identity::applications::Registry;
+use postern_identity::audit::{AuditLog, DailyCounts, Usage};
+use postern_identity::backend::Backend;
+use postern_identity::settings::Settings;
+use postern_identity::users::{
+    self, AccountFilter, AccountOrder, Coverage, FoundAccount, People, StatusFilter, UserRepository,
+};
+
+use super::tables;
+use crate::administration::Administration;
+use crate::error::Result;
+use crate::operator::Operator;
+use crate::targets::has_confirmed_key;
+use crate::upkeep::Upkeep;
+
+/// How many people without a second factor are named.
+const MAX_NAMED: usize = 3;
+
+pub struct Overview {
+    /// The last 30 days, oldest first, each with the time at which it began (UTC).
+    pub days: Vec<(Timestamp, DailyCounts)>,
+    pub coverage: Coverage,
+    /// The first names in the list of people without a second factor.
+    pub not_enrolled: Vec<String>,
+    pub administrators: Administrators,
+    /// How many applications admit people only at level 3 now.
+    pub passkey_applications: usize,
+    pub audit_usage: Usage,
+    pub is_checklist_hidden: bool,
+    /// The day on which the history of the demo's sample company ends.
+    pub last_sample_day: Option<Timestamp>,
+}
+
+/// The enabled accounts that have the role of administrator.
+pub struct Administrators {
+    /// How many have a confirmed key, without which the role does not work.
+    pub with_key: usize,
+    /// The id and the name of one who has none.
+    pub without_key: Option<(UserId, String)>,
+}
+
+/// How many people, groups and applications there are.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Totals {
+    pub people: usize,
+    pub groups: usize,
+    pub applications: usize,
+}
+
+/// Counts what the portal has, and keeps the set-up checklist.
+#[derive(Clone)]
+pub struct OverviewService {
+    operator: Operator,
+    backend: Arc<Backend>,
+    repository: UserRepository,
+    people: People,
+    audit: AuditLog,
+    registry: Registry,
+    upkeep: Upkeep,
+}
+
+impl Administration {
+    /// Returns the use cases for the overview.
+    pub fn overview(&self) -> OverviewService {
+        OverviewService {
+            operator: self.operator().clone(),
+            backend: self.dependencies.backend.clone(),
+            repository: self.dependencies.repository.clone(),
+            people: self.dependencies.people.clone(),
+            audit: self.dependencies.audit.clone(),
+            registry: self.dependencies.registry.clone(),
+            upkeep: self.dependencies.upkeep.clone(),
+        }
+    }
+}
+
+impl OverviewService {
+    /// Returns the totals, which every operator may see.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn totals(&self) -> Result<Totals, InternalError> {
+        let catalog = self.registry.current().await?;
+        Ok(Totals {
+            people: self.people.total().await?,
+            groups: catalog.groups().iter().count(),
+            applications: catalog.applications().count(),
+        })
+    }
+
+    /// Returns the settings of the portal.
+    pub fn settings(&self) -> &Settings {
+        &self.backend.settings
+    }
+
+    /// Returns the figures of the whole portal.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read accounts.
+    pub async fn load(&self) -> Result<Overview> {
+        self.operator.require(ReadAccounts)?;
+        self.upkeep.catch_up().await;
+        let now = self.backend.now();
+        let catalog = self.registry.current().await?;
+        let filter = AccountFilter { status: Some(StatusFilter::NotEnrolled), ..AccountFilter::default() };
+        let not_enrolled = self.people.page(&filter, AccountOrder::Name.into(), None, MAX_NAMED).await?;
+        Ok(Overview {
+            days: self.audit.daily_counts().await?,
+            coverage: self.people.coverage().await?,
+            not_enrolled: self.repository.load_accounts(&not_enrolled.ids).await?.iter().map(name).collect(),
+            administrators: self.administrators().await?,
+            passkey_applications: catalog.applications().filter(|it| it.requirement.level == level::PASSKEY).count(),
+            audit_usage: self.audit.usage().await?,
+            is_checklist_hidden: self.backend.store.load(&tables::checklist_hidden().untyped(), now).await?.is_some(),
+            last_sample_day: self.audit.last_sample_day().await?,
+        })
+    }
+
+    /// Hides the set-up checklist from all administrators, for a portal to which one of its steps does not apply.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not manage accounts.
+    pub async fn hide_checklist(&self) -> Result<()> {
+        self.operator.require(ManageAccounts)?;
+        let now = self.backend.now();
+        self.backend.records.put(&tables::checklist_hidden(), &(), None, now).await?;
+        Ok(())
+    }
+
+    async fn administrators(&self) -> Result<Administrators> {
+        let ids = self.backend.begin().get(&users::tables::administrators()).await?.unwrap_or_default();
+        let accounts = self.repository.load_accounts(&ids).await?;
+        let administrators = accounts.iter().filter(|found| found.user.is_administrator());
+        let (with_key, without_key): (Vec<_>, Vec<_>) =
+            administrators.partition(|found| has_confirmed_key(&found.user));
+        let without_key = without_key.first().map(|found| (found.id, name(found)));
+        Ok(Administrators { with_key: with_key.len(), without_key })
+    }
+}
+
+/// Returns the display name of an account, or else its user name.
+fn name(found: &FoundAccount) -> String {
+    found.user.account.as_ref().map(|account| account.name().to_owned()).unwrap_or_default()
+}

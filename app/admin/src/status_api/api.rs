@@ -1,0 +1,221 @@
+//! `/api/v1/admin`: the status of the process and its store, and the log level. Operators authenticate with a name and
+//! a password; without configured credentials these routes do not exist. They use neither sessions nor cookies.
+
+use std::sync::Arc;
+
+use axum::extract::Request;
+use axum::middleware::{Next, from_fn_with_state};
+use http::{HeaderValue, header};
+use postern_core::model::{Network, Timestamp};
+use postern_core::port::{Clock, StoreStatus};
+use postern_identity::audit::{Action, Actor};
+use postern_web::api::header::basic_credentials;
+use postern_web::api::prelude::*;
+use postern_web::api::schemas::ServiceStatus;
+use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
+use utoipa::openapi::{ComponentsBuilder, OpenApi, OpenApiBuilder};
+
+use super::auth::{AdminAuthenticator, Login};
+use super::log_filter::LogFilters;
+use super::process::Process;
+use crate::problems::{self, AdminRoute};
+
+/// The maximum length of a log filter, in bytes.
+const MAX_FILTER_BYTES: usize = 1_000;
+
+/// The state of the operator routes. Cheap to clone.
+#[derive(Clone)]
+pub struct Operators(pub Arc<AdminState>);
+
+pub struct AdminState {
+    pub authenticator: AdminAuthenticator,
+    pub process: Arc<dyn Process>,
+    pub log_filters: LogFilters,
+    pub clock: Arc<dyn Clock>,
+    pub started_at: Timestamp,
+}
+
+const TAG: Tag =
+    Tag { name: "Operators", description: "Status of the server and the database, and the log level.", position: 160 };
+
+pub fn routes<S: Clone + Send + Sync + 'static>(operators: Operators) -> ApiRouter<S> {
+    let routes = ApiRouter::tagged(TAG)
+        .merge(routes!(server))
+        .merge(routes!(database))
+        .merge(routes!(logging, set_log_filter))
+        .map(|routes| routes.route_layer(from_fn_with_state(operators.clone(), authenticate)));
+    routes.with_prefix("/api/v1/admin").with_state(operators).describe(description)
+}
+
+/// The status of the server.
+#[derive(Serialize, ToSchema)]
+struct Server {
+    /// Always `up`.
+    status: ServiceStatus,
+    /// The version of Postern.
+    #[schema(example = "0.2.0")]
+    version: &'static str,
+    /// The time on the server.
+    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
+    datetime: String,
+    /// Seconds since the start of the process.
+    #[schema(minimum = 0, example = 86_400)]
+    uptime: u64,
+}
+
+/// Get the status of the server
+#[utoipa::path(
+    get,
+    path = "/server",
+    operation_id = "aboutServer",
+    tag = TAG.name,
+    security(("operator" = [])),
+    responses((status = OK, description = "The server is running.", body = Server), ErrorResponses<AdminRoute>),
+)]
+async fn server(State(Operators(state)): State<Operators>) -> Json<Server> {
+    let now = state.clock.now();
+    Json(Server {
+        status: ServiceStatus::Up,
+        version: env!("CARGO_PKG_VERSION"),
+        datetime: now.rfc3339(),
+        uptime: state.started_at.secs_until(now),
+    })
+}
+
+/// The status of the database.
+#[derive(Serialize, ToSchema)]
+struct Database {
+    /// Whether the database responds.
+    status: ServiceStatus,
+    kind: Kind,
+    /// The version of the embedded database or of Redis, or null if Redis does not respond.
+    #[schema(example = "7.0.15")]
+    version: Option<String>,
+    /// The time on the server.
+    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
+    datetime: String,
+}
+
+/// The storage backend. `embedded` is a local database file.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+#[schema(as = StoreKind)]
+enum Kind {
+    Embedded,
+    Redis,
+}
+
+/// Get the status of the database
+///
+/// While the database is down, failed sign-ins are rate limited per process instead of per network.
+#[utoipa::path(
+    get,
+    path = "/database",
+    operation_id = "aboutDatabase",
+    tag = TAG.name,
+    security(("operator" = [])),
+    responses((status = OK, description = "The status.", body = Database), ErrorResponses<AdminRoute>),
+)]
+async fn database(State(Operators(state)): State<Operators>) -> Json<Database> {
+    let StoreStatus { is_shared, version, is_up } = state.process.store_status().await;
+    let kind = if is_shared { Kind::Redis } else { Kind::Embedded };
+    Json(Database { status: is_up.into(), kind, version, datetime: state.clock.now().rfc3339() })
+}
+
+/// The log level.
+#[derive(Serialize, Deserialize, ToSchema)]
+struct Logging {
+    /// `error`, `warn`, `info`, `debug`, `trace` or `off`, or a comma-separated list of `target=level`. `CRITICAL`,
+    /// `ERROR`, `WARNING`, `INFO` and `DEBUG` are accepted too.
+    #[schema(max_length = 1_000, example = "info,postern=debug")]
+    level: String,
+}
+
+/// Get the log level
+#[utoipa::path(
+    get,
+    path = "/logging",
+    operation_id = "logging",
+    tag = TAG.name,
+    security(("operator" = [])),
+    responses((status = OK, description = "The log level.", body = Logging), ErrorResponses<AdminRoute>),
+)]
+async fn logging(State(Operators(state)): State<Operators>) -> Json<Logging> {
+    Json(Logging { level: state.process.log_filter() })
+}
+
+/// Change the log level
+///
+/// Applies to all instances, within seconds, until they restart.
+#[utoipa::path(
+    put,
+    path = "/logging",
+    operation_id = "setLogging",
+    tag = TAG.name,
+    security(("operator" = [])),
+    request_body(content = Logging, description = "The new log level."),
+    responses(
+        (status = OK, description = "The new log level.", body = Logging),
+        ErrorResponses<(AdminRoute, StateChange, JsonBody, BoundedInput)>,
+    ),
+)]
+async fn set_log_filter(
+    State(Operators(state)): State<Operators>,
+    Extension(network): Extension<Network>,
+    Json(Logging { level }): Json<Logging>,
+) -> Result<Json<Logging>, Problem> {
+    let invalid = |hint: &str| Problem::new(problem_kind::BAD_SETTING, format!("Invalid level: {hint}."));
+    if level.len() > MAX_FILTER_BYTES {
+        return Err(invalid("too long"));
+    }
+    let level = state.process.set_log_filter(&level).map_err(|hint| invalid(&hint))?;
+    tracing::warn!(filter = level, "an operator changed the log filter");
+    if let Err(error) = state.log_filters.save(&level, state.authenticator.actor(), network).await {
+        tracing::error!(?error, "failed to propagate the log filter to other instances");
+    }
+    Ok(Json(Logging { level }))
+}
+
+/// The name of the security scheme in the OpenAPI document.
+const SCHEME: &str = "operator";
+
+const SCHEME_DESCRIPTION: &str =
+    "The admin username and password. A network is rate limited after five consecutive failures.";
+
+const BASIC_CHALLENGE: &str = "Basic realm=\"Postern operators\", charset=\"UTF-8\"";
+
+async fn authenticate(
+    State(Operators(state)): State<Operators>,
+    Extension(network): Extension<Network>,
+    request: Request,
+    next: Next,
+) -> Response {
+    // A request without credentials is not an attempt and is not counted.
+    let Some((user, password)) = basic_credentials(request.headers()) else { return unauthorized() };
+    match state.authenticator.authenticate(network, Login { user, password }).await {
+        Ok(true) => next.run(request).await,
+        Ok(false) => {
+            let audit = &state.log_filters.audit;
+            audit.count_failure(
+                audit.event(Action::OperatorRefused, Actor::ANONYMOUS, Some(network)).detail("password"),
+            );
+            unauthorized()
+        }
+        Err(error) => error.to_problem().into_response(),
+    }
+}
+
+fn unauthorized() -> Response {
+    let problem =
+        Problem::new(problems::WRONG_ADMIN_CREDENTIALS, "The operator's name or password is missing or wrong.");
+    let mut response = problem.into_response();
+    response.headers_mut().insert(header::WWW_AUTHENTICATE, HeaderValue::from_static(BASIC_CHALLENGE));
+    response
+}
+
+/// Describes the authentication of operators for the OpenAPI document.
+fn description() -> OpenApi {
+    let basic = HttpBuilder::new().scheme(HttpAuthScheme::Basic).description(Some(SCHEME_DESCRIPTION)).build();
+    let components = ComponentsBuilder::new().security_scheme(SCHEME, SecurityScheme::Http(basic)).build();
+    OpenApiBuilder::new().components(Some(components)).build()
+}

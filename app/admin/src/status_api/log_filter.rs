@@ -1,0 +1,57 @@
+//! The log filter that an operator has set for all instances.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::engine::{InternalError, Result};
+use postern_core::model::Network;
+use postern_identity::audit::{Action, Actor, AuditLog};
+use postern_identity::backend::Backend;
+
+use super::tables::{self, LogFilter};
+use crate::administration::Administration;
+
+/// How long the log filter stays in the store for other instances to pick up.
+const TTL: Duration = Duration::from_hours(1);
+
+/// Shares a log filter between instances. It checks no permission, because its route takes a password.
+#[derive(Clone)]
+pub struct LogFilters {
+    pub(super) backend: Arc<Backend>,
+    pub(super) audit: AuditLog,
+}
+
+impl Administration {
+    /// Returns the use cases for the log filter.
+    pub fn log_filters(&self) -> LogFilters {
+        LogFilters { backend: self.dependencies.backend.clone(), audit: self.dependencies.audit.clone() }
+    }
+}
+
+impl LogFilters {
+    /// Records that an operator has changed the log filter, and publishes it to all instances.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub(super) async fn save(&self, filter: &str, actor: Actor, network: Network) -> Result<()> {
+        let event = self.audit.event(Action::LogLevelChanged, actor, Some(network)).detail(filter);
+        // The filter applies even during an outage, when it is needed most. Its event then waits with the failures.
+        self.audit.record(event.clone()).await.inspect_err(|_| self.audit.count_failure(event))?;
+        let now = self.backend.now();
+        let record = LogFilter { filter: filter.to_owned(), set_at: now };
+        let records = &self.backend.records;
+        records.put(&tables::log_filter(), &record, Some(now + TTL), now).await?;
+        Ok(())
+    }
+
+    /// Returns the latest log filter published within the past hour.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn latest(&self) -> Result<Option<LogFilter>> {
+        let found = self.backend.records.load(&tables::log_filter(), self.backend.now()).await;
+        Ok(InternalError::skip_unreadable(found)?.map(|(record, _)| record))
+    }
+}

@@ -1,0 +1,185 @@
+//! The accounts that an operator acts on: finding them, and saving a change with its audit event.
+
+use std::fmt::Display;
+use std::sync::Arc;
+
+use postern_core::assurance;
+use postern_core::engine::{InternalError, Transaction};
+use postern_core::factor::email_code;
+use postern_core::model::{Account, EmailAddress, EventSource, FactorRecord, Permission, User, UserId};
+use postern_identity::applications::{Catalog, Principal};
+use postern_identity::audit::AuditEvent;
+use postern_identity::backend::Backend;
+use postern_identity::email::AccountChange;
+use postern_identity::users::records::PeopleCursor;
+use postern_identity::users::{FoundAccount, People, UserEdit, UserRepository, Users};
+
+use super::administration::Administration;
+use super::error::{AdminError, RequestRefusal, Result};
+use super::operator::Operator;
+
+/// Names an account: by its id, its user name or its address. A former address finds it only to show, disable or delete
+/// it.
+pub type AccountRef<'a> = &'a (dyn Display + Sync);
+
+/// How a change to an account is recorded.
+pub(crate) struct Change {
+    pub event: AuditEvent,
+    /// What the owner is told, by email and in the account's activity.
+    pub notification: Option<AccountChange>,
+}
+
+impl From<AuditEvent> for Change {
+    fn from(event: AuditEvent) -> Self {
+        Self { event, notification: None }
+    }
+}
+
+/// Finds the accounts that an operator names, and lets only those be changed that the operator may change.
+#[derive(Clone)]
+pub(crate) struct Targets {
+    operator: Operator,
+    backend: Arc<Backend>,
+    users: Users,
+    repository: UserRepository,
+    people: People,
+}
+
+impl Administration {
+    pub(crate) fn targets(&self) -> Targets {
+        Targets {
+            operator: self.operator().clone(),
+            backend: self.dependencies.backend.clone(),
+            users: self.dependencies.users.clone(),
+            repository: self.dependencies.repository.clone(),
+            people: self.dependencies.people.clone(),
+        }
+    }
+}
+
+impl Targets {
+    pub(crate) fn open_cursor(&self, cursor: Option<String>) -> Result<Option<PeopleCursor>, RequestRefusal> {
+        let open = |text: String| self.people.open_cursor(&text).ok_or_else(|| RequestRefusal::invalid("cursor"));
+        cursor.filter(|text| !text.is_empty()).map(open).transpose()
+    }
+
+    pub(crate) fn principal(&self, user: &User, catalog: &Catalog) -> Result<Principal> {
+        Ok(Principal::of(user, catalog.groups(), &self.backend.settings)?.ok_or(RequestRefusal::NoAccount)?)
+    }
+
+    /// Returns the id that `account` names. The account may have been deleted.
+    pub(crate) async fn find_id(&self, account: AccountRef<'_>) -> Result<UserId> {
+        let text = account.to_string();
+        let mut ids = Vec::new();
+        if let Ok(address) = text.parse::<EmailAddress>() {
+            ids.extend(self.people.with_address(&address).await?);
+            let current = self.repository.find_by_address(&address, self.backend.now()).await?;
+            ids.extend(current.map(|found| found.id).filter(|id| !ids.contains(id)));
+        } else if let Ok(name) = text.trim().parse() {
+            ids.extend(self.repository.find_by_name(&name).await?);
+        } else {
+            ids.extend(text.trim().parse::<UserId>());
+        }
+        match ids[..] {
+            [] => Err(RequestRefusal::NoAccount.into()),
+            [id] => Ok(id),
+            _ => Err(RequestRefusal::Ambiguous.into()),
+        }
+    }
+
+    pub(crate) async fn find_account(&self, account: AccountRef<'_>) -> Result<FoundAccount> {
+        let id = self.find_id(account).await?;
+        let found = self.repository.load(id, self.backend.now()).await?;
+        let (user, _) = found.filter(|(user, _)| user.account.is_some()).ok_or(RequestRefusal::NoAccount)?;
+        Ok(FoundAccount { id, user })
+    }
+
+    /// Finds an account that the operator may change with this permission. An address names only the account that has
+    /// it now: what is meant for the next `cfo@example.org` must not go to the last one.
+    pub(crate) async fn find_target(&self, permission: Permission, account: AccountRef<'_>) -> Result<FoundAccount> {
+        self.operator.require(permission)?;
+        let found = match account.to_string().parse::<EmailAddress>() {
+            Ok(address) => self.find_by_current_address(&address).await?,
+            Err(_) => self.find_account(account).await?,
+        };
+        self.operator.check_target(&found.user)?;
+        Ok(found)
+    }
+
+    async fn find_by_current_address(&self, address: &EmailAddress) -> Result<FoundAccount> {
+        if let Some(found) = self.repository.find_by_address(address, self.backend.now()).await? {
+            return Ok(found);
+        }
+        // This fails with `NoAccount` unless somebody had the address.
+        self.find_id(address).await?;
+        Err(RequestRefusal::FormerAddress.into())
+    }
+
+    /// Like [`Self::find_target`], but also finds an account by a former address.
+    pub(crate) async fn find_leaver(&self, permission: Permission, account: AccountRef<'_>) -> Result<UserId> {
+        self.operator.require(permission)?;
+        self.find_id(account).await
+    }
+
+    /// Returns a change of which the owner is notified.
+    pub(crate) fn notified_change(&self, change: AccountChange) -> Change {
+        let event =
+            AuditEvent { detail: change.name().map(str::to_owned), ..self.operator.event(change.kind().into()) };
+        Change { event, notification: Some(change) }
+    }
+
+    /// Changes one account and records the change.
+    pub(crate) async fn update_account<E: From<AdminError<RequestRefusal>> + From<InternalError>>(
+        &self,
+        id: UserId,
+        mut change: impl FnMut(&mut UserEdit<'_>) -> Result<Change, E>,
+    ) -> Result<(), E> {
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.edit(&mut tx, id).await?;
+            let change = change(&mut edit)?;
+            self.save(&mut tx, edit, change).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Begins a change to an account that the operator may change. The commit fails if they lose their role meanwhile.
+    pub async fn edit(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<UserEdit<'_>> {
+        self.operator.authorise_again(tx).await?;
+        let edit = self.users.edit(tx, id).await?.ok_or(RequestRefusal::NoAccount)?;
+        self.operator.check_target(&edit.user)?;
+        Ok(edit)
+    }
+
+    /// Adds a changed account to the transaction, with the record of the change.
+    pub async fn save(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>, change: Change) -> Result<()> {
+        record_change(&mut edit, change)?;
+        Ok(self.users.save(tx, edit).await?)
+    }
+}
+
+/// Returns the confirmed factors except the email address, including recovery codes.
+pub(crate) fn second_factors(user: &User) -> impl Iterator<Item = &FactorRecord> {
+    user.factors.iter().filter(|record| record.confirmed_at.is_some() && record.kind != email_code::KIND)
+}
+
+/// Adds the audit event of a change to an edit, and what the owner is told about it.
+pub(crate) fn record_change(edit: &mut UserEdit<'_>, change: Change) -> Result<(), InternalError> {
+    edit.effects.audit.push(change.event.about(edit.id, &edit.user));
+    if let Some(change) = change.notification {
+        edit.effects.log_external(change.kind(), EventSource::Operator)?;
+        edit.effects.notify_of_operator(&edit.user, &change)?;
+    }
+    Ok(())
+}
+
+pub(crate) fn account_mut(user: &mut User) -> Result<&mut Account, RequestRefusal> {
+    user.account.as_mut().ok_or(RequestRefusal::NoAccount)
+}
+
+/// Returns whether the account has a usable key with which its role works.
+pub fn has_confirmed_key(user: &User) -> bool {
+    user.factors.iter().any(|factor| assurance::is_confirmed_for_role(user, factor.id))
+}

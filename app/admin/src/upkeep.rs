@@ -1,0 +1,193 @@
+//! Work on accounts that no request waits for. The server runs it in the background.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::engine::{InternalError, Result};
+use postern_core::metrics;
+use postern_core::model::{ChangeNumber, Timestamp, UserId};
+use postern_core::port::{Expect, Lane};
+use postern_identity::applications::Monitor;
+use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog, Subject};
+use postern_identity::backend::Backend;
+use postern_identity::deletion::{AccountDeletion, DeletionReason};
+use postern_identity::users::records::FollowUp;
+use postern_identity::users::{ApiKeys, People, Suspension, UserRepository, Users, address_of, last_written, tables};
+use postern_sso::oidc::Provider;
+
+/// How long a follow-up is hidden from other workers. It can be repeated, so a slow one may run twice.
+const LEASE: Duration = Duration::from_secs(30);
+
+/// Runs follow-ups, writes summarised failures and deletes unused accounts.
+#[derive(Clone)]
+pub struct Upkeep {
+    pub backend: Arc<Backend>,
+    pub users: Users,
+    pub repository: UserRepository,
+    pub people: People,
+    pub audit: AuditLog,
+    pub api_keys: Arc<dyn ApiKeys>,
+    pub provider: Provider,
+    pub monitor: Monitor,
+    pub deletion: AccountDeletion,
+}
+
+impl Upkeep {
+    /// Runs the follow-ups that are due, and writes the failures and requests that this process has noted.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable. Nothing is lost then.
+    pub async fn catch_up(&self) -> Result<()> {
+        self.record_failures().await?;
+        self.monitor.store_requests().await?;
+        self.run_follow_ups().await
+    }
+
+    /// Waits until this process has queued a follow-up.
+    pub async fn wait_for_follow_up(&self) {
+        self.users.wait_for_follow_up().await;
+    }
+
+    /// Runs the follow-ups that are due.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable. The follow-up is then repeated when its lease has ended.
+    pub async fn run_follow_ups(&self) -> Result<()> {
+        let store = &self.backend.store;
+        while let Some(job) = store.lease(Lane::FollowUp, self.backend.now() + LEASE, self.backend.now()).await? {
+            let follow_up = self.backend.records.open(&tables::follow_up(), &job.value);
+            if let Some(follow_up) = InternalError::skip_unreadable(follow_up.map(Some))? {
+                self.follow_up(follow_up).await?;
+            }
+            store.finish(job.id).await?;
+        }
+        Ok(())
+    }
+
+    async fn follow_up(&self, follow_up: FollowUp) -> Result<()> {
+        let FollowUp { account, ends_grants, new_proofs, logs_out_everywhere, withdraws_invitations, restored_since } =
+            follow_up;
+        if let Some(since) = restored_since {
+            self.suspend_api_keys(account, since).await?;
+        }
+        if ends_grants {
+            self.provider.end_invalid_grants_of(account, &new_proofs).await?;
+        }
+        if logs_out_everywhere {
+            self.provider.log_out_everywhere(account).await?;
+        }
+        if withdraws_invitations {
+            for invitee in self.people.invited_by(account).await? {
+                self.revoke_if_withdrawn(invitee).await?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn suspend_api_keys(&self, id: UserId, since: ChangeNumber) -> Result<(), InternalError> {
+        let mut tx = self.backend.begin();
+        while let Some(user) = tx.get(&tables::user(id)).await? {
+            self.api_keys.suspend_keys(&mut tx, id, &user, Suspension::Reported(since)).await?;
+            if tx.commit().await?.is_done() {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// A withdrawn invitation is void already. This takes its groups away, and lets lists and the audit log show it.
+    async fn revoke_if_withdrawn(&self, id: UserId) -> Result<()> {
+        let mut tx = self.backend.begin();
+        while let Some(mut edit) = self.users.edit(&mut tx, id).await?
+            && self.users.end_withdrawn_invitation(&mut tx, &mut edit).await?
+        {
+            let event = self.audit.event(Action::InvitationRevoked, Actor::SYSTEM, None).about(id, &edit.user);
+            edit.effects.audit.push(AuditEvent { address: address_of(&edit.user)?, ..event });
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await?.is_done() {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// Writes the failures that this process has counted, each with the account that it was for.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable. The failures are then kept for the next call.
+    pub async fn record_failures(&self) -> Result<(), InternalError> {
+        let mut events = self.audit.take_failures();
+        let recorded = async {
+            for event in events.iter_mut().filter(|event| event.action == Action::SignInFailed) {
+                event.subject = InternalError::skip_unreadable(self.subject_of(event).await)?;
+                // It may be anybody's address.
+                event.address = None;
+            }
+            self.audit.record_all(events.clone()).await
+        };
+        let recorded = recorded.await;
+        recorded.inspect_err(|_| events.into_iter().for_each(|event| self.audit.count_failure(event)))
+    }
+
+    /// Writes the failures that this instance has counted, so that operators see them. Reading goes on if that fails.
+    pub(crate) async fn catch_up(&self) {
+        metrics::best_effort("audit event", self.record_failures().await);
+    }
+
+    /// A failed attempt knows only the id or the address of its account.
+    async fn subject_of(&self, event: &AuditEvent) -> Result<Option<Subject>, InternalError> {
+        let now = self.backend.now();
+        Ok(match (&event.subject, &event.address) {
+            (Some(subject), _) => {
+                let user = self.repository.load_or_default(subject.id, now).await?;
+                Subject::new(subject.id, &user).or_else(|| Some(subject.clone()))
+            }
+            (None, Some(address)) => {
+                self.repository.find_by_address(address, now).await?.and_then(|it| Subject::new(it.id, &it.user))
+            }
+            (None, None) => None,
+        })
+    }
+
+    /// Deletes the accounts that nobody has used for `unused_days`, except those that are invited, are disabled, have a
+    /// role or follow the directory. Time before the first call with that setting does not count, so that switching it on
+    /// deletes nobody at once. A failure for one account is only logged.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn delete_unused_accounts(&self) -> Result<(), InternalError> {
+        let key = tables::deleting_unused_since();
+        let now = self.backend.now();
+        let began = self.backend.records.load(&key, now).await?.map(|(began, _)| began);
+        let since = match (self.backend.settings.unused_account_ttl, began) {
+            (Some(period), Some(began)) if began + period <= now => now - period,
+            (Some(_), None) => {
+                // After a conflict, another instance has begun the period.
+                self.backend.records.write(&key, Expect::Absent, &now, None, now).await?.ignore_conflict();
+                return Ok(());
+            }
+            (None, Some(_)) => return Ok(self.backend.store.remove(&key, now).await.map(drop)?),
+            _ => return Ok(()),
+        };
+        for id in self.people.absent_since(since).await? {
+            metrics::best_effort("deletion of an unused account", self.delete_if_unused(id, since).await);
+        }
+        Ok(())
+    }
+
+    async fn delete_if_unused(&self, id: UserId, since: Timestamp) -> Result<()> {
+        let mut tx = self.backend.begin();
+        while let Some(edit) = self.users.edit(&mut tx, id).await?
+            && edit.user.account.as_ref().is_some_and(|account| !account.is_permanent())
+            && !edit.user.is_invited()
+            && last_written(&edit.user) <= Some(since)
+        {
+            let event = self.audit.event(Action::AccountDeleted, Actor::SYSTEM, None).detail("unused");
+            self.deletion.stage(&mut tx, edit, DeletionReason::Unused, event).await?;
+            if tx.commit().await?.is_done() {
+                break;
+            }
+        }
+        Ok(())
+    }
+}

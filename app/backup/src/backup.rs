@@ -1,0 +1,154 @@
+//! Backup creation, and the checkpoints that restores rely on.
+
+use std::sync::Arc;
+
+use futures::stream::{self, Stream};
+use postern_core::engine::Result;
+use postern_core::metrics;
+use postern_core::model::Timestamp;
+use postern_core::port::{Content, Entropy, Expect, Key, LogEntry, Scope, Store, StoreError, StoredValue, Write};
+use postern_core::seal::Sealer;
+use postern_identity::audit::AuditSnapshot;
+use postern_identity::backend::portal_key;
+use postern_identity::users::tables::is_derived;
+
+use super::service::{Maintenance, emptied_key};
+use super::version::{MOVED, OpenError, STORE_VERSION, is_unconverted, write_version};
+
+/// Checkpoint log capacity: enough for a year of hourly backups.
+pub(super) const MAX_CHECKPOINTS: usize = 10_000;
+
+/// The length of a checkpoint's random id in bytes.
+const CHECKPOINT_ID_BYTES: usize = 16;
+
+/// Authenticates backups and journals by encrypting their hashes with the master key.
+pub struct BackupSealer {
+    sealer: Arc<Sealer>,
+    entropy: Arc<dyn Entropy>,
+}
+
+impl BackupSealer {
+    /// Encrypts a backup hash for verification by [`Restorer`](super::Restorer).
+    pub fn seal(&self, hash: &[u8; 32]) -> Vec<u8> {
+        self.sealer.seal(&backup_seal_key(), hash, &*self.entropy)
+    }
+
+    /// Returns the ids of the master keys, the newest first.
+    pub fn master_keys(&self) -> Vec<String> {
+        self.sealer.ids()
+    }
+
+    /// Returns the index of the master key that encrypted `value`, or `None` if no master key did, as for API client
+    /// data.
+    pub fn master_key_of(&self, value: &StoredValue) -> Option<usize> {
+        match &value.content {
+            Content::Record(record, _) => self.sealer.position(&record.value),
+            Content::Log(newest_first, _) => newest_first.last().and_then(|oldest| self.sealer.position(oldest)),
+            Content::Attempts(..) | Content::Sum(_) => None,
+        }
+    }
+}
+
+impl Maintenance {
+    /// Returns the [commit position](postern_core::port::Scan::position) and a batched stream of the still-encrypted
+    /// values to back up.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable, or was emptied or replaced.
+    pub async fn backup(&self) -> Result<(Option<u64>, impl Stream<Item = Result<Vec<StoredValue>>> + use<>)> {
+        let now = self.backend.now();
+        // Backing up a wiped store would rotate good backups out of retention.
+        self.check_identity().await.map_err(|error| StoreError(error.to_string()))?;
+        if self.store_emptied_at().is_some() || self.backend.store.load(&emptied_key(), now).await?.is_some() {
+            return Err(StoreError("it was wiped, so backups are paused: restore it first".to_owned()).into());
+        }
+        let last_commit = self.backend.store.scan(Scope::Everything, now).await?.position();
+        self.add_checkpoint(last_commit).await;
+        let audit = if last_commit.is_none() { AuditSnapshot::take(&self.backend).await? } else { None };
+        let scan = self.backend.store.scan(Scope::Everything, now).await?;
+        let position = scan.position();
+        let pages = stream::try_unfold(Some((scan, audit)), move |state| async move {
+            let Some((mut scan, audit)) = state else { return Ok(None) };
+            let Some(mut values) = scan.next().await? else {
+                let Some(audit) = audit else { return Ok(None) };
+                return Ok(Some((audit.finish().await?, None)));
+            };
+            values.retain(|value| value.is_long_lived(now) || is_unique_key(&value.key));
+            values.retain(|value| !is_derived(&value.key));
+            values.retain_mut(|value| audit.as_ref().is_none_or(|audit| audit.roll_back(value)));
+            Ok(Some((values, Some((scan, audit)))))
+        });
+        Ok((position, pages))
+    }
+
+    /// Appends a checkpoint that distinguishes the store from earlier copies. A failure is only logged, so that a full
+    /// store can still be opened and backed up.
+    pub async fn add_checkpoint(&self, last_commit: Option<u64>) {
+        let value = new_checkpoint(&*self.backend.entropy, last_commit);
+        let checkpoint = LogEntry { log: checkpoints(), value, capacity: MAX_CHECKPOINTS, expires_at: None };
+        metrics::best_effort("backup checkpoint", self.backend.store.append(checkpoint, self.backend.now()).await);
+    }
+
+    pub fn backup_sealer(&self) -> BackupSealer {
+        let records = &self.backend.records;
+        BackupSealer { sealer: Arc::clone(&records.sealer), entropy: Arc::clone(&records.entropy) }
+    }
+
+    /// Marks the store as migrated elsewhere, which prevents it from being opened again.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn mark_moved(&self) -> Result<()> {
+        Ok(write_version(&*self.backend.store, MOVED, self.backend.now()).await?)
+    }
+}
+
+/// Builds a checkpoint: a random ID followed by the latest commit number, if available.
+pub(super) fn new_checkpoint(entropy: &dyn Entropy, position: Option<u64>) -> Vec<u8> {
+    let mut checkpoint = vec![0; CHECKPOINT_ID_BYTES];
+    entropy.fill(&mut checkpoint);
+    checkpoint.extend(position.into_iter().flat_map(u64::to_be_bytes));
+    checkpoint
+}
+
+pub(super) fn position_before(checkpoint: &[u8]) -> Option<u64> {
+    checkpoint.get(CHECKPOINT_ID_BYTES..)?.try_into().ok().map(u64::from_be_bytes)
+}
+
+/// Store key for the checkpoint log, which records the store's lineage: one entry per backup, restore and embedded
+/// store startup.
+pub(super) fn checkpoints() -> Key {
+    portal_key("checkpoints")
+}
+
+/// The associated data of encrypted backup hashes.
+pub(super) fn backup_seal_key() -> Key {
+    portal_key("backup")
+}
+
+/// Returns whether a key is one of an account's unique keys. They are backed up even if they expire within a day.
+pub fn is_unique_key(key: &Key) -> bool {
+    key.name().starts_with("account-of-")
+}
+
+/// Reverses [`Maintenance::mark_moved`].
+///
+/// # Errors
+///
+/// Fails if the store is unavailable, or is from Postern 0.1.0.
+pub async fn undo_move(store: &dyn Store, now: Timestamp) -> Result<(), OpenError> {
+    if is_unconverted(store, now).await? {
+        return Err(OpenError::Unconverted);
+    }
+
+    let key = portal_key("version");
+    let found = store.load(&key, now).await?.filter(|found| found.value == MOVED.as_bytes());
+    let Some(found) = found else { return Ok(()) };
+
+    let stamp = Write::new(key, Expect::Revision(found.revision), STORE_VERSION.to_string().into_bytes(), None);
+    // After a conflict, another command has already replaced the stamp.
+    store.write(stamp, now).await?.ignore_conflict();
+    Ok(())
+}

@@ -1,0 +1,124 @@
+//! Storage for the TLS certificate obtained by ACME (RFC 8555). All instances share it through the store, and any of
+//! them can respond to a challenge.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::engine::{InternalError, RecordKey, Transaction};
+use postern_core::port::Expect;
+use postern_core::rules::limits::CLOCK_SKEW;
+use postern_identity::backend::Backend;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use super::tables::{self, AcmeAccount, IssuedCertificate};
+
+/// How long the response to an HTTP-01 challenge is stored.
+const CHALLENGE_TTL: Duration = Duration::from_mins(15);
+
+/// Maximum ACME challenge token length. CAs use 43 characters.
+const MAX_TOKEN_LEN: usize = 128;
+
+/// Stores the ACME account, challenges and certificate.
+#[derive(Clone)]
+pub struct Certificates {
+    backend: Arc<Backend>,
+}
+
+impl Certificates {
+    pub fn new(backend: Arc<Backend>) -> Self {
+        Self { backend }
+    }
+
+    /// Returns the most recently issued certificate.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn load(&self) -> Result<Option<IssuedCertificate>, InternalError> {
+        self.load_record(&tables::certificate()).await
+    }
+
+    /// Saves a new certificate. The next one may be ordered after `cooldown`.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn save(&self, certificate: &IssuedCertificate, cooldown: Duration) -> Result<(), InternalError> {
+        let now = self.backend.now();
+        let mut tx = Transaction::new(&self.backend.records, now);
+        tx.put(&tables::certificate(), certificate, None)?;
+        tx.put(&tables::order_lease(), &now, Some(now + cooldown))?;
+        tx.commit_once().await
+    }
+
+    /// Returns the account at a certificate authority, if there is one.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn authority_account(&self) -> Result<Option<AcmeAccount>, InternalError> {
+        self.load_record(&tables::authority_account()).await
+    }
+
+    /// Saves the account at a certificate authority.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn save_authority_account(&self, account: &AcmeAccount) -> Result<(), InternalError> {
+        self.save_record(&tables::authority_account(), account, None).await
+    }
+
+    /// Tries to take the lease for ordering a certificate. It is held for `ttl` even if the order fails, because
+    /// certificate authorities rate limit orders.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn begin_order(&self, ttl: Duration) -> Result<bool, InternalError> {
+        let now = self.backend.now();
+        let key = tables::order_lease();
+        let records = &self.backend.records;
+        let expect = match records.load(&key, now).await? {
+            None => Expect::Absent,
+            // A lease from the future was written by a skewed clock: take it over.
+            Some((started_at, revision)) if started_at > now + CLOCK_SKEW => Expect::Revision(revision),
+            Some(_) => return Ok(false),
+        };
+        Ok(records.write(&key, expect, &now, Some(now + ttl), now).await?.is_done())
+    }
+
+    /// Saves the key authorization for an HTTP-01 token (RFC 8555 §8.3).
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn save_challenge(&self, token: &str, key_authorization: &str) -> Result<(), InternalError> {
+        self.save_record(&tables::challenge(token), &key_authorization.to_owned(), Some(CHALLENGE_TTL)).await
+    }
+
+    /// Returns the key authorization for an HTTP-01 token. `token` is untrusted input.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn challenge(&self, token: &str) -> Result<Option<String>, InternalError> {
+        let is_token = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
+        if token.len() > MAX_TOKEN_LEN || !token.bytes().all(is_token) {
+            return Ok(None);
+        }
+        self.load_record(&tables::challenge(token)).await
+    }
+
+    async fn load_record<T: DeserializeOwned>(&self, key: &RecordKey<T>) -> Result<Option<T>, InternalError> {
+        let found = self.backend.records.load(key, self.backend.now()).await;
+        // A record that cannot be decrypted counts as missing, so that it is created again.
+        Ok(InternalError::skip_unreadable(found)?.map(|(value, _)| value))
+    }
+
+    async fn save_record<T: Serialize + Sync>(
+        &self,
+        key: &RecordKey<T>,
+        value: &T,
+        ttl: Option<Duration>,
+    ) -> Result<(), InternalError> {
+        let now = self.backend.now();
+        let expires_at = ttl.map(|ttl| now + ttl);
+        self.backend.records.put(key, value, expires_at, now).await?;
+        Ok(())
+    }
+}

@@ -1,0 +1,28 @@
+//! Opening, checking, backing up and restoring the store, and master key rotation.
+//!
+//! May use `postern-core` and `postern-identity`.
+
+mod backup;
+mod certificates;
+mod demo;
+mod master_keys;
+mod open;
+mod rebuild;
+mod restore;
+mod rotation;
+mod service;
+mod tables;
+mod version;
+
+pub use backup::{BackupSealer, is_unique_key, undo_move};
+pub use certificates::Certificates;
+pub use demo::stage_demo_marker;
+pub use demo::{check_not_demo, check_not_portal};
+pub use master_keys::OLD_KEY_GRACE_PERIOD;
+pub use open::{StoreIdentity, open_store};
+pub use open::{StoreState, check, seal_canary};
+pub use restore::{MAX_COMMIT_DISTANCE, RestorePlan, RestoreReport, Restorer, Snapshot};
+pub use rotation::RotationCounts;
+pub use service::{Maintenance, NotReady};
+pub use tables::{AcmeAccount, IssuedCertificate};
+pub use version::{OpenError, check_layout, is_unconverted};

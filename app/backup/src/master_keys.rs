@@ -1,0 +1,119 @@
+//! Tracks which master keys are in use, so that startup fails if one is missing.
+
+use std::time::Duration;
+
+use postern_core::model::{ADDRESS_RESTORE_PERIOD, Timestamp};
+use postern_core::port::{Expect, Key, Store, StoreError, Write, WriteOutcome};
+use postern_core::seal::Sealer;
+use postern_identity::backend::portal_key;
+use serde::{Deserialize, Serialize};
+
+use super::version::OpenError;
+
+/// How long retired master keys remain required for data that is not re-encrypted: sessions, emails and links. One day
+/// longer than the email address restore period.
+pub const OLD_KEY_GRACE_PERIOD: Duration = Duration::from_hours(8 * 24);
+
+const _: () = assert!(OLD_KEY_GRACE_PERIOD.as_secs() > ADDRESS_RESTORE_PERIOD.as_secs());
+
+/// Name prefixes of records encrypted with a client's API secret.
+const CLIENT_RECORD_KINDS: [&str; 4] = ["totp", "keys", "credential", "rotation"];
+
+/// Name prefixes of the values that are written without a `RecordKey`, and that neither a rotation nor a restore
+/// decrypts. If one is missing here, both report it as unreadable.
+const RAW_KINDS: [&str; 14] = [
+    // Not encrypted.
+    "checkpoints",
+    "deletions",
+    "emptied",
+    "instance",
+    "master-keys",
+    "probe",
+    "quorum-over",
+    "rebuild-needed",
+    "restored",
+    "rotated",
+    "version",
+    // Re-encrypted when the store is opened.
+    "canary",
+    "lookup-key",
+    // A session, which ends with its master key.
+    "record",
+];
+
+fn kind(name: &str) -> &str {
+    name.split(['/', ':']).next().unwrap_or(name)
+}
+
+pub(super) fn is_sealed_by_client(name: &str) -> bool {
+    CLIENT_RECORD_KINDS.contains(&kind(name))
+}
+
+/// Returns whether records and log entries with this name are encrypted with a master key. That is the default, so a
+/// rotation cannot overlook a new kind of record.
+pub(super) fn is_sealed_by_portal(name: &str) -> bool {
+    !RAW_KINDS.contains(&kind(name)) && !is_sealed_by_client(name)
+}
+
+/// A master key that stored records depend on.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct KeyInUse {
+    /// The hex-encoded key ID embedded in each encrypted record.
+    pub id: String,
+    /// End of a retired key's grace period. `None` if not retired.
+    pub until: Option<Timestamp>,
+}
+
+pub(super) fn list_key() -> Key {
+    portal_key("master-keys")
+}
+
+async fn load(store: &dyn Store, now: Timestamp) -> Result<(Vec<KeyInUse>, Expect), StoreError> {
+    Ok(match store.load(&list_key(), now).await? {
+        Some(found) => (serde_json::from_slice(&found.value).unwrap_or_default(), Expect::Revision(found.revision)),
+        None => (Vec::new(), Expect::Absent),
+    })
+}
+
+/// Fails if `sealer` lacks a master key that is still in use.
+pub(super) async fn check_keys(store: &dyn Store, sealer: &Sealer, now: Timestamp) -> Result<(), OpenError> {
+    let (in_use, _) = load(store, now).await?;
+    let is_missing = |key: &KeyInUse| key.until.is_none_or(|until| now < until) && !sealer.ids().contains(&key.id);
+    let missing: Vec<String> = in_use.into_iter().filter(is_missing).map(|key| key.id).collect();
+    if missing.is_empty() { Ok(()) } else { Err(OpenError::MasterKeyMissing(missing.join(", "))) }
+}
+
+/// Updates the master key list by compare-and-set, retrying on conflict.
+pub(super) async fn update(
+    store: &dyn Store,
+    now: Timestamp,
+    change: impl Fn(&mut Vec<KeyInUse>) + Send,
+) -> Result<(), StoreError> {
+    loop {
+        let (mut keys, expect) = load(store, now).await?;
+        let before = keys.clone();
+        change(&mut keys);
+        if keys == before {
+            return Ok(());
+        }
+        let value = serde_json::to_vec(&keys).unwrap_or_default();
+        if let WriteOutcome::Done(_) = store.write(Write::new(list_key(), expect, value, None), now).await? {
+            return Ok(());
+        }
+    }
+}
+
+/// Marks the newest master key as in use. If there is no list yet, all configured keys are assumed to be in use.
+pub(super) async fn register_newest(store: &dyn Store, sealer: &Sealer, now: Timestamp) -> Result<(), StoreError> {
+    let ids = sealer.ids();
+    update(store, now, |keys| {
+        let in_use = if keys.is_empty() { &ids[..] } else { &ids[..1] };
+        for id in in_use {
+            match keys.iter_mut().find(|key| key.id == *id) {
+                Some(key) => key.until = None,
+                None => keys.push(KeyInUse { id: id.clone(), until: None }),
+            }
+        }
+    })
+    .await
+}

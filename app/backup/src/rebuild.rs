@@ -1,0 +1,58 @@
+//! Rebuilds the records that are derived from accounts, after a restore.
+
+use futures::stream::{self, StreamExt as _, TryStreamExt as _};
+use postern_core::engine::{Result, UseCaseError};
+use postern_core::model::UserId;
+use postern_identity::users::tables;
+
+use super::service::Maintenance;
+
+/// How many accounts are rebuilt at once. Administrators conflict over their list, so it stays well below the number of
+/// conflicts at which a transaction gives up.
+const CONCURRENCY: usize = 64;
+
+impl Maintenance {
+    /// Calls [`Self::rebuild`] if a restore has not got that far.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn rebuild_if_needed(&self) -> Result<()> {
+        if self.backend.store.load(&tables::rebuild_marker(), self.backend.now()).await?.is_some() {
+            self.rebuild().await?;
+        }
+        Ok(())
+    }
+
+    /// Makes the unique keys, the list of people and the inventory of hardware tokens agree with the accounts. Scans the
+    /// store. Corrupt records are logged and skipped.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn rebuild(&self) -> Result<()> {
+        let rebuilds = stream::iter(self.user_ids().await?).map(|id| self.rebuild_unless_corrupt(id));
+        rebuilds.buffer_unordered(CONCURRENCY).try_collect::<()>().await?;
+        self.backend.store.remove(&tables::rebuild_marker(), self.backend.now()).await?;
+        Ok(())
+    }
+
+    async fn rebuild_unless_corrupt(&self, id: UserId) -> Result<()> {
+        match self.rebuild_account(id).await {
+            Err(UseCaseError::InternalError(error)) if error.is_corruption() => {
+                tracing::error!(%error, user = %id, "skipped an unreadable account in a rebuild");
+                Ok(())
+            }
+            result => result,
+        }
+    }
+
+    async fn rebuild_account(&self, id: UserId) -> Result<()> {
+        let mut tx = self.backend.begin();
+        loop {
+            self.users.rebuild(&mut tx, id).await?;
+            self.hardware_tokens.rebuild(&mut tx, id).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+}

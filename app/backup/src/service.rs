@@ -1,0 +1,220 @@
+//! Runtime health and identity checks for the store.
+//!
+//! The version stamp, canary and lookup key identify the store. If they vanish, the store was wiped. They are rewritten
+//! from memory so that no other instance regenerates them, and readiness fails for a minute to alert monitoring.
+
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+
+use data_encoding::HEXLOWER;
+use postern_core::engine::Result;
+use postern_core::metrics;
+use postern_core::model::{Timestamp, UserId};
+use postern_core::port::{Expect, Key, Scope, StoreError, Write};
+use postern_identity::backend::{Backend, portal_key};
+use postern_identity::email::EmailQueue;
+use postern_identity::hardware_tokens::HardwareTokens;
+use postern_identity::users::{Users, tables};
+
+use super::demo::{check_not_demo, check_not_portal, write_portal_marker};
+use super::master_keys::register_newest;
+use super::open::{StoreIdentity, is_canary};
+use super::tables::portal_marker;
+use super::version::{MOVED, OpenError};
+
+/// How long readiness checks fail after a wiped store is detected.
+const LOSS_REPORT_PERIOD: Duration = Duration::from_mins(1);
+
+/// TTL of a readiness probe record, in case deleting it fails.
+const PROBE_TTL: Duration = Duration::from_mins(1);
+
+/// How long backups are suspended after the store was emptied, unless it is restored.
+const BACKUP_PAUSE: Duration = Duration::from_hours(24);
+
+/// A readiness check failure. Messages contain no hostnames or personal data.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum NotReady {
+    #[error("{0}")]
+    Store(String),
+    #[error("the store did not return a value that was just written")]
+    WriteLost,
+    #[error("the store lost its records: it was wiped or replaced")]
+    StoreEmptied,
+    #[error("the store was replaced, or is encrypted with another master key")]
+    OtherStore,
+    #[error("a newer version of Postern has taken over the store")]
+    NewerStore,
+    #[error("the store was moved")]
+    Moved,
+    #[error("a real portal has begun to use the store of this demo")]
+    UsedByPortal,
+}
+
+impl From<StoreError> for NotReady {
+    fn from(error: StoreError) -> Self {
+        Self::Store(error.0)
+    }
+}
+
+/// Checks, backs up and re-encrypts the store.
+#[derive(Clone)]
+pub struct Maintenance {
+    pub(super) backend: Arc<Backend>,
+    pub(super) users: Users,
+    pub(super) emails: EmailQueue,
+    pub(super) hardware_tokens: HardwareTokens,
+    pub(super) identity: Arc<StoreIdentity>,
+}
+
+impl Maintenance {
+    pub const fn new(
+        backend: Arc<Backend>,
+        users: Users,
+        emails: EmailQueue,
+        hardware_tokens: HardwareTokens,
+        identity: Arc<StoreIdentity>,
+    ) -> Self {
+        Self { backend, users, emails, hardware_tokens, identity }
+    }
+
+    /// Returns whether the store was empty when this process opened it.
+    pub fn is_store_new(&self) -> bool {
+        self.identity.is_new
+    }
+
+    /// Returns whether the canary was encrypted with one of the portal's master keys.
+    pub fn verify_canary(&self, ciphertext: &[u8]) -> bool {
+        is_canary(&self.backend.records.sealer, ciphertext)
+    }
+
+    /// Checks that this process may serve the store, and marks it unless this is a demo. A failure to mark it is only
+    /// logged, so that a portal still starts on a full store.
+    ///
+    /// # Errors
+    ///
+    /// As [`check_not_portal`] for a demo, and otherwise as [`check_not_demo`].
+    pub async fn claim_store(&self) -> Result<(), OpenError> {
+        let store = &*self.backend.store;
+        if self.backend.settings.is_demo {
+            return check_not_portal(store, self.backend.now()).await;
+        }
+        metrics::best_effort("store marker", write_portal_marker(&self.backend).await);
+        check_not_demo(store, self.backend.now()).await
+    }
+
+    /// Checks whether the store responds.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unreachable, read-only or full.
+    pub async fn ping_store(&self) -> Result<()> {
+        Ok(self.backend.store.ping().await?)
+    }
+
+    /// Returns the public store ID.
+    pub fn store_identity(&self) -> &str {
+        &self.identity.text
+    }
+
+    /// Returns when this process last detected a wiped store, if ever.
+    pub fn store_emptied_at(&self) -> Option<Timestamp> {
+        let lost_at = self.identity.lost_at.load(Ordering::SeqCst);
+        (lost_at > 0).then(|| Timestamp::from_millis(lost_at))
+    }
+
+    /// Checks store connectivity and identity, then runs a write-read probe.
+    ///
+    /// # Errors
+    ///
+    /// Returns the first failure.
+    pub async fn check_readiness(&self) -> Result<(), NotReady> {
+        self.check_store().await?;
+        self.probe().await
+    }
+
+    /// Checks store connectivity and identity, without the write-read probe.
+    ///
+    /// # Errors
+    ///
+    /// Returns the first failure.
+    pub async fn check_store(&self) -> Result<(), NotReady> {
+        let store = &self.backend.store;
+        store.ping().await?;
+        if self.backend.settings.is_demo && store.load(&portal_marker(), self.backend.now()).await?.is_some() {
+            return Err(NotReady::UsedByPortal);
+        }
+        self.check_identity().await
+    }
+
+    /// Verifies the identity records, rewrites any that are missing and re-registers the current master key.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable, was replaced, moved or upgraded, or was emptied within the last minute.
+    pub async fn check_identity(&self) -> Result<(), NotReady> {
+        let store = &*self.backend.store;
+        let now = self.backend.now();
+        for (key, expected) in &self.identity.records {
+            match store.load(key, now).await? {
+                None => {
+                    // After a conflict, another instance has written it again.
+                    store
+                        .write(Write::new(key.clone(), Expect::Absent, expected.clone(), None), now)
+                        .await?
+                        .ignore_conflict();
+                    self.identity.lost_at.store(now.as_millis().max(1), Ordering::SeqCst);
+                    tracing::error!(record = key.name(), "the store lost an identity record; it was written again");
+                    store.put(emptied_key(), vec![1], Some(now + BACKUP_PAUSE), now).await?;
+                }
+                // A mismatch can mean that another instance re-encrypted the record or upgraded the store.
+                Some(stored) if stored.value == *expected => {}
+                Some(stored) => self.check_changed(key, expected, &stored.value)?,
+            }
+        }
+        // Another instance may have retired the master key that this instance still uses.
+        register_newest(store, &self.backend.records.sealer, now).await?;
+        let was_recently_wiped = self.store_emptied_at().is_some_and(|lost_at| now < lost_at + LOSS_REPORT_PERIOD);
+        if was_recently_wiped { Err(NotReady::StoreEmptied) } else { Ok(()) }
+    }
+
+    /// Returns the ids of all accounts. Callers write only afterwards, because the embedded store cannot reuse pages
+    /// while a scan is open.
+    pub(super) async fn user_ids(&self) -> Result<Vec<UserId>> {
+        let mut ids = Vec::new();
+        let mut scan = self.backend.store.scan(Scope::Named(tables::USER.to_owned()), self.backend.now()).await?;
+        while let Some(values) = scan.next().await? {
+            ids.extend(values.iter().filter_map(|value| tables::owner(&value.key)));
+        }
+        Ok(ids)
+    }
+
+    fn check_changed(&self, key: &Key, expected: &[u8], found: &[u8]) -> Result<(), NotReady> {
+        if key.name() == "version" {
+            return Err(if found == MOVED.as_bytes() { NotReady::Moved } else { NotReady::NewerStore });
+        }
+        let open = |ciphertext: &[u8]| self.backend.records.sealer.open(key, ciphertext).ok();
+        match (open(expected), open(found)) {
+            (Some(expected), Some(found)) if expected == found => Ok(()),
+            _ => Err(NotReady::OtherStore),
+        }
+    }
+
+    async fn probe(&self) -> Result<(), NotReady> {
+        let store = &*self.backend.store;
+        let now = self.backend.now();
+        let mut value = [0; 16];
+        self.backend.entropy.fill(&mut value);
+        // Use a random store key, because instances may probe concurrently.
+        let key = portal_key(&format!("probe:{}", HEXLOWER.encode(&value[..8])));
+        store.put(key.clone(), value.to_vec(), Some(now + PROBE_TTL), now).await?;
+        let found = store.load(&key, now).await?;
+        store.remove(&key, now).await?;
+        if found.is_some_and(|found| found.value == value) { Ok(()) } else { Err(NotReady::WriteLost) }
+    }
+}
+
+/// Store key for the marker that tells other processes, such as `postern backup`, that the store was emptied.
+pub(super) fn emptied_key() -> Key {
+    portal_key("emptied")
+}

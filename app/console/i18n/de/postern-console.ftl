@@ -1,0 +1,1625 @@
+## Page layout
+
+layout-demo = Demo
+
+## Durations
+
+duration-seconds =
+    { $count ->
+        [one] { $count } Sekunde
+       *[other] { $count } Sekunden
+    }
+
+## Sample company
+
+sample-company-reset = Beispielfirma zurücksetzen
+    .question = Beispielfirma zurücksetzen?
+    .text = Sie wird neu angelegt, mit dem Verlauf eines Monats bis heute. Das dauert einige Sekunden.
+    .removed = Die Personen, Gruppen und Anwendungen der Beispielfirma werden gelöscht, samt Ihren Änderungen daran und dem erfundenen Verlauf.
+    .kept = Die Konten, Gruppen und Anwendungen, die Sie hinzugefügt haben, bleiben erhalten, ebenso die Beispielgruppen, die sie verwenden. Was Sie getan haben, bleibt im Audit-Protokoll.
+
+## Step-up
+
+step-up-factor = Methode
+step-up-device = Gerät
+step-up-confirmed = Identität bestätigt.
+    .text = In den nächsten 10 Minuten fragen wir nicht noch einmal. Sie können jetzt abschließen, was Sie begonnen haben.
+
+## Account recovery
+
+recovery-fingerprint = Fingerabdruck:
+recovery-release = Adresse freigeben
+
+## Account
+
+account-used = Verwendet: { $time }
+account-not-used = Noch nicht verwendet
+account-last-active = Aktiv: { $time }
+
+## App password
+
+app-password-valid-until = Gültig bis { $time }
+
+## Organisations: what people see
+
+step-up-intro-admin-change = Sie möchten diese Änderung vornehmen. Verwenden Sie den Sicherheitsschlüssel, der für Ihre Rolle bestätigt wurde.
+admin-submit-again = Identität bestätigt. Es wurde noch nichts gespeichert.
+    .text = Senden Sie das Formular noch einmal ab. Wenn es eine Datei enthielt, wählen Sie diese erneut aus.
+account-user-name = Benutzername
+
+## Imported files. Names of columns and fields are not translated.
+
+import-skipped-has-account = Übersprungen, weil die Person ein Konto hat. Das Konto bleibt unverändert.
+import-more-entries = und { $count } weitere
+
+## Admin console
+
+admin-title = Verwaltung
+admin-no-access = Sie haben keinen Zugang zu dieser Seite
+    .text = Sie brauchen eine Verwaltungsrolle, die das erlaubt. Ein Administrator kann sie vergeben.
+admin-key-needed = Ihre Rolle braucht einen bestätigten Sicherheitsschlüssel
+    .text = Fügen Sie einen Sicherheitsschlüssel oder Passkey hinzu oder prüfen Sie einen. Lesen Sie dann seinen Fingerabdruck einem Administrator vor. Dieser bestätigt ihn für Ihre Rolle.
+    .button = Schlüssel hinzufügen oder prüfen
+admin-demo = Verwaltungskonsole ausprobieren
+    .text = Ein echtes Portal verlangt hier eine Rolle und einen Sicherheitsschlüssel. In der Demo kann jeder Administrator sein.
+    .button = Als Demo-Administrator öffnen
+admin-done = Erledigt
+admin-refused = Das hat nicht funktioniert
+admin-fingerprint = Fingerabdruck
+admin-invited = Eine Einladung wurde an { $address } gesendet.
+admin-action = Aktion
+admin-refusal-no-account = Dieses Konto gibt es nicht.
+
+## OpenID Connect: what operators see
+
+application-radius-client-taken = Die Quelladresse { $client } gehört zur Anwendung { $name }.
+admin-application-read-only = Diese Anwendung ist in einer Konfigurationsdatei oder durch die Demo festgelegt und lässt sich hier nicht ändern.
+admin-group-created = Die Gruppe { $name } gab es nicht, sie wurde erstellt.
+admin-refusal-no-group = Die Gruppe { $name } gibt es nicht. Prüfen Sie den Namen, oder erstellen Sie zuerst die Gruppe.
+
+## Console: frame and components
+
+console-your-applications = Ihre Anwendungen
+console-overview = Übersicht
+console-people = Personen
+console-groups = Gruppen
+console-applications = Anwendungen
+console-audit-log = Audit-Protokoll
+console-hardware-tokens = Hardware-Tokens
+console-api-tokens = API-Tokens
+console-settings = Einstellungen
+console-breadcrumb = Navigationspfad
+console-tabs = Abschnitte
+console-cancel = Abbrechen
+console-search = Suchen
+console-remove-filter = { $name }: Filter entfernen
+console-first-page = Erste Seite
+console-next = Weiter
+console-range = { $first } bis { $last } von { $total }
+console-names-and-others =
+    { $count ->
+        [0] { $names }
+       *[other] { $names } und { $number } weitere
+    }
+console-more = Mehr
+console-actions = Aktionen
+console-name = Name
+console-edit = Bearbeiten
+console-save = Speichern
+console-show-all = Alle anzeigen
+console-never = Nie
+console-copy = Kopieren: { $name }
+console-copied = Kopiert
+console-not-copied = Nicht kopiert. Markieren Sie den Text.
+console-email = E-Mail
+console-email-address = E-Mail-Adresse
+console-person = Person
+console-group = Gruppe
+console-app = Anwendung
+console-status = Status
+console-level = Stufe
+console-required-level = Erforderliche Stufe
+console-strongest-method = Stärkste Methode
+console-who = Wer
+console-access = Zugang
+console-type = Typ
+console-description = Beschreibung
+console-details = Details
+console-activity = Aktivität
+console-all = Alle
+console-export = Exportieren
+console-delete = Löschen
+console-check = Prüfen
+console-back-to = Zurück zu { $name }
+console-search-people = Name oder E-Mail
+console-open-audit-log = Im Audit-Protokoll öffnen
+console-check-mail-server = Mailserver prüfen
+console-needs-email-code = Braucht zuerst einen E-Mail-Code
+console-needs-second-factor = Braucht einen zweiten Faktor
+console-needs-passkey = Braucht einen Passkey
+console-needs-authenticator = Braucht eine Authenticator-App
+console-action-on = { $action }: { $name }
+
+## Console: overview
+
+console-overview-show-people = Personen anzeigen
+console-to-overview = Zur Übersicht
+console-cannot-show = Diese Seite kann nicht angezeigt werden
+console-finish-setting-up = Einrichtung abschließen
+console-steps-done = { $done } von { $total } erledigt
+console-step-test-email = Test-E-Mail senden
+console-step-application = Eine Anwendung hinzufügen
+console-step-administrator = Zweiten Administrator ernennen
+console-step-backups = Sicherungen planen
+console-hide-checklist = Checkliste ausblenden
+console-checklist-hidden = Die Checkliste ist jetzt für alle Administratoren ausgeblendet.
+console-percent = { $percent } %
+console-figure-active = Aktive Personen
+    .invited =
+        { $count ->
+            [0] Keine offenen Einladungen
+            [one] { $number } weitere eingeladen
+           *[other] { $number } weitere eingeladen
+        }
+console-figure-passkey = Mit Passkey
+    .share =
+        { $count ->
+            [one] { $part } von { $number } Person
+           *[other] { $part } von { $number } Personen
+        }
+console-figure-sign-ins = Anmeldungen in { $count } Tagen
+console-figure-passkey-applications =
+    { $count ->
+        [0] Keine verlangt einen Passkey
+        [one] { $count } verlangt einen Passkey
+       *[other] { $count } verlangen einen Passkey
+    }
+console-sign-in-count =
+    { $count ->
+        [one] { $number } Anmeldung
+       *[other] { $number } Anmeldungen
+    }
+console-failed-attempts =
+    { $count ->
+        [one] { $number } Fehlversuch
+       *[other] { $number } Fehlversuche
+    }
+console-daily-sign-ins = Anmeldungen pro Tag
+console-last-days = Letzte { $count } Tage
+console-no-sign-ins = In dieser Zeit hat sich niemand angemeldet
+console-series-signed-in = Angemeldet
+console-series-failed = Fehlgeschlagen
+console-show-table = Als Tabelle
+console-show-chart = Als Diagramm
+console-day-utc = Tag (UTC)
+console-chart-summary = Säulendiagramm nach Tagen. Insgesamt: { $sign_ins }, { $failures }.
+console-enrolment = Anmeldemethoden
+    .note =
+        { $count ->
+            [one] Stärkste Methode von { $number } aktiven Person
+           *[other] Stärkste Methode von { $number } aktiven Personen
+        }
+    .nobody = Noch niemand ist aktiv
+    .passkey = Schützt vor Phishing
+    .second-factor = App oder Hardware-Token
+    .email = Kein zweiter Faktor
+console-health = Zustand
+console-health-up = In Betrieb
+console-health-store-down = Antwortet nicht
+console-health-mail-down = E-Mails können nicht gesendet werden
+console-health-storage = Speicher
+console-health-email = E-Mail
+    .none = Keine in den letzten 24 Stunden
+console-health-audit-log = { $percent } % des Limits
+console-health-backups = Sicherung
+    .made-ago = Erstellt { $ago }
+    .made-on = Erstellt am { $day }
+    .none = Noch keine
+    .unscheduled = Nicht geplant
+console-attention = Handlungsbedarf
+    .none = Es gibt nichts zu tun
+console-problem-store = Der Speicher ist gestört
+    .text = Er ist vielleicht voll oder schreibgeschützt. Der Grund steht im Log des Servers.
+console-problem-mail = Der Mailserver ist gestört
+    .text = Anmeldecodes und Einladungen werden nicht gesendet.
+console-problem-sample-history = Der Verlauf der Beispielfirma ist veraltet
+    .text = Er endet am { $day }. Nach dem Zurücksetzen reicht er bis heute.
+console-problem-rejected =
+    { $count ->
+        [one] Eine Einladung wurde abgelehnt
+       *[other] { $number } Einladungen wurden abgelehnt
+    }
+    .correct = Adresse korrigieren
+    .reply = Antwort des Mailservers ansehen
+console-problem-not-enrolled =
+    { $count ->
+        [one] { $number } Person hat keinen zweiten Faktor
+       *[other] { $number } Personen haben keinen zweiten Faktor
+    }
+    .action = Erinnerung senden
+console-problem-administrator = Es gibt nur einen Administrator
+    .text = Geht sein Schlüssel verloren, hilft nur die Kommandozeile.
+    .choose = Weiteren ernennen
+    .unconfirmed = Die Rolle von { $name } braucht einen bestätigten Schlüssel.
+    .confirm = Schlüssel bestätigen
+console-problem-backup = Es gibt noch keine Sicherung
+    .hours = Die letzte Sicherung ist { $count } Stunden alt
+    .days = Die letzte Sicherung ist { $count } Tage alt
+    .text = Suchen Sie im Log des Servers nach „backup failed“.
+console-problem-audit-log = Das Audit-Protokoll ist fast voll
+    .text = Am Limit werden die ältesten Ereignisse gelöscht. Erhöhen Sie audit.max_bytes, um mehr zu behalten.
+    .redis = Am Limit werden die ältesten Ereignisse gelöscht. Erhöhen Sie maxmemory in Redis, um mehr zu behalten.
+    .action = Ereignisse exportieren
+
+## Console: people
+
+console-people-status =
+    .active = Aktiv
+    .invited = Eingeladen
+    .disabled = Deaktiviert
+    .not-enrolled = Kein zweiter Faktor
+    .has-role = Hat eine Rolle
+    .rejected = Einladung abgelehnt
+console-people-in-group = Gruppe: { $name }
+console-people-at-level = Stufe: { $name }
+console-people-sort = Nach Name
+    .address = Nach E-Mail
+    .status = Nach Status
+    .level = Nach Stufe
+    .last-sign-in = Nach letzter Anmeldung
+    .newest = Neueste zuerst
+console-people-last-sign-in = Letzte Anmeldung
+console-people-valid-until = Gültig bis { $day }
+console-people-expired-on = Abgelaufen am { $day }
+console-people-invitation-revoked = Widerrufen
+console-people-invitation-not-sent = Nicht gesendet
+console-people-total =
+    { $count ->
+        [one] { $number } Person
+       *[other] { $number } Personen
+    }
+console-people-range = { $first } bis { $last } von { $count } Personen
+console-people-none = Noch keine Personen
+    .text = Personen erscheinen hier, sobald sie eingeladen sind.
+console-people-no-match = Keine Treffer
+    .button = Alle anzeigen
+console-people-actions-for = Aktionen für { $name }
+console-people-open = Details anzeigen
+console-people-selection = Auswahl
+console-people-select = { $name } auswählen
+console-people-select-all = Alle { $count } auswählen
+console-people-selected = { $count } ausgewählt
+console-people-clear-selection = Auswahl aufheben
+console-bulk-add-group = Zu Gruppe hinzufügen
+    .question =
+        { $count ->
+            [one] { $count } Person zu { $group } hinzufügen?
+           *[other] { $count } Personen zu { $group } hinzufügen?
+        }
+    .question-any =
+        { $count ->
+            [one] { $count } Person zu einer Gruppe hinzufügen?
+           *[other] { $count } Personen zu einer Gruppe hinzufügen?
+        }
+    .text = Mitglieder erhalten Zugang zu den Anwendungen dieser Gruppe.
+    .summary =
+        { $count ->
+            [one] { $count } Person wurde zu { $group } hinzugefügt.
+           *[other] { $count } Personen wurden zu { $group } hinzugefügt.
+        }
+    .result = Hinzugefügt
+console-bulk-remove-group = Aus Gruppe entfernen
+    .question =
+        { $count ->
+            [one] { $count } Person aus { $group } entfernen?
+           *[other] { $count } Personen aus { $group } entfernen?
+        }
+    .question-any =
+        { $count ->
+            [one] { $count } Person aus einer Gruppe entfernen?
+           *[other] { $count } Personen aus einer Gruppe entfernen?
+        }
+    .text = Der Zugang zu Anwendungen, der nur über diese Gruppe besteht, endet.
+    .summary =
+        { $count ->
+            [one] { $count } Person wurde aus { $group } entfernt.
+           *[other] { $count } Personen wurden aus { $group } entfernt.
+        }
+    .result = Entfernt
+console-bulk-resend =
+    .question =
+        { $count ->
+            [one] Einladung erneut an { $count } Person senden?
+           *[other] Einladung erneut an { $count } Personen senden?
+        }
+    .text = Der neue Link gilt { $days } Tage. Frühere Links werden ungültig.
+    .summary =
+        { $count ->
+            [one] Eine Einladung an { $count } Person ist unterwegs.
+           *[other] Eine Einladung an { $count } Personen ist unterwegs.
+        }
+    .result = Einladung unterwegs
+console-bulk-send =
+    .question =
+        { $count ->
+            [one] Einladung an { $count } Person senden?
+           *[other] Einladung an { $count } Personen senden?
+        }
+    .text = Der Link gilt { $days } Tage.
+console-bulk-revoke =
+    .question =
+        { $count ->
+            [one] Einladung von { $count } Person widerrufen?
+           *[other] Einladungen von { $count } Personen widerrufen?
+        }
+    .text = Die Gruppen werden entzogen. Eine Anmeldung ist erst nach einer neuen Einladung möglich.
+    .summary =
+        { $count ->
+            [one] Die Einladung von { $count } Person wurde widerrufen.
+           *[other] Die Einladungen von { $count } Personen wurden widerrufen.
+        }
+    .result = Widerrufen
+console-bulk-remind =
+    .question =
+        { $count ->
+            [one] { $count } Person an den zweiten Faktor erinnern?
+           *[other] { $count } Personen an den zweiten Faktor erinnern?
+        }
+    .text = Eine E-Mail bittet darum, einen Passkey oder eine Authenticator-App hinzuzufügen.
+    .summary =
+        { $count ->
+            [one] Eine Erinnerung an { $count } Person ist unterwegs.
+           *[other] Eine Erinnerung an { $count } Personen ist unterwegs.
+        }
+    .result = Erinnerung unterwegs
+console-bulk-disable =
+    .question =
+        { $count ->
+            [one] { $count } Person deaktivieren?
+           *[other] { $count } Personen deaktivieren?
+        }
+    .text = Alle Sitzungen enden, eine Anmeldung ist nicht mehr möglich. App-Passwörter, Tokens und Einladungen werden ungültig. Methoden und Gruppen bleiben erhalten, sodass Sie die Konten wieder aktivieren können.
+    .summary =
+        { $count ->
+            [one] { $count } Person wurde deaktiviert.
+           *[other] { $count } Personen wurden deaktiviert.
+        }
+    .result = Deaktiviert
+console-bulk-choose-group = Gruppe wählen
+console-bulk-no-groups = Erstellen Sie zuerst eine Gruppe
+console-bulk-affected = Betroffene Personen
+console-bulk-skipped =
+    { $count ->
+        [one] { $number } Person übersprungen
+       *[other] { $number } Personen übersprungen
+    }
+    .already-member = Bereits in der Gruppe.
+    .not-member = Nicht in der Gruppe.
+    .disabled = Das Konto ist deaktiviert.
+    .accepted = Hat die Einladung angenommen.
+    .revoked = Die Einladung wurde widerrufen.
+    .own-account = Das ist Ihr eigenes Konto.
+    .has-role = Hat eine Rolle, daher dürfen das nur Administratoren.
+    .directory-group = Die Mitgliedschaft stammt aus dem Verzeichnis.
+    .already-sent = Wurde bereits eingeladen.
+    .not-sent = Wurde noch nicht eingeladen.
+console-bulk-remaining = Noch ausstehend: { $count }. Damit können Sie nach diesem Schritt fortfahren.
+console-bulk-nothing-to-do = Für diese Personen würde sich nichts ändern.
+console-bulk-nothing-changed = Es wurde nichts geändert.
+console-bulk-nobody = Niemand ist ausgewählt
+    .text = Wählen Sie Personen in der Liste und dann eine Aktion
+console-bulk-result = Ergebnis
+console-bulk-back = Zurück zu den Personen
+console-bulk-continue = Mit den übrigen fortfahren
+console-invite = Personen einladen
+    .button = Einladung senden
+console-invite-name = Name (optional)
+console-invite-user-name = Benutzername (optional)
+    .hint = Er lässt sich nach der ersten Anmeldung nicht mehr ändern. Standardmäßig wird er aus der E-Mail-Adresse gebildet.
+console-invite-language = Sprache der E-Mail
+console-invite-many = Viele Personen?
+    .text = Laden Sie alle aus einer Datei auf einmal ein. Sie sehen zuerst eine Vorschau.
+console-release = Reservierte Adresse freigeben
+    .question = Gehörte die Adresse früher jemand anderem?
+    .text = Frühere Adressen bleiben reserviert, damit niemand ihren Zugang erbt.
+    .warning = Danach kann ein neues Konto die Adresse erhalten. Anwendungen, die Personen an der Adresse erkennen, geben ihm womöglich die Daten des früheren Kontos.
+    .done = { $address } wurde freigegeben.
+console-import = CSV importieren
+    .preview = Vorschau
+    .question =
+        { $count ->
+            [one] { $number } Person einladen?
+           *[other] { $number } Personen einladen?
+        }
+    .lede = Noch wurde nichts gespeichert oder gesendet.
+    .send =
+        { $count ->
+            [one] { $number } Einladung senden
+           *[other] { $number } Einladungen senden
+        }
+console-import-file = CSV-Datei
+    .hint = Bis zu { $count } Personen, als UTF-8 gespeichert.
+console-import-groups = Gruppen für alle in der Datei
+console-import-format = Aufbau der Datei
+    .columns = Die erste Zeile nennt die Spalten: „email“ und optional „name“ und „language“.
+    .all-columns = Die erste Zeile nennt die Spalten: „email“ und optional „name“, „groups“, „username“ und „language“.
+    .exports = Exporte aus Google Workspace und Microsoft Entra funktionieren unverändert.
+console-import-nobody = Niemand einzuladen
+    .button = Andere Datei wählen
+console-import-counts = Neu: { $new }. Früher eingeladen: { $again }.
+console-import-new = Neu
+console-import-again = Früher eingeladen
+console-import-external = Nicht in den Domains Ihrer Organisation. Prüfen Sie die Schreibweise: { $addresses }
+console-import-new-groups = Gruppen, die erstellt werden
+console-import-removed-groups = Gruppen, die Eingeladene verlieren
+console-import-ignored-columns = Ignorierte Spalten
+console-import-already-invited =
+    { $count ->
+        [one] { $number } Person hat diese Einladung bereits.
+       *[other] { $number } Personen haben diese Einladung bereits.
+    }
+console-people-level-or-invitation = Stufe oder Einladung
+console-people-add-administrator = Um einen Administrator zu ernennen, öffnen Sie eine Person und wählen Sie „Mehr“, dann „Rolle vergeben“. Fehlt die Person in der Liste, laden Sie sie zuerst ein.
+console-invite-person = Person einladen
+
+## Console: a person
+
+console-person-never-signed-in = Noch nie angemeldet
+console-person-last-active = Zuletzt aktiv: { $time }
+console-person-details =
+    .created = Erstellt
+    .inviter = Eingeladen von
+    .former-addresses = Frühere Adressen
+    .id = ID
+console-person-no-groups = In keiner Gruppe
+console-person-can-sign-in = { $name } kann sich anmelden.
+    .passkey = Ein Passkey ist eingerichtet.
+    .key = Dazu dienen ein E-Mail-Code und ein zweiter Faktor.
+    .second-factor = Es gibt einen zweiten Faktor, aber keinen Passkey.
+    .email = Es gibt keinen zweiten Faktor.
+    .recovery-code = Es sind nur noch Wiederherstellungscodes übrig.
+    .trusted-browser = Das geht nur in einem vertrauten Browser.
+    .recovery-link = Das geht nur mit dem Link zur Wiederherstellung.
+console-person-may-have-trouble = { $name } kann Probleme bei der Anmeldung haben.
+    .works = Weiterhin möglich: { $methods }.
+console-person-cannot-sign-in = { $name } kann sich nicht anmelden.
+console-person-method = Passkey
+    .second-factor = E-Mail-Code mit zweitem Faktor
+    .recovery-code = Wiederherstellungscode
+    .trusted-browser = vertrauter Browser
+    .email = E-Mail-Code
+    .recovery-link = Link zur Wiederherstellung
+    .invitation = Einladung
+console-reason-disabled = Das Konto ist deaktiviert.
+    .operator = Das Konto wurde manuell deaktiviert.
+    .entry-disabled = Das Verzeichnis hat das Konto deaktiviert, weil der Eintrag deaktiviert oder abgelaufen ist. Aktivieren Sie die Person dort.
+    .entry-missing = Das Verzeichnis hat das Konto deaktiviert, weil der Eintrag fehlt. Stellen Sie ihn dort wieder her, oder heben Sie die Verknüpfung auf und aktivieren Sie dann das Konto.
+console-reason-invited = Die Einladung gilt bis { $time }.
+console-reason-invitation-not-sent = Es wurde noch keine Einladung gesendet.
+console-reason-invitation-expired = Die Einladung ist abgelaufen.
+console-reason-invitation-revoked = Die Einladung wurde widerrufen.
+console-reason-waits = Nach Fehlversuchen ist „{ $method }“ bis { $time } gesperrt.
+console-reason-application-waits = Nach falschen Codes lehnt { $name } die Codes dieser Person bis { $time } ab.
+console-reason-application-locked = Nach { $count } falschen Codes ist { $name } für diese Person gesperrt.
+console-reason-locked = Nach { $count } Fehlversuchen ist „{ $method }“ gesperrt.
+console-reason-recovery-link-needed = Kein zweiter Faktor funktioniert mehr. Die Person braucht einen Link zur Wiederherstellung.
+console-reason-recovery-link-issued = Ein Link zur Wiederherstellung gilt bis { $time }.
+console-reason-suspended = Nach der Meldung „Das war ich nicht“ sind Methoden ausgesetzt. Die Person prüft sie auf ihrer Seite „Sicherheit“.
+console-reason-unsupported = Diese Installation unterstützt „{ $method }“ nicht mehr.
+console-reason-damaged = Die gespeicherten Daten von „{ $method }“ sind beschädigt. Entfernen Sie diese Methode.
+console-reason-other-host = „{ $method }“ funktioniert nur unter dem früheren Host des Portals, { $host }.
+console-reason-cloned = Ein Schlüssel wurde abgelehnt, weil es eine Kopie geben könnte. Ersetzen Sie ihn.
+console-reason-approved-key = Anwendungen, die einen Passkey verlangen, bleiben geschlossen, bis ein neuer Schlüssel hinzugefügt und freigegeben ist.
+console-reason-role-key = Die Rolle gilt erst, wenn ein Schlüssel für sie bestätigt ist.
+console-reason-address-not-verified = Ein Betreiber hat diese Adresse eingetragen. Anwendungen öffnen sich erst, wenn die Person einen dorthin gesendeten Code eingibt.
+console-reason-second-factor = Das Portal verlangt einen zweiten Faktor, den die Person zuerst hinzufügen muss.
+console-reason-no-recovery-codes = Alle Wiederherstellungscodes sind verbraucht.
+console-reason-longer-codes = Nach vielen Fehlversuchen haben E-Mail-Codes 8 Ziffern.
+console-reason-limit = Für diese Adresse wurden zu viele Codes angefordert. Ein neuer Browser bekommt bis { $time } keinen.
+    .portal = Das Portal hat sein stündliches E-Mail-Limit erreicht. Ein neuer Browser bekommt bis { $time } keinen Code.
+    .browser = Ein Browser der Person hat zu viele Codes angefordert und bekommt bis { $time } keinen.
+    .network = Aus dem Netzwerk der letzten Anmeldung wurden zu viele Codes angefordert. Ein neuer Browser bekommt dort bis { $time } keinen.
+console-reason-sessions = Das Netzwerk der letzten Anmeldung hat zu viele Sitzungen begonnen und muss bis { $time } warten.
+console-reason-mail-down = Es können keine E-Mails gesendet werden, weil der Mailserver nicht funktioniert: { $reply }
+console-reason-email-rejected = Der Mailserver hat die letzte E-Mail an diese Adresse abgelehnt: { $reply }
+console-reason-email-delayed = Die letzte E-Mail an diese Adresse konnte noch nicht gesendet werden: { $reply }
+console-reason-email-expired = Die letzte E-Mail an diese Adresse konnte nicht rechtzeitig gesendet werden.
+console-reason-store = Anmeldungen können für alle fehlschlagen, weil der Speicher ein Problem hat: { $problem }
+console-person-methods = Anmeldemethoden
+    .none = Kein zweiter Faktor
+console-person-assign-token = Hardware-Token zuweisen
+console-person-token = Hardware-Token { $serial }
+    .waiting = Zugewiesen, aber von der Person noch nicht bestätigt
+console-person-recovery-codes = Wiederherstellungscodes
+    .left = { $count } übrig
+console-person-factor = Hinzugefügt am { $time }
+    .provider = Laut eigener Angabe von { $provider }
+    .suspended = Ausgesetzt
+    .not-approved = Nicht freigegeben
+    .confirmed = Für die Rolle bestätigt
+    .not-confirmed = Nicht für die Rolle bestätigt
+console-person-applications = Kann { $allowed } von { $total } öffnen
+    .none = Noch keine Anwendungen
+console-person-allowed = Erlaubt
+    .public = Öffentlich
+    .everyone = Für alle mit Konto erlaubt
+    .through = Erlaubt über { $group }
+    .address = Über die E-Mail-Adresse erlaubt
+    .domain = Erlaubt über die Domain { $domain }
+console-person-refused = Nicht erlaubt
+    .group = Nicht in { $group }
+    .groups = Nicht in { $groups } oder { $last }
+    .no-rule = Keine Regel gilt für die URL
+    .disabled = Konto deaktiviert
+console-person-needs =
+    .factor-from = Braucht ab { $day } einen zweiten Faktor
+    .passkey-from = Braucht ab { $day } einen Passkey
+console-person-check-url = URL prüfen
+    .hint = Hinter einem Reverse-Proxy kann ein Pfad eine eigene Regel haben.
+console-person-devices = Geräte
+    .none = Nirgends angemeldet
+console-person-programs = Zugang für Programme
+    .api-token = API-Token „{ $name }“
+    .app-passwords = App-Passwörter: { $count }
+console-person-activity =
+    .recent = Letzte Aktivitäten
+    .none = Noch keine Aktivität
+    .hint = Dies ist das eigene Aktivitätsprotokoll der Person. Geöffnete Anwendungen und Änderungen an Gruppen stehen im Audit-Protokoll.
+console-person-unlock = Entsperren
+    .done = Die Fehlversuche von { $name } wurden zurückgesetzt.
+console-person-remind = Erinnerung senden
+    .done = Eine Erinnerung an { $address } ist unterwegs.
+console-person-resend = Einladung erneut senden
+    .done = Eine neue Einladung an { $address } ist unterwegs.
+console-person-send = Einladung senden
+    .done = Eine Einladung an { $address } ist unterwegs.
+console-person-invite-again = Erneut einladen
+console-person-revoke-invitation = Einladung widerrufen
+    .question = Einladung von { $name } widerrufen?
+    .text = Der Link funktioniert dann nicht mehr. Die Person kann sich erst nach einer neuen Einladung anmelden.
+    .done = Die Einladung von { $name } wurde widerrufen.
+console-person-remove-factor = Entfernen
+    .question = „{ $method }“ von { $name } entfernen?
+    .kept = Es bleiben: { $methods }.
+    .last-key = Dies ist der letzte freigegebene Schlüssel. Anwendungen, die einen Passkey verlangen, bleiben geschlossen, bis ein neuer freigegeben ist.
+    .role = Die Rolle gilt erst wieder, wenn ein anderer Schlüssel für sie bestätigt ist.
+    .text = Sitzungen, die diese Methode verwendet haben, enden, und keinem Browser wird mehr vertraut. Die Person wird per E-Mail informiert.
+    .done = „{ $method }“ von { $name } wurde entfernt.
+console-person-only-factor = Dies ist der einzige zweite Faktor von { $name }. Ohne ihn ist keine Anmeldung möglich, bis Sie einen Link zur Wiederherstellung erstellen.
+    .with-codes = Dies ist der einzige zweite Faktor von { $name }. Ohne ihn braucht die Anmeldung einen Wiederherstellungscode oder einen Link zur Wiederherstellung.
+console-person-locked-out = Danach kann sich { $name } erst wieder anmelden, wenn Sie einen Link zur Wiederherstellung erstellen.
+console-person-reset-factors = Alle Methoden entfernen
+    .question = Alle Anmeldemethoden von { $name } entfernen?
+    .methods = Entfernt werden: { $methods }.
+    .done = Alle Anmeldemethoden von { $name } wurden entfernt.
+console-person-access-ends = Alle Sitzungen enden, und alle App-Passwörter werden ungültig.
+console-person-sign-out = Abmelden
+    .question = { $name } von { $device } abmelden?
+    .text = Das Gerät wurde zuletzt von { $network } aus verwendet. Seine Sitzung endet, und ihm wird nicht mehr vertraut.
+    .applications = Es verliert den Zugang zu { $names }.
+    .done = Das Gerät von { $name } wurde abgemeldet.
+console-person-end-sessions = Überall abmelden
+    .question = { $name } überall abmelden?
+    .text = Alle Sitzungen enden, und keinem Browser wird mehr vertraut. Anmeldemethoden und App-Passwörter funktionieren weiter.
+    .tokens = API-Tokens, die widerrufen werden
+    .done = { $name } wurde überall abgemeldet.
+console-person-disable = Deaktivieren
+    .question = { $name } deaktivieren?
+    .text = Die Person kann sich nicht mehr anmelden. Sitzungen, App-Passwörter und API-Schlüssel funktionieren sofort nicht mehr.
+    .invited = Die Einladung wird widerrufen.
+    .kept = Das Konto behält Methoden, Gruppen und Verlauf, und Sie können es wieder aktivieren. Mit seiner Adresse kann kein neues Konto erstellt werden.
+    .done = { $name } wurde deaktiviert.
+    .directory = Das Verzeichnis hat das Konto bereits deaktiviert. Deaktivieren Sie es zusätzlich, bleibt es deaktiviert, wenn das Verzeichnis die Person wieder aktiviert.
+console-person-enable = Aktivieren
+    .question = { $name } aktivieren?
+    .text = Die Person kann sich wieder anmelden, und ihre API-Schlüssel funktionieren wieder. Frühere Sitzungen und App-Passwörter bleiben ungültig.
+    .invited = Die Person hat sich nie angemeldet und braucht danach eine neue Einladung.
+    .done = { $name } wurde aktiviert.
+    .directory = Auch das Verzeichnis hat das Konto deaktiviert. Es bleibt deaktiviert, bis das Verzeichnis die Person aktiviert.
+    .done-still-disabled = { $name } bleibt deaktiviert, bis das Verzeichnis die Person aktiviert.
+console-person-delete = Konto löschen
+    .question = Konto von { $name } löschen?
+    .warning = Sie können das nicht rückgängig machen. Scheidet jemand aus, deaktivieren Sie das Konto stattdessen.
+    .text = Das Konto wird mit Methoden, Gruppen und Sitzungen gelöscht, und seine API-Schlüssel werden ausgesetzt. Seine Ereignisse bleiben im Audit-Protokoll.
+    .done = Das Konto von { $name } wurde gelöscht.
+    .impossible = Das Konto von { $name } kann noch nicht gelöscht werden
+console-from-directory = Aus dem Verzeichnis
+console-person-directory = Verzeichnis
+    .entry = Eintrag
+    .id = Eintrags-ID
+    .enabled = Aktiv
+    .disabled = Deaktiviert oder abgelaufen
+    .missing = Nicht gefunden
+    .groups = Aus dem Verzeichnis: { $names }
+console-person-proposal = Im Verzeichnis steht für diese Person eine andere Adresse: { $address }. Sie gilt, sobald die Person oder ein Administrator sie bestätigt.
+    .review = Adresse prüfen
+    .question = Adresse von { $name } ändern?
+    .warning = Personen können ihren Eintrag im Verzeichnis möglicherweise selbst bearbeiten. Klären Sie mit der Person, ob diese Adresse ihr gehört.
+    .new-address = Die neue Adresse lautet { $address }.
+    .second-factor = Für die Anmeldung ist weiterhin der zweite Faktor nötig.
+    .no-second-factor = { $name } hat keinen zweiten Faktor. Wer das neue Postfach liest, erhält daher das Konto mit seinen Gruppen.
+console-person-unlink = Verknüpfung aufheben
+    .question = Verknüpfung von { $name } mit dem Verzeichnis aufheben?
+    .warning = Das Verzeichnis deaktiviert dieses Konto dann nicht mehr, wenn die Person ausscheidet.
+    .text = Das Konto behält seinen Namen und seine Gruppen, und Sie verwalten sie künftig hier.
+    .disabled = Es bleibt deaktiviert, bis Sie es aktivieren.
+    .entry = Solange das Verzeichnis einen Eintrag mit dieser Adresse hat, können spätere Läufe die Verknüpfung erneut anbieten.
+    .done = Die Verknüpfung von { $name } mit dem Verzeichnis wurde aufgehoben.
+console-person-own-account = Dies ist Ihr eigenes Konto.
+console-person-loses-applications = Die Person verliert den Zugang zu { $names }.
+console-person-loses-groups = Die Person wird aus { $names } entfernt.
+console-person-loses-api-tokens = { $count ->
+            [one] Das API-Token der Person wird widerrufen.
+           *[other] Die { $count } API-Tokens der Person werden widerrufen.
+        }
+console-person-loses-issued = Offene Einladungen und Links zur Wiederherstellung, die von der Person stammen, werden ungültig.
+console-person-recovery = Link zur Wiederherstellung erstellen
+    .question = Link zur Wiederherstellung für { $name } erstellen?
+    .warning = Prüfen Sie zuerst, wer darum bittet, zum Beispiel in einem Videoanruf.
+    .text = Mit dem Link und einem E-Mail-Code kann sich { $name } einmal anmelden und eine neue Methode hinzufügen. Andere Sitzungen und App-Passwörter werden dann ungültig.
+    .lost = Verlorene Methoden, die entfernt werden
+    .lost-hint = Diese Methoden werden sofort ungültig, ebenso die Sitzungen, die sie verwendet haben.
+console-person-recovery-link = Link zur Wiederherstellung
+    .title = Geben Sie diesen Link an { $name } weiter
+    .text = Er funktioniert einmal, { $hours } Stunden lang, und wird nicht noch einmal angezeigt. Senden Sie ihn nicht an das Postfach des Kontos.
+    .removed = Entfernt: { $methods }.
+    .kept = Es wurde keine Methode entfernt. Das Konto hat weiterhin: { $methods }. Ging eine verloren, entfernen Sie sie auf der Seite der Person, damit niemand sonst sie verwenden kann.
+console-person-edit = Details bearbeiten
+console-person-set-name = Namen ändern
+    .hint = Ohne Namen wird der Benutzername angezeigt.
+    .done = Der Name lautet jetzt { $name }.
+    .removed = Der Name wurde entfernt.
+console-person-set-address = E-Mail-Adresse ändern
+    .label = Neue E-Mail-Adresse
+    .hint = { $name } wird überall abgemeldet, und die App-Passwörter werden ungültig. Anwendungen öffnen sich erst nach Eingabe eines Codes, der an die neue Adresse geht.
+    .invited = Eine noch gültige Einladung wird an die neue Adresse gesendet, und ihr bisheriger Link funktioniert nicht mehr.
+    .done = Die Adresse von { $name } lautet jetzt { $address }.
+console-person-set-groups = Gruppen ändern
+    .join = Hinzufügen zu
+    .leave = Entfernen aus
+    .link = Ändern
+    .hint = Gruppen bestimmen, welche Anwendungen die Person öffnen kann.
+    .unchanged = Die Gruppen von { $name } sind unverändert.
+    .joined = { $name } wurde zu { $joined } hinzugefügt.
+    .left = { $name } wurde aus { $left } entfernt.
+    .both = { $name } wurde zu { $joined } hinzugefügt und aus { $left } entfernt.
+    .directory-hint = Gruppen bestimmen, welche Anwendungen die Person öffnen kann. Gruppen mit Schloss stammen aus dem Verzeichnis. Ändern Sie sie dort.
+console-person-role = Rolle
+    .none = Keine
+    .help-desk = Lädt Personen ohne Rolle ein, entsperrt sie, stellt ihren Zugang wieder her und deaktiviert sie.
+    .auditor = Liest alles, auch das Audit-Protokoll, und ändert nichts.
+    .administrator = Darf alles, auch Rollen vergeben.
+console-person-grant-role = Rolle vergeben
+    .change = Rolle ändern
+    .key = Fingerabdruck des Schlüssels (optional)
+    .hint = Eine Rolle gilt nur mit einem bestätigten Schlüssel. Bitten Sie die Person, Ihnen seinen Fingerabdruck vorzulesen, jetzt oder später.
+    .replaces = Der Wechsel zu einer anderen Rolle als Administrator macht auch offene Einladungen und Links zur Wiederherstellung ungültig, die von der Person stammen.
+    .done = { $name } hat jetzt die Rolle „{ $role }“.
+console-person-revoke-role = Rolle entziehen
+    .question = { $name } die Rolle entziehen?
+    .text = Die Person verliert den Zugang zur Verwaltungskonsole.
+    .done = { $name } wurde die Rolle entzogen.
+console-person-approve-key = Schlüssel freigeben
+    .text = Ein freigegebener Schlüssel öffnet die Anwendungen, die einen Passkey verlangen.
+    .with-role = Ein freigegebener Schlüssel öffnet die Anwendungen, die einen Passkey verlangen. Er wird auch für die Rolle der Person bestätigt.
+    .hint = Bitten Sie { $name }, ihn vorzulesen. Die Seite „Sicherheit“ zeigt ihn, sobald der Schlüssel hinzugefügt oder geprüft wurde.
+    .done = Der Schlüssel von { $name } wurde freigegeben.
+
+## Console: email and settings
+
+console-last-email = Letzte E-Mail
+console-email-none = Für diese Adresse ist keine verzeichnet.
+console-email-send-test = Test senden
+console-email-sent-ago = Gesendet { $ago }
+console-email-sent-on = Gesendet am { $day }
+console-email-waiting = Wartet auf den Versand
+console-email-rejected = Abgelehnt: { $reply }
+console-email-expired = Konnte nicht gesendet werden
+console-email-status = Vom Mailserver angenommen
+    .retrying = Noch nicht gesendet, wird erneut versucht
+    .rejected = Vom Mailserver abgelehnt
+console-email-kind = Benachrichtigung
+    .code = Einmalcode
+    .invitation = Einladung
+    .reminder = Erinnerung
+    .api-key = API-Schlüssel
+    .test = Test-E-Mail
+console-test-email-send = Test-E-Mail senden
+console-test-email-sent = Der Mailserver hat eine Test-E-Mail an { $address } angenommen. Falls sie nicht ankommt, prüfen Sie den Spam-Ordner und das Log des Mailservers.
+console-test-email-in-outbox = Die Test-E-Mail liegt im Postausgang der Demo.
+console-settings-intro = Um eine Einstellung zu ändern, bearbeiten Sie die Konfigurationsdatei oder ihre Umgebungsvariable und starten Sie Postern neu.
+console-settings-not-set = Nicht festgelegt
+console-settings-yes = Ja
+console-settings-no = Nein
+console-settings-mail-server = Mailserver
+console-settings-demo-mail = Keiner: Die Demo zeigt E-Mails im Postausgang
+console-settings-last-sent = Letzter Versand
+console-settings-last-test = Test erfolgreich
+console-settings-no-backups = Es sind keine Sicherungen geplant. Setzen Sie dazu backup.dir in der Konfiguration auf ein Verzeichnis, in das Postern schreiben darf, und starten Sie Postern neu.
+console-settings-embedded-store = Eingebetteter Speicher
+console-settings-portal = Portal
+    .name = Name
+    .origin = Adresse
+    .support = Support-Kontakt
+console-settings-email = E-Mail
+    .sender = Absender
+    .limit = Limit insgesamt
+    .network-limit = Limit pro Netzwerk
+    .per-hour = { $count } pro Stunde
+    .no-limit = Keines
+console-settings-accounts = Konten
+    .sign-up = Wer sich registrieren kann
+    .open = Alle
+    .closed = Nur eingeladene Personen
+    .listed = Eingeladene Personen und { $list }
+    .domains = E-Mail-Domains
+    .address-change = Eigene Adresse änderbar
+    .deletion = Eigenes Konto löschbar
+    .unused = Ungenutzte löschen
+console-settings-sign-in = Anmeldung
+    .second-factor = Zweiter Faktor erforderlich
+    .idle = Abmeldung bei Inaktivität
+    .lifetime = Maximale Sitzungsdauer
+    .trust = Vertraute Browser
+console-settings-history = Aufbewahrung
+    .activity = Kontoaktivität
+    .audit-size = Größenlimit des Audit-Protokolls
+    .bytes = { $count } Bytes
+    .mebibytes = { $count } MiB
+console-settings-features = Optionale Funktionen
+    .walkthrough = Rundgang
+    .vault = Tresor
+    .quorum = Quorum
+    .clients = MFA-API
+    .off = Aus
+    .accounts = Personen mit Konto
+    .everyone = Alle
+
+## Console: directory
+
+console-directory = Verzeichnis
+console-directory-none = Es ist kein Verzeichnis verbunden
+    .text = Postern kann Personen und Gruppen aus LDAP oder Active Directory übernehmen. Setzen Sie ldap.url, ldap.base_dn, ldap.bind_dn und ldap.bind_password in der Konfiguration und starten Sie Postern neu.
+console-directory-action = Jetzt abgleichen
+    .test = Verbindung testen
+    .preview = Vorschau
+console-directory-done = Der Abgleich hat nichts geändert.
+    .preview = Die Vorschau ist fertig. Es wurde nichts geändert.
+    .changes =
+        { $count ->
+            [one] { $number } Änderung wurde angewendet.
+           *[other] { $number } Änderungen wurden angewendet.
+        }
+console-directory-health = Noch nicht bestätigt
+    .failing = Gestört
+    .overdue = Überfällig
+console-directory-not-confirmed = Die Konten folgen dem Verzeichnis noch nicht
+    .text = Nichts ändert sich, bis ein Administrator die Vorschau des ersten Abgleichs bestätigt hat.
+console-directory-failing = Der Verzeichnisabgleich schlägt wiederholt fehl
+    .text = Ausgeschiedene behalten ihren Zugriff, bis ein Abgleich gelingt. Beheben Sie, was die letzten Abgleiche melden, und gleichen Sie erneut ab.
+console-directory-overdue = Der Verzeichnisabgleich ist überfällig
+    .text = Seit drei Intervallen hat kein Abgleich begonnen, Ausgeschiedene haben also vielleicht noch Zugriff. Gleichen Sie jetzt ab und suchen Sie im Log des Servers nach „directory“.
+console-directory-first-run = Dies ist der erste Abgleich
+    .text = Prüfen Sie diese Änderungen. Nach der Bestätigung folgen die Konten dem Verzeichnis nach Zeitplan.
+console-directory-empty = Das Verzeichnis hat niemanden geliefert
+    .text = Das ist fast immer ein Fehler, deshalb wurde niemand deaktiviert. Prüfen Sie ldap.base_dn, ldap.user_filter, ldap.kind und was ldap.bind_dn lesen darf.
+console-directory-mass-change = Ungewöhnlich viele Personen würden Zugriff verlieren
+    .text = Sie behalten ihn, bis ein Administrator die Änderungen bestätigt. Ist es ein Fehler, korrigieren Sie das Verzeichnis, ldap.user_filter oder ldap.groups.
+console-directory-adoptions = Bestehende Konten passen zu Einträgen im Verzeichnis
+    .text = Prüfen Sie, ob jeder Eintrag dieselbe Person ist. Ein verknüpftes Konto erhält Namen und Gruppen seines Eintrags und wird mit ihm deaktiviert.
+console-directory-outdated = Die Bestätigung wurde nicht angewendet
+    .text = Das Verzeichnis oder die Konten haben sich seit der Vorschau geändert. Prüfen Sie, was jetzt wartet, und bestätigen Sie erneut.
+console-directory-link-outdated = Der Eintrag wurde nicht verknüpft
+    .text = Der Eintrag oder das Konto hat sich geändert, seit der Konflikt gefunden wurde. Diese Seite zeigt den aktuellen Stand.
+console-directory-failed = Der letzte Abgleich ist fehlgeschlagen
+    .test = Der Verbindungstest ist fehlgeschlagen
+    .preview = Die Vorschau ist fehlgeschlagen
+console-directory-interrupted = Der letzte Abgleich wurde unterbrochen
+    .text = Postern wurde beendet, bevor er fertig war. Starten Sie ihn erneut, um zu sehen, was noch fehlt.
+console-directory-scheduled-run = Ein geplanter Abgleich liest gerade das Verzeichnis
+    .text = Laden Sie diese Seite neu, um sein Ergebnis zu sehen.
+console-directory-progress = Läuft
+    .reading = Das Verzeichnis wird gelesen…
+    .applied = Angewendete Änderungen: { $done } von { $total }
+    .hint = Diese Seite lädt sich bis zum Ende des Abgleichs neu. Er läuft weiter, wenn Sie sie verlassen.
+console-directory-connection = Verbindung
+    .server = Server
+    .interval = Intervall
+    .last-success = Letzter Erfolg
+console-directory-next-run = Nächster Lauf
+    .due = jetzt fällig
+    .in = in { $duration }
+console-directory-invitations = Einladungen
+    .on = Gehen per E-Mail an Neuzugänge
+    .off = Werden nicht gesendet
+console-directory-test = Verbindungstest
+    .works = Die Verbindung funktioniert.
+    .entries = Einträge
+    .with-id = Mit fester ID
+    .with-address = Mit E-Mail-Adresse
+    .disabled = Deaktiviert oder abgelaufen
+    .groups =
+        { $count ->
+            [one] { $number } zugeordnete Gruppe
+           *[other] { $number } zugeordnete Gruppen
+        }
+    .members =
+        { $count ->
+            [one] { $number } Mitglied
+           *[other] { $number } Mitglieder
+        }
+console-directory-warning = Die Suche hat niemanden gefunden. Prüfen Sie ldap.base_dn, ldap.user_filter und was ldap.bind_dn lesen darf.
+    .no-ids = Kein Eintrag hat eine feste ID. Prüfen Sie ldap.kind und ob ldap.bind_dn entryUUID oder objectGUID lesen darf.
+    .no-addresses = Kein Eintrag hat eine E-Mail-Adresse. Prüfen Sie, ob ldap.bind_dn mail lesen darf.
+    .empty-groups = Für { $names } wurden keine Mitglieder gefunden. Prüfen Sie ldap.groups und ob ldap.bind_dn die Mitglieder lesen darf.
+console-directory-waiting = Wartet auf Bestätigung
+    .reader = Nur ein Administrator kann diese Änderungen bestätigen.
+console-directory-confirm =
+    { $count ->
+        [one] { $number } Änderung anwenden
+       *[other] { $number } Änderungen anwenden
+    }
+    .disable =
+        { $count ->
+            [one] { $number } Konto deaktivieren
+           *[other] { $number } Konten deaktivieren
+        }
+    .disable-and-more =
+        { $count ->
+            [one] { $number } Konto deaktivieren und den Rest anwenden
+           *[other] { $number } Konten deaktivieren und den Rest anwenden
+        }
+    .groups =
+        { $count ->
+            [one] Zugriff entziehen und { $number } Änderung anwenden
+           *[other] Zugriff entziehen und { $number } Änderungen anwenden
+        }
+    .adopt =
+        { $count ->
+            [one] { $number } Konto verknüpfen
+           *[other] { $number } Konten verknüpfen
+        }
+console-directory-changes = Änderungen
+    .preview = Ein Abgleich würde ändern
+    .applied = Vom letzten Abgleich geändert
+    .none = Kein Konto würde sich ändern.
+console-directory-count =
+    { $count ->
+        [one] { $number } Aktualisierung
+       *[other] { $number } Aktualisierungen
+    }
+    .disable =
+        { $count ->
+            [one] { $number } Austritt
+           *[other] { $number } Austritte
+        }
+    .adopt =
+        { $count ->
+            [one] { $number } Verknüpfung mit einem bestehenden Konto
+           *[other] { $number } Verknüpfungen mit bestehenden Konten
+        }
+    .enable =
+        { $count ->
+            [one] { $number } Wiedereintritt
+           *[other] { $number } Wiedereintritte
+        }
+    .create =
+        { $count ->
+            [one] { $number } Neuzugang
+           *[other] { $number } Neuzugänge
+        }
+console-directory-effect = Verliert jeden Zugriff
+    .missing = Im Verzeichnis nicht mehr gefunden
+    .disabled = Im Verzeichnis deaktiviert
+    .enabled = Im Verzeichnis wieder aktiv
+    .leaves = Verlässt { $groups }
+    .joins = Kommt in { $groups }
+    .renamed = Erhält diesen Namen
+console-directory-proposed = Das Verzeichnis schlägt { $address } vor
+console-directory-new-groups = Neue Gruppen: { $names }
+console-directory-joiners = Jeder Neuzugang erhält ein Konto und eine Einladung per E-Mail.
+    .not-emailed = Neuzugänge erhalten ein Konto, aber keine E-Mail, weil ldap.invite aus ist. Ihre Einladungen lassen sich aus der Personenliste senden.
+console-directory-more =
+    { $count ->
+        [one] Und { $number } weiterer Eintrag.
+       *[other] Und { $number } weitere Einträge.
+    }
+    .command =
+        { $count ->
+            [one] Und { $number } weiterer Eintrag: { $command }
+           *[other] Und { $number } weitere Einträge: { $command }
+        }
+console-directory-entries =
+    { $count ->
+        [one] { $number } Eintrag
+       *[other] { $number } Einträge
+    }
+console-directory-conflicts = Konflikte
+console-directory-problems = Einträge mit Problemen
+console-directory-proposals = Vorgeschlagene Adressen
+    .text = Ein Konto behält seine Adresse, bis die Person die neue bestätigt oder ein Administrator das auf der Seite der Person tut.
+console-directory-link = Eintrag verknüpfen
+    .question = Diesen Eintrag mit { $address } verknüpfen?
+    .entry = Eintrag
+    .entry-name = Name im Eintrag
+    .account = Konto
+    .account-name = Name des Kontos
+    .new-account = Ein neues Konto für { $address }
+    .effect = Von da an erhält das Konto Namen und Gruppen des Eintrags und wird deaktiviert, wenn der Eintrag deaktiviert oder entfernt wird.
+console-directory-runs = Letzte Abgleiche
+    .none = Es gab noch keinen Abgleich.
+    .by = von { $name }
+    .run = Abgleich
+    .started = Beginn
+    .result = Ergebnis
+    .duration = Dauer
+    .no-changes = Keine Änderungen
+    .waiting =
+        { $count ->
+            [one] { $number } Änderung wartet
+           *[other] { $number } Änderungen warten
+        }
+    .repeated =
+        { $count ->
+            [one] und { $number } gleicher davor
+           *[other] und { $number } gleiche davor
+        }
+console-directory-kind = Geplant
+    .preview = Vorschau
+    .manual = Manuell
+    .confirmation = Bestätigung
+    .link = Verknüpfung
+console-directory-outcome = Abgeschlossen
+    .held = Angehalten
+    .outdated = Nicht angewendet
+    .failed = Fehlgeschlagen
+    .interrupted = Unterbrochen
+console-directory-attention = Verzeichnis öffnen
+    .last-administrator = Eine ausgeschiedene Person hat noch Zugriff
+    .adoptions =
+        { $count ->
+            [one] { $number } Konto wartet auf die Verknüpfung mit dem Verzeichnis
+           *[other] { $number } Konten warten auf die Verknüpfung mit dem Verzeichnis
+        }
+    .conflicts =
+        { $count ->
+            [one] { $number } Verzeichniseintrag hat einen Konflikt
+           *[other] { $number } Verzeichniseinträge haben einen Konflikt
+        }
+    .unlinked = Solange ein Konto nicht verknüpft ist, bleibt es aktiv, wenn die Person ausscheidet.
+
+## Console: groups and pickers
+
+console-no-groups = Noch keine Gruppen
+console-search-groups = Gruppen suchen
+console-choose-from-groups = { $count ->
+    [one] 1 weitere Gruppe anzeigen
+   *[other] Aus { $number } Gruppen wählen
+    }
+console-picker-nobody = Niemand passt zu dieser Suche.
+console-picker-first = { $shown } von { $total } werden angezeigt. Die übrigen finden Sie über die Suche.
+console-groups-intro = Fassen Sie Personen in einer Gruppe zusammen und geben Sie der Gruppe Zugang zu Anwendungen.
+console-no-matching-groups = Keine Gruppe passt zu dieser Suche.
+console-group-description =
+    .optional = Beschreibung (optional)
+console-group-members = Mitglieder
+console-group-member-count = { $count ->
+        [one] { $number } Mitglied
+       *[other] { $number } Mitglieder
+    }
+console-group-no-members = Diese Gruppe hat keine Mitglieder.
+console-group-in-people = Unter „Personen“ anzeigen
+console-group-no-applications = Keine Anwendungen
+console-group-opens = Zugang zu Anwendungen
+console-group-opens-nothing = Keine Anwendung nennt diese Gruppe. Der Zugang wird auf der Seite der Anwendung festgelegt.
+console-group-some-paths = Einzelne Pfade
+console-group-add-people = Personen hinzufügen
+console-group-already-member = Mitglied
+console-group-continue = Weiter
+console-group-remove = Entfernen
+    .described = Entfernen: { $name }
+console-create-group = Gruppe erstellen
+console-group-created = Die Gruppe { $name } wurde erstellt.
+console-group-name-hint = Bis zu 32 Buchstaben von a bis z, Ziffern, Punkte, Binde- und Unterstriche. Keine Leerzeichen.
+console-edit-group = Gruppe bearbeiten
+console-group-rename-warning = Anwendungen sehen diesen Namen. Wenn Sie ihn ändern, ändern Sie ihn auch in den Anwendungen, die danach Rechte vergeben. Mitglieder und Zugangsregeln in Postern bleiben erhalten.
+console-group-in-file = Eine Konfigurationsdatei nennt diese Gruppe. Ändern Sie zuerst die Datei, um sie umzubenennen oder zu löschen.
+console-group-mapped = Gruppe im Verzeichnis
+    .text = Ihre Mitglieder werden bei jedem Lauf übernommen. Entfernen Sie sie im Verzeichnis. Weitere Personen können Sie hier hinzufügen.
+    .fixed = Das Verzeichnis füllt diese Gruppe. Entfernen Sie sie zuerst aus ldap.groups, um sie umzubenennen oder zu löschen.
+console-group-saved = Die Gruppe { $name } wurde gespeichert.
+console-group-renamed = Die Gruppe { $old } wurde in { $name } umbenannt.
+console-delete-group = Gruppe löschen
+    .question = Gruppe { $name } löschen?
+    .impossible = Die Gruppe { $name } kann noch nicht gelöscht werden
+    .unused = Sie hat keine Mitglieder, und keine Anwendung nennt sie.
+    .members = { $count ->
+        [one] { $number } Person verliert diese Gruppe:
+       *[other] { $number } Personen verlieren diese Gruppe:
+    }
+    .effect = Die Mitglieder können weiter dieselben Anwendungen öffnen, verlieren aber die Rechte, die eine Anwendung nach dem Namen der Gruppe vergibt. Das lässt sich nicht rückgängig machen.
+console-group-more-members = { $count ->
+        [one] und { $number } weitere Person
+       *[other] und { $number } weitere
+    }
+console-group-in-use = Die Gruppe hat Zugang zu diesen Anwendungen. Entfernen Sie die Gruppe zuerst aus deren Regeln.
+console-group-back = Zurück zur Gruppe
+console-group-deleted = Die Gruppe { $name } wurde gelöscht.
+
+## Console: applications
+
+console-app-openid = OpenID Connect
+    .hint = Die Anwendung hat eine Einstellung für Single Sign-on, OIDC oder OAuth.
+console-app-proxy = Reverse-Proxy
+    .hint = nginx, Caddy, Traefik oder HAProxy prüft jede Anfrage. Die Anwendung bleibt unverändert.
+    .not-ready = Dafür braucht public_origin https, und die Domain der Anwendung muss in gate.cookie_domains stehen. Ändern Sie diese Einstellungen und starten Sie Postern neu.
+console-app-source =
+    .config-file = Konfigurationsdatei
+    .rules-file = Regeldatei
+console-app-none = Noch keine Anwendungen
+    .text = Anwendungen melden Personen mit OpenID Connect an, stehen hinter einem Reverse-Proxy oder fragen über RADIUS nach einem Code.
+console-app-search = Name oder Adresse suchen
+console-app-no-match = Keine Treffer
+console-app-filter =
+    .warnings = Mit Warnungen
+console-app-warnings =
+    { $count ->
+        [one] { $count } Warnung
+       *[other] { $count } Warnungen
+    }
+console-app-column =
+    .address = Adresse
+console-app-last-request = Letzte Anfrage
+    .at = Letzte Anfrage: { $time }
+console-app-no-request = Noch keine Anfrage
+console-app-no-recent-request = Zuletzt keine Anfragen
+console-app-connected = Verbunden
+console-app-connection = Anbindung
+console-app-open = Öffnen
+console-app-edit = Einstellungen bearbeiten
+console-app-add = Anwendung hinzufügen
+    .lede = Wie wird sie angebunden?
+console-app-added-proxy = { $name } wurde hinzugefügt. Die Anwendung ist geschützt, sobald Ihr Proxy die folgende Konfiguration hat.
+console-app-added-openid = { $name } wurde hinzugefügt. Tragen Sie diese Werte in der Anwendung ein.
+console-app-optional = { $label } (optional)
+console-app-name-hint = Wird bei der Anmeldung angezeigt.
+console-app-description =
+    .hint = Steht auf der Kachel der Anwendung.
+console-app-start-page = Startseite
+    .hint = Wohin die Kachel führt. Standard ist der erste Host der Anwendung.
+console-app-hosts = Hosts
+    .hint = Einer pro Zeile. Über einen Host, den Sie entfernen, hat niemand mehr Zugang.
+console-app-hosts-within = Einer pro Zeile, innerhalb von { $domains }.
+console-app-host-removed = Über { $host } hat jetzt niemand mehr Zugang.
+console-app-redirect-uris = Weiterleitungs-URIs
+    .hint = Eine pro Zeile, genau wie die Anwendung sie sendet. Dort heißt sie vielleicht Callback-URL.
+console-app-allow-http = http im privaten Netzwerk erlauben
+    .hint = Autorisierungscodes werden dann unverschlüsselt übertragen.
+console-app-client-type =
+    .confidential = Server
+    .confidential-hint = Verwahrt ein Client-Secret. Passt für die meisten Anwendungen.
+    .public = Browser- oder native App
+    .public-hint = Hat kein Secret und verwendet PKCE.
+console-app-post-logout-uris = Weiterleitungs-URIs nach der Abmeldung
+    .hint = Wohin die Anwendung Personen nach der Abmeldung schicken darf, eine pro Zeile.
+console-app-backchannel-uri = Back-Channel-Logout-URI
+    .hint = Hier erfährt die Anwendung, dass eine Sitzung endet oder ihren Zugang verliert.
+console-app-algorithm = Signatur der ID-Tokens
+console-app-refresh-lifetime = Gültigkeitsdauer der Refresh-Tokens
+console-app-save = Einstellungen speichern
+console-app-saved = Die Einstellungen wurden gespeichert.
+console-app-values = Werte für die Anwendung
+console-app-issuer = Aussteller (Issuer)
+console-app-discovery = Discovery-URL
+console-app-client-id = Client-ID
+console-app-scopes = Scopes
+    .granted = Immer gewährte Scopes
+console-app-endpoints = Endpunkte
+    .hint = Für Anwendungen ohne Discovery.
+console-app-secret = Client-Secret
+    .hidden = Nur einmal sichtbar.
+    .none = Keines. Die Anwendung muss PKCE verwenden.
+    .once = Kopieren Sie das Secret jetzt. Es wird nicht noch einmal angezeigt.
+console-app-done = Fertig
+console-app-replace-secret = Secret ersetzen
+    .both = Sie erhalten ein neues Secret. Das bisherige gilt weiter, sodass keine Anmeldung fehlschlägt.
+    .then = Tragen Sie das neue Secret in der Anwendung ein und entfernen Sie dann hier das bisherige.
+console-app-replace-secret-question = Secret von { $name } ersetzen?
+console-app-secret-replaced = { $name } hat ein neues Secret. Das bisherige gilt, bis Sie es entfernen.
+console-app-remove-secret = Bisheriges Secret entfernen
+    .done = Das bisherige Secret wurde entfernt.
+console-app-remove-secret-question = Bisheriges Secret von { $name } entfernen?
+console-app-remove-secret-text = Es wird sofort ungültig. Falls { $name } es noch verwendet, kann sich dort niemand anmelden, bis das neue eingetragen ist.
+console-app-portal-address = Adresse von Postern
+console-app-header =
+    .id = Header mit der ID der Person
+    .email = Header mit der E-Mail-Adresse der Person
+console-app-configuration = Konfiguration zum Einfügen
+    .nginx = Speichern Sie diesen Block als neue Datei. Tragen Sie bei den mit EDIT markierten Zeilen die eigene Adresse der Anwendung und die Pfade ihres Zertifikats ein und laden Sie nginx neu.
+    .caddy = Fügen Sie diesen Block am Ende Ihres Caddyfile ein. Tragen Sie bei der mit EDIT markierten Zeile die eigene Adresse der Anwendung ein und laden Sie Caddy neu.
+    .files = Die ersten Zeilen jeder Datei sagen, wohin sie gehört und was pro Anwendung zu ergänzen ist.
+console-app-omitted-hosts = Diese Konfiguration gilt nicht für { $hosts }. Passen Sie vor dem Einsatz die Hosts darin an.
+console-app-no-trusted-proxies = Postern vertraut noch keinem Proxy und lehnt deshalb jede Anfrage an diese Anwendung ab. Tragen Sie die IP-Adresse des Proxys in der Konfiguration in trusted_proxies ein und starten Sie Postern neu.
+console-app-needs-plain-http = Postern terminiert TLS selbst, die Konfiguration für { $proxy } braucht aber unverschlüsseltes HTTP. Betreiben Sie Postern hinter { $proxy } oder verwenden Sie nginx oder Caddy.
+console-app-proxy-checks = Vor dem Einsatz
+    .trusted = Postern antwortet nur Proxys, deren IP-Adresse in trusted_proxies steht.
+    .http = Der Proxy erreicht Postern über unverschlüsseltes HTTP. Ändern Sie die Adresse von Postern, wenn der Proxy auf einem anderen Rechner oder in einem Container läuft.
+    .https = Der Proxy erreicht Postern über HTTPS und muss der Stelle vertrauen, die das Zertifikat von Postern ausgestellt hat.
+    .direct = Machen Sie die Anwendung nur über den Proxy erreichbar. Bei direktem Zugriff kann sich jeder als beliebige Person ausgeben.
+    .hosts = Stellen Sie die Anwendung nur unter ihren eigenen Hosts bereit, sonst können die Regeln eines anderen Hosts sie öffnen.
+console-app-refusals = Letzte Ablehnungen
+    .none = In den letzten 30 Tagen wurde keine Anfrage abgelehnt.
+console-app-reason =
+    .not-admitted = Nicht erlaubt
+    .fresh = Braucht eine erneute Bestätigung
+    .no-rule = Keine Regel gilt für die Anfrage
+    .ambiguous-path = Der Pfad ist mehrdeutig
+console-app-events = Letzte Ereignisse
+console-app-nobody = Niemand hat Zugang
+console-app-path-rules-differ = Pfadregeln können anderen Personen Zugang geben.
+console-app-check = Zugang prüfen
+    .lede = Was geschieht, wenn sich eine Person mit ihrer stärksten Methode anmeldet.
+    .url = URL
+    .profile = Person anzeigen
+    .invited = Die Einladung wurde noch nicht angenommen.
+console-app-check-person = Zugang prüfen: { $name }
+console-app-can-open = { $name } hat Zugang.
+console-app-cannot-open-yet = { $name } hat noch keinen Zugang.
+console-app-cannot-open = { $name } hat keinen Zugang.
+console-app-claims = Claims
+    .hint = Was die Anwendung erfährt, wenn sie alle Scopes anfordert.
+console-app-delete = Anwendung löschen
+    .tokens = Niemand kann sich mehr dort anmelden, und ihre Tokens werden ungültig. Sitzungen in der Anwendung laufen weiter, bis diese sie beendet.
+    .final = Regeln und Einstellungen lassen sich nicht wiederherstellen. Die Ereignisse bleiben im Audit-Protokoll.
+console-app-delete-question = { $name } löschen?
+console-app-delete-hosts = Ihr Proxy lehnt dann jede Anfrage an { $hosts } ab.
+console-app-delete-app-passwords = App-Passwörter für diese Hosts werden nicht widerrufen. Sie öffnen auch eine Anwendung, die Sie dort später hinzufügen, wenn diese die Person zulässt.
+console-app-delete-people =
+    { $count ->
+        [one] { $number } Person verliert den Zugang
+       *[other] { $number } Personen verlieren den Zugang
+    }
+console-app-deleted = { $name } wurde gelöscht.
+console-app-request-refused = Anfrage abgelehnt
+console-app-invalid = Prüfen Sie „{ $label }“. { $expectation }
+console-app-expects-uris = Beginnen Sie jede mit https:// und geben Sie bis zu 10 ein, ohne Platzhalter oder Fragment. http geht auf localhost oder mit „{ $checkbox }“. Eine native App kann ihr eigenes Schema verwenden.
+console-app-expects-hosts = Erlaubt sind 1 bis 10 Hosts wie wiki.example.org oder https://wiki.example.org, ohne Pfad, Port oder Platzhalter.
+
+## Console: applications that use RADIUS
+
+console-radius = RADIUS
+    .hint = Ein SSH-Server, sudo oder ein VPN fragt nach einem Code aus einer Authenticator-App oder von einem Hardware-Token.
+console-radius-clients = Quelladressen
+    .hint = Die IP-Adressen oder Bereiche, von denen die Server ihre Anfragen senden, je ein Eintrag pro Zeile. Andere erhalten keine Antwort.
+console-radius-exception = Anfragen ohne Message-Authenticator erlauben
+    .hint = Nur für Clients, die ihn nicht senden können, etwa pam_radius 2.0 in Debian 12. Ohne ihn lassen sich Antworten fälschen (BlastRADIUS). Betreiben Sie solche Clients daher nur in einem vertrauenswürdigen Netz.
+console-radius-instructions = Link zur Anleitung
+    .hint = Die Kachel führt zu einer Seite, die das Verbinden erklärt. Sie zeigt diesen Link und die Beschreibung.
+console-radius-level = Jede Anmeldung braucht einen Code aus einer Authenticator-App oder von einem Hardware-Token. RADIUS kann keinen Passkey verlangen, weil es nur überträgt, was eingetippt wird.
+console-radius-server = Server
+    .port = UDP-Port
+console-radius-secret = Gemeinsames Secret
+console-radius-pam-line = Zeile für pam_radius in { $file }
+console-radius-checks =
+    .pap = Der Client verwendet PAP und sendet den Benutzernamen oder die E-Mail-Adresse der Person.
+    .factor = Der Code ist ein Faktor. Der Server prüft einen weiteren, etwa einen SSH-Schlüssel oder ein Zertifikat.
+    .network = Die Anfragen laufen durch ein privates Netz oder einen Tunnel, denn RADIUS verschlüsselt Namen nicht.
+    .fallback = Sie haben einen anderen Zugang zum Server, falls Postern nicht erreichbar ist.
+console-radius-delete = Ihre Server erhalten keine Antwort mehr. Wo sie nach einem Code fragen, kann sich niemand mehr anmelden. Offene Sitzungen laufen weiter.
+console-radius-reason =
+    .locked = Nach zu vielen falschen Codes gesperrt
+    .wrong-code = Falscher Code
+    .replayed-code = Der Code wurde schon verwendet
+    .throttled = Muss nach falschen Codes warten
+    .unknown-user = Kein Konto hat diesen Namen
+    .malformed = Das Paket ist fehlerhaft
+    .unsupported-request = Nur Access-Request und Status-Server werden beantwortet. Schalten Sie Accounting im Client aus
+    .missing-message-authenticator = Der Anfrage fehlt der Message-Authenticator. Aktualisieren Sie den Client oder erlauben Sie solche Anfragen in den Einstellungen
+    .unsigned-request = Status-Server und Anfragen mit Proxy-State brauchen immer einen Message-Authenticator
+    .wrong-secret = Der Client hat ein anderes Secret
+    .not-pap = CHAP, MS-CHAP und EAP können keinen Code übertragen. Stellen Sie den Client auf PAP um
+    .invalid-state = Die Abfrage des Codes war abgelaufen oder schon beantwortet
+
+## Console: who may open an application
+
+console-access-who-can-open = Wer Zugang hat
+console-access-title = Wer Zugang zu { $name } hat
+console-access-initial-hint = Einzelne Personen können Sie später hinzufügen.
+console-access-admitted = { $count ->
+    [0] Keine aktive Person hat Zugang.
+    [one] { $number } aktive Person hat Zugang.
+   *[other] { $number } aktive Personen haben Zugang.
+    }
+console-access-invited = { $count ->
+    [one] { $number } eingeladene Person zählt erst nach ihrer ersten Anmeldung mit.
+   *[other] { $number } eingeladene Personen zählen erst nach ihrer ersten Anmeldung mit.
+    }
+console-access-everyone = Alle mit Konto
+console-access-domain = Alle bei { $domain }
+console-access-nobody = Niemand
+console-access-anyone = Alle
+    .hint = Öffentlich, ohne Anmeldung.
+console-access-add-person = Person hinzufügen
+console-access-search = Name, E-Mail-Adresse oder Domain
+console-access-found = Personen, die zu „{ $search }“ passen
+console-access-whole-domain = Ganze Domain
+console-access-chosen = Bereits ausgewählt
+console-access-level =
+    .email = Kein zweiter Faktor.
+    .second-factor = Zusätzlich App oder Token.
+    .passkey = Schützt vor Phishing.
+console-access-can-meet =
+    { $count ->
+        [one] { $number } von { $total } erfüllt das.
+       *[other] { $number } von { $total } erfüllen das.
+    }
+console-access-portal-minimum = Das Portal selbst verlangt einen zweiten Faktor.
+console-access-fresh = Erneut bestätigen lassen
+    .never = Nicht während einer Sitzung
+console-access-after = Nach { $age }
+console-access-within = vor höchstens { $age } bestätigt
+console-access-rules = Pfadregeln
+    .hint = Es gilt die erste passende Regel.
+console-access-path = Pfad
+    .hint = Zum Beispiel /admin. Die Regel gilt auch für alles darunter.
+console-access-all-paths = Alle Pfade
+console-access-other-paths = Alle anderen Pfade
+console-access-no-sign-in = Keine Anmeldung
+console-access-add-rule = Regel hinzufügen
+console-access-new-rule = Pfadregel hinzufügen
+console-access-edit-rule = Regel für { $path } bearbeiten
+console-access-remove-rule = Regel entfernen
+console-access-admits-chosen = Ausgewählte Personen
+    .hint = Nur die unten ausgewählten.
+console-access-same = Wie bei { $name }
+    .hint = Auch wenn sich das ändert.
+console-access-groups-and-people = Gruppen und Personen
+    .hint = Nur für „Ausgewählte Personen“.
+console-access-methods = HTTP-Methoden
+    .hint = Ohne Auswahl gilt die Regel für alle.
+console-access-position = Position
+console-access-position-before = Vor { $path }
+console-access-position-last = Am Ende
+console-access-invalid-path = Geben Sie einen Pfad ein, der mit einem Schrägstrich beginnt, zum Beispiel /admin. Platzhalter und Escape-Sequenzen werden nicht unterstützt.
+console-access-contradiction = Die Angaben widersprechen sich. Wählen Sie Gruppen und Personen nur mit „Ausgewählte Personen“. Ein Pfad für alle hat keine eigene Stufe oder Bestätigung.
+console-access-too-many = Wählen Sie bis zu { $count } Gruppen, Personen und gültige Domains aus.
+console-access-invalid-date = Geben Sie ein Startdatum in der Zukunft ein oder wählen Sie „Sofort“.
+console-access-review = Änderungen prüfen
+    .hint = Vor dem Speichern sehen Sie, wer betroffen ist.
+console-access-not-saved = Es wurde noch nichts gespeichert.
+console-access-unchanged = Diese Einstellungen sind bereits gespeichert
+console-access-ask-level = { $level ->
+    [3] Passkey für { $name } verlangen?
+   *[other] Zweiten Faktor für { $name } verlangen?
+    }
+console-access-ask-change = Zugang zu { $name } ändern?
+console-access-ask-rule = Regel für { $path } speichern?
+console-access-ask-remove = Regel für { $path } entfernen?
+console-access-ask-cancel = Geplante strengere Stufe für { $name } verwerfen?
+console-access-require = { $level ->
+    [3] Passkey verlangen
+   *[other] Zweiten Faktor verlangen
+    }
+console-access-save = Änderungen speichern
+console-access-keep-level = Aktuelle Stufe behalten
+console-access-becomes = wird zu
+console-access-becomes-public = Alle können { $url } dann ohne Anmeldung öffnen.
+console-access-weaker-proof = Das senkt den Schutz: Eine schwächere oder ältere Anmeldung genügt dann.
+console-access-rules-after = Pfadregeln nach dieser Änderung
+console-access-others-at-once = Das gilt sofort. Nur die Stufe kann später beginnen.
+console-access-cancelled = Nicht mehr geplant
+console-access-readiness =
+    { $count ->
+        [one] { $number } von { $total } erfüllt das heute
+       *[other] { $number } von { $total } erfüllen das heute
+    }
+console-access-would-be-asked = { $level ->
+    [3] Personen, die einen Passkey hinzufügen müssten: { $count }.
+   *[other] Personen, die einen zweiten Faktor hinzufügen müssten: { $count }.
+    }
+console-access-ready = Bereit
+console-access-not-ready = Nicht bereit
+console-access-lose = Personen, die den Zugang verlieren
+console-access-gain = Personen, die Zugang erhalten
+console-access-lacking = { $level ->
+    [3] Personen ohne Passkey
+   *[other] Personen ohne zweiten Faktor
+    }
+console-access-email-code = Personen, die eventuell einen E-Mail-Code eingeben müssen
+console-access-nobody-affected = Niemand erhält oder verliert den Zugang
+    .text = Niemand muss wegen dieser Änderung eine Anmeldemethode hinzufügen.
+console-access-last-active = Zuletzt aktiv
+console-access-first-of = Die ersten { $shown } von { $total }
+console-access-weaker-paths = Diese Pfade behalten eine eigene, schwächere Regel: { $paths }
+console-access-stronger-proof = App-Passwörter und Tokens, die die neue Regel nicht erfüllen, funktionieren dann nicht mehr.
+console-access-at-once = Diese Änderung gilt sofort
+console-access-when = Ab wann soll das gelten?
+console-access-on-date = An einem Datum
+console-access-date = Startdatum (00:00 UTC)
+console-access-until-then = { $level ->
+    [3] Wer keinen Passkey hat, wird bis dahin gebeten, einen hinzuzufügen. Das lässt sich überspringen.
+   *[other] Wer keinen zweiten Faktor hat, wird bis dahin gebeten, einen hinzuzufügen. Das lässt sich überspringen.
+    }
+console-access-now = Sofort
+console-access-from-now = { $level ->
+    [3] Ohne Passkey lässt sich { $name } nicht mehr öffnen.
+   *[other] Ohne zweiten Faktor lässt sich { $name } nicht mehr öffnen.
+    }
+console-access-remind = { $count ->
+    [one] E-Mail an die Person senden, die nicht bereit ist
+   *[other] E-Mail an die { $number } Personen senden, die nicht bereit sind
+    }
+console-access-remind-first = E-Mail an die ersten { $count } Personen senden, die nicht bereit sind
+console-access-announced = { $level ->
+    [3] { $name } verlangt ab dem { $day } einen Passkey.
+   *[other] { $name } verlangt ab dem { $day } einen zweiten Faktor.
+    }
+console-access-change-date = Datum ändern
+console-access-cancel-level = Änderung verwerfen
+console-access-required = { $level ->
+    [3] { $name } verlangt jetzt einen Passkey.
+   *[other] { $name } verlangt jetzt einen zweiten Faktor.
+    }
+console-access-changed = Der Zugang zu { $name } wurde geändert.
+console-access-rule-saved = Die Regel wurde gespeichert.
+console-access-rule-removed = Die Regel wurde entfernt.
+console-access-level-cancelled = Die geplante strengere Stufe wurde verworfen.
+console-access-reminded = { $count ->
+    [one] { $number } Person erhält eine Erinnerung.
+   *[other] { $number } Personen erhalten eine Erinnerung.
+    }
+console-access-not-reminded = { $count ->
+    [one] { $number } Person konnte nicht erinnert werden.
+   *[other] { $number } Personen konnten nicht erinnert werden.
+    }
+
+## Console: audit log
+
+console-audit-today = Heute, { $day }
+console-audit-yesterday = Gestern, { $day }
+console-audit-utc = Zeiten in UTC
+console-audit-times = { $count }-mal
+console-audit-time = Zeit
+console-audit-actor = Von
+console-audit-subject = Konto
+console-audit-level = Stufe der Sitzung
+console-audit-recorded-name = Damaliger Name
+console-audit-network = Netzwerk
+console-audit-event = Ereignis
+console-audit-request = Anfrage-ID
+console-audit-no-events = Keine neueren Ereignisse
+console-audit-no-match = Keine Ereignisse passen zu diesen Filtern
+console-audit-no-match-yet = Bisher nichts gefunden
+console-audit-search = Ereignisse suchen
+console-audit-period = Zeitraum
+console-audit-kind = Art des Ereignisses
+console-audit-any-time = Gesamter Zeitraum
+console-audit-any-person = Alle Personen
+console-audit-any-application = Alle Anwendungen
+console-audit-any-kind = Alle Ereignisse
+console-audit-search-for-others = Andere Personen finden Sie über die Suche
+console-audit-period-today = Heute
+console-audit-period-week = Letzte 7 Tage
+console-audit-period-30-days = Letzte 30 Tage
+console-audit-period-this-month = Dieser Monat
+console-audit-period-last-month = Letzter Monat
+console-audit-period-dates = Tage wählen
+console-audit-since = Erster Tag (UTC)
+console-audit-until = Letzter Tag (UTC)
+console-audit-kind-opened = Geöffnete Anwendungen
+console-audit-kind-sign-ins = Anmeldungen
+console-audit-kind-failures = Fehlversuche
+console-audit-kind-warnings = Sicherheitswarnungen
+console-audit-kind-sessions = Sitzungen
+console-audit-kind-accounts = Konten und Einladungen
+console-audit-kind-groups = Gruppen und Rollen
+console-audit-kind-settings = Einstellungen von Anwendungen
+console-audit-kind-api = API-Tokens und -Schlüssel
+console-audit-kind-system = System
+console-audit-apply = Anwenden
+console-audit-clear = Filter entfernen
+console-audit-export-hint = Alle Ereignisse, die zu den Filtern passen
+console-audit-verify = Jetzt prüfen
+console-audit-intact = Das Audit-Protokoll ist unversehrt. Geprüfte Ereignisse: { $count }.
+console-audit-older = Ältere Ereignisse
+console-audit-search-older = Ältere Ereignisse durchsuchen
+console-audit-searched-back = Durchsucht bis { $time }.
+console-audit-end = Es gibt keine älteren passenden Ereignisse.
+console-event-account-created = { $subject } hat sich zum ersten Mal angemeldet.
+console-event-account-deleted = { $actor } hat das Konto von { $subject } gelöscht.
+console-event-own-account-deleted = { $actor } hat das eigene Konto gelöscht.
+console-event-account-disabled = { $actor } hat das Konto von { $subject } deaktiviert.
+console-event-account-enabled = { $actor } hat das Konto von { $subject } aktiviert.
+console-event-account-exported = { $actor } hat die eigenen Daten exportiert.
+console-event-account-renamed = { $actor } hat den Namen von { $subject } geändert.
+console-event-own-account-renamed = { $actor } hat den eigenen Namen geändert.
+console-event-account-reported = Jemand hat in einer E-Mail an { $subject } „Das war ich nicht“ gewählt.
+console-event-account-unlocked = { $actor } hat das Konto von { $subject } entsperrt.
+console-event-address-changed = { $actor } hat die E-Mail-Adresse von { $subject } in { $address } geändert.
+console-event-own-address-changed = { $actor } hat die eigene E-Mail-Adresse in { $address } geändert.
+console-event-address-released = { $actor } hat die frühere Adresse { $address } freigegeben.
+console-event-address-restored = { $subject } hat die Adresse { $address } wiederhergestellt.
+console-event-admin-token-created = { $actor } hat das API-Token { $name } erstellt.
+console-event-admin-token-revoked = { $actor } hat das API-Token { $name } widerrufen.
+console-event-api-key-activated = Der API-Schlüssel { $name } von { $address } wurde aktiviert.
+console-event-api-key-deleted = { $actor } hat den API-Schlüssel { $name } von { $address } gelöscht.
+console-event-api-key-disabled = { $actor } hat den API-Schlüssel { $name } von { $address } deaktiviert.
+console-event-api-key-resumed = { $actor } hat den API-Schlüssel { $name } von { $address } wieder freigegeben.
+console-event-api-key-rotated = Der API-Schlüssel { $name } von { $address } wurde ersetzt.
+console-event-app-password-created = { $actor } hat das App-Passwort { $name } erstellt.
+console-event-app-password-removed = { $actor } hat das App-Passwort { $name } entfernt.
+console-event-application-changed = { $actor } hat die Einstellungen von { $application } geändert.
+console-event-application-level-changed = { $actor } hat die Stufe von { $application } auf { $level } gesetzt.
+console-event-application-opened = { $actor } hat { $application } geöffnet.
+console-event-application-opened-with-password = { $actor } hat { $application } mit einem App-Passwort geöffnet.
+console-event-application-opened-by-radius = { $actor } hat sich mit { $method } bei { $application } angemeldet.
+console-event-application-locked = { $application } wurde nach zu vielen falschen Codes für { $subject } gesperrt.
+console-event-application-unlocked = { $actor } hat den eigenen Zugang zu { $application } entsperrt.
+console-event-application-registered = { $actor } hat die Anwendung { $application } hinzugefügt.
+console-event-application-removed = { $actor } hat die Anwendung { $application } gelöscht.
+console-event-file-application-changed = Die Einstellungen von { $application } wurden in einer Konfigurationsdatei geändert.
+console-event-file-application-registered = Die Anwendung { $application } wurde in eine Konfigurationsdatei eingetragen.
+console-event-file-application-removed = Die Anwendung { $application } wurde aus einer Konfigurationsdatei entfernt.
+console-event-secret-removed = { $actor } hat das bisherige Client-Secret von { $application } entfernt.
+console-event-secret-replaced = { $actor } hat das Client-Secret von { $application } ersetzt.
+console-event-events-expired = Ereignisse wurden am Ende ihrer Aufbewahrungsfrist aus dem Audit-Protokoll gelöscht.
+console-event-events-dropped = Alte Ereignisse wurden aus Platzmangel aus dem Audit-Protokoll gelöscht.
+console-event-sample-reset = Die Beispielfirma wurde zurückgesetzt, und ihr Verlauf wurde aus dem Audit-Protokoll gelöscht.
+console-event-audit-exported = { $actor } hat Ereignisse aus dem Audit-Protokoll exportiert.
+console-event-command-run = { $actor } hat den Befehl { $name } ausgeführt.
+console-event-factor-added = { $actor } hat die Anmeldemethode { $name } hinzugefügt.
+console-event-factor-anomaly = Ein Schlüssel von { $subject } kann jetzt synchronisiert werden, oder sein Signaturzähler ist nicht gestiegen.
+console-event-factor-approved = { $actor } hat einen Schlüssel von { $subject } freigegeben ({ $name }).
+console-event-own-factor-approved = { $actor } hat einen eigenen Schlüssel freigegeben ({ $name }).
+console-event-factor-cloned = Ein Schlüssel von { $subject } ({ $name }) wurde abgelehnt, weil es möglicherweise eine Kopie gibt.
+console-event-factor-locked = Die Anmeldung als { $subject } mit { $method } wurde nach zu vielen Fehlversuchen gesperrt.
+console-event-factor-removed = { $actor } hat die Anmeldemethode { $name } von { $subject } entfernt.
+console-event-own-factor-removed = { $actor } hat die eigene Anmeldemethode { $name } entfernt.
+console-event-factor-renamed = { $actor } hat eine Anmeldemethode in { $name } umbenannt.
+console-event-factor-throttled = Die Anmeldung als { $subject } mit { $method } wurde nach mehreren Fehlversuchen verzögert.
+console-event-factor-verified = { $actor } hat die eigene Identität mit { $method } bestätigt.
+console-event-factors-reset = { $actor } hat alle Anmeldemethoden von { $subject } entfernt.
+console-event-group-changed = { $actor } hat die Gruppe { $name } geändert.
+console-event-group-renamed = { $actor } hat die Gruppe { $old } in { $new } umbenannt.
+console-event-group-created = { $actor } hat die Gruppe { $name } erstellt.
+console-event-group-deleted = { $actor } hat die Gruppe { $name } gelöscht.
+console-event-group-joined = { $actor } hat { $subject } zur Gruppe { $name } hinzugefügt.
+console-event-group-left = { $actor } hat { $subject } aus der Gruppe { $name } entfernt.
+console-event-token-assigned = { $actor } hat { $subject } das Hardware-Token { $name } zugewiesen.
+console-event-token-deleted = { $actor } hat das Hardware-Token { $name } gelöscht.
+console-event-token-imported = { $actor } hat das Hardware-Token { $name } importiert.
+console-event-token-withdrawn = { $actor } hat das Hardware-Token { $name } von { $subject } zurückgenommen.
+console-event-invitation-revoked = { $actor } hat die Einladung von { $subject } widerrufen.
+console-event-invitation-sent = { $actor } hat { $subject } eingeladen.
+console-event-log-level-changed = { $actor } hat das Log-Level auf { $name } gesetzt.
+console-event-operator-refused = { $actor } hat ohne Berechtigung eine Verwaltungsaktion versucht.
+console-event-quorum-code-shown = Ein Code des Quorums { $name } wurde angezeigt.
+console-event-quorum-dealt = Die Anteile des Quorums { $name } wurden erstellt.
+console-event-quorum-redealt = Die Anteile des Quorums { $name } wurden ersetzt.
+console-event-quorum-requested = Jemand hat das Quorum { $name } um Zustimmung gebeten.
+console-event-codes-renewed = { $actor } hat neue Wiederherstellungscodes erstellt.
+console-event-recovery-link-issued = { $actor } hat einen Link zur Wiederherstellung für { $subject } erstellt.
+console-event-recovery-link-redeemed = { $subject } hat sich mit einem Link zur Wiederherstellung angemeldet.
+console-event-refresh-token-reused = Ein Refresh-Token von { $subject } für { $application } wurde zweimal verwendet und deshalb widerrufen.
+console-event-reminder-sent = { $actor } hat { $subject } daran erinnert, eine Anmeldemethode hinzuzufügen.
+console-event-role-granted = { $actor } hat die Rolle { $role } an { $subject } vergeben.
+console-event-role-key-confirmed = { $actor } hat einen Schlüssel für die Rolle von { $subject } bestätigt.
+console-event-role-revoked = { $actor } hat { $subject } die Rolle { $role } entzogen.
+console-event-sessions-ended = { $actor } hat Sitzungen von { $subject } beendet.
+console-event-own-sessions-ended = { $actor } hat Sitzungen auf eigenen Geräten beendet.
+console-event-sign-in-failed = Ein Versuch, sich als { $subject } mit { $method } anzumelden, ist fehlgeschlagen.
+console-event-sign-in-failed-at = Ein Versuch, sich als { $subject } bei { $application } anzumelden, ist fehlgeschlagen.
+console-event-sign-in-failed-somehow = Ein Versuch, sich als { $subject } anzumelden, ist fehlgeschlagen.
+console-event-sign-in-failed-unknown = Ein Anmeldeversuch ohne bekanntes Konto ist fehlgeschlagen.
+console-event-signed-in = { $subject } hat sich mit { $method } angemeldet.
+console-event-signed-out = { $subject } hat sich abgemeldet.
+console-event-signed-out-by-application = { $subject } hat sich über { $application } abgemeldet.
+console-event-trust-revoked = { $actor } hat einem Browser das Vertrauen entzogen.
+console-event-setup-link-issued = { $actor } hat einen Einrichtungslink erstellt.
+console-event-setup-link-redeemed = { $subject } hat den Einrichtungslink verwendet.
+console-event-signing-keys-rotated = { $actor } hat die Signaturschlüssel rotiert.
+console-event-store-restored = { $actor } hat eine Sicherung wiederhergestellt.
+console-event-store-upgraded = Die Daten wurden aus einer früheren Version übernommen.
+console-event-address-proposed = { $actor } hat für { $subject } die Adresse { $address } vorgeschlagen.
+console-event-directory-account-added = { $actor } hat ein Konto für { $subject } angelegt.
+console-event-directory-confirmed = { $actor } hat Änderungen aus dem Verzeichnis bestätigt.
+console-event-directory-linked = { $actor } hat { $subject } mit dem Eintrag { $name } verknüpft.
+console-event-directory-unlinked = { $actor } hat die Verknüpfung von { $subject } mit dem Verzeichnis aufgehoben.
+console-event-by-directory = Das Verzeichnis
+console-event-by-command = { $name } (Kommandozeile)
+console-event-by-demo = Der Administrator der Demo
+console-event-by-password = Jemand mit dem Admin-Passwort
+console-event-by-someone = Jemand
+console-event-unknown = (unbekannt)
+console-event-with-email = einem E-Mail-Code
+console-event-with-app = einer Authenticator-App
+console-event-with-token = einem Hardware-Token
+console-event-with-passkey = einem Passkey
+console-event-with-recovery-code = einem Wiederherstellungscode
+console-event-with-other = einer anderen Methode
+console-event-test-email-sent = { $actor } hat eine Test-E-Mail an { $address } gesendet.
+
+## Console: hardware tokens and API tokens
+
+console-no-tokens = Noch keine Hardware-Tokens
+    .text = Ein Token zeigt Einmalcodes an, für Personen ohne Telefon oder Passkey. Tokens werden aus der Schlüsseldatei des Herstellers importiert.
+console-search-tokens = Nach Seriennummer suchen
+console-no-matching-tokens = Kein Token passt.
+console-token-count = { $count ->
+        [one] { $count } Token
+       *[other] { $count } Tokens
+    }
+    .page = { $count ->
+        [one] { $count } Token auf dieser Seite
+       *[other] { $count } Tokens auf dieser Seite
+    }
+console-token-assigned = Zugewiesen
+console-token-unassigned = Nicht zugewiesen
+console-token-in-use = In Gebrauch
+console-token-unconfirmed = Noch nicht bestätigt
+console-token-serial = Seriennummer
+console-token-assignee = Zugewiesen an
+console-token-seed = Seed
+console-token-seed-encoding = Codierung des Seeds
+console-token-hex = Hexadezimal
+console-token-totp = TOTP, alle { $seconds } Sekunden
+console-token-hotp = HOTP, zählerbasiert
+console-token-algorithm = Algorithmus
+console-token-digits = Ziffern
+console-key-file = PSKC- oder CSV-Datei
+    .hint = CSV-Spalten: „serial“, „seed“ (hexadezimal), „type“, „digits“, „period“, „counter“. Dateien aus Microsoft Entra, privacyIDEA und von Yubico funktionieren auch.
+console-key-file-password = Passwort (optional)
+    .hint = Für eine verschlüsselte Datei: ihr Passwort oder ihr Transportschlüssel in Hexadezimalziffern.
+console-token-seed-hint = Der geheime Schlüssel des Herstellers. Er wird nie wieder angezeigt.
+console-token-seed-invalid = Geben Sie den Seed erneut ein und prüfen Sie seine Codierung: Enthält er nur 0–9 und A–F, ist er meist hexadezimal. Ein Seed hat 16 bis 64 Bytes.
+console-import-tokens = Schlüsseldatei importieren
+    .submit = Tokens importieren
+console-add-token = Token hinzufügen
+    .done = Token { $serial } wurde hinzugefügt.
+    .known = Token { $serial } steht schon in der Liste und bleibt unverändert.
+console-assign-token = Token zuweisen
+    .short = Zuweisen
+    .text = Das Token funktioniert, sobald sich die Person angemeldet und es mit zwei Codes bestätigt hat.
+    .done = Token { $serial } wurde { $name } zugewiesen und muss jetzt bestätigt werden.
+console-choose-token = Token wählen
+console-no-free-tokens = Kein Token ist frei
+    .text = Ein Token muss importiert oder von jemandem zurückgenommen werden, bevor es zugewiesen werden kann.
+console-take-back-token = Zurücknehmen
+    .submit = Token zurücknehmen
+    .question = Token { $serial } zurücknehmen?
+    .confirmed = Diese Person kann sich nicht mehr mit dem Token anmelden, und die damit bestätigten Sitzungen enden. Danach können Sie es jemand anderem zuweisen.
+    .unconfirmed = Diese Person hat das Token nicht bestätigt und meldet sich an wie bisher. Danach können Sie es jemand anderem zuweisen.
+    .only = Es ist ihr einziger zweiter Faktor. Um sich wieder anzumelden, braucht sie einen Link zur Wiederherstellung.
+    .done = Token { $serial } wurde von { $name } zurückgenommen.
+console-delete-token = Token löschen
+    .question = Token { $serial } löschen?
+    .text = Niemand hat dieses Token. Es wird samt seinem Seed gelöscht.
+    .used = Es wurde benutzt und kann deshalb nie wieder importiert werden: Seine alten Codes würden sonst erneut gelten.
+    .done = Token { $serial } wurde gelöscht.
+console-no-api-tokens = Sie haben keine API-Tokens
+console-api-tokens-own = Dies sind Ihre eigenen Tokens. Ein Token hat nie mehr Rechte als Ihre Rolle.
+console-api-reference = API-Referenz
+console-api-tokens-intro = Mit einem Token kann ein Programm die Verwaltungs-API in Ihrem Namen verwenden. Es hat nie mehr Rechte als Ihre Rolle.
+console-api-tokens-demo = API-Tokens gehören zu einem Konto mit einer Rolle. Der Demo-Administrator hat kein Konto.
+console-api-token = API-Token
+console-create-api-token = Token erstellen
+console-api-token-scopes = Berechtigungen
+console-api-token-scopes-hint = Wählen Sie mindestens eine.
+console-api-token-lifetime = Gültigkeitsdauer
+console-api-token-days = { $count } Tage
+console-api-token-created = Speichern Sie dieses API-Token
+    .text = Es wird nicht noch einmal angezeigt. Senden Sie es als Bearer-Token im Header Authorization.
+console-scope-read = Personen, Gruppen, Anwendungen und Hardware-Tokens lesen
+console-scope-support = Personen einladen, Konten entsperren, wiederherstellen, deaktivieren und aktivieren sowie Hardware-Tokens zuweisen
+console-scope-manage = Anwendungen, Gruppen, Adressen und Benutzernamen ändern, Konten löschen und Hardware-Tokens importieren
+console-scope-roles = Rollen entziehen und Konten mit einer Rolle ändern. Ein Token kann keine Rolle vergeben.
+console-scope-audit = Audit-Protokoll lesen, exportieren und prüfen
+console-api-token-valid-until = Gültig bis
+console-api-token-expired = Abgelaufen
+console-api-token-name-hint = Das Programm, das es verwenden wird. Dieser Name wird mit seinen Aktionen protokolliert.
+console-api-token-saved = Ich habe es gespeichert
+console-revoke-api-token = Token widerrufen
+    .short = Widerrufen
+    .question = Token „{ $name }“ widerrufen?
+    .text = Programme, die dieses Token verwenden, verlieren sofort diese Berechtigungen. Das lässt sich nicht rückgängig machen.
+    .done = Das Token „{ $name }“ wurde widerrufen.

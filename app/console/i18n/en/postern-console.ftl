@@ -1,0 +1,1627 @@
+## Page layout
+
+layout-demo = Demo
+
+## Durations
+
+# Scripts that count down use the form for 1 and the default form of seconds and minutes.
+duration-seconds =
+    { $count ->
+        [one] { $count } second
+       *[other] { $count } seconds
+    }
+
+## Sample company
+
+sample-company-reset = Reset the sample company
+    .question = Reset the sample company?
+    .text = It is created again, with a month of history up to today. This takes a few seconds.
+    .removed = The sample people, groups and applications are deleted, with your changes to them and their invented history.
+    .kept = The accounts, groups and applications that you added stay, and so do the sample groups that they use. What you did stays in the audit log.
+
+## Step-up
+
+step-up-factor = Method
+step-up-device = Device
+step-up-confirmed = Identity confirmed.
+    .text = You will not be asked again for 10 minutes. You can now finish what you started.
+
+## Account recovery
+
+recovery-fingerprint = Fingerprint:
+recovery-release = Release address
+
+## Account
+
+account-used = Used { $time }
+account-not-used = Not used yet
+account-last-active = Active { $time }
+
+## App password
+
+app-password-valid-until = Valid until { $time }
+
+## Organisations: what people see
+
+step-up-intro-admin-change = You are about to make this change. Verify the security key that was confirmed for your role.
+admin-submit-again = Identity confirmed. Nothing was saved yet.
+    .text = Submit the form again. If it had a file, choose the file again.
+account-user-name = User name
+
+## Imported files. Names of columns and fields are not translated.
+
+import-skipped-has-account = Skipped, because the person has an account. The account is unchanged.
+import-more-entries = and { $count } more
+
+## Admin console
+
+admin-title = Administration
+admin-no-access = You do not have access to this page
+    .text = It needs an administrative role that allows it. An administrator can grant one.
+admin-key-needed = Your role needs a confirmed security key
+    .text = Add or verify a security key or passkey. Then read its fingerprint to an administrator, who confirms it for your role.
+    .button = Add or verify a key
+admin-demo = Try the admin console
+    .text = A real portal requires a role and a security key here. In the demo, anyone can be the administrator.
+    .button = Open as demo administrator
+admin-done = Done
+admin-refused = That did not work
+admin-fingerprint = Fingerprint
+admin-invited = An invitation was sent to { $address }.
+admin-action = Action
+admin-refusal-no-account = There is no such account.
+
+## OpenID Connect: what operators see
+
+application-radius-client-taken = The source address { $client } belongs to the application { $name }.
+admin-application-read-only = This application is defined in a configuration file or by the demo, and cannot be changed here.
+admin-group-created = The group { $name } did not exist, and was created.
+admin-refusal-no-group = There is no group { $name }. Check the name, or create the group first.
+
+## Console: frame and components
+
+console-your-applications = Your applications
+console-overview = Overview
+console-people = People
+console-groups = Groups
+console-applications = Applications
+console-audit-log = Audit log
+console-hardware-tokens = Hardware tokens
+console-api-tokens = API tokens
+console-settings = Settings
+console-breadcrumb = Breadcrumb
+console-tabs = Sections
+console-cancel = Cancel
+console-search = Search
+console-remove-filter = { $name }: remove this filter
+console-first-page = First page
+console-next = Next
+console-range = { $first } to { $last } of { $total }
+console-names-and-others =
+    { $count ->
+        [0] { $names }
+        [one] { $names } and { $number } other
+       *[other] { $names } and { $number } others
+    }
+console-more = More
+console-actions = Actions
+console-name = Name
+console-edit = Edit
+console-save = Save
+console-show-all = Show all
+console-never = Never
+console-copy = Copy: { $name }
+console-copied = Copied
+console-not-copied = Not copied. Select the text.
+console-email = Email
+console-email-address = Email address
+console-person = Person
+console-group = Group
+console-app = Application
+console-status = Status
+console-level = Level
+console-required-level = Required level
+console-strongest-method = Strongest method
+console-who = Who
+console-access = Access
+console-type = Type
+console-description = Description
+console-details = Details
+console-activity = Activity
+console-all = All
+console-export = Export
+console-delete = Delete
+console-check = Check
+console-back-to = Back to { $name }
+console-search-people = Name or email
+console-open-audit-log = Open in the audit log
+console-check-mail-server = Check the mail server
+console-needs-email-code = Needs an email code first
+console-needs-second-factor = Needs a second factor
+console-needs-passkey = Needs a passkey
+console-needs-authenticator = Needs an authenticator app
+console-action-on = { $action }: { $name }
+
+## Console: overview
+
+console-overview-show-people = Show people
+console-to-overview = Go to the overview
+console-cannot-show = This page cannot be shown
+console-finish-setting-up = Finish setting up
+console-steps-done = { $done } of { $total } done
+console-step-test-email = Send a test email
+console-step-application = Add an application
+console-step-administrator = Add a second administrator
+console-step-backups = Schedule backups
+console-hide-checklist = Hide the checklist
+console-checklist-hidden = The checklist is now hidden for all administrators.
+console-percent = { $percent }%
+console-figure-active = Active people
+    .invited =
+        { $count ->
+            [0] No open invitations
+            [one] { $number } more invited
+           *[other] { $number } more invited
+        }
+console-figure-passkey = Have a passkey
+    .share =
+        { $count ->
+            [one] { $part } of { $number } person
+           *[other] { $part } of { $number } people
+        }
+console-figure-sign-ins = Sign-ins in { $count } days
+console-figure-passkey-applications =
+    { $count ->
+        [0] None needs a passkey
+        [one] { $count } needs a passkey
+       *[other] { $count } need a passkey
+    }
+console-sign-in-count =
+    { $count ->
+        [one] { $number } sign-in
+       *[other] { $number } sign-ins
+    }
+console-failed-attempts =
+    { $count ->
+        [one] { $number } failed attempt
+       *[other] { $number } failed attempts
+    }
+console-daily-sign-ins = Daily sign-ins
+console-last-days = Last { $count } days
+console-no-sign-ins = Nobody has signed in during this time
+console-series-signed-in = Signed in
+console-series-failed = Failed
+console-show-table = Show as table
+console-show-chart = Show as chart
+console-day-utc = Day (UTC)
+console-chart-summary = Bar chart by day. In total: { $sign_ins }, { $failures }.
+console-enrolment = Enrolment
+    .note =
+        { $count ->
+            [one] Strongest method of { $number } active person
+           *[other] Strongest method of { $number } active people
+        }
+    .nobody = Nobody is active yet
+    .passkey = Resists phishing
+    .second-factor = App or hardware token
+    .email = No second factor
+console-health = Health
+console-health-up = Working
+console-health-store-down = Not responding
+console-health-mail-down = Emails cannot be sent
+console-health-storage = Storage
+console-health-email = Email
+    .none = None sent in 24 hours
+console-health-audit-log = { $percent }% of its limit
+console-health-backups = Backup
+    .made-ago = Made { $ago }
+    .made-on = Made on { $day }
+    .none = None yet
+    .unscheduled = Not scheduled
+console-attention = Needs attention
+    .none = Nothing needs attention
+console-problem-store = Storage is not working
+    .text = It may be full or read-only. The server’s log has the reason.
+console-problem-mail = The mail server is not working
+    .text = Sign-in codes and invitations are not being sent.
+console-problem-sample-history = The sample company’s history is out of date
+    .text = It ends on { $day }. A reset brings it up to today.
+console-problem-rejected =
+    { $count ->
+        [one] An invitation was rejected
+       *[other] { $number } invitations were rejected
+    }
+    .correct = Correct the address
+    .reply = See the mail server’s reply
+console-problem-not-enrolled =
+    { $count ->
+        [one] { $number } person has no second factor
+       *[other] { $number } people have no second factor
+    }
+    .action = Send a reminder
+console-problem-administrator = There is only one administrator
+    .text = If they lose their key, only the command line can help.
+    .choose = Choose another
+    .unconfirmed = The role of { $name } needs a confirmed key.
+    .confirm = Confirm a key
+console-problem-backup = There is no backup yet
+    .hours = The last backup is { $count } hours old
+    .days = The last backup is { $count } days old
+    .text = Search the server’s log for “backup failed”.
+console-problem-audit-log = The audit log is near its limit
+    .text = The oldest events are dropped at the limit. Raise audit.max_bytes to keep more.
+    .redis = The oldest events are dropped at the limit. Raise the maxmemory of Redis to keep more.
+    .action = Export events
+
+## Console: people
+
+console-people-status =
+    .active = Active
+    .invited = Invited
+    .disabled = Disabled
+    .not-enrolled = No second factor
+    .has-role = Has a role
+    .rejected = Invitation rejected
+console-people-in-group = Group: { $name }
+console-people-at-level = Level: { $name }
+console-people-sort = Sort by name
+    .address = Sort by email
+    .status = Sort by status
+    .level = Sort by level
+    .last-sign-in = Sort by last sign-in
+    .newest = Newest first
+console-people-last-sign-in = Last sign-in
+console-people-valid-until = Valid until { $day }
+console-people-expired-on = Expired on { $day }
+console-people-invitation-revoked = Revoked
+console-people-invitation-not-sent = Not sent
+console-people-total =
+    { $count ->
+        [one] { $number } person
+       *[other] { $number } people
+    }
+console-people-range = { $first } to { $last } of { $count } people
+console-people-none = No people yet
+    .text = People appear here as soon as they are invited.
+console-people-no-match = Nobody matches
+    .button = Show everyone
+console-people-actions-for = Actions for { $name }
+console-people-open = Show details
+console-people-selection = Selection
+console-people-select = Select { $name }
+console-people-select-all = Select all { $count }
+console-people-selected = { $count } selected
+console-people-clear-selection = Clear selection
+console-bulk-add-group = Add to group
+    .question =
+        { $count ->
+            [one] Add { $count } person to { $group }?
+           *[other] Add { $count } people to { $group }?
+        }
+    .question-any =
+        { $count ->
+            [one] Add { $count } person to a group?
+           *[other] Add { $count } people to a group?
+        }
+    .text = They get access to the applications that allow the group.
+    .summary =
+        { $count ->
+            [one] { $count } person was added to { $group }.
+           *[other] { $count } people were added to { $group }.
+        }
+    .result = Added
+console-bulk-remove-group = Remove from group
+    .question =
+        { $count ->
+            [one] Remove { $count } person from { $group }?
+           *[other] Remove { $count } people from { $group }?
+        }
+    .question-any =
+        { $count ->
+            [one] Remove { $count } person from a group?
+           *[other] Remove { $count } people from a group?
+        }
+    .text = They lose access to the applications that allow them only through this group.
+    .summary =
+        { $count ->
+            [one] { $count } person was removed from { $group }.
+           *[other] { $count } people were removed from { $group }.
+        }
+    .result = Removed
+console-bulk-resend =
+    .question =
+        { $count ->
+            [one] Resend the invitation to { $count } person?
+           *[other] Resend the invitation to { $count } people?
+        }
+    .text = The new link is valid for { $days } days. Earlier links stop working.
+    .summary =
+        { $count ->
+            [one] An invitation is on its way to { $count } person.
+           *[other] An invitation is on its way to { $count } people.
+        }
+    .result = Invitation on its way
+console-bulk-send =
+    .question =
+        { $count ->
+            [one] Send an invitation to { $count } person?
+           *[other] Send an invitation to { $count } people?
+        }
+    .text = Its link is valid for { $days } days.
+console-bulk-revoke =
+    .question =
+        { $count ->
+            [one] Revoke the invitation of { $count } person?
+           *[other] Revoke the invitations of { $count } people?
+        }
+    .text = They lose their groups, and cannot sign in until they are invited again.
+    .summary =
+        { $count ->
+            [one] The invitation of { $count } person was revoked.
+           *[other] The invitations of { $count } people were revoked.
+        }
+    .result = Revoked
+console-bulk-remind =
+    .question =
+        { $count ->
+            [one] Remind { $count } person to add a second factor?
+           *[other] Remind { $count } people to add a second factor?
+        }
+    .text = They get an email that asks them to add a passkey or an authenticator app.
+    .summary =
+        { $count ->
+            [one] A reminder is on its way to { $count } person.
+           *[other] A reminder is on its way to { $count } people.
+        }
+    .result = Reminder on its way
+console-bulk-disable =
+    .question =
+        { $count ->
+            [one] Disable { $count } person?
+           *[other] Disable { $count } people?
+        }
+    .text = They are signed out and cannot sign in. Their app passwords, tokens and invitations stop working. Their methods and groups are kept, so you can enable them again.
+    .summary =
+        { $count ->
+            [one] { $count } person was disabled.
+           *[other] { $count } people were disabled.
+        }
+    .result = Disabled
+console-bulk-choose-group = Choose a group
+console-bulk-no-groups = Create a group first
+console-bulk-affected = People affected
+console-bulk-skipped =
+    { $count ->
+        [one] { $number } person skipped
+       *[other] { $number } people skipped
+    }
+    .already-member = Already in the group.
+    .not-member = Not in the group.
+    .disabled = The account is disabled.
+    .accepted = Has accepted the invitation.
+    .revoked = The invitation was revoked.
+    .own-account = This is your own account.
+    .has-role = Has a role, so only an administrator can do this.
+    .directory-group = The directory puts them in this group.
+    .already-sent = Has been sent an invitation already.
+    .not-sent = Has not been sent an invitation yet.
+console-bulk-remaining = Still to follow: { $count }. You can continue with them after this step.
+console-bulk-nothing-to-do = This would change nothing for these people.
+console-bulk-nothing-changed = Nothing was changed.
+console-bulk-nobody = Nobody is selected
+    .text = Select people in the list, then choose an action
+console-bulk-result = Result
+console-bulk-back = Back to people
+console-bulk-continue = Continue with the others
+console-invite = Invite people
+    .button = Send invitation
+console-invite-name = Name (optional)
+console-invite-user-name = User name (optional)
+    .hint = It cannot be changed after the first sign-in. By default, it comes from the email address.
+console-invite-language = Language of the email
+console-invite-many = More than a few?
+    .text = Invite everyone in a file at once. You see a preview first.
+console-release = Release a reserved address
+    .question = Did someone else have the address?
+    .text = Former addresses stay reserved, so that nobody inherits their access.
+    .warning = A new account can then have the address. Applications that identify people by their address may give it the data of the former owner.
+    .done = { $address } was released.
+console-import = Import CSV
+    .preview = Preview
+    .question =
+        { $count ->
+            [one] Invite { $number } person?
+           *[other] Invite { $number } people?
+        }
+    .lede = Nothing has been saved or sent yet.
+    .send =
+        { $count ->
+            [one] Send { $number } invitation
+           *[other] Send { $number } invitations
+        }
+console-import-file = CSV file
+    .hint = Up to { $count } people, saved as UTF-8.
+console-import-groups = Groups for everyone in the file
+console-import-format = What the file looks like
+    .columns = The first line names the columns: “email”, and optionally “name” and “language”.
+    .all-columns = The first line names the columns: “email”, and optionally “name”, “groups”, “username” and “language”.
+    .exports = Exports from Google Workspace and Microsoft Entra work as they are.
+console-import-nobody = Nobody to invite
+    .button = Choose another file
+console-import-counts = New: { $new }. Invited before: { $again }.
+console-import-new = New
+console-import-again = Invited before
+console-import-external = Not at your organisation’s domains, so check the spelling: { $addresses }
+console-import-new-groups = Groups that will be created
+console-import-removed-groups = Groups that invited people will lose
+console-import-ignored-columns = Ignored columns
+console-import-already-invited =
+    { $count ->
+        [one] { $number } person has this invitation already.
+       *[other] { $number } people have this invitation already.
+    }
+console-people-level-or-invitation = Level or invitation
+console-people-add-administrator = To add an administrator, open a person and choose “More”, then “Grant role”. If the person is not listed, invite them first.
+console-invite-person = Invite a person
+
+## Console: a person
+
+console-person-never-signed-in = Never signed in
+console-person-last-active = Last active { $time }
+console-person-details =
+    .created = Created
+    .inviter = Invited by
+    .former-addresses = Former addresses
+    .id = ID
+console-person-no-groups = In no group
+console-person-can-sign-in = { $name } can sign in.
+    .passkey = They have a passkey.
+    .key = They use an email code and a second factor.
+    .second-factor = They have a second factor, but no passkey.
+    .email = They have no second factor.
+    .recovery-code = They have only recovery codes left.
+    .trusted-browser = Only a trusted browser works.
+    .recovery-link = Only the recovery link works.
+console-person-may-have-trouble = { $name } may have trouble signing in.
+    .works = What can still work: { $methods }.
+console-person-cannot-sign-in = { $name } cannot sign in.
+console-person-method = passkey
+    .second-factor = email code with a second factor
+    .recovery-code = recovery code
+    .trusted-browser = trusted browser
+    .email = email code
+    .recovery-link = recovery link
+    .invitation = invitation
+console-reason-disabled = The account is disabled.
+    .operator = An operator has disabled the account.
+    .entry-disabled = The directory has disabled the account, because the entry is disabled or has expired. Enable the person there.
+    .entry-missing = The directory has disabled the account, because the entry is gone. Restore it there, or unlink the account and then enable it.
+console-reason-invited = The invitation is valid until { $time }.
+console-reason-invitation-not-sent = No invitation has been sent yet.
+console-reason-invitation-expired = The invitation has expired.
+console-reason-invitation-revoked = The invitation was revoked.
+console-reason-waits = After failed attempts, “{ $method }” is blocked until { $time }.
+console-reason-application-waits = After wrong codes, { $name } refuses their codes until { $time }.
+console-reason-application-locked = After { $count } wrong codes, { $name } is locked for them.
+console-reason-locked = After { $count } failed attempts, “{ $method }” is locked.
+console-reason-recovery-link-needed = No second factor is left that works, so they need a recovery link.
+console-reason-recovery-link-issued = A recovery link is valid until { $time }.
+console-reason-suspended = Methods are suspended after “This wasn’t me”. The person reviews them on their Security page.
+console-reason-unsupported = This installation no longer supports “{ $method }”.
+console-reason-damaged = The stored data of “{ $method }” is damaged. Remove this method.
+console-reason-other-host = “{ $method }” works only at the portal’s former host, { $host }.
+console-reason-cloned = A key was refused because there may be a copy of it. Replace the key.
+console-reason-approved-key = Applications that need a passkey stay closed until a new key is added and approved.
+console-reason-role-key = Their role works only once a key is confirmed for it.
+console-reason-address-not-verified = An operator set this address. No application opens until the person enters an email code sent to it.
+console-reason-second-factor = The portal requires a second factor, which they must add first.
+console-reason-no-recovery-codes = All recovery codes are used.
+console-reason-longer-codes = After many failed attempts, email codes have 8 digits.
+console-reason-limit = Too many codes were requested for this address. A new browser gets none until { $time }.
+    .portal = The portal has reached its hourly email limit. A new browser gets no code until { $time }.
+    .browser = One of their browsers requested too many codes, and gets none until { $time }.
+    .network = The network of their last sign-in requested too many codes. A new browser there gets none until { $time }.
+console-reason-sessions = The network of their last sign-in started too many sessions, and must wait until { $time }.
+console-reason-mail-down = No email can be sent, because the mail server is not working: { $reply }
+console-reason-email-rejected = The mail server rejected the last email to this address: { $reply }
+console-reason-email-delayed = The last email to this address could not be sent yet: { $reply }
+console-reason-email-expired = The last email to this address could not be sent in time.
+console-reason-store = Sign-ins can fail for everyone, because the store has a problem: { $problem }
+console-person-methods = Sign-in methods
+    .none = No second factor
+console-person-assign-token = Assign hardware token
+console-person-token = Hardware token { $serial }
+    .waiting = Assigned, but not confirmed by the person yet
+console-person-recovery-codes = Recovery codes
+    .left = { $count } left
+console-person-factor = Added on { $time }
+    .provider = Claims to be from { $provider }
+    .suspended = Suspended
+    .not-approved = Not approved
+    .confirmed = Confirmed for the role
+    .not-confirmed = Not confirmed for the role
+console-person-applications = Can open { $allowed } of { $total }
+    .none = No applications yet
+console-person-allowed = Allowed
+    .public = Public
+    .everyone = Allowed for everyone with an account
+    .through = Allowed through { $group }
+    .address = Allowed by email address
+    .domain = Allowed through the domain { $domain }
+console-person-refused = Not allowed
+    .group = Not in { $group }
+    .groups = Not in { $groups } or { $last }
+    .no-rule = No rule covers the URL
+    .disabled = Account disabled
+console-person-needs =
+    .factor-from = Needs a second factor from { $day }
+    .passkey-from = Needs a passkey from { $day }
+console-person-check-url = Check a URL
+    .hint = Behind a reverse proxy, a path can have its own rule.
+console-person-devices = Devices
+    .none = Not signed in anywhere
+console-person-programs = Access for programs
+    .api-token = API token “{ $name }”
+    .app-passwords = App passwords: { $count }
+console-person-activity =
+    .recent = Recent activity
+    .none = No activity yet
+    .hint = This is the person’s own activity log. Opened applications and changes to groups are in the audit log.
+console-person-unlock = Unlock
+    .done = The failed attempts of { $name } were reset.
+console-person-remind = Send reminder
+    .done = A reminder is on its way to { $address }.
+console-person-resend = Resend invitation
+    .done = A new invitation is on its way to { $address }.
+console-person-send = Send invitation
+    .done = An invitation is on its way to { $address }.
+console-person-invite-again = Invite again
+console-person-revoke-invitation = Revoke invitation
+    .question = Revoke the invitation of { $name }?
+    .text = Its link stops working. The person cannot sign in until they are invited again.
+    .done = The invitation of { $name } was revoked.
+console-person-remove-factor = Remove
+    .question = Remove “{ $method }” from { $name }?
+    .kept = They keep: { $methods }.
+    .last-key = This is their last approved key. Applications that need a passkey stay closed until a new key is approved.
+    .role = Their role stops working until another key is confirmed for it.
+    .text = Sessions that used this method end, and no browser stays trusted. The person is told by email.
+    .done = “{ $method }” was removed from { $name }.
+console-person-only-factor = This is the only second factor of { $name }. Without it, they cannot sign in until you issue a recovery link.
+    .with-codes = This is the only second factor of { $name }. Without it, they need a recovery code or a recovery link to sign in.
+console-person-locked-out = Afterwards, { $name } cannot sign in until you issue a recovery link.
+console-person-reset-factors = Remove all methods
+    .question = Remove all sign-in methods of { $name }?
+    .methods = This removes: { $methods }.
+    .done = All sign-in methods of { $name } were removed.
+console-person-access-ends = All sessions and app passwords end.
+console-person-sign-out = Sign out
+    .question = Sign { $name } out of { $device }?
+    .text = The device was last used from { $network }. Its session ends, and it is not trusted any more.
+    .applications = It loses access to { $names }.
+    .done = The device of { $name } was signed out.
+console-person-end-sessions = Sign out everywhere
+    .question = Sign { $name } out everywhere?
+    .text = All sessions end, and no browser stays trusted. Sign-in methods and app passwords keep working.
+    .tokens = API tokens that are revoked
+    .done = { $name } was signed out everywhere.
+console-person-disable = Disable
+    .question = Disable { $name }?
+    .text = They cannot sign in any more. Their sessions, app passwords and API keys stop working at once.
+    .invited = Their invitation is revoked.
+    .kept = The account keeps its methods, groups and history, and you can enable it again. Its address cannot sign up again.
+    .done = { $name } was disabled.
+    .directory = The directory has disabled the account already. If you disable it too, it stays disabled when the directory enables the person again.
+console-person-enable = Enable
+    .question = Enable { $name }?
+    .text = They can sign in again, and their API keys work again. Earlier sessions and app passwords stay ended.
+    .invited = They have never signed in, so they then need a new invitation.
+    .done = { $name } was enabled.
+    .directory = The directory has disabled the account too, so it stays disabled until the directory enables the person.
+    .done-still-disabled = { $name } stays disabled until the directory enables them.
+console-person-delete = Delete account
+    .question = Delete the account of { $name }?
+    .warning = This cannot be undone. For someone who leaves, disable the account instead.
+    .text = The account is deleted with its methods, groups and sessions, and its API keys are suspended. The audit log keeps its events.
+    .done = The account of { $name } was deleted.
+    .impossible = The account of { $name } cannot be deleted yet
+console-from-directory = From the directory
+console-person-directory = Directory
+    .entry = Entry
+    .id = Entry ID
+    .enabled = Enabled
+    .disabled = Disabled or expired
+    .missing = Not found
+    .groups = From the directory: { $names }
+console-person-proposal = The directory has another address for this person: { $address }. It applies once they or an administrator confirm it.
+    .review = Review address
+    .question = Change the address of { $name }?
+    .warning = People may be able to edit their own entry in the directory. Check with the person that this address is theirs.
+    .new-address = The new address is { $address }.
+    .second-factor = Signing in still needs their second factor.
+    .no-second-factor = { $name } has no second factor, so whoever reads the new mailbox gets the account with its groups.
+console-person-unlink = Unlink from the directory
+    .question = Unlink { $name } from the directory?
+    .warning = The directory will no longer disable this account when the person leaves.
+    .text = The account keeps its name and its groups, and you manage them here from now on.
+    .disabled = It stays disabled until you enable it.
+    .entry = While the directory has an entry with this address, later runs can offer to link it again.
+    .done = { $name } was unlinked from the directory.
+console-person-own-account = This is your own account.
+console-person-loses-applications = They lose access to { $names }.
+console-person-loses-groups = They are removed from { $names }.
+console-person-loses-api-tokens = { $count ->
+            [one] Their API token is revoked.
+           *[other] Their { $count } API tokens are revoked.
+        }
+console-person-loses-issued = The open invitations and recovery links that they issued stop working.
+console-person-recovery = Issue recovery link
+    .question = Issue a recovery link for { $name }?
+    .warning = First verify who is asking, for example in a video call.
+    .text = With the link and an email code, { $name } can sign in once and add a new method. That ends their other sessions and app passwords.
+    .lost = Lost methods to remove
+    .lost-hint = They stop working now, and so do the sessions that used them.
+console-person-recovery-link = Recovery link
+    .title = Pass this link on to { $name }
+    .text = It works once, for { $hours } hours, and is not shown again. Do not send it to the account’s mailbox.
+    .removed = Removed: { $methods }.
+    .kept = No method was removed. The account still has: { $methods }. If one was lost, remove it on the person’s page, so that nobody else can use it.
+console-person-edit = Edit details
+console-person-set-name = Change name
+    .hint = Without a name, the user name is shown.
+    .done = The name is now { $name }.
+    .removed = The name was removed.
+console-person-set-address = Change email address
+    .label = New email address
+    .hint = This signs { $name } out everywhere and ends their app passwords. No application opens until they enter a code sent to the new address.
+    .invited = An invitation that is still valid is sent to the new address, and its earlier link stops working.
+    .done = The address of { $name } is now { $address }.
+console-person-set-groups = Change groups
+    .join = Add to
+    .leave = Remove from
+    .link = Change
+    .hint = Groups decide which applications the person can open.
+    .unchanged = The groups of { $name } are unchanged.
+    .joined = { $name } was added to { $joined }.
+    .left = { $name } was removed from { $left }.
+    .both = { $name } was added to { $joined } and removed from { $left }.
+    .directory-hint = Groups decide which applications the person can open. Those with a lock come from the directory. Change them there.
+console-person-role = Role
+    .none = None
+    .help-desk = Invites, unlocks, recovers and disables people who have no role.
+    .auditor = Reads everything, including the audit log, and changes nothing.
+    .administrator = Can do everything, including granting roles.
+console-person-grant-role = Grant role
+    .change = Change role
+    .key = Fingerprint of their key (optional)
+    .hint = A role works only with a confirmed key. Ask the person to read its fingerprint to you, now or later.
+    .replaces = A change to another role than administrator also ends the open invitations and recovery links that the person issued.
+    .done = { $name } now has the role “{ $role }”.
+console-person-revoke-role = Revoke role
+    .question = Revoke the role of { $name }?
+    .text = They lose access to the admin console.
+    .done = The role of { $name } was revoked.
+console-person-approve-key = Approve key
+    .text = An approved key opens the applications that need a passkey.
+    .with-role = An approved key opens the applications that need a passkey. It is also confirmed for the person’s role.
+    .hint = Ask { $name } to read it to you. Their Security page shows it once they have added or verified the key.
+    .done = The key of { $name } was approved.
+
+## Console: email and settings
+
+console-last-email = Last email
+console-email-none = None recorded for this address.
+console-email-send-test = Send test
+console-email-sent-ago = Sent { $ago }
+console-email-sent-on = Sent on { $day }
+console-email-waiting = Waiting to be sent
+console-email-rejected = Rejected: { $reply }
+console-email-expired = Could not be sent
+console-email-status = Accepted by the mail server
+    .retrying = Not sent yet, trying again
+    .rejected = Rejected by the mail server
+console-email-kind = Notification
+    .code = One-time code
+    .invitation = Invitation
+    .reminder = Reminder
+    .api-key = API key
+    .test = Test email
+console-test-email-send = Send test email
+console-test-email-sent = The mail server accepted a test email to { $address }. If it does not arrive, check the spam folder and the mail server’s log.
+console-test-email-in-outbox = The test email is in the demo’s outbox.
+console-settings-intro = To change a setting, edit the configuration file or its environment variable, and restart Postern.
+console-settings-not-set = Not set
+console-settings-yes = Yes
+console-settings-no = No
+console-settings-mail-server = Mail server
+console-settings-demo-mail = None: the demo shows emails in its outbox
+console-settings-last-sent = Last sent
+console-settings-last-test = Test passed
+console-settings-no-backups = No backups are scheduled. To schedule them, set backup.dir in the configuration to a directory that Postern can write to, and restart Postern.
+console-settings-embedded-store = Embedded store
+console-settings-portal = Portal
+    .name = Name
+    .origin = Address
+    .support = Support contact
+console-settings-email = Email
+    .sender = Sender
+    .limit = Rate limit
+    .network-limit = Rate limit per network
+    .per-hour = { $count } an hour
+    .no-limit = None
+console-settings-accounts = Accounts
+    .sign-up = Who can sign up
+    .open = Anyone
+    .closed = Only invited people
+    .listed = Invited people, and { $list }
+    .domains = Email domains
+    .address-change = Can change own address
+    .deletion = Can delete own account
+    .unused = Delete if unused
+console-settings-sign-in = Sign-in
+    .second-factor = Second factor required
+    .idle = Idle timeout
+    .lifetime = Longest session
+    .trust = Trusted browsers
+console-settings-history = Retention
+    .activity = Account activity
+    .audit-size = Audit log size limit
+    .bytes = { $count } bytes
+    .mebibytes = { $count } MiB
+console-settings-features = Optional features
+    .walkthrough = Walkthrough
+    .vault = Vault
+    .quorum = Quorum
+    .clients = MFA API
+    .off = Off
+    .accounts = People with an account
+    .everyone = Anyone
+
+## Console: directory
+
+console-directory = Directory
+console-directory-none = No directory is connected
+    .text = Postern can take people and groups from LDAP or Active Directory. Set ldap.url, ldap.base_dn, ldap.bind_dn and ldap.bind_password in the configuration, and restart Postern.
+console-directory-action = Run now
+    .test = Test connection
+    .preview = Preview
+console-directory-done = The run has changed nothing.
+    .preview = The preview is ready. Nothing was changed.
+    .changes =
+        { $count ->
+            [one] { $number } change was applied.
+           *[other] { $number } changes were applied.
+        }
+console-directory-health = Not confirmed yet
+    .failing = Failing
+    .overdue = Overdue
+console-directory-not-confirmed = Accounts do not follow the directory yet
+    .text = Nothing changes until an administrator has previewed the first run and confirmed it.
+console-directory-failing = Directory runs keep failing
+    .text = Leavers keep their access until a run succeeds. Correct what the last runs report, and run again.
+console-directory-overdue = The directory run is overdue
+    .text = No run has begun for three intervals, so leavers may still have access. Run now, and search the server’s log for “directory”.
+console-directory-first-run = This is the first run
+    .text = Check these changes. Once they are confirmed, accounts follow the directory on schedule.
+console-directory-empty = The directory returned nobody
+    .text = This is almost always a mistake, so nobody was disabled. Check ldap.base_dn, ldap.user_filter, ldap.kind and what ldap.bind_dn may read.
+console-directory-mass-change = Unusually many people would lose access
+    .text = They keep it until an administrator confirms the changes. If it is a mistake, correct the directory, ldap.user_filter or ldap.groups.
+console-directory-adoptions = Existing accounts match entries of the directory
+    .text = Check that each entry is the same person. A linked account gets its entry’s name and groups, and is disabled with it.
+console-directory-outdated = The confirmation was not applied
+    .text = The directory or the accounts have changed since the preview. Check what is waiting now, and confirm again.
+console-directory-link-outdated = The entry was not linked
+    .text = The entry or the account has changed since the conflict was found. This page shows the current state.
+console-directory-failed = The last run failed
+    .test = The connection test failed
+    .preview = The preview failed
+console-directory-interrupted = The last run was interrupted
+    .text = Postern stopped before it had finished. Run it again to see what is left.
+console-directory-scheduled-run = A scheduled run is reading the directory
+    .text = Reload this page to see its result.
+console-directory-progress = In progress
+    .reading = Reading the directory…
+    .applied = Changes applied: { $done } of { $total }
+    .hint = This page reloads until the run has ended. The run continues if you leave.
+console-directory-connection = Connection
+    .server = Server
+    .interval = Interval
+    .last-success = Last success
+console-directory-next-run = Next run
+    .due = due now
+    .in = in { $duration }
+console-directory-invitations = Invitations
+    .on = Emailed to joiners
+    .off = Not emailed
+console-directory-test = Connection test
+    .works = The connection works.
+    .entries = Entries
+    .with-id = With a stable ID
+    .with-address = With an email address
+    .disabled = Disabled or expired
+    .groups =
+        { $count ->
+            [one] { $number } mapped group
+           *[other] { $number } mapped groups
+        }
+    .members =
+        { $count ->
+            [one] { $number } member
+           *[other] { $number } members
+        }
+console-directory-warning = The search found nobody. Check ldap.base_dn, ldap.user_filter and what ldap.bind_dn may read.
+    .no-ids = No entry has a stable ID. Check ldap.kind, and that ldap.bind_dn may read entryUUID or objectGUID.
+    .no-addresses = No entry has an email address. Check that ldap.bind_dn may read mail.
+    .empty-groups = No members were found for { $names }. Check ldap.groups, and that ldap.bind_dn may read the members.
+console-directory-waiting = Waiting for confirmation
+    .reader = Only an administrator can confirm these changes.
+console-directory-confirm =
+    { $count ->
+        [one] Apply { $number } change
+       *[other] Apply { $number } changes
+    }
+    .disable =
+        { $count ->
+            [one] Disable { $number } account
+           *[other] Disable { $number } accounts
+        }
+    .disable-and-more =
+        { $count ->
+            [one] Disable { $number } account and apply the rest
+           *[other] Disable { $number } accounts and apply the rest
+        }
+    .groups =
+        { $count ->
+            [one] Take access away and apply { $number } change
+           *[other] Take access away and apply { $number } changes
+        }
+    .adopt =
+        { $count ->
+            [one] Link { $number } account
+           *[other] Link { $number } accounts
+        }
+console-directory-changes = Changes
+    .preview = A run would change
+    .applied = Changed by the last run
+    .none = No account would change.
+console-directory-count =
+    { $count ->
+        [one] { $number } update
+       *[other] { $number } updates
+    }
+    .disable =
+        { $count ->
+            [one] { $number } leaver
+           *[other] { $number } leavers
+        }
+    .adopt =
+        { $count ->
+            [one] { $number } link to an existing account
+           *[other] { $number } links to existing accounts
+        }
+    .enable =
+        { $count ->
+            [one] { $number } returner
+           *[other] { $number } returners
+        }
+    .create =
+        { $count ->
+            [one] { $number } joiner
+           *[other] { $number } joiners
+        }
+console-directory-effect = Loses all access
+    .missing = No longer found in the directory
+    .disabled = Disabled in the directory
+    .enabled = Enabled in the directory again
+    .leaves = Leaves { $groups }
+    .joins = Joins { $groups }
+    .renamed = Gets this name
+console-directory-proposed = The directory proposes { $address }
+console-directory-new-groups = New groups: { $names }
+console-directory-joiners = Each joiner gets an account, and an invitation by email.
+    .not-emailed = Joiners get an account but no email, because ldap.invite is off. Their invitations can be sent from the list of people.
+console-directory-more =
+    { $count ->
+        [one] And { $number } more.
+       *[other] And { $number } more.
+    }
+    .command =
+        { $count ->
+            [one] And { $number } more: { $command }
+           *[other] And { $number } more: { $command }
+        }
+console-directory-entries =
+    { $count ->
+        [one] { $number } entry
+       *[other] { $number } entries
+    }
+console-directory-conflicts = Conflicts
+console-directory-problems = Entries with problems
+console-directory-proposals = Proposed addresses
+    .text = An account keeps its address until its owner confirms the new one, or an administrator does on the person’s page.
+console-directory-link = Link entry
+    .question = Link this entry to { $address }?
+    .entry = Entry
+    .entry-name = Name in the entry
+    .account = Account
+    .account-name = Name of the account
+    .new-account = A new account for { $address }
+    .effect = From then on, the account gets the entry’s name and groups, and is disabled when the entry is disabled or removed.
+console-directory-runs = Last runs
+    .none = There has been no run yet.
+    .by = by { $name }
+    .run = Run
+    .started = Started
+    .result = Result
+    .duration = Duration
+    .no-changes = No changes
+    .waiting =
+        { $count ->
+            [one] { $number } change waiting
+           *[other] { $number } changes waiting
+        }
+    .repeated =
+        { $count ->
+            [one] and { $number } like it before
+           *[other] and { $number } like it before
+        }
+console-directory-kind = Scheduled
+    .preview = Preview
+    .manual = Manual
+    .confirmation = Confirmation
+    .link = Link
+console-directory-outcome = Completed
+    .held = Held
+    .outdated = Not applied
+    .failed = Failed
+    .interrupted = Interrupted
+console-directory-attention = Open the directory
+    .last-administrator = A leaver still has access
+    .adoptions =
+        { $count ->
+            [one] { $number } account waits to be linked to the directory
+           *[other] { $number } accounts wait to be linked to the directory
+        }
+    .conflicts =
+        { $count ->
+            [one] { $number } directory entry has a conflict
+           *[other] { $number } directory entries have a conflict
+        }
+    .unlinked = Until an account is linked, it stays enabled when its owner leaves.
+
+## Console: groups and pickers
+
+console-no-groups = No groups yet
+console-search-groups = Search groups
+console-choose-from-groups = { $count ->
+    [one] Show 1 more group
+   *[other] Choose from { $number } groups
+    }
+console-picker-nobody = Nobody matches this search.
+console-picker-first = Showing { $shown } of { $total }. Search to find the others.
+console-groups-intro = Put people in a group, then let the group open applications.
+console-no-matching-groups = No group matches this search.
+console-group-description =
+    .optional = Description (optional)
+console-group-members = Members
+console-group-member-count = { $count ->
+        [one] { $number } member
+       *[other] { $number } members
+    }
+console-group-no-members = This group has no members.
+console-group-in-people = Show under People
+console-group-no-applications = No applications
+console-group-opens = Applications that it opens
+console-group-opens-nothing = No application names this group. Access is set on each application’s page.
+console-group-some-paths = Some paths
+console-group-add-people = Add people
+console-group-already-member = Member
+console-group-continue = Continue
+console-group-remove = Remove
+    .described = Remove { $name } from the group
+console-create-group = Create group
+console-group-created = The group { $name } was created.
+console-group-name-hint = Up to 32 letters from a to z, digits, dots, dashes and underscores. No spaces.
+console-edit-group = Edit group
+console-group-rename-warning = Applications see this name. If you change it, also change it in those that grant rights by it. Members and access rules in Postern are kept.
+console-group-in-file = A configuration file names this group. To rename or delete it, change the file first.
+console-group-mapped = Directory group
+    .text = Its members join and leave this group with each run. Remove them in the directory. You can add other people here.
+    .fixed = The directory fills this group. To rename or delete it, remove it from ldap.groups first.
+console-group-saved = The group { $name } was saved.
+console-group-renamed = The group { $old } was renamed to { $name }.
+console-delete-group = Delete group
+    .question = Delete the group { $name }?
+    .impossible = The group { $name } cannot be deleted yet
+    .unused = It has no members, and no application names it.
+    .members = { $count ->
+        [one] { $number } person loses this group:
+       *[other] { $number } people lose this group:
+    }
+    .effect = Its members can still open the same applications, but lose any rights that an application grants by the group’s name. This cannot be undone.
+console-group-more-members = { $count ->
+        [one] and { $number } other
+       *[other] and { $number } others
+    }
+console-group-in-use = These applications allow the group. Remove it from their rules first.
+console-group-back = Back to the group
+console-group-deleted = The group { $name } was deleted.
+
+## Console: applications
+
+console-app-openid = OpenID Connect
+    .hint = The application has a setting for single sign-on, OIDC or OAuth.
+console-app-proxy = Reverse proxy
+    .hint = nginx, Caddy, Traefik or HAProxy checks each request. The application needs no change.
+    .not-ready = This needs a public_origin with https, and the application’s domain in gate.cookie_domains. Change these settings, then restart Postern.
+console-app-source =
+    .config-file = Configuration file
+    .rules-file = Rules file
+console-app-none = No applications yet
+    .text = Applications sign people in with OpenID Connect, are behind a reverse proxy, or ask for a code over RADIUS.
+console-app-search = Search by name or address
+console-app-no-match = Nothing matches
+console-app-filter =
+    .warnings = With warnings
+console-app-warnings =
+    { $count ->
+        [one] { $count } warning
+       *[other] { $count } warnings
+    }
+console-app-column =
+    .address = Address
+console-app-last-request = Last request
+    .at = Last request: { $time }
+console-app-no-request = No request yet
+console-app-no-recent-request = No recent request
+console-app-connected = Connected
+console-app-connection = Connection
+console-app-open = Open
+console-app-edit = Edit settings
+console-app-add = Add application
+    .lede = How does it connect?
+console-app-added-proxy = { $name } was added. It is protected once your proxy has the configuration below.
+console-app-added-openid = { $name } was added. Enter these values in the application.
+console-app-optional = { $label } (optional)
+console-app-name-hint = People see it when they sign in.
+console-app-description =
+    .hint = Shown on the application’s tile.
+console-app-start-page = Start page
+    .hint = Where the tile leads. By default, the application’s first host.
+console-app-hosts = Hosts
+    .hint = One per line. A host that you remove allows nobody.
+console-app-hosts-within = One per line, within { $domains }.
+console-app-host-removed = { $host } allows nobody now.
+console-app-redirect-uris = Redirect URIs
+    .hint = One per line, exactly as the application sends it. It may call this its callback URL.
+console-app-allow-http = Allow http on a private network
+    .hint = Authorisation codes then travel unencrypted.
+console-app-client-type =
+    .confidential = Server
+    .confidential-hint = Keeps a client secret. Right for most applications.
+    .public = Browser or native app
+    .public-hint = Has no secret, and uses PKCE.
+console-app-post-logout-uris = Post-logout redirect URIs
+    .hint = Where the application may send people after signing out, one per line.
+console-app-backchannel-uri = Back-channel logout URI
+    .hint = The application is told here when a session ends or loses its access.
+console-app-algorithm = Signature of ID tokens
+console-app-refresh-lifetime = Lifetime of refresh tokens
+console-app-save = Save settings
+console-app-saved = The settings were saved.
+console-app-values = Values for the application
+console-app-issuer = Issuer
+console-app-discovery = Discovery URL
+console-app-client-id = Client ID
+console-app-scopes = Scopes
+    .granted = Always granted scopes
+console-app-endpoints = Endpoints
+    .hint = For applications without discovery.
+console-app-secret = Client secret
+    .hidden = Shown only once.
+    .none = None. The application must use PKCE.
+    .once = Copy the secret now. It is not shown again.
+console-app-done = Done
+console-app-replace-secret = Replace secret
+    .both = You get a new secret. The current one keeps working, so no sign-in fails.
+    .then = Enter the new secret in the application, then remove the previous one here.
+console-app-replace-secret-question = Replace the secret of { $name }?
+console-app-secret-replaced = { $name } has a new secret. The previous one works until you remove it.
+console-app-remove-secret = Remove previous secret
+    .done = The previous secret was removed.
+console-app-remove-secret-question = Remove the previous secret of { $name }?
+console-app-remove-secret-text = It stops working at once. If { $name } still uses it, nobody can sign in there until it has the new one.
+console-app-portal-address = Postern’s address
+console-app-header =
+    .id = Header with the person’s ID
+    .email = Header with the person’s email address
+console-app-configuration = Configuration to paste
+    .nginx = Save this block as a new file. Enter the application’s own address and the paths of its certificate at the lines marked EDIT, then reload nginx.
+    .caddy = Add this block to the end of your Caddyfile. Enter the application’s own address at the line marked EDIT, then reload Caddy.
+    .files = The first lines of each file say where it goes, and what to add for each application.
+console-app-omitted-hosts = This configuration does not cover { $hosts }. Edit the hosts in it before you use it.
+console-app-no-trusted-proxies = Postern trusts no proxy yet, so it refuses every request to this application. Add the proxy’s IP address to trusted_proxies in the configuration, then restart Postern.
+console-app-needs-plain-http = Postern terminates TLS itself, but the configuration for { $proxy } needs plain HTTP. Run Postern behind { $proxy }, or use nginx or Caddy.
+console-app-proxy-checks = Before you rely on it
+    .trusted = Postern answers only proxies whose IP address is in trusted_proxies.
+    .http = The proxy reaches Postern over plain HTTP. Change Postern’s address if the proxy runs on another machine or in a container.
+    .https = The proxy reaches Postern over HTTPS, and must trust the authority that issued Postern’s certificate.
+    .direct = Make the application reachable only through the proxy. With direct access, anyone can pose as any person.
+    .hosts = Serve it only on its own hosts, or the rules of another host can open it.
+console-app-refusals = Recent refusals
+    .none = No request was refused in the last 30 days.
+console-app-reason =
+    .not-admitted = Not allowed
+    .fresh = Needs a recent verification
+    .no-rule = No rule covers the request
+    .ambiguous-path = The path is ambiguous
+console-app-events = Latest events
+console-app-nobody = Nobody is allowed
+console-app-path-rules-differ = Path rules can allow other people.
+console-app-check = Check access
+    .lede = What happens if a person signs in with their strongest method.
+    .url = URL
+    .profile = Show person
+    .invited = They have not accepted their invitation.
+console-app-check-person = Check access: { $name }
+console-app-can-open = { $name } can open it.
+console-app-cannot-open-yet = { $name } cannot open it yet.
+console-app-cannot-open = { $name } cannot open it.
+console-app-claims = Claims
+    .hint = What the application learns if it asks for all scopes.
+console-app-delete = Delete application
+    .tokens = Nobody can sign in to it any more, and its tokens stop working. Its own sessions go on until it ends them.
+    .final = Its rules and settings cannot be brought back. Its events stay in the audit log.
+console-app-delete-question = Delete { $name }?
+console-app-delete-hosts = Your proxy will refuse every request to { $hosts }.
+console-app-delete-app-passwords = App passwords for these hosts are not revoked. They also open an application that you add there later, if it admits their owner.
+console-app-delete-people =
+    { $count ->
+        [one] { $number } person loses access
+       *[other] { $number } people lose access
+    }
+console-app-deleted = { $name } was deleted.
+console-app-request-refused = Request refused
+console-app-invalid = Check “{ $label }”. { $expectation }
+console-app-expects-uris = Start each with https://, and enter up to 10, without wildcard or fragment. http works on localhost, or with “{ $checkbox }”. A native app can use its own scheme.
+console-app-expects-hosts = It takes 1 to 10 hosts such as wiki.example.org or https://wiki.example.org, without path, port or wildcard.
+
+## Console: applications that use RADIUS
+
+console-radius = RADIUS
+    .hint = An SSH server, sudo or a VPN asks for a code from an authenticator app or a hardware token.
+console-radius-clients = Source addresses
+    .hint = The IP addresses or ranges from which the servers send their requests, one per line. Others get no answer.
+console-radius-exception = Allow requests without Message-Authenticator
+    .hint = Only for clients that cannot send it, such as pam_radius 2.0 in Debian 12. Without it, answers can be forged (BlastRADIUS), so keep such clients on a network that you trust.
+console-radius-instructions = Link to instructions
+    .hint = The tile leads to a page that says how to connect. That page shows this link and the description.
+console-radius-level = Every sign-in takes a code from an authenticator app or a hardware token. RADIUS cannot require a passkey, because it carries only what people type.
+console-radius-server = Server
+    .port = UDP port
+console-radius-secret = Shared secret
+console-radius-pam-line = Line for pam_radius in { $file }
+console-radius-checks =
+    .pap = The client uses PAP, and sends the person’s user name or email address.
+    .factor = The code is one factor. The server also checks another, such as an SSH key or a certificate.
+    .network = Requests travel on a private network or through a tunnel, because RADIUS does not encrypt names.
+    .fallback = You have another way into the server for when Postern cannot be reached.
+console-radius-delete = Its servers get no answer any more, so nobody can sign in where they ask for a code. Open sessions go on.
+console-radius-reason =
+    .locked = Locked after too many wrong codes
+    .wrong-code = Wrong code
+    .replayed-code = The code was used before
+    .throttled = Must wait after wrong codes
+    .unknown-user = No account has this name
+    .malformed = The packet is malformed
+    .unsupported-request = Only Access-Request and Status-Server are answered. Turn off accounting in the client
+    .missing-message-authenticator = The request has no Message-Authenticator. Update the client, or allow such requests in the settings
+    .unsigned-request = Status-Server and requests with Proxy-State always need a Message-Authenticator
+    .wrong-secret = The client has another secret
+    .not-pap = CHAP, MS-CHAP and EAP cannot carry a code. Set the client to PAP
+    .invalid-state = The prompt for the code had expired or was already answered
+
+## Console: who may open an application
+
+console-access-who-can-open = Who can open it
+console-access-title = Who can open { $name }
+console-access-initial-hint = You can add single people later.
+console-access-admitted = { $count ->
+    [0] No active person is allowed.
+    [one] { $number } active person is allowed.
+   *[other] { $number } active people are allowed.
+    }
+console-access-invited = { $count ->
+    [one] { $number } invited person is not counted until they sign in.
+   *[other] { $number } invited people are not counted until they sign in.
+    }
+console-access-everyone = Everyone with an account
+console-access-domain = Everyone at { $domain }
+console-access-nobody = Nobody
+console-access-anyone = Anyone
+    .hint = Public, without a sign-in.
+console-access-add-person = Add a person
+console-access-search = Name, email address or domain
+console-access-found = People who match “{ $search }”
+console-access-whole-domain = Whole domain
+console-access-chosen = Already chosen
+console-access-level =
+    .email = No second factor.
+    .second-factor = Also an app or token.
+    .passkey = Resists phishing.
+console-access-can-meet =
+    { $count ->
+        [one] { $number } of { $total } can meet this.
+       *[other] { $number } of { $total } can meet this.
+    }
+console-access-portal-minimum = The portal itself requires a second factor.
+console-access-fresh = Ask to verify again
+    .never = Not during a session
+console-access-after = Every { $age }
+console-access-within = verified within { $age }
+console-access-rules = Path rules
+    .hint = The first rule that matches applies.
+console-access-path = Path
+    .hint = Such as /admin. The rule also covers everything below it.
+console-access-all-paths = All paths
+console-access-other-paths = All other paths
+console-access-no-sign-in = No sign-in
+console-access-add-rule = Add rule
+console-access-new-rule = Add a path rule
+console-access-edit-rule = Edit the rule for { $path }
+console-access-remove-rule = Remove rule
+console-access-admits-chosen = Chosen people
+    .hint = Only those selected below.
+console-access-same = Same as { $name }
+    .hint = Also when that changes.
+console-access-groups-and-people = Groups and people
+    .hint = Only for “Chosen people”.
+console-access-methods = HTTP methods
+    .hint = If none is selected, the rule covers all.
+console-access-position = Position
+console-access-position-before = Before { $path }
+console-access-position-last = Last
+console-access-invalid-path = Enter a path that begins with a slash, such as /admin. Wildcards and escapes are not supported.
+console-access-contradiction = The choices contradict each other. Select groups and people only with “Chosen people”. A path for anyone has no level or verification of its own.
+console-access-too-many = Select up to { $count } groups, people and valid domains.
+console-access-invalid-date = Enter a start date in the future, or choose “Now”.
+console-access-review = Review changes
+    .hint = You will see who is affected before anything is saved.
+console-access-not-saved = Nothing has been saved yet.
+console-access-unchanged = These are already the saved settings
+console-access-ask-level = { $level ->
+    [3] Require a passkey for { $name }?
+   *[other] Require a second factor for { $name }?
+    }
+console-access-ask-change = Change access to { $name }?
+console-access-ask-rule = Save the rule for { $path }?
+console-access-ask-remove = Remove the rule for { $path }?
+console-access-ask-cancel = Cancel the stricter level for { $name }?
+console-access-require = { $level ->
+    [3] Require a passkey
+   *[other] Require a second factor
+    }
+console-access-save = Save changes
+console-access-keep-level = Keep the current level
+console-access-becomes = changes to
+console-access-becomes-public = Anyone will be able to open { $url } without signing in.
+console-access-weaker-proof = This lowers the protection: a weaker or older sign-in will be enough.
+console-access-rules-after = Path rules after this change
+console-access-others-at-once = This applies at once. Only the level can start later.
+console-access-cancelled = No longer planned
+console-access-readiness =
+    { $count ->
+        [0] { $number } of { $total } can meet this today
+       *[other] { $number } of { $total } people can meet this today
+    }
+console-access-would-be-asked = { $level ->
+    [3] { $count } would be asked to add a passkey.
+   *[other] { $count } would be asked to add a second factor.
+    }
+console-access-ready = Ready
+console-access-not-ready = Not ready
+console-access-lose = People who lose access
+console-access-gain = People who gain access
+console-access-lacking = { $level ->
+    [3] People without a passkey
+   *[other] People without a second factor
+    }
+console-access-email-code = People who may be asked for an email code
+console-access-nobody-affected = Nobody gains or loses access
+    .text = Nobody has to add a sign-in method because of this change.
+console-access-last-active = Last active
+console-access-first-of = First { $shown } of { $total }
+console-access-weaker-paths = These paths keep a weaker rule of their own: { $paths }
+console-access-stronger-proof = App passwords and tokens that do not meet the new rule will stop working.
+console-access-at-once = This change applies at once
+console-access-when = When should it start?
+console-access-on-date = On a date
+console-access-date = Start date (00:00 UTC)
+console-access-until-then = { $level ->
+    [3] Until then, people without a passkey are asked to add one, and can skip it.
+   *[other] Until then, people without a second factor are asked to add one, and can skip it.
+    }
+console-access-now = Now
+console-access-from-now = { $level ->
+    [3] Nobody can open { $name } without a passkey.
+   *[other] Nobody can open { $name } without a second factor.
+    }
+console-access-remind = { $count ->
+    [one] Email the person who is not ready
+   *[other] Email the { $number } people who are not ready
+    }
+console-access-remind-first = Email the first { $count } people who are not ready
+console-access-announced = { $level ->
+    [3] { $name } needs a passkey from { $day }.
+   *[other] { $name } needs a second factor from { $day }.
+    }
+console-access-change-date = Change date
+console-access-cancel-level = Cancel this change
+console-access-required = { $level ->
+    [3] { $name } now needs a passkey.
+   *[other] { $name } now needs a second factor.
+    }
+console-access-changed = Access to { $name } was changed.
+console-access-rule-saved = The rule was saved.
+console-access-rule-removed = The rule was removed.
+console-access-level-cancelled = The stricter level was cancelled.
+console-access-reminded = { $count ->
+    [one] { $number } person gets a reminder.
+   *[other] { $number } people get a reminder.
+    }
+console-access-not-reminded = { $count ->
+    [one] { $number } person could not be reminded.
+   *[other] { $number } people could not be reminded.
+    }
+
+## Console: audit log
+
+console-audit-today = Today, { $day }
+console-audit-yesterday = Yesterday, { $day }
+console-audit-utc = Times in UTC
+console-audit-times = { $count } times
+console-audit-time = Time
+console-audit-actor = By
+console-audit-subject = Account
+console-audit-level = Level of the session
+console-audit-recorded-name = Name at the time
+console-audit-network = Network
+console-audit-event = Event
+console-audit-request = Request ID
+console-audit-no-events = No recent events
+console-audit-no-match = No events match these filters
+console-audit-no-match-yet = Nothing found so far
+console-audit-search = Search events
+console-audit-period = Period
+console-audit-kind = Kind of event
+console-audit-any-time = Any time
+console-audit-any-person = Anyone
+console-audit-any-application = Any application
+console-audit-any-kind = Any event
+console-audit-search-for-others = To find someone else, search for their name
+console-audit-period-today = Today
+console-audit-period-week = Last 7 days
+console-audit-period-30-days = Last 30 days
+console-audit-period-this-month = This month
+console-audit-period-last-month = Last month
+console-audit-period-dates = Choose dates
+console-audit-since = First day (UTC)
+console-audit-until = Last day (UTC)
+console-audit-kind-opened = Applications opened
+console-audit-kind-sign-ins = Sign-ins
+console-audit-kind-failures = Failed attempts
+console-audit-kind-warnings = Security warnings
+console-audit-kind-sessions = Sessions
+console-audit-kind-accounts = Accounts and invitations
+console-audit-kind-groups = Groups and roles
+console-audit-kind-settings = Application settings
+console-audit-kind-api = API tokens and keys
+console-audit-kind-system = System
+console-audit-apply = Apply
+console-audit-clear = Clear filters
+console-audit-export-hint = All events that match the filters
+console-audit-verify = Verify now
+console-audit-intact = The audit log is intact. Events checked: { $count }.
+console-audit-older = Older events
+console-audit-search-older = Search older events
+console-audit-searched-back = Searched back to { $time }.
+console-audit-end = There are no older events that match.
+console-event-account-created = { $subject } signed in for the first time.
+console-event-account-deleted = { $actor } deleted the account of { $subject }.
+console-event-own-account-deleted = { $actor } deleted their account.
+console-event-account-disabled = { $actor } disabled the account of { $subject }.
+console-event-account-enabled = { $actor } enabled the account of { $subject }.
+console-event-account-exported = { $actor } exported their data.
+console-event-account-renamed = { $actor } changed the name of { $subject }.
+console-event-own-account-renamed = { $actor } changed their name.
+console-event-account-reported = Someone chose “This wasn’t me” in an email to { $subject }.
+console-event-account-unlocked = { $actor } unlocked the account of { $subject }.
+console-event-address-changed = { $actor } changed the email address of { $subject } to { $address }.
+console-event-own-address-changed = { $actor } changed their email address to { $address }.
+console-event-address-released = { $actor } released the former address { $address }.
+console-event-address-restored = { $subject } restored the address { $address }.
+console-event-admin-token-created = { $actor } created the API token { $name }.
+console-event-admin-token-revoked = { $actor } revoked the API token { $name }.
+console-event-api-key-activated = The API key { $name } of { $address } was activated.
+console-event-api-key-deleted = { $actor } deleted the API key { $name } of { $address }.
+console-event-api-key-disabled = { $actor } disabled the API key { $name } of { $address }.
+console-event-api-key-resumed = { $actor } resumed the API key { $name } of { $address }.
+console-event-api-key-rotated = The API key { $name } of { $address } was replaced.
+console-event-app-password-created = { $actor } created the app password { $name }.
+console-event-app-password-removed = { $actor } removed the app password { $name }.
+console-event-application-changed = { $actor } changed the settings of { $application }.
+console-event-application-level-changed = { $actor } set the level of { $application } to { $level }.
+console-event-application-opened = { $actor } opened { $application }.
+console-event-application-opened-with-password = { $actor } opened { $application } with an app password.
+console-event-application-opened-by-radius = { $actor } signed in to { $application } with { $method }.
+console-event-application-locked = { $application } was locked for { $subject } after too many wrong codes.
+console-event-application-unlocked = { $actor } unlocked their access to { $application }.
+console-event-application-registered = { $actor } added the application { $application }.
+console-event-application-removed = { $actor } deleted the application { $application }.
+console-event-file-application-changed = The settings of { $application } were changed in a configuration file.
+console-event-file-application-registered = The application { $application } was added to a configuration file.
+console-event-file-application-removed = The application { $application } was removed from a configuration file.
+console-event-secret-removed = { $actor } removed the previous client secret of { $application }.
+console-event-secret-replaced = { $actor } replaced the client secret of { $application }.
+console-event-events-expired = Events were deleted from the audit log at the end of their retention period.
+console-event-events-dropped = Old events were deleted from the audit log for lack of space.
+console-event-sample-reset = The sample company was reset, and its history was deleted from the audit log.
+console-event-audit-exported = { $actor } exported events from the audit log.
+console-event-command-run = { $actor } ran the command { $name }.
+console-event-factor-added = { $actor } added the sign-in method { $name }.
+console-event-factor-anomaly = A key of { $subject } can now be synced, or its signature counter did not increase.
+console-event-factor-approved = { $actor } approved a key of { $subject } ({ $name }).
+console-event-own-factor-approved = { $actor } approved one of their keys ({ $name }).
+console-event-factor-cloned = A key of { $subject } ({ $name }) was refused, because there may be a copy of it.
+console-event-factor-locked = Signing in as { $subject } with { $method } was locked after too many failed attempts.
+console-event-factor-removed = { $actor } removed the sign-in method { $name } of { $subject }.
+console-event-own-factor-removed = { $actor } removed their sign-in method { $name }.
+console-event-factor-renamed = { $actor } renamed a sign-in method to { $name }.
+console-event-factor-throttled = Signing in as { $subject } with { $method } was slowed down after several failed attempts.
+console-event-factor-verified = { $actor } confirmed their identity with { $method }.
+console-event-factors-reset = { $actor } removed all sign-in methods of { $subject }.
+console-event-group-changed = { $actor } changed the group { $name }.
+console-event-group-renamed = { $actor } renamed the group { $old } to { $new }.
+console-event-group-created = { $actor } created the group { $name }.
+console-event-group-deleted = { $actor } deleted the group { $name }.
+console-event-group-joined = { $actor } added { $subject } to the group { $name }.
+console-event-group-left = { $actor } removed { $subject } from the group { $name }.
+console-event-token-assigned = { $actor } assigned the hardware token { $name } to { $subject }.
+console-event-token-deleted = { $actor } deleted the hardware token { $name }.
+console-event-token-imported = { $actor } imported the hardware token { $name }.
+console-event-token-withdrawn = { $actor } took back the hardware token { $name } from { $subject }.
+console-event-invitation-revoked = { $actor } revoked the invitation of { $subject }.
+console-event-invitation-sent = { $actor } invited { $subject }.
+console-event-log-level-changed = { $actor } set the log level to { $name }.
+console-event-operator-refused = { $actor } tried an administrative action without permission.
+console-event-quorum-code-shown = A code of the quorum { $name } was shown.
+console-event-quorum-dealt = The shares of the quorum { $name } were created.
+console-event-quorum-redealt = The shares of the quorum { $name } were replaced.
+console-event-quorum-requested = Someone asked the quorum { $name } for approval.
+console-event-codes-renewed = { $actor } created new recovery codes.
+console-event-recovery-link-issued = { $actor } issued a recovery link for { $subject }.
+console-event-recovery-link-redeemed = { $subject } signed in with a recovery link.
+console-event-refresh-token-reused = A refresh token of { $subject } for { $application } was used twice, and was revoked.
+console-event-reminder-sent = { $actor } reminded { $subject } to add a sign-in method.
+console-event-role-granted = { $actor } granted { $subject } the role { $role }.
+console-event-role-key-confirmed = { $actor } confirmed a key for the role of { $subject }.
+console-event-role-revoked = { $actor } revoked the role { $role } of { $subject }.
+console-event-sessions-ended = { $actor } ended sessions of { $subject }.
+console-event-own-sessions-ended = { $actor } ended sessions on their devices.
+console-event-sign-in-failed = An attempt to sign in as { $subject } with { $method } failed.
+console-event-sign-in-failed-at = An attempt to sign in to { $application } as { $subject } failed.
+console-event-sign-in-failed-somehow = An attempt to sign in as { $subject } failed.
+console-event-sign-in-failed-unknown = An attempt to sign in failed, for no known account.
+console-event-signed-in = { $subject } signed in with { $method }.
+console-event-signed-out = { $subject } signed out.
+console-event-signed-out-by-application = { $subject } signed out from { $application }.
+console-event-trust-revoked = { $actor } stopped trusting a browser.
+console-event-setup-link-issued = { $actor } created a set-up link.
+console-event-setup-link-redeemed = { $subject } used the set-up link.
+console-event-signing-keys-rotated = { $actor } rotated the signing keys.
+console-event-store-restored = { $actor } restored a backup.
+console-event-store-upgraded = The data was upgraded from an earlier version.
+console-event-address-proposed = { $actor } proposed the address { $address } for { $subject }.
+console-event-directory-account-added = { $actor } added an account for { $subject }.
+console-event-directory-confirmed = { $actor } confirmed changes from the directory.
+console-event-directory-linked = { $actor } linked { $subject } to the entry { $name }.
+console-event-directory-unlinked = { $actor } unlinked { $subject } from the directory.
+console-event-by-directory = The directory
+console-event-by-command = { $name } (command line)
+console-event-by-demo = The demo’s administrator
+console-event-by-password = Someone with the admin password
+console-event-by-someone = Someone
+console-event-unknown = (unknown)
+console-event-with-email = an email code
+console-event-with-app = an authenticator app
+console-event-with-token = a hardware token
+console-event-with-passkey = a passkey
+console-event-with-recovery-code = a recovery code
+console-event-with-other = another method
+console-event-test-email-sent = { $actor } sent a test email to { $address }.
+
+## Console: hardware tokens and API tokens
+
+console-no-tokens = No hardware tokens yet
+    .text = A token shows one-time codes, for people without a phone or a passkey. Tokens are imported from their vendor’s key file.
+console-search-tokens = Search by serial number
+console-no-matching-tokens = No token matches.
+console-token-count = { $count ->
+        [one] { $count } token
+       *[other] { $count } tokens
+    }
+    .page = { $count ->
+        [one] { $count } token on this page
+       *[other] { $count } tokens on this page
+    }
+console-token-assigned = Assigned
+console-token-unassigned = Not assigned
+console-token-in-use = In use
+console-token-unconfirmed = Not confirmed yet
+console-token-serial = Serial number
+console-token-assignee = Assigned to
+console-token-seed = Seed
+console-token-seed-encoding = Encoding of the seed
+console-token-hex = Hexadecimal
+console-token-totp = TOTP, every { $seconds } seconds
+console-token-hotp = HOTP, counter-based
+console-token-algorithm = Algorithm
+console-token-digits = Digits
+console-key-file = PSKC or CSV file
+    .hint = CSV columns: “serial”, “seed” (hexadecimal), “type”, “digits”, “period”, “counter”. Files from Microsoft Entra, privacyIDEA and Yubico work too.
+console-key-file-password = Password (optional)
+    .hint = For an encrypted file: its password, or its transport key in hexadecimal digits.
+console-token-seed-hint = The secret key from the vendor. It is never shown again.
+console-token-seed-invalid = Enter the seed again, and check its encoding: one with only 0–9 and A–F is usually hexadecimal. A seed has 16 to 64 bytes.
+console-import-tokens = Import key file
+    .submit = Import tokens
+console-add-token = Add token
+    .done = Token { $serial } was added.
+    .known = Token { $serial } is in the list already, and was left as it is.
+console-assign-token = Assign token
+    .short = Assign
+    .text = The token works once the person has signed in and confirmed it with two codes.
+    .done = Token { $serial } was assigned to { $name }, who now has to confirm it.
+console-choose-token = Choose a token
+console-no-free-tokens = No token is available
+    .text = A token has to be imported, or taken back from someone, before it can be assigned.
+console-take-back-token = Take back
+    .submit = Take back token
+    .question = Take back token { $serial }?
+    .confirmed = This person can no longer sign in with the token, and the sessions that it has verified end. You can then assign it to someone else.
+    .unconfirmed = This person has not confirmed the token, so they sign in as before. You can then assign it to someone else.
+    .only = It is their only second factor. They will need a recovery link to sign in again.
+    .done = Token { $serial } was taken back from { $name }.
+console-delete-token = Delete token
+    .question = Delete token { $serial }?
+    .text = Nobody has this token. It is deleted together with its seed.
+    .used = It has been used, so it can never be imported again: its old codes would work a second time.
+    .done = Token { $serial } was deleted.
+console-no-api-tokens = You have no API tokens
+console-api-tokens-own = These are your own tokens. They can never do more than your role allows.
+console-api-reference = API reference
+console-api-tokens-intro = A token lets a program use the admin API in your name. It can never do more than your role allows.
+console-api-tokens-demo = API tokens belong to an account with a role. The demo administrator has no account.
+console-api-token = API token
+console-create-api-token = Create token
+console-api-token-scopes = Scopes
+console-api-token-scopes-hint = Choose at least one.
+console-api-token-lifetime = Lifetime
+console-api-token-days = { $count } days
+console-api-token-created = Save this API token
+    .text = It is not shown again. Send it as a bearer token in the Authorization header.
+console-scope-read = Read people, groups, applications and hardware tokens
+console-scope-support = Invite, unlock, recover, disable and enable people, and assign hardware tokens
+console-scope-manage = Change applications, groups, addresses and user names, delete accounts, and import hardware tokens
+console-scope-roles = Revoke roles, and change accounts that have one. A token cannot grant a role.
+console-scope-audit = Read, export and verify the audit log
+console-api-token-valid-until = Valid until
+console-api-token-expired = Expired
+console-api-token-name-hint = The program that will use it. The audit log shows this name.
+console-api-token-saved = I have saved it
+console-revoke-api-token = Revoke token
+    .short = Revoke
+    .question = Revoke the token “{ $name }”?
+    .text = Programs that use this token lose these scopes at once. This cannot be undone.
+    .done = The token “{ $name }” was revoked.

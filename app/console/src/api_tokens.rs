@@ -1,0 +1,211 @@
+//! `/admin/api-tokens`: the operator's own tokens for the admin API.
+
+use postern_admin::{Administration, ApiTokenRefusal, NewAdminToken, RequestRefusal, Result, parse};
+use postern_core::model::{AdminToken, Permission};
+use postern_web::ui::path::API_REFERENCE;
+use postern_web::ui::prelude::*;
+
+use super::components::{
+    Banner, Checkbox, Column, Confirmation, ConsolePage, CopyValue, EmptyState, Fieldset, FormPanel, Panel, Place,
+    SCRIPTS, Select, Table, Tags, url,
+};
+use super::{Frame, action_summary, authorize, done, load, requested_id};
+use crate::paths;
+
+const LIST: Page = Page::ADMIN_API_TOKENS;
+const NEW: Page = paths::NEW_API_TOKEN;
+const REVOKE: Page = paths::REVOKE_API_TOKEN;
+
+/// The lifetimes that are offered, and the one that is preselected, in days.
+const LIFETIMES: [u16; 4] = [7, 30, 90, 365];
+const DEFAULT_LIFETIME: u16 = 30;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(LIST, || load(LIST, load_list))
+        .page(NEW, || load(NEW, load_new))
+        .page(REVOKE, || load(REVOKE, load_revoke))
+        .form::<Create>(NEW, &[field!(Create.name), field!(Create.scope), field!(Create.days)])
+        .with_summary(summarize_create)
+        .form::<Revoke>(LIST, &[field!(Revoke.token)])
+        .with_summary(summarize_revoke)
+}
+
+async fn load_list(admin: Administration, frame: Frame) -> Result<Reply> {
+    let tokens = if admin.operator().actor().id.is_some() { Some(own_tokens().await?) } else { None };
+    Ok(Reply::page(t!("console-api-tokens"), SCRIPTS, list_view(frame, tokens)))
+}
+
+async fn load_new(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.api_tokens().owner()?;
+    Ok(Reply::page(t!("console-create-api-token"), SCRIPTS, new_view(frame)))
+}
+
+async fn load_revoke(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.api_tokens().owner()?;
+    let token = own_token(&requested_id()).await?;
+    Ok(Reply::page(t!("console-revoke-api-token"), SCRIPTS, revoke_view(frame, &token)))
+}
+
+/// Returns the tokens of the account that is signed in, including expired ones.
+async fn own_tokens() -> Result<Vec<AdminToken>> {
+    let state = request()?.state().await?;
+    Ok(state.user().admin_tokens().to_vec())
+}
+
+async fn own_token(id: &str) -> Result<AdminToken> {
+    let token = own_tokens().await?.into_iter().find(|token| token.id.to_string() == id);
+    Ok(token.ok_or(ApiTokenRefusal::NotFound)?)
+}
+
+#[server(prefix = "/forms", endpoint = "admin/api-tokens/create", protocol = HtmlForm)]
+async fn create(name: Input, #[server(default)] scope: Vec<String>, days: Input) -> UiResult {
+    let admin = authorize().await?;
+    let find = |name: &String| Permission::ALL.into_iter().find(|permission| permission.scope() == name);
+    let scopes: Vec<_> =
+        scope.iter().map(find).collect::<Option<_>>().ok_or_else(|| RequestRefusal::invalid("scope"))?;
+    let new = NewAdminToken { name: name.text(), scopes: &scopes, days: parse(days.text(), "days")? };
+    // Loaded first, so that no error comes between creating the token and showing it.
+    let frame = Frame::load(&admin, NEW).await?;
+    let token = admin.api_tokens().create(new).await?;
+    let page = created_view(frame, token.expose().clone());
+    Ok(Reply::page(t!("console-api-token-created"), SCRIPTS, page))
+}
+
+async fn summarize_create(form: Create) -> UiResult<ActionSummary> {
+    let days: u64 = parse(form.days.text(), "days")?;
+    Ok(action_summary(t!("console-create-api-token"))
+        .detail(t!("console-name"), form.name.text())
+        .detail(t!("console-api-token-scopes"), form.scope.join("\n"))
+        .detail(t!("console-api-token-lifetime"), t!("console-api-token-days", count = days)))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/api-tokens/revoke", protocol = HtmlForm)]
+async fn revoke(token: Input) -> UiResult {
+    let admin = authorize().await?;
+    admin.api_tokens().owner()?;
+    let token = own_token(token.text()).await?;
+    admin.api_tokens().revoke(token.id).await?;
+    Ok(done(LIST, t!("console-revoke-api-token", "done", name = token.name)))
+}
+
+async fn summarize_revoke(form: Revoke) -> UiResult<ActionSummary> {
+    let token = own_token(form.token.text()).await?;
+    Ok(action_summary(t!("console-revoke-api-token")).detail(t!("console-api-token"), token.name).destructive())
+}
+
+/// `tokens` is `None` for the demo's administrator, who has no account.
+pub fn list_view(frame: Frame, tokens: Option<Vec<AdminToken>>) -> AnyView {
+    let create = tokens
+        .is_some()
+        .then(|| view! { <ButtonLink label=t!("console-create-api-token") href=NEW.path() icon=IconName::Plus /> });
+    let actions = view! {
+        <ButtonLink label=t!("console-api-reference") href=API_REFERENCE kind=Kind::Outlined />
+        {create}
+    }
+    .into_any();
+    let empty =
+        |text: String| view! { <EmptyState icon=IconName::Code title=t!("console-no-api-tokens") text /> }.into_any();
+    let content = match tokens {
+        None => empty(t!("console-api-tokens-demo")),
+        Some(tokens) if tokens.is_empty() => empty(t!("console-api-tokens-intro")),
+        Some(tokens) => table(&frame, tokens),
+    };
+    view! { <ConsolePage frame title=t!("console-api-tokens") actions>{content}</ConsolePage> }.into_any()
+}
+
+fn table(frame: &Frame, tokens: Vec<AdminToken>) -> AnyView {
+    let columns = vec![
+        Column::new(t!("console-name"), Place::FirstLine),
+        Column::new(t!("console-api-token-scopes"), Place::SecondLine),
+        Column::new(t!("console-api-token-valid-until"), Place::End),
+        Column::new(t!("console-actions"), Place::Actions),
+    ];
+    let row = |token: AdminToken| {
+        let label = t!("console-revoke-api-token", "short");
+        let described = t!("console-action-on", action = label.as_str(), name = token.name.as_str());
+        let href = url(REVOKE, &[("id", &token.id.to_string())]);
+        let expiry = if token.expires_at <= frame.now {
+            view! { <Badge text=t!("console-api-token-expired") /> }.into_any()
+        } else {
+            view! { <Day at=token.expires_at /> }.into_any()
+        };
+        vec![
+            view! { <span class="named">{token.name.clone()}</span> }.into_any(),
+            scopes(&token),
+            expiry,
+            view! { <ButtonLink label href described kind=Kind::Quiet /> }.into_any(),
+        ]
+    };
+    let rows = tokens.into_iter().map(row).collect();
+    view! { <Table columns rows /><p class="hint">{t!("console-api-tokens-own")}</p> }.into_any()
+}
+
+fn scopes(token: &AdminToken) -> AnyView {
+    let names = token.scopes.iter().map(|scope| scope.scope().to_owned()).collect();
+    view! { <Tags names /> }.into_any()
+}
+
+pub fn new_view(frame: Frame) -> AnyView {
+    let checkbox = |permission: &Permission| {
+        let name = field!(Create.scope);
+        let scope = permission.scope();
+        let checked = frame.flash.echoed_values(name).any(|echoed| echoed == scope);
+        view! { <Checkbox name value=scope label=scope hint=describe_scope(*permission) checked /> }.into_any()
+    };
+    let checkboxes: Vec<_> = frame.permissions.iter().map(checkbox).collect();
+    let options = LIFETIMES.map(|days| (days.to_string(), t!("console-api-token-days", count = days))).into();
+    let chosen = frame.entered(Create::PATH, field!(Create.days), &DEFAULT_LIFETIME.to_string());
+    let value = frame.entered(Create::PATH, field!(Create.name), "");
+    let hint = t!("console-api-token-name-hint");
+    let fields = view! {
+        <TextField label=t!("console-name") name=field!(Create.name) value hint autocomplete="off" />
+        <Fieldset legend=t!("console-api-token-scopes") hint=t!("console-api-token-scopes-hint")>{checkboxes}</Fieldset>
+        <Select name=field!(Create.days) label=t!("console-api-token-lifetime") options chosen />
+    }
+    .into_any();
+    view! {
+        <ConsolePage frame title=t!("console-create-api-token")>
+            <FormPanel action=Create::PATH label=t!("console-create-api-token") cancel=LIST.path()>{fields}</FormPanel>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+fn describe_scope(permission: Permission) -> String {
+    match permission {
+        Permission::ReadAccounts => t!("console-scope-read"),
+        Permission::SupportAccounts => t!("console-scope-support"),
+        Permission::ManageAccounts => t!("console-scope-manage"),
+        Permission::ManageRoles => t!("console-scope-roles"),
+        Permission::ReadAuditLog => t!("console-scope-audit"),
+    }
+}
+
+pub fn created_view(frame: Frame, secret: String) -> AnyView {
+    view! {
+        <ConsolePage frame title=t!("console-api-token-created")>
+            <Panel is_narrow=true is_padded=true>
+                <Banner tone=Tone::Warning>{t!("console-api-token-created", "text")}</Banner>
+                <CopyValue id="secret" label=t!("console-api-token") value=secret />
+                <div class="actions"><ButtonLink label=t!("console-api-token-saved") href=LIST.path() /></div>
+            </Panel>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+pub fn revoke_view(frame: Frame, token: &AdminToken) -> AnyView {
+    let title = t!("console-revoke-api-token", "question", name = token.name.as_str());
+    let hidden = vec![(field!(Revoke.token), token.id.to_string())];
+    let scopes = scopes(token);
+    view! {
+        <ConsolePage frame title>
+            <Confirmation action=Revoke::PATH hidden label=t!("console-revoke-api-token") cancel=LIST.path()>
+                <p>{t!("console-revoke-api-token", "text")}</p>
+                {scopes}
+            </Confirmation>
+        </ConsolePage>
+    }
+    .into_any()
+}

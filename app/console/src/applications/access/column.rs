@@ -1,0 +1,142 @@
+//! The main column of an application's first tab.
+
+use postern_admin::{Administration, ApplicationView, ConnectionKind, LevelCoverage, Result};
+use postern_core::rules::level;
+use postern_web::ui::prelude::*;
+
+use super::draft::{ChangeKind, Draft, NO_FRESHNESS_LIMIT};
+use super::fields::{Candidates, DraftForm, fresh_field, level_field, radius_level, who_fields};
+use super::words::{announcement, level_and_age, rules_table, uncounted, who_tags};
+use crate::applications::page::can_change;
+use crate::components::{Banner, Hidden, Panel, Section, url};
+use crate::{Frame, paths};
+
+/// What [`access_column`] shows besides the application.
+#[derive(Clone, Default)]
+pub struct Access {
+    pub(super) candidates: Candidates,
+    pub(super) coverage: LevelCoverage,
+}
+
+impl Access {
+    /// # Errors
+    /// Fails if the operator may not read accounts.
+    pub async fn load(admin: &Administration, application: &ApplicationView) -> Result<Self> {
+        Ok(Self {
+            candidates: Candidates { groups: admin.groups().list().await?, ..Candidates::default() },
+            coverage: admin.applications().level_coverage(&application.id).await?,
+        })
+    }
+}
+
+/// Shows who may open an application, and how. It is a form for those who may change that.
+pub fn access_column(frame: &Frame, application: &ApplicationView, access: Access) -> AnyView {
+    let is_editable = can_change(frame, application);
+    let Access { candidates, coverage } = access;
+    let settings = if is_editable {
+        application_form(application, Draft::of_application(application), candidates, Some(coverage))
+    } else {
+        facts(application, coverage)
+    };
+    (upcoming_banner(application, is_editable), settings, rules(application, is_editable)).into_any()
+}
+
+fn upcoming_banner(application: &ApplicationView, is_editable: bool) -> Option<AnyView> {
+    let upcoming = application.upcoming_level()?;
+    let links = is_editable.then(|| {
+        let change = Draft { level: Some(upcoming.level), ..Draft::of_application(application) }.review_url();
+        let cancel = Draft::new(application, ChangeKind::CancelLevel).review_url();
+        view! {
+            <ButtonLink label=t!("console-access-change-date") href=change kind=Kind::Quiet />
+            <ButtonLink label=t!("console-access-cancel-level") href=cancel kind=Kind::Quiet />
+        }
+    });
+    let text = announcement(&application.name, upcoming);
+    Some(view! { <Banner tone=Tone::Neutral action=links.into_any()>{text}</Banner> }.into_any())
+}
+
+/// `coverage` is `None` once the draft may differ from the saved settings.
+pub fn application_form(
+    application: &ApplicationView,
+    draft: Draft,
+    candidates: Candidates,
+    coverage: Option<LevelCoverage>,
+) -> AnyView {
+    let hint = coverage.map_or_else(|| t!("console-access-not-saved"), admitted);
+    let who = who_fields(application, &draft, candidates, t!("console-access-who-can-open"), hint);
+    let level = if application.connection == ConnectionKind::Radius {
+        let fields = vec![("level", application.level.to_string()), ("fresh", NO_FRESHNESS_LIMIT.to_string())];
+        view! { <Hidden fields />{radius_level()} }.into_any()
+    } else {
+        let level = level_field(draft.level, None, |level| can_meet(coverage?, level));
+        let fresh = fresh_field(&draft, t!("console-access-fresh", "never"));
+        view! { <div class="level-fields">{level}{fresh}</div> }.into_any()
+    };
+    let secondary = view! { <p class="hint">{t!("console-access-review", "hint")}</p> }.into_any();
+    view! { <DraftForm draft secondary>{who}{level}</DraftForm> }.into_any()
+}
+
+fn admitted(coverage: LevelCoverage) -> String {
+    let active = t_count!("console-access-admitted", count = coverage.admitted);
+    match uncounted(coverage.invited) {
+        Some(invited) => format!("{active} {invited}"),
+        None => active,
+    }
+}
+
+fn can_meet(coverage: LevelCoverage, level: u8) -> Option<String> {
+    let total = coverage.admitted;
+    if total == 0 {
+        return None;
+    }
+    let count = coverage.meeting(level);
+    let share = t_count!("console-access-can-meet", count = count, total = postern_identity::i18n::number(total));
+    // Only `require_second_factor` keeps anybody from the lowest level.
+    if level == level::EMAIL_CODE && count < total {
+        return Some(format!("{share} {}", t!("console-access-portal-minimum")));
+    }
+    Some(share)
+}
+
+fn facts(application: &ApplicationView, coverage: LevelCoverage) -> AnyView {
+    let who = who_tags(application.settings.who.as_deref().unwrap_or_default());
+    let level = if application.connection == ConnectionKind::Radius {
+        radius_level()
+    } else {
+        let level = level_and_age(application.level, application.settings.fresh);
+        let can_meet = can_meet(coverage, application.level).map(|text| view! { <p class="hint">{text}</p> });
+        view! { <Section title=t!("console-required-level")>{can_meet}<p>{level}</p></Section> }.into_any()
+    };
+    view! { <Section title=t!("console-access-who-can-open") hint=admitted(coverage)>{who}</Section>{level} }.into_any()
+}
+
+fn rules(application: &ApplicationView, is_editable: bool) -> Option<AnyView> {
+    if application.connection != ConnectionKind::ReverseProxy {
+        return None;
+    }
+    let add = is_editable.then(|| {
+        let href = url(paths::PATH_RULE, &[("id", &application.id)]);
+        view! { <ButtonLink label=t!("console-access-add-rule") href kind=Kind::Outlined icon=IconName::Plus /> }
+    });
+    let table = rules_table(application, is_editable);
+    let section = view! {
+        <Section title=t!("console-access-rules") hint=t!("console-access-rules", "hint") actions=add.into_any()>
+            <Panel>{table}</Panel>
+        </Section>
+    };
+    Some(section.into_any())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn email_level_gives_the_reason_if_somebody_cannot_meet_it() {
+        let text = |by_level, level| can_meet(LevelCoverage { admitted: 3, by_level, invited: 0 }, level);
+        let explained = "2 of 3 can meet this. The portal itself requires a second factor.";
+        assert_eq!(text([2, 2, 1], 1).as_deref(), Some(explained));
+        assert_eq!(text([2, 2, 1], 2).as_deref(), Some("2 of 3 can meet this."));
+        assert_eq!(text([3, 2, 1], 1).as_deref(), Some("3 of 3 can meet this."));
+    }
+}

@@ -1,0 +1,259 @@
+//! A change that has not been saved. It travels in a URL, so it names people by id or by position, never by address.
+
+use std::time::Duration;
+
+use postern_admin::{Administration, ApplicationRefusal, ApplicationView, RequestRefusal, Result};
+use postern_core::rules::gate::PathPrefix;
+use postern_identity::applications::{ApplicationFields, InvalidField, MAX_MEMBERS, PathRuleFields};
+use postern_web::ui::path::Page;
+use serde::{Deserialize, Serialize};
+
+use super::words::Entry;
+use crate::paths;
+
+/// The level of a path rule that follows its application.
+pub const INHERITED_LEVEL: u8 = 0;
+
+/// The freshness of a path rule or an application that has no limit of its own.
+pub const NO_FRESHNESS_LIMIT: u64 = 0;
+
+/// What a [`Draft`] changes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ChangeKind {
+    /// The application's own who, level and freshness.
+    #[default]
+    Application,
+    Rule,
+    RemoveRule,
+    CancelLevel,
+}
+
+/// Whom a path rule admits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum RuleAudience {
+    Chosen,
+    /// Those whom the application admits.
+    Application,
+    /// Anybody, without signing in.
+    Anyone,
+}
+
+/// The fields of the forms, by their names.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Draft {
+    pub id: String,
+    /// The version of the settings that the form showed. Positions refer to these.
+    pub version: String,
+    pub change: ChangeKind,
+    /// The position of the rule to change or remove. Without it, the rule is new.
+    pub rule: Option<usize>,
+    /// The position to which the rule moves.
+    pub position: Option<usize>,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub path: String,
+    pub method: Vec<String>,
+    pub admits: Option<RuleAudience>,
+    pub everyone: bool,
+    pub group: Vec<String>,
+    pub domain: Vec<String>,
+    /// The positions of the addresses that stay in the saved list.
+    pub keep: Vec<usize>,
+    /// The ids of the people to add.
+    pub person: Vec<String>,
+    pub level: Option<u8>,
+    /// In seconds.
+    pub fresh: Option<u64>,
+    /// Unless this is blank, the form is shown again, with the people who match.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub search: String,
+}
+
+impl Draft {
+    /// Returns `None` if the query string is malformed.
+    pub fn parse(query: &str) -> Option<Self> {
+        serde_html_form::from_str(query).ok().filter(|draft: &Self| draft.person.len() <= MAX_MEMBERS)
+    }
+
+    pub fn query(&self) -> String {
+        // Serialising these plain fields cannot fail.
+        serde_html_form::to_string(self).unwrap_or_default()
+    }
+
+    pub fn review_url(&self) -> String {
+        paths::REVIEW_ACCESS.with_query(&self.query())
+    }
+
+    pub fn new(application: &ApplicationView, change: ChangeKind) -> Self {
+        Self { id: application.id.clone(), version: application.settings.version(), change, ..Self::default() }
+    }
+
+    /// Returns the application's own settings as they apply now.
+    pub fn of_application(application: &ApplicationView) -> Self {
+        let draft = Self {
+            level: Some(application.level),
+            fresh: Some(application.settings.fresh.unwrap_or(NO_FRESHNESS_LIMIT)),
+            ..Self::new(application, ChangeKind::Application)
+        };
+        draft.with_saved_who(application)
+    }
+
+    /// Returns the rule at this position, or else a new one that admits nobody.
+    pub fn of_rule(application: &ApplicationView, position: Option<usize>) -> Self {
+        let draft = Self { rule: position, position, ..Self::new(application, ChangeKind::Rule) };
+        let new = PathRuleFields { who: Some(Vec::new()), ..PathRuleFields::default() };
+        let rule = draft.saved_rule(application).unwrap_or(&new);
+        let admits = match (rule.public, &rule.who) {
+            (true, _) => RuleAudience::Anyone,
+            (false, Some(_)) => RuleAudience::Chosen,
+            (false, None) => RuleAudience::Application,
+        };
+        let draft = Self {
+            path: rule.path.clone(),
+            method: rule.methods.clone(),
+            admits: Some(admits),
+            level: Some(rule.level.unwrap_or(INHERITED_LEVEL)),
+            fresh: Some(rule.fresh.unwrap_or(NO_FRESHNESS_LIMIT)),
+            ..draft
+        };
+        draft.with_saved_who(application)
+    }
+
+    fn with_saved_who(mut self, application: &ApplicationView) -> Self {
+        for (position, entry) in self.saved_who(application).iter().enumerate() {
+            match Entry::of(entry) {
+                Entry::Everyone => self.everyone = true,
+                Entry::Group(name) => self.group.push(name.to_owned()),
+                Entry::Domain(domain) => self.domain.push(domain.to_owned()),
+                Entry::Address(_) => self.keep.push(position),
+            }
+        }
+        self
+    }
+
+    pub fn saved_rule<'a>(&self, application: &'a ApplicationView) -> Option<&'a PathRuleFields> {
+        application.settings.paths.as_ref()?.get(self.rule?)
+    }
+
+    /// Returns the saved list that this draft replaces.
+    pub fn saved_who<'a>(&self, application: &'a ApplicationView) -> &'a [String] {
+        let who = match self.change {
+            ChangeKind::Rule => self.saved_rule(application).and_then(|rule| rule.who.as_deref()),
+            _ => application.settings.who.as_deref(),
+        };
+        who.unwrap_or_default()
+    }
+
+    /// Returns the settings that the draft changes. A new level applies at once.
+    ///
+    /// # Errors
+    /// `ApplicationChangedMeanwhile` unless the draft was made for these settings. A field that is missing or that
+    /// contradicts another is refused, because a default could open something.
+    pub async fn settings(&self, admin: &Administration, application: &ApplicationView) -> Result<ApplicationFields> {
+        if self.version != application.settings.version() {
+            return Err(ApplicationRefusal::ChangedMeanwhile.into());
+        }
+        let unchanged = ApplicationFields::default();
+        Ok(match self.change {
+            ChangeKind::Application => ApplicationFields {
+                who: Some(self.who(admin, application).await?),
+                // To repeat the present level would cancel one that has been announced.
+                level: Some(self.level()?).filter(|level| *level != application.level),
+                fresh: Some(self.fresh()?),
+                ..unchanged
+            },
+            ChangeKind::Rule => {
+                let rule = self.path_rule(self.who(admin, application).await?)?;
+                let mut rules = self.other_rules(application)?;
+                let position = self.position.or(self.rule).unwrap_or_else(|| position_for(&rule, &rules));
+                if position > rules.len() {
+                    return Err(RequestRefusal::invalid("position").into());
+                }
+                rules.insert(position, rule);
+                ApplicationFields { paths: Some(rules), ..unchanged }
+            }
+            ChangeKind::RemoveRule => ApplicationFields { paths: Some(self.other_rules(application)?), ..unchanged },
+            ChangeKind::CancelLevel => ApplicationFields { level_from: Some(String::new()), ..unchanged },
+        })
+    }
+
+    fn level(&self) -> Result<u8, ApplicationRefusal> {
+        self.level.ok_or(ApplicationRefusal::Invalid(InvalidField::Level))
+    }
+
+    fn fresh(&self) -> Result<u64, ApplicationRefusal> {
+        self.fresh.ok_or(ApplicationRefusal::Invalid(InvalidField::Fresh))
+    }
+
+    /// Returns the freshness that the form shows.
+    pub fn max_age(&self) -> Duration {
+        Duration::from_secs(self.fresh.unwrap_or_default())
+    }
+
+    async fn who(&self, admin: &Administration, application: &ApplicationView) -> Result<Vec<String>> {
+        let saved = self.saved_who(application);
+        let mut who = Vec::from_iter(self.everyone.then(|| Entry::Everyone.to_string()));
+        who.extend(self.group.iter().map(|name| Entry::Group(name).to_string()));
+        who.extend(self.domain.iter().map(|domain| Entry::Domain(domain).to_string()));
+        for position in &self.keep {
+            who.push(saved.get(*position).ok_or_else(|| RequestRefusal::invalid("keep"))?.clone());
+        }
+        let people = admin.inspection().account_summaries(&self.person).await?;
+        if people.len() < self.person.len() {
+            return Err(RequestRefusal::NoAccount.into());
+        }
+        who.extend(people.into_iter().map(|person| person.address.ascii_address));
+        if who.len() > MAX_MEMBERS {
+            return Err(ApplicationRefusal::Invalid(InvalidField::Who).into());
+        }
+        // The order of the checkboxes is no change.
+        who.sort_by_key(|entry| saved.iter().position(|it| it == entry).unwrap_or(usize::MAX));
+        Ok(who)
+    }
+
+    fn path_rule(&self, who: Vec<String>) -> Result<PathRuleFields, RequestRefusal> {
+        let path = PathPrefix::parse(self.path.trim()).map_err(|_| RequestRefusal::invalid("path"))?;
+        let level = Some(self.level()?).filter(|level| *level != INHERITED_LEVEL);
+        let fresh = Some(self.fresh()?).filter(|secs| *secs != NO_FRESHNESS_LIMIT);
+        let rule = PathRuleFields {
+            path: path.to_string(),
+            methods: self.method.clone(),
+            level,
+            fresh,
+            ..PathRuleFields::default()
+        };
+        match self.admits {
+            Some(RuleAudience::Chosen) => Ok(PathRuleFields { who: Some(who), ..rule }),
+            Some(RuleAudience::Application) if who.is_empty() => Ok(rule),
+            Some(RuleAudience::Anyone) if who.is_empty() && level.is_none() && fresh.is_none() => {
+                Ok(PathRuleFields { public: true, ..rule })
+            }
+            _ => Err(RequestRefusal::invalid("admits")),
+        }
+    }
+
+    /// Returns the saved rules, without the one that this draft is about.
+    fn other_rules(&self, application: &ApplicationView) -> Result<Vec<PathRuleFields>, RequestRefusal> {
+        let mut rules = application.settings.paths.clone().unwrap_or_default();
+        match self.rule {
+            Some(position) if position < rules.len() => {
+                rules.remove(position);
+            }
+            None if self.change == ChangeKind::Rule => {}
+            _ => return Err(RequestRefusal::invalid("rule")),
+        }
+        Ok(rules)
+    }
+}
+
+/// Returns the position of a new rule: before the first that is wider and would take its requests, or else last.
+fn position_for(new: &PathRuleFields, rules: &[PathRuleFields]) -> usize {
+    let is_wider = |rule: &PathRuleFields| match (PathPrefix::parse(&rule.path), PathPrefix::parse(&new.path)) {
+        (Ok(path), Ok(new_path)) if path == new_path => rule.methods.is_empty() && !new.methods.is_empty(),
+        (Ok(path), Ok(new_path)) => path.covers_all_of(&new_path),
+        _ => false,
+    };
+    rules.iter().position(is_wider).unwrap_or(rules.len())
+}

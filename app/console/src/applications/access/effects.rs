@@ -1,0 +1,201 @@
+//! What a draft changes and for whom, and the parts of a review that say so.
+
+use std::time::Duration;
+
+use postern_admin::{
+    AccountSummary, Administration, AffectedPeople, AffectedPerson, ApplicationChange, ApplicationView, Impact, Result,
+};
+use postern_core::model::Timestamp;
+use postern_identity::applications::{PathRuleFields, Warning};
+use postern_identity::i18n;
+use postern_identity::users::AccountState;
+use postern_web::ui::prelude::*;
+
+use super::draft::Draft;
+use super::words::{age, announcement, rules_table, uncounted, who_tags};
+use crate::components::{Banner, Column, EmptyState, Panel, PersonLink, Place, Share, ShareBar, Table, TimeOrNever};
+
+/// How many people of each kind are shown.
+const MAX_SHOWN: usize = 50;
+
+/// A draft, and what it would do.
+#[derive(Clone)]
+pub struct Review {
+    pub draft: Draft,
+    pub before: ApplicationView,
+    pub after: ApplicationView,
+    pub impact: Impact,
+    /// The [`ApplicationChange::digest`] of what is shown.
+    pub digest: String,
+    /// The first few accounts of each list of the impact.
+    pub people: Vec<AccountSummary>,
+}
+
+impl Review {
+    pub async fn load(admin: &Administration, draft: &Draft, before: &ApplicationView) -> Result<Self> {
+        let settings = draft.settings(admin, before).await?;
+        let ApplicationChange { application, impact, digest, .. } =
+            admin.applications().preview_change(&before.id, &settings).await?;
+        let lists = [&impact.lose_access, &impact.need_factor, &impact.gain_access, &impact.may_need_email_code];
+        let shown = lists.into_iter().flat_map(|people| people.items.iter().take(MAX_SHOWN));
+        let ids: Vec<String> = shown.map(|person| person.id.clone()).collect();
+        let people = admin.inspection().account_summaries(&ids).await?;
+        Ok(Self { draft: draft.clone(), before: before.clone(), after: application, impact, digest, people })
+    }
+
+    pub const fn raises_level(&self) -> bool {
+        self.after.level > self.before.level
+    }
+}
+
+pub fn level_change(Review { before, after, .. }: &Review) -> Option<AnyView> {
+    (before.level != after.level).then(|| {
+        let old = view! { <Level level=before.level /> }.into_any();
+        let new = view! { <Level level=after.level /> }.into_any();
+        view! { <div class="level-change">{transition(old, new)}</div> }.into_any()
+    })
+}
+
+fn transition(before: AnyView, after: AnyView) -> AnyView {
+    view! {
+        <div class="transition">
+            <div>{before}</div>
+            <span role="img" aria-label=t!("console-access-becomes")><Icon name=IconName::ArrowRight /></span>
+            <div>{after}</div>
+        </div>
+    }
+    .into_any()
+}
+
+/// Returns the warnings, the settings that change, and how many people are ready.
+pub fn summary(review: &Review) -> AnyView {
+    let Review { before, after, .. } = review;
+    let warning = |text| view! { <Banner tone=Tone::Warning>{text}</Banner> };
+    let rules = (before.settings.paths != after.settings.paths).then(|| {
+        let table = rules_table(after, false);
+        view! { <Panel title=t!("console-access-rules-after")>{table}</Panel> }
+    });
+    (warnings(review).into_iter().map(warning).collect_view(), settings(review), rules, readiness(review)).into_any()
+}
+
+fn warnings(Review { before, after, impact, .. }: &Review) -> Vec<String> {
+    let public = impact.public_urls.iter().map(|url| t!("console-access-becomes-public", url = url.as_str()));
+    let mut warnings: Vec<String> = public.collect();
+    warnings.extend(impact.accepts_weaker_proof.then(|| t!("console-access-weaker-proof")));
+    let new = after.warnings.iter().filter(|warning| !before.warnings.contains(warning));
+    warnings.extend(new.map(Warning::describe));
+    warnings
+}
+
+/// Lists what changes besides the level and the path rules.
+fn settings(review: &Review) -> Option<AnyView> {
+    let Review { before, after, .. } = review;
+    let who = |it: &ApplicationView| who_tags(it.settings.who.as_deref().unwrap_or_default());
+    let fresh = |it: &ApplicationView| match it.settings.fresh.map(Duration::from_secs) {
+        Some(max_age) => t!("console-access-after", age = age(max_age)).into_any(),
+        None => t!("console-access-fresh", "never").into_any(),
+    };
+    let mut facts = Vec::new();
+    if before.settings.who != after.settings.who {
+        facts.push((t!("console-access-who-can-open"), transition(who(before), who(after))));
+    }
+    if before.settings.fresh != after.settings.fresh {
+        facts.push((t!("console-access-fresh"), transition(fresh(before), fresh(after))));
+    }
+    let at_once = (review.raises_level() && !facts.is_empty()).then(|| t!("console-access-others-at-once"));
+    if let Some(upcoming) = before.upcoming_level().filter(|upcoming| Some(upcoming.level) != after.settings.level) {
+        facts.push((t!("console-access-cancelled"), announcement(&before.name, upcoming).into_any()));
+    }
+    let facts: Vec<_> = facts.into_iter().map(|(name, value)| view! { <Fact name>{value}</Fact> }).collect();
+    let at_once = at_once.map(|text| view! { <p class="hint">{text}</p> });
+    (!facts.is_empty()).then(|| view! { <Panel is_padded=true><Facts>{facts}</Facts>{at_once}</Panel> }.into_any())
+}
+
+fn readiness(Review { impact, .. }: &Review) -> Option<AnyView> {
+    let ready = impact.ready;
+    let lacking = impact.need_factor.total;
+    if lacking == 0 {
+        return None;
+    }
+    let level = impact.needed_level;
+    let share = |series, count, label| Share { series, count, label, hint: None, href: None };
+    let shares = vec![
+        share("strong", ready, t!("console-access-ready")),
+        share("weak", lacking, t!("console-access-not-ready")),
+    ];
+    let total = ready + lacking;
+    let heading = t_count!("console-access-readiness", count = ready, total = i18n::number(total));
+    let text = t!("console-access-would-be-asked", count = i18n::number(lacking), level = level);
+    let invited = uncounted(impact.invited).map(|text| view! { <p class="hint">{text}</p> });
+    let panel = view! {
+        <Panel is_padded=true>
+            <div class="readiness"><h2>{heading}</h2><p class="quiet">{text}</p><ShareBar shares /></div>
+            {invited}
+        </Panel>
+    };
+    Some(panel.into_any())
+}
+
+/// Returns a list for each way in which people are affected.
+pub fn people(review: &Review, now: Timestamp) -> AnyView {
+    let impact = &review.impact;
+    let lists = [
+        (t!("console-access-lose"), &impact.lose_access),
+        (t!("console-access-gain"), &impact.gain_access),
+        (t!("console-access-lacking", level = impact.needed_level), &impact.need_factor),
+        (t!("console-access-email-code"), &impact.may_need_email_code),
+    ];
+    let lists = lists.into_iter().filter(|(_, people)| people.total > 0);
+    let mut panels: Vec<AnyView> = lists.map(|(title, people)| list(review, title, people, now)).collect();
+    if panels.is_empty() && impact.public_urls.is_empty() && !impact.accepts_weaker_proof {
+        let title = t!("console-access-nobody-affected");
+        let text = t!("console-access-nobody-affected", "text");
+        panels.push(view! { <Panel><EmptyState icon=IconName::Users title text /></Panel> }.into_any());
+    }
+    let notes = notes(review).into_iter().map(|text| view! { <p class="hint">{text}</p> });
+    (panels, notes.collect_view()).into_any()
+}
+
+fn notes(review: &Review) -> Vec<String> {
+    let after = &review.after;
+    let is_weaker = |rule: &&PathRuleFields| rule.public || rule.level.is_some_and(|level| level < after.level);
+    let rules = after.settings.paths.iter().flatten().filter(is_weaker);
+    let paths: Vec<&str> = rules.map(|rule| rule.path.as_str()).collect();
+    let mut notes = Vec::new();
+    // Otherwise, the readiness says so.
+    if review.impact.needs_stronger_proof && review.impact.need_factor.total == 0 {
+        notes.extend(uncounted(review.impact.invited));
+    }
+    if review.raises_level() && !paths.is_empty() {
+        notes.push(t!("console-access-weaker-paths", paths = paths.join(", ")));
+    }
+    notes.extend(review.impact.needs_stronger_proof.then(|| t!("console-access-stronger-proof")));
+    notes
+}
+
+fn list(review: &Review, title: String, people: &AffectedPeople, now: Timestamp) -> AnyView {
+    let row = |person: &AffectedPerson| {
+        let account = review.people.iter().find(|account| account.id == person.id)?.clone();
+        let is_invited = account.state == AccountState::Invited;
+        let name = account.name().to_owned();
+        Some(vec![
+            view! { <PersonLink id=account.id name is_invited /> }.into_any(),
+            view! { <bdi class="quiet">{account.address.address}</bdi> }.into_any(),
+            view! { <Level level=person.level /> }.into_any(),
+            view! { <span class="quiet"><TimeOrNever at=account.last_used_at now /></span> }.into_any(),
+        ])
+    };
+    let rows: Vec<_> = people.items.iter().map_while(row).collect();
+    let columns = vec![
+        Column::new(t!("console-name"), Place::FirstLine),
+        Column::new(t!("console-email"), Place::WideOnly),
+        Column::new(t!("console-strongest-method"), Place::SecondLine),
+        Column::new(t!("console-access-last-active"), Place::WideOnly),
+    ];
+    let note = if rows.len() < people.total {
+        t!("console-access-first-of", shown = rows.len(), total = i18n::number(people.total))
+    } else {
+        i18n::number(people.total)
+    };
+    view! { <Panel title note=note.into_any()><Table columns rows /></Panel> }.into_any()
+}

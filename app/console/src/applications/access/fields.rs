@@ -1,0 +1,213 @@
+//! The fields for who, level and freshness.
+
+use std::time::Duration;
+
+use postern_admin::{
+    AccountPage, AccountSummary, Administration, ApplicationRefusal, ApplicationView, GroupView, Result,
+};
+use postern_core::rules::level;
+use postern_core::rules::sign_up::AllowListEntry;
+use postern_identity::applications::{ApplicationFields, DEFAULT_LEVEL, InvalidField, RADIUS_LEVEL};
+use postern_web::ui::prelude::*;
+
+use super::draft::{ChangeKind, Draft, NO_FRESHNESS_LIMIT};
+use super::words::{Entry, age};
+use crate::components::{
+    CheckboxChip, Fieldset, GroupPicker, Hidden, PersonPicker, RadioCard, Section, Select, find_people,
+};
+use crate::paths;
+
+/// The freshness that is offered, besides the saved one.
+const MAX_AGES: [Duration; 5] = [
+    Duration::from_mins(10),
+    Duration::from_hours(1),
+    Duration::from_hours(8),
+    Duration::from_hours(24),
+    Duration::from_hours(7 * 24),
+];
+
+/// Returns the fields `everyone`, `group` (repeated) and `level` for a new application, as `flash` echoes them.
+pub fn initial_fields(groups: Vec<GroupView>, flash: &FlashMessage) -> AnyView {
+    let level = flash.echoed("level").and_then(|level| level.parse().ok()).unwrap_or(DEFAULT_LEVEL);
+    (initial_who(groups, flash), level_field(Some(level), None, |_| None)).into_any()
+}
+
+/// Like [`initial_fields`], with the one level that RADIUS has.
+pub fn initial_radius_fields(groups: Vec<GroupView>, flash: &FlashMessage) -> AnyView {
+    let fields = vec![("level", RADIUS_LEVEL.to_string())];
+    view! { {initial_who(groups, flash)}<Hidden fields />{radius_level()} }.into_any()
+}
+
+fn initial_who(groups: Vec<GroupView>, flash: &FlashMessage) -> AnyView {
+    let chosen: Vec<String> = flash.echoed_values("group").filter(|name| !name.is_empty()).map(Into::into).collect();
+    let everyone = everyone_chip(flash.echoed("everyone").is_some_and(|value| !value.is_empty()));
+    let legend = t!("console-access-who-can-open");
+    view! {
+        <GroupPicker name="group" legend hint=t!("console-access-initial-hint") groups chosen>{everyone}</GroupPicker>
+    }
+    .into_any()
+}
+
+/// Returns the `who` and the `level` that [`initial_fields`] were given. Without a choice, nobody is admitted.
+///
+/// # Errors
+/// Fails if the level is missing or no number.
+pub fn parse_initial_fields(
+    everyone: &Input,
+    groups: &[String],
+    level: &Input,
+) -> Result<ApplicationFields, ApplicationRefusal> {
+    let level = level.text().parse().map_err(|_| ApplicationRefusal::Invalid(InvalidField::Level))?;
+    let everyone = everyone.is_checked().then_some(Entry::Everyone);
+    let who = everyone.into_iter().chain(groups.iter().map(|name| Entry::Group(name)));
+    let who = who.map(|entry| entry.to_string()).collect();
+    Ok(ApplicationFields { who: Some(who), level: Some(level), ..ApplicationFields::default() })
+}
+
+/// What the fields for `who` offer.
+#[derive(Clone, Default)]
+pub struct Candidates {
+    pub groups: Vec<GroupView>,
+    /// The people whom the draft adds.
+    pub added: Vec<AccountSummary>,
+    /// The people who match the draft's search.
+    pub found: Option<AccountPage>,
+}
+
+impl Candidates {
+    pub async fn load(admin: &Administration, draft: &Draft) -> Result<Self> {
+        let found = match draft.search.trim() {
+            "" => None,
+            search => Some(find_people(admin, search).await?),
+        };
+        Ok(Self {
+            groups: admin.groups().list().await?,
+            added: admin.inspection().account_summaries(&draft.person).await?,
+            found,
+        })
+    }
+}
+
+/// A form that leads to the review of a draft. `secondary` follows its button.
+#[component]
+pub fn DraftForm(draft: Draft, secondary: AnyView, children: Children) -> impl IntoView {
+    let mut fields = vec![("id", draft.id), ("version", draft.version)];
+    if draft.change == ChangeKind::Rule {
+        fields.push(("change", "rule".to_owned()));
+        fields.extend(draft.rule.map(|position| ("rule", position.to_string())));
+    }
+    view! {
+        <form method="get" action=paths::REVIEW_ACCESS.path() class="form access" novalidate=true>
+            <Hidden fields />
+            {children()}
+            <div class="actions"><Submit label=t!("console-access-review") />{secondary}</div>
+        </form>
+    }
+    .into_any()
+}
+
+pub fn who_fields(
+    application: &ApplicationView,
+    draft: &Draft,
+    candidates: Candidates,
+    legend: String,
+    hint: String,
+) -> AnyView {
+    let Candidates { groups, added, found } = candidates;
+    let mut chips = vec![everyone_chip(draft.everyone)];
+    chips.extend(draft.domain.iter().map(|domain| domain_chip(domain, true)));
+    for (position, entry) in draft.saved_who(application).iter().enumerate() {
+        if let Entry::Address(address) = Entry::of(entry) {
+            chips.push(chip("keep", position.to_string(), address.to_owned(), draft.keep.contains(&position)));
+        }
+    }
+    chips.extend(added.into_iter().map(|person| chip("person", person.id, person.address.address, true)));
+    let search = search_field(found.is_some());
+    let chosen = draft.group.clone();
+    let picker = view! { <GroupPicker name="group" legend hint groups chosen>{chips}{search}</GroupPicker> };
+    (picker, found.map(|people| search_results(draft, people))).into_any()
+}
+
+fn chip(name: &'static str, value: String, label: String, checked: bool) -> AnyView {
+    view! { <CheckboxChip name value label checked /> }.into_any()
+}
+
+fn everyone_chip(checked: bool) -> AnyView {
+    chip("everyone", true.to_string(), Entry::Everyone.label(), checked)
+}
+
+fn domain_chip(domain: &str, checked: bool) -> AnyView {
+    chip("domain", domain.to_owned(), Entry::Domain(domain).label(), checked)
+}
+
+/// The search is a part of the form, so that it keeps what has been chosen. It is always empty, so that the next
+/// submission leads to the review.
+fn search_field(is_open: bool) -> AnyView {
+    let label = t!("console-access-search");
+    view! {
+        <details class="add-person" open=is_open>
+            <summary><Icon name=IconName::Plus />{t!("console-access-add-person")}</summary>
+            <TextField name="search" label presence=Presence::Optional autocomplete="off">
+                <Submit label=t!("console-search") kind=Kind::Outlined />
+            </TextField>
+        </details>
+    }
+    .into_any()
+}
+
+fn search_results(draft: &Draft, people: AccountPage) -> AnyView {
+    let search = draft.search.trim();
+    let domain = match AllowListEntry::parse(search) {
+        Ok(AllowListEntry::Domain(domain)) if domain.contains('.') && !draft.domain.contains(&domain) => {
+            Some(domain_chip(&domain, false))
+        }
+        _ => None,
+    };
+    let domain = domain.map(|chip| view! { <Fieldset legend=t!("console-access-whole-domain")>{chip}</Fieldset> });
+    let legend = t!("console-access-found", search = search);
+    let unavailable: Vec<_> = draft.person.iter().map(|id| (id.clone(), t!("console-access-chosen"))).collect();
+    view! { {domain}<PersonPicker name="person" legend people is_multiple=true unavailable /> }.into_any()
+}
+
+/// `first` is an option before the three levels, and `detail` gives a further line for each of them.
+pub fn level_field(chosen: Option<u8>, first: Option<AnyView>, detail: impl Fn(u8) -> Option<String>) -> AnyView {
+    let card = |(level, meaning): (u8, String)| {
+        let hints: Vec<String> = [Some(meaning), detail(level)].into_iter().flatten().collect();
+        let mark = view! { <LevelBars level /> }.into_any();
+        let checked = chosen == Some(level);
+        view! { <RadioCard name="level" value=level.to_string() label=level_name(level) hints mark checked /> }
+    };
+    let meanings = [
+        (level::EMAIL_CODE, t!("console-access-level", "email")),
+        (level::SECOND_FACTOR, t!("console-access-level", "second-factor")),
+        (level::PASSKEY, t!("console-access-level", "passkey")),
+    ];
+    let cards = meanings.into_iter().map(card).collect_view();
+    view! { <Fieldset legend=t!("console-required-level")>{first}{cards}</Fieldset> }.into_any()
+}
+
+/// Shows the level of an application that uses RADIUS, and why there is no choice.
+pub fn radius_level() -> AnyView {
+    view! {
+        <Section title=t!("console-required-level") hint=t!("console-radius-level")>
+            <p><Level level=RADIUS_LEVEL /></p>
+        </Section>
+    }
+    .into_any()
+}
+
+/// `unset` is the label of the option without a limit of its own.
+pub fn fresh_field(draft: &Draft, unset: String) -> AnyView {
+    let chosen = draft.max_age();
+    let mut max_ages = MAX_AGES.to_vec();
+    if !chosen.is_zero() && !max_ages.contains(&chosen) {
+        max_ages.push(chosen);
+        max_ages.sort();
+    }
+    let option = |max_age: Duration| (max_age.as_secs().to_string(), t!("console-access-after", age = age(max_age)));
+    let options: Vec<_> =
+        std::iter::once((NO_FRESHNESS_LIMIT.to_string(), unset)).chain(max_ages.into_iter().map(option)).collect();
+    let chosen = chosen.as_secs().to_string();
+    view! { <div class="inline-field"><Select name="fresh" label=t!("console-access-fresh") options chosen /></div> }
+        .into_any()
+}

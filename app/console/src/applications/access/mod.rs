@@ -1,0 +1,49 @@
+//! Who may open an application, at which level, how recently verified, and on which paths.
+//!
+//! The forms save nothing. They lead to one page, with a draft in its URL, which shows who is affected and saves it.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `column` | the main column of an application's first tab |
+//! | `editor` | the form for a path rule, and for a draft that needs more input |
+//! | `draft` | what these forms send, and the settings that follow from it |
+//! | `review`, `effects` | the page that shows whom a draft affects, and saving it |
+//! | `fields`, `words` | the fields and the descriptions that they share |
+
+mod column;
+mod draft;
+mod editor;
+mod effects;
+mod fields;
+mod review;
+#[cfg(debug_assertions)]
+mod samples;
+mod words;
+
+pub(super) use column::{Access, access_column};
+pub(super) use fields::{initial_fields, initial_radius_fields, parse_initial_fields};
+#[cfg(debug_assertions)]
+pub(super) use samples::samples;
+pub(super) use words::who_tags;
+
+use postern_admin::{AdminRefusal, Administration, ApplicationView, RequestRefusal, Result};
+use postern_web::ui::prelude::*;
+
+use self::draft::Draft;
+use crate::{paths, query_string};
+
+pub(super) fn routes() -> Routes {
+    editor::routes().merge(review::routes())
+}
+
+/// Returns the draft in the URL of the page that is being loaded, and its application.
+async fn load_draft(admin: &Administration) -> Result<(Draft, ApplicationView)> {
+    let draft = Draft::parse(&query_string()).ok_or_else(|| RequestRefusal::invalid("query"))?;
+    let application = admin.applications().get(&draft.id).await?.application;
+    Ok((draft, application))
+}
+
+/// Redirects to an application's page, which says why nothing was changed.
+fn back_to(application: &ApplicationView, refusal: impl Into<AdminRefusal>) -> Reply {
+    Reply::flash(refusal.into(), paths::APPLICATION).for_id(&application.id)
+}

@@ -1,0 +1,231 @@
+//! Shows whom a draft affects, and saves it.
+
+use std::time::Duration;
+
+use postern_admin::{
+    AdminError, AdminRefusal, Administration, ApplicationRefusal, ChangeReport, LevelStart, RequestRefusal, Result,
+    ReviewedChange,
+};
+use postern_core::model::Permission::ManageAccounts;
+use postern_identity::applications::InvalidField;
+use postern_web::ui::flash::truncate_fields;
+use postern_web::ui::prelude::*;
+use postern_web::ui::{RefusedForm, handle_refusal};
+
+use super::draft::{ChangeKind, Draft};
+use super::effects::Review;
+use super::words::announcement;
+use super::{back_to, editor, effects, load_draft};
+use crate::applications::page::{can_change, parents};
+use crate::components::{Checkbox, ConsolePage, EmptyState, Form, Panel, RadioCard, SCRIPTS, application_url};
+use crate::{Frame, authorize, done, load, paths};
+
+const PAGE: Page = paths::REVIEW_ACCESS;
+
+/// How far away the start date is that the form suggests.
+const NOTICE: Duration = Duration::from_hours(14 * 24);
+
+const ON_DATE: &str = "date";
+const NOW: &str = "now";
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<SaveAccess>(paths::APPLICATIONS, &[])
+}
+
+/// The title of the page, and the button that agrees.
+struct Question {
+    title: String,
+    label: String,
+    kind: Kind,
+}
+
+impl Review {
+    fn question(&self) -> Question {
+        let name = self.before.name.as_str();
+        let saved_path = self.draft.saved_rule(&self.before).map(|rule| rule.path.as_str());
+        let save = |title| Question { title, label: t!("console-access-save"), kind: Kind::Filled };
+        match self.draft.change {
+            ChangeKind::Application if self.raises_level() => {
+                let level = self.after.level;
+                let title = t!("console-access-ask-level", name = name, level = level);
+                Question { title, label: t!("console-access-require", level = level), kind: Kind::Filled }
+            }
+            ChangeKind::Application => save(t!("console-access-ask-change", name = name)),
+            ChangeKind::Rule => save(t!("console-access-ask-rule", path = self.draft.path.trim())),
+            ChangeKind::RemoveRule => {
+                let title = t!("console-access-ask-remove", path = saved_path.unwrap_or_default());
+                Question { title, label: t!("console-access-remove-rule"), kind: Kind::Danger }
+            }
+            ChangeKind::CancelLevel => {
+                let title = t!("console-access-ask-cancel", name = name);
+                Question { title, label: t!("console-access-keep-level"), kind: Kind::Filled }
+            }
+        }
+    }
+}
+
+async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    let (draft, application) = load_draft(&admin).await?;
+    if !can_change(&frame, &application) {
+        return Ok(back_to(&application, ApplicationRefusal::ReadOnly));
+    }
+    if draft.version != application.settings.version() {
+        return Ok(back_to(&application, ApplicationRefusal::ChangedMeanwhile));
+    }
+    // An error stays for a while, and may be that of another review.
+    if frame.flash.is_from(SaveAccess::PATH) && frame.flash.echoed("version") != Some(&draft.version) {
+        frame.flash = FlashMessage::default();
+    }
+    let has_form = matches!(draft.change, ChangeKind::Application | ChangeKind::Rule);
+    if has_form && !draft.search.trim().is_empty() {
+        return editor::reply(&admin, frame, &application, draft, None).await;
+    }
+    match Review::load(&admin, &draft, &application).await {
+        Ok(review) => Ok(Reply::page(review.question().title, SCRIPTS, view(frame, &review))),
+        Err(AdminError::Refused(refusal)) if has_form => {
+            editor::reply(&admin, frame, &application, draft, Some(refusal)).await
+        }
+        Err(AdminError::Refused(refusal)) => Ok(back_to(&application, refusal)),
+        Err(error) => Err(error),
+    }
+}
+
+pub fn view(frame: Frame, review: &Review) -> AnyView {
+    let Review { before, after, .. } = review;
+    let content = if before.settings == after.settings {
+        let href = application_url(&before.id);
+        let back = view! { <ButtonLink label=t!("console-back-to", name = before.name.as_str()) href /> };
+        view! { <Panel><EmptyState icon=IconName::Check title=t!("console-access-unchanged")>{back}</EmptyState></Panel> }
+            .into_any()
+    } else {
+        let summary = effects::summary(review);
+        let people = effects::people(review, frame.now);
+        let form = form(&frame, review);
+        view! { {summary}<div class="columns review"><div>{people}</div><div>{form}</div></div> }.into_any()
+    };
+    let title = review.question().title;
+    let parents = parents(before);
+    let emblem = view! { <Monogram name=before.name.clone() /> }.into_any();
+    let lede = t!("console-access-not-saved").into_any();
+    let actions = effects::level_change(review).into_any();
+    view! { <ConsolePage frame title parents emblem lede actions>{content}</ConsolePage> }.into_any()
+}
+
+fn form(frame: &Frame, review: &Review) -> AnyView {
+    let Question { label, kind, .. } = review.question();
+    let title = if review.raises_level() { t!("console-access-when") } else { t!("console-access-at-once") };
+    let start = review.raises_level().then(|| start_fields(frame, review));
+    let remind = remind_field(frame, review);
+    let hidden =
+        vec![(field!(SaveAccess.draft), review.draft.query()), (field!(SaveAccess.digest), review.digest.clone())];
+    let cancel = application_url(&review.before.id);
+    view! {
+        <Panel title is_padded=true><Form action=SaveAccess::PATH hidden label kind cancel>{start}{remind}</Form></Panel>
+    }
+    .into_any()
+}
+
+fn start_fields(frame: &Frame, review: &Review) -> AnyView {
+    let name = field!(SaveAccess.start);
+    let level = review.after.level;
+    let announced = review.before.upcoming_level().filter(|upcoming| upcoming.level == level);
+    let is_later = match frame.flash.echoed(name) {
+        Some(start) => start != NOW,
+        None => announced.is_some() || review.impact.need_factor.total > 0,
+    };
+    let suggested = announced.map_or(frame.now + NOTICE, |upcoming| upcoming.from);
+    let date = frame.entered(SaveAccess::PATH, field!(SaveAccess.date), &suggested.iso_day());
+    let refused = frame.flash.refusal_as()
+        == Some(AdminRefusal::Application(ApplicationRefusal::Invalid(InvalidField::LevelFrom)));
+    let date = view! {
+        <TextField name=field!(SaveAccess.date) label=t!("console-access-date") kind="date" value=date refused />
+    };
+    let later = vec![t!("console-access-until-then", level = level)];
+    let now = vec![t!("console-access-from-now", level = level, name = review.before.name.as_str())];
+    view! {
+        <div class="options start" role="radiogroup" aria-label=t!("console-access-when")>
+            <RadioCard name value=ON_DATE label=t!("console-access-on-date") hints=later checked=is_later>{date}</RadioCard>
+            <RadioCard name value=NOW label=t!("console-access-now") hints=now checked=!is_later />
+        </div>
+    }
+    .into_any()
+}
+
+fn remind_field(frame: &Frame, review: &Review) -> Option<AnyView> {
+    let people = &review.impact.need_factor;
+    let label = match people.items.len() {
+        0 => return None,
+        count if count < people.total => t!("console-access-remind-first", count = count),
+        count => t_count!("console-access-remind", count = count),
+    };
+    let name = field!(SaveAccess.remind);
+    let checked = frame.flash.echoed(name).is_none_or(|value| !value.is_empty());
+    Some(view! { <Checkbox name label checked /> }.into_any())
+}
+
+/// Has no summary for a step-up, which returns to the review instead: the draft is in its URL.
+#[server(prefix = "/forms", endpoint = "admin/applications/access", protocol = HtmlForm)]
+async fn save_access(draft: Input, digest: Input, start: Input, date: Input, remind: Input) -> UiResult {
+    let draft = Draft::parse(draft.text()).ok_or(UiError::BadRequest)?;
+    let level_start = match start.text() {
+        NOW => Some(LevelStart::Now),
+        ON_DATE => date.optional().map(LevelStart::On),
+        _ => None,
+    };
+    let refusal = match save(&draft, digest.text(), level_start, remind.is_checked()).await {
+        Ok(report) => return Ok(done(paths::APPLICATION, describe_report(&report, draft.change)).for_id(&draft.id)),
+        Err(AdminError::Refused(refusal @ AdminRefusal::Application(ApplicationRefusal::ChangedMeanwhile))) => {
+            return Ok(Reply::flash(refusal, paths::APPLICATION).for_id(&draft.id));
+        }
+        Err(AdminError::Refused(
+            refusal @ (AdminRefusal::Request(RequestRefusal::Forbidden)
+            | AdminRefusal::Application(ApplicationRefusal::NotFound)),
+        )) => {
+            return Err(refusal.into());
+        }
+        Err(AdminError::Refused(refusal)) => refusal,
+        Err(error) => return Err(error.into()),
+    };
+    // A draft can be longer than an echoed field, so it returns in the URL, also after a step-up.
+    let version = Input::from(draft.version.as_str());
+    let echoed = [("version", version), ("start", start), ("date", date), ("remind", remind)];
+    let echoed = echoed.map(|(name, value)| (name.into(), value.text().to_owned()));
+    let echoed = truncate_fields(echoed.into());
+    let form =
+        RefusedForm { path: SaveAccess::PATH.to_owned(), query: draft.query(), ..RefusedForm::for_page(PAGE, echoed) };
+    Ok(handle_refusal(&request()?, form, refusal.into()).await?)
+}
+
+/// Saves a draft if it still does what the review with this `digest` has shown.
+async fn save(
+    draft: &Draft,
+    digest: &str,
+    start: Option<LevelStart<'_>>,
+    sends_reminders: bool,
+) -> Result<ChangeReport> {
+    let admin = authorize().await?;
+    admin.operator().require(ManageAccounts)?;
+    let application = admin.applications().get(&draft.id).await?.application;
+    let settings = draft.settings(&admin, &application).await?;
+    let change = ReviewedChange { settings, version: &draft.version, digest, start, sends_reminders };
+    Ok(admin.applications().save_reviewed_change(&application.id, change).await?)
+}
+
+fn describe_report(report: &ChangeReport, kind: ChangeKind) -> String {
+    let name = report.application.name.as_str();
+    let outcome = match (report.announced_level, kind) {
+        (Some(upcoming), _) => announcement(name, upcoming),
+        _ if report.has_raised_level => t!("console-access-required", name = name, level = report.application.level),
+        (None, ChangeKind::Application) => t!("console-access-changed", name = name),
+        (None, ChangeKind::Rule) => t!("console-access-rule-saved"),
+        (None, ChangeKind::RemoveRule) => t!("console-access-rule-removed"),
+        (None, ChangeKind::CancelLevel) => t!("console-access-level-cancelled"),
+    };
+    let sent = report.reminders_sent;
+    let failed = report.reminders_failed;
+    let mut sentences = vec![outcome];
+    sentences.extend((sent > 0).then(|| t_count!("console-access-reminded", count = sent)));
+    sentences.extend((failed > 0).then(|| t_count!("console-access-not-reminded", count = failed)));
+    sentences.join(" ")
+}

@@ -1,0 +1,129 @@
+//! The pages for path rules and reviews, with fixture data.
+
+use postern_admin::{
+    AccountPage, AccountSummary, AdminRefusal, AffectedPeople, AffectedPerson, ApplicationView, ConnectionKind,
+    GroupView, Impact, LevelCoverage, RequestRefusal,
+};
+use postern_core::model::EmailAddress;
+use postern_identity::applications::{ApplicationFields, PathRuleFields, Source};
+use postern_identity::users::AccountState;
+use postern_web::ui::prelude::*;
+use postern_web::ui::samples::{Samples, at};
+
+use super::column::{Access, access_column};
+use super::draft::{ChangeKind, Draft};
+use super::effects::Review;
+use super::fields::Candidates;
+use super::{editor, review};
+use crate::components::ConsolePage;
+use crate::{Frame, paths};
+
+/// `frame` is that of an administrator.
+pub fn samples(samples: &mut Samples, frame: &Frame) {
+    let mut add = |name: &str, page, view: &dyn Fn(Frame) -> AnyView| {
+        samples.add(format!("console-access-{name}"), page, || view(Frame { page, ..frame.clone() }));
+    };
+    let wiki = wiki();
+    add("announced", paths::APPLICATION, &|frame| {
+        let level_from = Some("2027-03-22T00:00:00Z".to_owned());
+        let settings = ApplicationFields { level: Some(3), level_from, ..wiki.settings.clone() };
+        let coverage = LevelCoverage { admitted: 38, by_level: [38, 35, 31], invited: 0 };
+        let access = Access { candidates: candidates(), coverage };
+        let column = access_column(&frame, &ApplicationView { settings, ..wiki.clone() }, access);
+        view! { <ConsolePage frame title="Wiki">{column}</ConsolePage> }.into_any()
+    });
+    add("rule", paths::PATH_RULE, &|frame| {
+        let frame = Frame { flash: AdminRefusal::from(RequestRefusal::invalid("path")).into(), ..frame };
+        editor::view(frame, &wiki, Draft::of_rule(&wiki, Some(1)), candidates())
+    });
+    add("search", paths::REVIEW_ACCESS, &|frame| {
+        let draft = Draft { search: "example.org".into(), ..Draft::of_application(&wiki) };
+        let found = Some(AccountPage { items: vec![bruno()], next: None, total: 1 });
+        editor::view(frame, &wiki, draft, Candidates { found, ..candidates() })
+    });
+    add("stricter", paths::REVIEW_ACCESS, &|frame| {
+        let settings = ApplicationFields { level: Some(3), ..wiki.settings.clone() };
+        let impact = Impact { need_factor: affected(), needed_level: 3, ready: 31, ..Impact::default() };
+        let after = ApplicationView { level: 3, settings, ..wiki.clone() };
+        let draft = Draft { level: Some(3), ..Draft::of_application(&wiki) };
+        let digest = String::new();
+        review::view(frame, &Review { draft, before: wiki.clone(), after, impact, digest, people: vec![bruno()] })
+    });
+    add("remove-rule", paths::REVIEW_ACCESS, &|frame| {
+        let settings = ApplicationFields { paths: Some(vec![public_rule()]), ..wiki.settings.clone() };
+        let impact = Impact { gain_access: affected(), accepts_weaker_proof: true, ..Impact::default() };
+        let after = ApplicationView { settings, ..wiki.clone() };
+        let draft = Draft { rule: Some(1), ..Draft::new(&wiki, ChangeKind::RemoveRule) };
+        let digest = String::new();
+        review::view(frame, &Review { draft, before: wiki.clone(), after, impact, digest, people: vec![bruno()] })
+    });
+}
+
+fn public_rule() -> PathRuleFields {
+    PathRuleFields { path: "/public".into(), methods: vec!["GET".into()], public: true, ..PathRuleFields::default() }
+}
+
+fn wiki() -> ApplicationView {
+    let admin_rule = PathRuleFields {
+        path: "/admin".into(),
+        who: Some(vec!["group:it".into()]),
+        level: Some(3),
+        fresh: Some(600),
+        ..PathRuleFields::default()
+    };
+    ApplicationView {
+        id: "3f".repeat(16),
+        name: "Wiki".into(),
+        client_id: None,
+        connection: ConnectionKind::ReverseProxy,
+        source: Source::Store,
+        level: 2,
+        last_request_at: None,
+        warnings: Vec::new(),
+        settings: ApplicationFields {
+            who: Some(vec!["group:staff".into(), "ada@example.org".into(), "@example.net".into()]),
+            level: Some(2),
+            paths: Some(vec![public_rule(), admin_rule]),
+            ..ApplicationFields::default()
+        },
+    }
+}
+
+fn candidates() -> Candidates {
+    let group = |(name, members): (&str, usize)| GroupView {
+        id: name.into(),
+        name: name.into(),
+        description: None,
+        members,
+        applications: Vec::new(),
+        directory_dn: None,
+    };
+    Candidates { groups: [("it", 3), ("staff", 34)].map(group).into(), ..Candidates::default() }
+}
+
+fn affected() -> AffectedPeople {
+    let AccountSummary { id, user_name, address, .. } = bruno();
+    let person = AffectedPerson { address: address.address, user_name, id, level: 2, urls: Vec::new() };
+    AffectedPeople { total: 1, items: vec![person] }
+}
+
+fn bruno() -> AccountSummary {
+    AccountSummary {
+        id: "AQEBAQEBAQEBAQEBAQEBAQ".into(),
+        user_name: "bruno".into(),
+        state: AccountState::Active,
+        display_name: Some("Bruno Keller".into()),
+        address: (&"bruno@example.org".parse::<EmailAddress>().expect("an address")).into(),
+        created_at: at().rfc3339(),
+        last_used_at: Some(at().rfc3339()),
+        disabled_at: None,
+        directory: None,
+        has_unsent_invitation: false,
+        role: None,
+        factors: vec!["totp".into()],
+        sessions: 1,
+        app_passwords: 0,
+        groups: Vec::new(),
+        last_email: None,
+    }
+}

@@ -1,0 +1,128 @@
+//! Describes who is admitted, levels and path rules.
+
+use std::fmt;
+use std::time::Duration;
+
+use postern_admin::ApplicationView;
+use postern_identity::applications::{PathRuleFields, UpcomingLevel};
+use postern_identity::i18n::time;
+use postern_web::ui::prelude::*;
+
+use crate::components::{Column, Place, Table, Tags, url};
+use crate::paths;
+
+/// An entry of `who` in the settings.
+#[derive(Clone, Copy)]
+pub enum Entry<'a> {
+    Everyone,
+    Group(&'a str),
+    Domain(&'a str),
+    Address(&'a str),
+}
+
+impl<'a> Entry<'a> {
+    pub fn of(text: &'a str) -> Self {
+        match (text.strip_prefix("group:"), text.strip_prefix('@')) {
+            (Some(name), _) => Self::Group(name),
+            (_, Some(domain)) => Self::Domain(domain),
+            _ if text == "everyone" => Self::Everyone,
+            _ => Self::Address(text),
+        }
+    }
+
+    pub fn label(self) -> String {
+        match self {
+            Self::Everyone => t!("console-access-everyone"),
+            Self::Domain(domain) => t!("console-access-domain", domain = domain),
+            Self::Group(text) | Self::Address(text) => text.to_owned(),
+        }
+    }
+}
+
+impl fmt::Display for Entry<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Everyone => f.write_str("everyone"),
+            Self::Group(name) => write!(f, "group:{name}"),
+            Self::Domain(domain) => write!(f, "@{domain}"),
+            Self::Address(address) => f.write_str(address),
+        }
+    }
+}
+
+/// Shows the `who` of an application's settings.
+pub fn who_tags(who: &[String]) -> AnyView {
+    if who.is_empty() {
+        return t!("console-access-nobody").into_any();
+    }
+    let names: Vec<String> = who.iter().map(|entry| Entry::of(entry).label()).collect();
+    view! { <Tags names /> }.into_any()
+}
+
+/// Formats a freshness exactly.
+pub fn age(max_age: Duration) -> String {
+    match max_age.as_secs() {
+        secs if secs.is_multiple_of(60) => time::timeout(max_age),
+        secs => t!("duration-seconds", count = secs),
+    }
+}
+
+/// Shows a level and, in seconds, a freshness.
+pub fn level_and_age(level: u8, fresh: Option<u64>) -> AnyView {
+    let within = fresh.map(|secs| t!("console-access-within", age = age(Duration::from_secs(secs))));
+    view! { <Level level />{within.map(|within| view! { " "<span class="status quiet">{within}</span> })} }.into_any()
+}
+
+/// Says how many invited people a figure leaves out, if any.
+pub fn uncounted(invited: usize) -> Option<String> {
+    (invited > 0).then(|| t_count!("console-access-invited", count = invited))
+}
+
+pub fn announcement(name: &str, UpcomingLevel { level, from }: UpcomingLevel) -> String {
+    t!("console-access-announced", name = name, level = level, day = time::day(from))
+}
+
+/// Lists the path rules, and what applies to all other paths.
+pub fn rules_table(application: &ApplicationView, is_editable: bool) -> AnyView {
+    let settings = &application.settings;
+    let own_who = settings.who.as_deref().unwrap_or_default();
+    let row = |(position, rule): (usize, &PathRuleFields)| {
+        let methods = rule.methods.join(", ");
+        let methods = (!methods.is_empty()).then(|| view! { " "<span class="hint">{methods}</span> });
+        let mut cells = vec![view! { <code dir="ltr">{rule.path.clone()}</code>{methods} }.into_any()];
+        if rule.public {
+            cells.extend([t!("console-access-anyone").into_any(), no_sign_in()]);
+        } else {
+            cells.push(who_tags(rule.who.as_deref().unwrap_or(own_who)));
+            cells.push(level_and_age(rule.level.unwrap_or(application.level), rule.fresh.or(settings.fresh)));
+        }
+        cells.extend(is_editable.then(|| edit_link(application, position, &rule.path)));
+        cells
+    };
+    let mut rows: Vec<_> = settings.paths.iter().flatten().enumerate().map(row).collect();
+    let rest = if rows.is_empty() { t!("console-access-all-paths") } else { t!("console-access-other-paths") };
+    let rest = view! { <span class="quiet">{rest}</span> }.into_any();
+    let mut last = vec![rest, who_tags(own_who), level_and_age(application.level, settings.fresh)];
+    last.extend(is_editable.then(|| ().into_any()));
+    rows.push(last);
+    let mut columns = vec![
+        Column::new(t!("console-access-path"), Place::FirstLine),
+        Column::new(t!("console-who"), Place::SecondLine),
+        Column::new(t!("console-level"), Place::SecondLine),
+    ];
+    columns.extend(is_editable.then(|| Column::new(t!("console-actions"), Place::Actions)));
+    view! { <Table columns rows /> }.into_any()
+}
+
+fn no_sign_in() -> AnyView {
+    view! { <span class="status quiet"><Icon name=IconName::Globe />{t!("console-access-no-sign-in")}</span> }
+        .into_any()
+}
+
+fn edit_link(application: &ApplicationView, position: usize, path: &str) -> AnyView {
+    let version = application.settings.version();
+    let href =
+        url(paths::PATH_RULE, &[("id", &application.id), ("version", &version), ("rule", &position.to_string())]);
+    let described = t!("console-access-edit-rule", path = path);
+    view! { <ButtonLink label=t!("console-edit") href described kind=Kind::Quiet /> }.into_any()
+}

@@ -1,0 +1,141 @@
+//! `/admin/applications/check`: whether a person can open an application, and what it learns about them.
+
+use postern_admin::{AccountPage, Administration, ApplicationView, ConnectionKind, Result};
+use postern_identity::applications::AccessVerdict;
+use postern_identity::users::AccountState;
+use postern_sso::oidc::Claims;
+use postern_web::ui::prelude::*;
+
+use super::page::{address, parents};
+use crate::components::{
+    Banner, Columns, ConsolePage, Hidden, Panel, PersonPicker, SCRIPTS, Search, describe_verdict, find_people,
+    person_url,
+};
+use crate::{Frame, load, paths, requested_id};
+
+const PAGE: Page = paths::CHECK_ACCESS;
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, load_page))
+}
+
+pub struct Check {
+    pub application: ApplicationView,
+    pub search: String,
+    pub people: AccountPage,
+    /// The URL that is checked. `None` unless the application is behind a proxy.
+    pub url: Option<String>,
+    pub answer: Option<Answer>,
+}
+
+pub struct Answer {
+    pub id: String,
+    pub name: String,
+    pub is_invited: bool,
+    pub verdict: AccessVerdict,
+    /// Empty unless the application uses OpenID Connect.
+    pub claims: Claims,
+}
+
+async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
+    let application = admin.applications().get(&requested_id()).await?.application;
+    let url = (application.connection == ConnectionKind::ReverseProxy)
+        .then(|| query("url").unwrap_or_else(|| format!("https://{}/", address(&application).replace('*', "www"))));
+    let person = query("person");
+    let answer = match &person {
+        Some(person) => frame.or_show(answer(&admin, &application, person, url.as_deref()).await)?,
+        None => None,
+    };
+    let search = query("search").filter(|search| !search.trim().is_empty());
+    // Without a search, only the chosen person is listed, who may not be among the first by name.
+    let people = find_people(&admin, search.as_deref().or(person.as_deref()).unwrap_or_default()).await?;
+    let check = Check { application, search: search.unwrap_or_default(), people, url, answer };
+    Ok(Reply::page(t!("console-app-check"), SCRIPTS, view(frame, check)))
+}
+
+async fn answer(
+    admin: &Administration,
+    application: &ApplicationView,
+    person: &str,
+    url: Option<&str>,
+) -> Result<Answer> {
+    let account = admin.inspection().account(&person).await?;
+    let (verdict, claims) = match url {
+        Some(url) => (admin.diagnosis().check_access(&account.id, url).await?, Claims::default()),
+        None => admin.applications().preview_claims(&application.id, &account.id).await?,
+    };
+    let name = account.name().to_owned();
+    Ok(Answer { id: account.id, name, is_invited: account.state == AccountState::Invited, verdict, claims })
+}
+
+pub fn view(frame: Frame, Check { application, search, people, url, answer }: Check) -> AnyView {
+    let parents = parents(&application);
+    let lede = t!("console-app-check", "lede").into_any();
+    let banner = answer.as_ref().map(banner);
+    let chosen: Vec<_> = answer.iter().map(|answer| answer.id.clone()).collect();
+    let side = answer.filter(|answer| !answer.claims.is_empty()).map(|answer| claims_panel(answer.claims)).into_any();
+    let hidden = vec![("id", application.id.clone()), ("url", url.clone().unwrap_or_default())];
+    let search_field =
+        view! { <Search page=PAGE label=t!("console-search-people") value=search.clone() hidden /> }.into_any();
+    let form = form(vec![("id", application.id), ("search", search)], people, chosen, url);
+    view! {
+        <ConsolePage frame title=t!("console-app-check") parents lede>
+            {banner}
+            <Columns side><Panel is_padded=true>{search_field}{form}</Panel></Columns>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+fn form(fields: Vec<(&'static str, String)>, people: AccountPage, chosen: Vec<String>, url: Option<String>) -> AnyView {
+    let url = url.map(|value| {
+        let label = t!("console-app-check", "url");
+        view! { <TextField name="url" label value mono=true maxlength=2048 autocomplete="off" /> }
+    });
+    view! {
+        <form method="get" action=PAGE.path() class="form" novalidate=true>
+            <Hidden fields />
+            <PersonPicker name="person" legend=t!("console-person") people chosen />
+            {url}
+            <div class="actions"><Submit label=t!("console-check") /></div>
+        </form>
+    }
+    .into_any()
+}
+
+fn banner(answer: &Answer) -> AnyView {
+    let name = answer.name.as_str();
+    let (tone, title) = match (answer.verdict.is_allowed(), answer.verdict.is_entitled()) {
+        (true, _) => (Tone::Positive, t!("console-app-can-open", name = name)),
+        (false, true) => (Tone::Warning, t!("console-app-cannot-open-yet", name = name)),
+        (false, false) => (Tone::Negative, t!("console-app-cannot-open", name = name)),
+    };
+    let reason = match &answer.verdict {
+        AccessVerdict::Allowed { .. } => None,
+        AccessVerdict::MailboxNotVerified | AccessVerdict::LevelTooLow { .. } | AccessVerdict::NoAuthenticator
+            if answer.is_invited =>
+        {
+            Some(t!("console-app-check", "invited"))
+        }
+        verdict => Some(describe_verdict(verdict, None).text),
+    };
+    let href = person_url(&answer.id);
+    let action = view! { <ButtonLink label=t!("console-app-check", "profile") href kind=Kind::Quiet /> }.into_any();
+    view! { <Banner tone action><strong>{title}</strong>" "{reason}</Banner> }.into_any()
+}
+
+/// The names of claims are not translated, and their values are JSON.
+fn claims_panel(claims: Claims) -> AnyView {
+    let fact = |(name, value): (String, serde_json::Value)| {
+        let value = value.to_string();
+        view! { <Fact name><code dir="ltr">{value}</code></Fact> }
+    };
+    let facts: Vec<_> = claims.into_iter().map(fact).collect();
+    view! {
+        <Panel title=t!("console-app-claims") is_padded=true>
+            <p class="hint">{t!("console-app-claims", "hint")}</p>
+            <Facts>{facts}</Facts>
+        </Panel>
+    }
+    .into_any()
+}

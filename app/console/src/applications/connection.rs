@@ -1,0 +1,223 @@
+//! What to enter in an application or in its reverse proxy.
+
+use std::time::Duration;
+
+use postern_admin::{
+    ApplicationProfile, ApplicationView, ConnectionKind, ConnectionSettings, PortalAddress, RefusalView,
+};
+use postern_core::model::Timestamp;
+use postern_identity::applications::{RemoteUser, Scope, Warning};
+use postern_sso::oidc::path;
+use postern_web::ui::prelude::*;
+
+use super::page::{Tab, can_change, warnings};
+use super::proxies::{Proxy, ProxyFile};
+use super::radius;
+use crate::components::{Banner, Bullets, Chips, Columns, CopyValue, Filters, NavLink, Panel, Section, url};
+use crate::{Frame, paths};
+
+/// For how long after its last request an application counts as connected.
+const CONNECTED_FOR: Duration = Duration::from_hours(7 * 24);
+
+/// Returns the most important values, for the side column of the overview.
+pub fn connection_panel(frame: &Frame, profile: &ApplicationProfile, settings: &ConnectionSettings) -> AnyView {
+    let application = &profile.application;
+    let content = match application.connection {
+        ConnectionKind::OpenId => {
+            (client_values(&settings.issuer, &application.id), secret(frame, application)).into_any()
+        }
+        ConnectionKind::ReverseProxy => (proxy_values(settings), proxy_links(&application.id)).into_any(),
+        ConnectionKind::Radius => radius_values(frame, application, settings),
+    };
+    let actions = status(profile, frame.now);
+    view! { <Panel title=t!("console-app-connection") actions is_padded=true>{content}</Panel> }.into_any()
+}
+
+pub fn connection_tab(
+    frame: &Frame,
+    profile: &ApplicationProfile,
+    settings: &ConnectionSettings,
+    proxy: Proxy,
+) -> AnyView {
+    let application = &profile.application;
+    let content = match application.connection {
+        ConnectionKind::OpenId => openid_tab(frame, profile, settings),
+        ConnectionKind::ReverseProxy => {
+            let hosts = application.settings.hosts.as_deref().unwrap_or_default();
+            proxy_tab(frame, profile, settings, proxy, proxy.files(&settings.address, hosts))
+        }
+        ConnectionKind::Radius => radius_tab(frame, profile, settings),
+    };
+    (warnings(frame, application), content).into_any()
+}
+
+fn status(profile: &ApplicationProfile, now: Timestamp) -> AnyView {
+    let parse = |at: &String| at.parse::<Timestamp>().ok();
+    let last_fault = profile.refusals.iter().find(|refusal| is_fault(refusal)).and_then(|it| parse(&it.at));
+    let is_radius = profile.application.connection == ConnectionKind::Radius;
+    let (tone, text) = match profile.application.last_request_at.as_ref().and_then(parse) {
+        Some(at) if last_fault.is_some_and(|fault| fault >= at) => (Tone::Warning, t!("console-app-request-refused")),
+        Some(at) if now < at + CONNECTED_FOR => (Tone::Positive, t!("console-app-connected")),
+        Some(_) => (Tone::Neutral, t!("console-app-no-recent-request")),
+        // A packet that is discarded does not count as a request.
+        None if is_radius && last_fault.is_some() => (Tone::Warning, t!("console-app-request-refused")),
+        None => (Tone::Neutral, t!("console-app-no-request")),
+    };
+    view! { <Badge tone text /> }.into_any()
+}
+
+/// Returns whether a refusal is due to the connection. Refusing a person, known or not, shows that it works.
+fn is_fault(refusal: &RefusalView) -> bool {
+    refusal.account.is_none() && !matches!(refusal.error.as_str(), "unknown_user" | "invalid_state")
+}
+
+pub fn copy(id: impl Into<String>, label: impl Into<String>, value: impl Into<String>) -> AnyView {
+    view! { <CopyValue id=id.into() label=label.into() value=value.into() /> }.into_any()
+}
+
+/// Returns the values that every OpenID Connect client needs.
+pub fn client_values(issuer: &str, client_id: &str) -> AnyView {
+    let values = [
+        copy("issuer", t!("console-app-issuer"), issuer),
+        copy("discovery", t!("console-app-discovery"), format!("{issuer}{}", path::DISCOVERY)),
+        copy("client-id", t!("console-app-client-id"), client_id),
+    ];
+    Vec::from(values).into_any()
+}
+
+/// Returns the scopes that a client can request.
+pub fn scopes() -> AnyView {
+    copy("scopes", t!("console-app-scopes"), Scope::ALL.map(Scope::name).join(" "))
+}
+
+fn secret(frame: &Frame, application: &ApplicationView) -> AnyView {
+    let is_public = application.settings.public == Some(true);
+    let text = if is_public { t!("console-app-secret", "none") } else { t!("console-app-secret", "hidden") };
+    let can_replace =
+        !is_public && can_change(frame, application) && !application.warnings.contains(&Warning::PreviousSecret);
+    let replace = can_replace.then(|| {
+        let href = url(paths::REPLACE_SECRET, &[("id", application.id.as_str())]);
+        view! { <ButtonLink label=t!("console-app-replace-secret") href kind=Kind::Quiet /> }
+    });
+    let is_shared = application.connection == ConnectionKind::Radius;
+    let label = if is_shared { t!("console-radius-secret") } else { t!("console-app-secret") };
+    view! { <div><p class="hint">{label}</p><p class="inline-links">{text}{replace}</p></div> }.into_any()
+}
+
+fn openid_tab(frame: &Frame, profile: &ApplicationProfile, settings: &ConnectionSettings) -> AnyView {
+    let application = &profile.application;
+    let endpoints = [
+        ("authorization_endpoint", path::AUTHORIZE),
+        ("token_endpoint", path::TOKEN),
+        ("userinfo_endpoint", path::USERINFO),
+        ("jwks_uri", path::JWKS),
+        ("end_session_endpoint", path::LOGOUT),
+    ];
+    let endpoints = Vec::from(endpoints.map(|(name, path)| copy(name, name, format!("{}{path}", settings.issuer))));
+    let side = view! {
+        <Panel title=t!("console-app-endpoints") is_padded=true>
+            <p class="hint">{t!("console-app-endpoints", "hint")}</p>
+            {endpoints}
+        </Panel>
+    }
+    .into_any();
+    let values = (client_values(&settings.issuer, &application.id), scopes(), secret(frame, application)).into_any();
+    let actions = status(profile, frame.now);
+    view! { <Columns side><Panel title=t!("console-app-values") actions is_padded=true>{values}</Panel></Columns> }
+        .into_any()
+}
+
+fn radius_values(frame: &Frame, application: &ApplicationView, settings: &ConnectionSettings) -> AnyView {
+    vec![radius::server_values(&settings.radius), secret(frame, application), radius::source_addresses(application)]
+        .into_any()
+}
+
+fn radius_tab(frame: &Frame, profile: &ApplicationProfile, settings: &ConnectionSettings) -> AnyView {
+    let side = radius::checklist();
+    let values = radius_values(frame, &profile.application, settings);
+    let actions = status(profile, frame.now);
+    view! { <Columns side><Panel title=t!("console-app-values") actions is_padded=true>{values}</Panel></Columns> }
+        .into_any()
+}
+
+fn proxy_values(settings: &ConnectionSettings) -> AnyView {
+    let header = match settings.remote_user {
+        RemoteUser::Id => t!("console-app-header", "id"),
+        RemoteUser::Email => t!("console-app-header", "email"),
+    };
+    let values = [
+        copy("address", t!("console-app-portal-address"), settings.address.to_string()),
+        copy("header", header, "Remote-User"),
+    ];
+    Vec::from(values).into_any()
+}
+
+fn proxy_url(id: &str, proxy: Proxy) -> String {
+    Tab::Connection.url_with(id, &[("proxy", &proxy.name().to_lowercase())])
+}
+
+fn proxy_links(id: &str) -> AnyView {
+    let link = |proxy: Proxy| view! { <ButtonLink label=proxy.name() href=proxy_url(id, proxy) kind=Kind::Quiet /> };
+    let links = Proxy::ALL.into_iter().map(link).collect_view();
+    view! { <div><p class="hint">{t!("console-app-configuration")}</p><p class="inline-links">{links}</p></div> }
+        .into_any()
+}
+
+/// Renders the tab for the `chosen` proxy, whose configuration is `files`.
+pub fn proxy_tab(
+    frame: &Frame,
+    profile: &ApplicationProfile,
+    settings: &ConnectionSettings,
+    chosen: Proxy,
+    files: Vec<ProxyFile>,
+) -> AnyView {
+    let id = &profile.application.id;
+    let choice = |proxy: Proxy| NavLink::new(proxy.name(), proxy_url(id, proxy)).current(proxy == chosen);
+    let choices: Vec<NavLink> = Proxy::ALL.map(choice).into();
+    let actions = status(profile, frame.now);
+    let values = proxy_values(settings);
+    let side = view! { <Panel title=t!("console-app-connection") actions is_padded=true>{values}</Panel> }.into_any();
+    let side = (side, checklist(&settings.address)).into_any();
+    let content = configuration(chosen, profile.application.settings.hosts.as_deref().unwrap_or_default(), files);
+    let untrusted = (!settings.has_trusted_proxies)
+        .then(|| view! { <Banner tone=Tone::Warning>{t!("console-app-no-trusted-proxies")}</Banner> });
+    view! {
+        {untrusted}
+        <Columns side>
+            <Section title=t!("console-app-configuration")><Filters><Chips choices /></Filters>{content}</Section>
+        </Columns>
+    }
+    .into_any()
+}
+
+/// Returns the files of a proxy, with what is left to do by hand.
+fn configuration(proxy: Proxy, hosts: &[String], files: Vec<ProxyFile>) -> AnyView {
+    let warning = |text: String| view! { <Banner tone=Tone::Warning>{text}</Banner> }.into_any();
+    if files.is_empty() {
+        return warning(t!("console-app-needs-plain-http", proxy = proxy.name()));
+    }
+    let hint = match proxy {
+        Proxy::Nginx => t!("console-app-configuration", "nginx"),
+        Proxy::Caddy => t!("console-app-configuration", "caddy"),
+        Proxy::Traefik | Proxy::Haproxy => t!("console-app-configuration", "files"),
+    };
+    let omitted = proxy.omitted_hosts(hosts);
+    let omitted = (!omitted.is_empty()).then(|| warning(t!("console-app-omitted-hosts", hosts = omitted.join(", "))));
+    let show = |(index, file): (usize, ProxyFile)| copy(format!("proxy-file-{index}"), file.name, file.text);
+    let files: Vec<AnyView> = files.into_iter().enumerate().map(show).collect();
+    view! { <div class="proxy-files"><p>{hint}</p>{omitted}{files}</div> }.into_any()
+}
+
+fn checklist(portal: &PortalAddress) -> AnyView {
+    let address = match portal {
+        PortalAddress::Http(_) => t!("console-app-proxy-checks", "http"),
+        PortalAddress::Https { .. } => t!("console-app-proxy-checks", "https"),
+    };
+    let items = vec![
+        t!("console-app-proxy-checks", "trusted"),
+        address,
+        t!("console-app-proxy-checks", "direct"),
+        t!("console-app-proxy-checks", "hosts"),
+    ];
+    view! { <Panel title=t!("console-app-proxy-checks") is_padded=true><Bullets items /></Panel> }.into_any()
+}

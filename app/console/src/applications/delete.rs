@@ -1,0 +1,78 @@
+//! `/admin/applications/delete`: says whom deleting an application affects, and deletes it.
+
+use postern_admin::{Administration, AdmittedPeople, ApplicationView, ConnectionKind, Result};
+use postern_core::model::Permission::ManageAccounts;
+use postern_identity::applications::Source;
+use postern_web::ui::prelude::*;
+
+use super::page::{Tab, parents, summarize};
+use crate::components::{Bullets, Confirmation, ConsolePage, SCRIPTS, Section, Tags, application_url};
+use crate::{Frame, authorize, done, load, paths, requested_id};
+
+const PAGE: Page = paths::DELETE_APPLICATION;
+
+/// How many people the page names.
+const MAX_NAMED: usize = 20;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(PAGE, || load(PAGE, load_page))
+        .form::<Remove>(paths::APPLICATION, &[field!(Remove.id)])
+        .with_summary(async |form: Remove| Ok(summarize(t!("console-app-delete"), &form.id).await?.destructive()))
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    let application = admin.applications().get(&requested_id()).await?.application;
+    if application.source != Source::Store {
+        return Ok(Reply::redirect_to(&Tab::Settings.url(&application.id)));
+    }
+    let people = admin.applications().admitted_people(&application.id, None, None).await?;
+    Ok(Reply::page(t!("console-app-delete"), SCRIPTS, view(frame, &application, people)))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/applications/remove", protocol = HtmlForm)]
+async fn remove(id: Input) -> UiResult {
+    let admin = authorize().await?;
+    let name = admin.applications().get(id.text()).await?.application.name;
+    admin.applications().remove(id.text()).await?;
+    Ok(done(paths::APPLICATIONS, t!("console-app-deleted", name = name)))
+}
+
+pub fn view(frame: Frame, application: &ApplicationView, people: AdmittedPeople) -> AnyView {
+    let title = t!("console-app-delete-question", name = application.name.as_str());
+    let parents = parents(application);
+    let hidden = vec![(field!(Remove.id), application.id.clone())];
+    let cancel = application_url(&application.id);
+    let consequence = match &application.settings.hosts {
+        Some(hosts) => t!("console-app-delete-hosts", hosts = hosts.join(", ")),
+        None if application.connection == ConnectionKind::Radius => t!("console-radius-delete"),
+        None => t!("console-app-delete", "tokens"),
+    };
+    let mut items = vec![consequence];
+    if application.settings.hosts.is_some() {
+        items.push(t!("console-app-delete-app-passwords"));
+    }
+    items.push(t!("console-app-delete", "final"));
+    let affected = affected(&application.id, people);
+    view! {
+        <ConsolePage frame title parents>
+            <Confirmation action=Remove::PATH hidden label=t!("console-app-delete") cancel>
+                {affected}
+                <Bullets items />
+            </Confirmation>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+fn affected(id: &str, AdmittedPeople { items, total, .. }: AdmittedPeople) -> Option<AnyView> {
+    let names: Vec<_> = items.into_iter().take(MAX_NAMED).map(|admitted| admitted.person.name().to_owned()).collect();
+    let all = (total > names.len())
+        .then(|| view! { <ButtonLink label=t!("console-show-all") href=Tab::People.url(id) kind=Kind::Quiet /> });
+    let title = t_count!("console-app-delete-people", count = total);
+    (total > 0).then(|| {
+        let actions = all.into_any();
+        view! { <Section title actions><Tags names /></Section> }.into_any()
+    })
+}

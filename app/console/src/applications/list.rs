@@ -1,0 +1,162 @@
+//! `/admin/applications`: the list.
+
+use postern_admin::{Administration, ApplicationView, ConnectionKind, Result};
+use postern_core::model::Permission::ManageAccounts;
+use postern_web::ui::prelude::*;
+
+use super::access::who_tags;
+use super::page::{address, kind_name, source_name};
+use crate::components::{
+    ApplicationLink, Chips, Column, ConsolePage, EmptyState, Filters, NavLink, Place, SCRIPTS, Search, TimeOrNever,
+    paged_table, requested_offset, url,
+};
+use crate::{Frame, load, paths};
+
+const PAGE: Page = paths::APPLICATIONS;
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, load_page))
+}
+
+/// A filter chip.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum ListFilter {
+    #[default]
+    All,
+    Kind(ConnectionKind),
+    Warnings,
+}
+
+impl ListFilter {
+    const ALL: [Self; 5] = [
+        Self::All,
+        Self::Kind(ConnectionKind::OpenId),
+        Self::Kind(ConnectionKind::ReverseProxy),
+        Self::Kind(ConnectionKind::Radius),
+        Self::Warnings,
+    ];
+
+    const fn name(self) -> &'static str {
+        match self {
+            Self::All => "",
+            Self::Kind(ConnectionKind::OpenId) => "openid-connect",
+            Self::Kind(ConnectionKind::ReverseProxy) => "reverse-proxy",
+            Self::Kind(ConnectionKind::Radius) => "radius",
+            Self::Warnings => "warnings",
+        }
+    }
+
+    fn label(self) -> String {
+        match self {
+            Self::All => t!("console-all"),
+            Self::Kind(kind) => kind_name(kind),
+            Self::Warnings => t!("console-app-filter", "warnings"),
+        }
+    }
+
+    fn includes(self, application: &ApplicationView) -> bool {
+        match self {
+            Self::All => true,
+            Self::Kind(kind) => application.connection == kind,
+            Self::Warnings => !application.warnings.is_empty(),
+        }
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct ListQuery {
+    /// A part of a name, a description, a host, a redirect URI or a source address, or an id.
+    search: String,
+    show: ListFilter,
+    /// How many rows are on earlier pages.
+    offset: usize,
+}
+
+impl ListQuery {
+    fn finds(&self, application: &ApplicationView) -> bool {
+        let search = self.search.trim().to_lowercase();
+        let settings = &application.settings;
+        let addresses = settings.hosts.iter().chain(&settings.redirect_uris).chain(&settings.radius_clients).flatten();
+        let mut texts = [&application.name].into_iter().chain(&settings.description).chain(addresses);
+        application.id == self.search.trim() || texts.any(|text| text.to_lowercase().contains(&search))
+    }
+
+    fn url(&self, show: ListFilter, offset: &str) -> String {
+        url(PAGE, &[("search", &self.search), ("show", show.name()), ("offset", offset)])
+    }
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    let show = query("show").unwrap_or_default();
+    let list_query = ListQuery {
+        search: query("search").unwrap_or_default(),
+        show: ListFilter::ALL.into_iter().find(|it| it.name() == show).unwrap_or_default(),
+        offset: requested_offset(),
+    };
+    Ok(Reply::page(t!("console-applications"), SCRIPTS, view(frame, &list_query, admin.applications().list().await?)))
+}
+
+pub fn view(frame: Frame, query: &ListQuery, mut applications: Vec<ApplicationView>) -> AnyView {
+    let title = t!("console-applications");
+    let add = frame.has(ManageAccounts).then(|| {
+        view! { <ButtonLink label=t!("console-app-add") href=paths::NEW_APPLICATION.path() icon=IconName::Plus /> }
+    });
+    let add = add.into_any();
+    if applications.is_empty() {
+        let text = t!("console-app-none", "text");
+        let empty =
+            view! { <EmptyState icon=IconName::Grid title=t!("console-app-none") text>{add}</EmptyState> }.into_any();
+        return view! { <ConsolePage frame title>{empty}</ConsolePage> }.into_any();
+    }
+    applications.retain(|application| query.finds(application));
+    let filters = filters(query, &applications);
+    applications.retain(|application| query.show.includes(application));
+    let table = table(&frame, query, applications);
+    view! { <ConsolePage frame title actions=add>{filters}{table}</ConsolePage> }.into_any()
+}
+
+fn filters(query: &ListQuery, found: &[ApplicationView]) -> AnyView {
+    let chip = |show: ListFilter| {
+        let count = found.iter().filter(|application| show.includes(application)).count();
+        let is_current = show == query.show;
+        (count > 0 || is_current)
+            .then(|| NavLink::new(show.label(), query.url(show, "")).count(count).current(is_current))
+    };
+    let choices: Vec<_> = ListFilter::ALL.into_iter().filter_map(chip).collect();
+    let hidden = vec![("show", query.show.name().to_owned())];
+    let value = query.search.clone();
+    view! { <Filters><Search page=PAGE label=t!("console-app-search") value hidden /><Chips choices /></Filters> }
+        .into_any()
+}
+
+fn table(frame: &Frame, query: &ListQuery, applications: Vec<ApplicationView>) -> AnyView {
+    if applications.is_empty() {
+        return view! { <EmptyState icon=IconName::Search title=t!("console-app-no-match") /> }.into_any();
+    }
+    let columns = vec![
+        Column::new(t!("console-name"), Place::FirstLine),
+        Column::new(t!("console-app-column", "address"), Place::SecondLine),
+        Column::new(t!("console-app-connection"), Place::WideOnly),
+        Column::new(t!("console-who"), Place::WideOnly),
+        Column::new(t!("console-level"), Place::End),
+        Column::new(t!("console-app-last-request"), Place::WideOnly),
+    ];
+    paged_table(columns, applications, query.offset, |it| row(frame, &it), |offset| query.url(query.show, offset))
+}
+
+fn row(frame: &Frame, application: &ApplicationView) -> Vec<AnyView> {
+    let link = view! { <ApplicationLink id=application.id.clone() name=application.name.clone() /> };
+    let source = source_name(application.source).map(|text| view! { <Badge text /> });
+    let warning = (!application.warnings.is_empty()).then(|| {
+        let text = t!("console-app-warnings", count = application.warnings.len());
+        view! { <Badge tone=Tone::Warning text /> }
+    });
+    vec![
+        view! { <span class="with-badges">{link}{source}{warning}</span> }.into_any(),
+        view! { <bdi>{address(application)}</bdi> }.into_any(),
+        kind_name(application.connection).into_any(),
+        who_tags(application.settings.who.as_deref().unwrap_or_default()),
+        view! { <Level level=application.level /> }.into_any(),
+        view! { <TimeOrNever at=application.last_request_at.clone() now=frame.now /> }.into_any(),
+    ]
+}

@@ -1,0 +1,46 @@
+//! `/admin/applications`: the applications of the store and of the configuration files.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `list`, `new` | all applications, and adding one |
+//! | `page`, `tabs` | the header of an application's page, and loading its tabs |
+//! | `access` | who may open it, and whom a change affects |
+//! | `people`, `check`, `refusals` | whom it admits, and why somebody is refused |
+//! | `connection`, `proxies`, `radius`, `secrets` | what to enter in the application or its proxy |
+//! | `settings`, `fields`, `delete` | its name and addresses, and deleting it |
+
+mod access;
+mod check;
+mod connection;
+mod delete;
+mod fields;
+mod list;
+mod new;
+mod page;
+mod people;
+mod proxies;
+mod radius;
+mod refusals;
+#[cfg(debug_assertions)]
+mod samples;
+mod secrets;
+mod settings;
+mod tabs;
+
+#[cfg(debug_assertions)]
+pub(super) use samples::samples;
+
+use postern_web::ui::Routes;
+
+pub fn routes() -> Routes {
+    Routes::from_iter([
+        list::routes(),
+        new::routes(),
+        tabs::routes(),
+        access::routes(),
+        check::routes(),
+        settings::routes(),
+        secrets::routes(),
+        delete::routes(),
+    ])
+}

@@ -1,0 +1,259 @@
+//! `/admin/applications/new`: chooses how an application connects, and adds it.
+
+use postern_admin::{Administration, ConnectionSettings, GroupView, Result, parse};
+use postern_core::model::Permission::ManageAccounts;
+use postern_identity::applications::ApplicationFields;
+use postern_web::ui::prelude::*;
+
+use super::access::{initial_fields, initial_radius_fields, parse_initial_fields};
+use super::fields::{Fields, entries, host_entries, yes_if_checked};
+use super::page::Tab;
+use super::secrets::show_credentials;
+use crate::components::{Banner, ConsolePage, Fieldset, FormPanel, Item, Items, NavLink, Panel, RadioCard, SCRIPTS};
+use crate::{Frame, action_summary, authorize, done, load, paths};
+
+const CHOICE: Page = paths::NEW_APPLICATION;
+const PROXY: Page = paths::NEW_PROXY_APPLICATION;
+const OPENID: Page = paths::NEW_OPENID_APPLICATION;
+const RADIUS: Page = paths::NEW_RADIUS_APPLICATION;
+
+const PUBLIC: &str = "public";
+
+/// The groups come last, because only the first values of a refused form are kept.
+const PROXY_FIELDS: [&str; 5] = [
+    field!(AddProxy.name),
+    field!(AddProxy.hosts),
+    field!(AddProxy.level),
+    field!(AddProxy.everyone),
+    field!(AddProxy.group),
+];
+const OPENID_FIELDS: [&str; 7] = [
+    field!(AddOpenid.name),
+    field!(AddOpenid.redirect_uris),
+    field!(AddOpenid.allow_http),
+    field!(AddOpenid.kind),
+    field!(AddOpenid.level),
+    field!(AddOpenid.everyone),
+    field!(AddOpenid.group),
+];
+const RADIUS_FIELDS: [&str; 5] = [
+    field!(AddRadius.name),
+    field!(AddRadius.radius_clients),
+    field!(AddRadius.allow_missing_message_authenticator),
+    field!(AddRadius.everyone),
+    field!(AddRadius.group),
+];
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(CHOICE, || load(CHOICE, load_choice))
+        .page(PROXY, || load(PROXY, load_proxy_form))
+        .page(OPENID, || load(OPENID, load_openid_form))
+        .page(RADIUS, || load(RADIUS, load_radius_form))
+        .form::<AddProxy>(PROXY, &PROXY_FIELDS)
+        .with_summary(async |form: AddProxy| {
+            let summary = summarize(&form.name, &form.everyone, &form.group, &form.level)?;
+            Ok(summary.detail(t!("console-app-hosts"), form.hosts.text()))
+        })
+        .form::<AddOpenid>(OPENID, &OPENID_FIELDS)
+        .with_summary(async |form: AddOpenid| {
+            Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)?
+                .detail(t!("console-app-redirect-uris"), form.redirect_uris.text())
+                .detail(t!("console-type"), client_type(form.kind.text() == PUBLIC))
+                .detail(t!("console-app-allow-http"), yes_if_checked(&form.allow_http)))
+        })
+        .form::<AddRadius>(RADIUS, &RADIUS_FIELDS)
+        .with_summary(async |form: AddRadius| {
+            Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)?
+                .detail(t!("console-radius-clients"), form.radius_clients.text())
+                .detail(t!("console-radius-exception"), yes_if_checked(&form.allow_missing_message_authenticator)))
+        })
+}
+
+fn summarize(name: &Input, everyone: &Input, groups: &[String], level: &Input) -> UiResult<ActionSummary> {
+    let who = match groups {
+        _ if everyone.is_checked() => t!("console-access-everyone"),
+        [] => t!("console-access-nobody"),
+        groups => groups.join(", "),
+    };
+    Ok(action_summary(t!("console-app-add"))
+        .detail(t!("console-name"), name.text())
+        .detail(t!("console-who"), who)
+        .detail(t!("console-level"), level_name(parse(level.text(), "level")?)))
+}
+
+pub fn client_type(is_public: bool) -> String {
+    if is_public { t!("console-app-client-type", "public") } else { t!("console-app-client-type", "confidential") }
+}
+
+async fn load_choice(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    Ok(Reply::page(t!("console-app-add"), SCRIPTS, choice_view(frame)))
+}
+
+async fn load_proxy_form(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    let page = proxy_view(frame, admin.groups().list().await?, &admin.applications().connection_settings().await?);
+    Ok(Reply::page(t!("console-app-add"), SCRIPTS, page))
+}
+
+async fn load_openid_form(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    Ok(Reply::page(t!("console-app-add"), SCRIPTS, openid_view(frame, admin.groups().list().await?)))
+}
+
+async fn load_radius_form(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    Ok(Reply::page(t!("console-app-add"), SCRIPTS, radius_view(frame, admin.groups().list().await?)))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/applications/add-proxy", protocol = HtmlForm)]
+async fn add_proxy(
+    name: Input,
+    hosts: Input,
+    level: Input,
+    everyone: Input,
+    #[server(default)] group: Vec<String>,
+) -> UiResult {
+    let admin = authorize().await?;
+    let fields = ApplicationFields {
+        name: Some(name.text().to_owned()),
+        hosts: Some(host_entries(&hosts)),
+        ..parse_initial_fields(&everyone, &group, &level)?
+    };
+    let id = admin.applications().register(&fields).await?.id;
+    Ok(show_connection(&id, t!("console-app-added-proxy", name = name.text().trim())))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/applications/add-openid", protocol = HtmlForm)]
+async fn add_openid(
+    name: Input,
+    redirect_uris: Input,
+    allow_http: Input,
+    kind: Input,
+    level: Input,
+    everyone: Input,
+    #[server(default)] group: Vec<String>,
+) -> UiResult {
+    let admin = authorize().await?;
+    let name = name.text().trim().to_owned();
+    let fields = ApplicationFields {
+        name: Some(name.clone()),
+        redirect_uris: Some(entries(&redirect_uris)),
+        allow_http: Some(allow_http.is_checked()),
+        public: Some(kind.text() == PUBLIC),
+        ..parse_initial_fields(&everyone, &group, &level)?
+    };
+    register_and_show_secret(&admin, OPENID, name, &fields).await
+}
+
+#[server(prefix = "/forms", endpoint = "admin/applications/add-radius", protocol = HtmlForm)]
+async fn add_radius(
+    name: Input,
+    radius_clients: Input,
+    allow_missing_message_authenticator: Input,
+    level: Input,
+    everyone: Input,
+    #[server(default)] group: Vec<String>,
+) -> UiResult {
+    let admin = authorize().await?;
+    let name = name.text().trim().to_owned();
+    let fields = ApplicationFields {
+        name: Some(name.clone()),
+        radius_clients: Some(entries(&radius_clients)),
+        require_message_authenticator: Some(!allow_missing_message_authenticator.is_checked()),
+        ..parse_initial_fields(&everyone, &group, &level)?
+    };
+    register_and_show_secret(&admin, RADIUS, name, &fields).await
+}
+
+/// Registers the application from the form on `page`. A public client has no secret, and gets its connection tab.
+async fn register_and_show_secret(
+    admin: &Administration,
+    page: Page,
+    name: String,
+    fields: &ApplicationFields,
+) -> UiResult {
+    // Nothing may fail after the change, because the secret cannot be shown later.
+    let mut frame = Frame::load(admin, page).await?;
+    let settings = admin.applications().connection_settings().await?;
+    let credentials = admin.applications().register(fields).await?;
+    if fields.public == Some(true) {
+        return Ok(show_connection(&credentials.id, t!("console-app-added-openid", name = name)));
+    }
+    frame.totals.applications += 1;
+    Ok(show_credentials(frame, name, credentials, &settings))
+}
+
+fn show_connection(id: &str, text: String) -> Reply {
+    done(paths::APPLICATION, text).with_query(&format!("id={id}&tab={}", Tab::Connection.name()))
+}
+
+pub fn choice_view(frame: Frame) -> AnyView {
+    let item = |page: Page, icon: IconName, name: String, text: String| {
+        let title = view! { <a href=page.path()>{name}</a> }.into_any();
+        view! { <Item icon title facts=text.into_any()><Icon name=IconName::ChevronRight /></Item> }.into_any()
+    };
+    let items = vec![
+        item(OPENID, IconName::LogIn, t!("console-app-openid"), t!("console-app-openid", "hint")),
+        item(PROXY, IconName::ShieldCheck, t!("console-app-proxy"), t!("console-app-proxy", "hint")),
+        item(RADIUS, IconName::Terminal, t!("console-radius"), t!("console-radius", "hint")),
+    ];
+    let lede = t!("console-app-add", "lede").into_any();
+    view! {
+        <ConsolePage frame title=t!("console-app-add") lede>
+            <div class="connection-kinds"><Panel is_narrow=true><Items>{items}</Items></Panel></div>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+pub fn proxy_view(frame: Frame, groups: Vec<GroupView>, settings: &ConnectionSettings) -> AnyView {
+    let content = if settings.issuer.starts_with("https:") && !settings.cookie_domains.is_empty() {
+        let empty = ApplicationFields::default();
+        let fields = Fields::new(&empty, &frame.flash);
+        let hosts = fields.hosts(t!("console-app-hosts-within", domains = settings.cookie_domains.join(", ")));
+        form(AddProxy::PATH, (fields.name(), hosts, initial_fields(groups, &frame.flash)).into_any())
+    } else {
+        view! { <Banner tone=Tone::Warning>{t!("console-app-proxy", "not-ready")}</Banner> }.into_any()
+    };
+    form_view(frame, t!("console-app-proxy"), content)
+}
+
+pub fn openid_view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
+    let empty = ApplicationFields::default();
+    let fields = Fields::new(&empty, &frame.flash);
+    let name = field!(AddOpenid.kind);
+    let is_public = fields.value(name, None) == PUBLIC;
+    let card = |value: &str, hint: String| {
+        let label = client_type(value == PUBLIC);
+        let checked = is_public == (value == PUBLIC);
+        view! { <RadioCard name value=value.to_owned() label hints=vec![hint] checked /> }.into_any()
+    };
+    let cards = vec![
+        card("confidential", t!("console-app-client-type", "confidential-hint")),
+        card(PUBLIC, t!("console-app-client-type", "public-hint")),
+    ];
+    let kind = view! { <Fieldset legend=t!("console-type")>{cards}</Fieldset> };
+    let fields = (fields.name(), fields.redirect_uris(), kind, initial_fields(groups, &frame.flash)).into_any();
+    form_view(frame, t!("console-app-openid"), form(AddOpenid::PATH, fields))
+}
+
+pub fn radius_view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
+    let empty = ApplicationFields::default();
+    let fields = Fields::new(&empty, &frame.flash);
+    let fields = vec![fields.name(), fields.radius_clients(), initial_radius_fields(groups, &frame.flash)];
+    form_view(frame, t!("console-radius"), form(AddRadius::PATH, fields.into_any()))
+}
+
+fn form(action: &'static str, fields: AnyView) -> AnyView {
+    view! {
+        <FormPanel action label=t!("console-app-add") cancel=paths::APPLICATIONS.path()>{fields}</FormPanel>
+    }
+    .into_any()
+}
+
+fn form_view(frame: Frame, title: String, content: AnyView) -> AnyView {
+    let parents = vec![NavLink::new(t!("console-app-add"), CHOICE.path())];
+    view! { <ConsolePage frame title parents>{content}</ConsolePage> }.into_any()
+}

@@ -1,0 +1,163 @@
+//! The header and the tabs of an application's page.
+
+use postern_admin::{ApplicationProfile, ApplicationView, ConnectionKind};
+use postern_core::model::Permission::ManageAccounts;
+use postern_identity::applications::{Source, Warning};
+use postern_identity::i18n::SLOT;
+use postern_web::ui::prelude::*;
+
+use crate::components::{Banner, ConsolePage, Menu, NavLink, TimeOrNever, application_url, url};
+use crate::{Frame, action_summary, authorize, paths};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tab {
+    Overview,
+    People,
+    Connection,
+    Activity,
+    /// A page of its own, because it can need a step-up.
+    Settings,
+}
+
+impl Tab {
+    const ALL: [Self; 5] = [Self::Overview, Self::People, Self::Connection, Self::Activity, Self::Settings];
+
+    /// Returns the value of the parameter `tab`.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Overview => "",
+            Self::People => "people",
+            Self::Connection => "connection",
+            Self::Activity => "activity",
+            Self::Settings => "settings",
+        }
+    }
+
+    pub fn from_name(name: &str) -> Self {
+        Self::ALL.into_iter().find(|tab| tab.name() == name).unwrap_or(Self::Overview)
+    }
+
+    pub fn url(self, id: &str) -> String {
+        self.url_with(id, &[])
+    }
+
+    pub fn url_with(self, id: &str, parameters: &[(&str, &str)]) -> String {
+        match self {
+            Self::Settings => url(paths::APPLICATION_SETTINGS, &[&[("id", id)], parameters].concat()),
+            _ => url(paths::APPLICATION, &[&[("id", id), ("tab", self.name())], parameters].concat()),
+        }
+    }
+
+    fn label(self) -> String {
+        match self {
+            Self::Overview => t!("console-overview"),
+            Self::People => t!("console-people"),
+            Self::Connection => t!("console-app-connection"),
+            Self::Activity => t!("console-activity"),
+            Self::Settings => t!("console-settings"),
+        }
+    }
+}
+
+pub fn can_change(frame: &Frame, application: &ApplicationView) -> bool {
+    frame.has(ManageAccounts) && application.source == Source::Store
+}
+
+/// Returns the breadcrumb of a page below that of an application.
+pub fn parents(application: &ApplicationView) -> Vec<NavLink> {
+    vec![NavLink::new(&application.name, application_url(&application.id))]
+}
+
+/// Describes an action on the application with this id for a step-up.
+pub async fn summarize(action: String, id: &Input) -> UiResult<ActionSummary> {
+    let application = authorize().await?.applications().get(id.text()).await?.application;
+    Ok(action_summary(action).detail(t!("console-app"), application.name))
+}
+
+pub fn kind_name(kind: ConnectionKind) -> String {
+    match kind {
+        ConnectionKind::OpenId => t!("console-app-openid"),
+        ConnectionKind::ReverseProxy => t!("console-app-proxy"),
+        ConnectionKind::Radius => t!("console-radius"),
+    }
+}
+
+/// Says where an application is defined, unless that is the store.
+pub fn source_name(source: Source) -> Option<String> {
+    match source {
+        Source::Store => None,
+        Source::ConfigFile => Some(t!("console-app-source", "config-file")),
+        Source::RulesFile => Some(t!("console-app-source", "rules-file")),
+    }
+}
+
+/// Returns the first host or source address of an application, or the host of its first redirect URI, or else that URI.
+pub fn address(application: &ApplicationView) -> String {
+    let settings = &application.settings;
+    if let Some(client) = settings.radius_clients.iter().flatten().next() {
+        return client.clone();
+    }
+    let first = settings.hosts.iter().chain(&settings.redirect_uris).flatten().next().cloned().unwrap_or_default();
+    ::url::Url::parse(&first).ok().and_then(|uri| uri.host_str().map(str::to_owned)).unwrap_or(first)
+}
+
+/// Renders the header and the tabs around the `content` of a tab.
+pub fn view(frame: &Frame, profile: &ApplicationProfile, current: Tab, content: AnyView) -> AnyView {
+    let application = &profile.application;
+    let tab = |tab: Tab| {
+        let choice = NavLink::new(tab.label(), tab.url(&application.id)).current(tab == current);
+        if tab == Tab::People { choice.count(profile.admitted) } else { choice }
+    };
+    let tabs: Vec<NavLink> = Tab::ALL.map(tab).into();
+    let title = application.name.clone();
+    let emblem = view! { <Monogram name=title.clone() /> }.into_any();
+    let badges = [kind_name(application.connection)].into_iter().chain(source_name(application.source));
+    let badge = badges.map(|text| view! { <Badge text /> }).collect_view().into_any();
+    let lede = lede(frame, application);
+    let actions = actions(frame, profile);
+    let frame = frame.clone();
+    view! { <ConsolePage frame title emblem badge lede actions tabs>{content}</ConsolePage> }.into_any()
+}
+
+fn lede(frame: &Frame, application: &ApplicationView) -> AnyView {
+    let now = frame.now;
+    let last_request = match application.last_request_at.clone() {
+        Some(at) => {
+            embed(&t!("console-app-last-request", "at", time = SLOT), view! { <TimeOrNever at=Some(at) now /> })
+        }
+        None => t!("console-app-no-request").into_any(),
+    };
+    view! { <bdi>{address(application)}</bdi>" · "{last_request} }.into_any()
+}
+
+fn actions(frame: &Frame, profile: &ApplicationProfile) -> AnyView {
+    let id = [("id", profile.application.id.as_str())];
+    let check = url(paths::CHECK_ACCESS, &id);
+    let open = profile.start_url.clone().map(|href| {
+        view! {
+            <a class=Kind::Outlined.class() href=href>{t!("console-app-open")}<Icon name=IconName::ArrowUpRight /></a>
+        }
+    });
+    let more = can_change(frame, &profile.application).then(|| {
+        let links = vec![
+            NavLink::new(t!("console-app-edit"), url(paths::APPLICATION_SETTINGS, &id)),
+            NavLink::new(t!("console-app-delete"), url(paths::DELETE_APPLICATION, &id)),
+        ];
+        view! { <Menu id="more" label=t!("console-more") links /> }
+    });
+    view! { <ButtonLink label=t!("console-app-check") href=check kind=Kind::Outlined />{open}{more} }.into_any()
+}
+
+/// Returns a banner for each warning. That about the previous secret leads to removing it.
+pub fn warnings(frame: &Frame, application: &ApplicationView) -> AnyView {
+    let banner = |warning: &Warning| {
+        let text = warning.describe();
+        let remove = (*warning == Warning::PreviousSecret && can_change(frame, application)).then(|| {
+            let href = url(paths::REMOVE_SECRET, &[("id", application.id.as_str())]);
+            view! { <ButtonLink label=t!("console-app-remove-secret") href kind=Kind::Quiet /> }
+        });
+        let action = remove.into_any();
+        view! { <Banner tone=Tone::Warning action>{text}</Banner> }
+    };
+    application.warnings.iter().map(banner).collect_view().into_any()
+}

@@ -1,0 +1,70 @@
+//! The tab with the people whom an application admits.
+
+use postern_admin::{AdmittedPeople, AdmittedPerson, ApplicationView};
+use postern_web::ui::prelude::*;
+
+use super::page::Tab;
+use crate::components::{
+    AccessStatus, Column, EmptyState, Filters, NavLink, Pager, PersonLink, Place, Search, Status, Table,
+    describe_verdict, range_summary, url,
+};
+use crate::paths;
+
+pub fn people_tab(application: &ApplicationView, search: &str, people: AdmittedPeople) -> AnyView {
+    let id = &application.id;
+    if people.total == 0 && search.is_empty() {
+        let text = path_rules_hint(application).unwrap_or_default();
+        return view! { <EmptyState icon=IconName::Users title=t!("console-app-nobody") text /> }.into_any();
+    }
+    let hidden = vec![("id", id.clone()), ("tab", Tab::People.name().to_owned())];
+    let value = search.to_owned();
+    let hint = path_rules_hint(application).map(|hint| view! { <p class="hint">{hint}</p> });
+    let filters = view! {
+        <Filters>
+            <Search page=paths::APPLICATION label=t!("console-search-people") value hidden />{hint}
+        </Filters>
+    };
+    (filters, table(id, search, people)).into_any()
+}
+
+fn path_rules_hint(application: &ApplicationView) -> Option<String> {
+    application.settings.paths.iter().flatten().next().map(|_| t!("console-app-path-rules-differ"))
+}
+
+fn table(id: &str, search: &str, AdmittedPeople { items, next, total, offset }: AdmittedPeople) -> AnyView {
+    if items.is_empty() {
+        return view! { <EmptyState icon=IconName::Search title=t!("console-app-no-match") /> }.into_any();
+    }
+    let summary = range_summary(offset, items.len(), total);
+    let page = |cursor: &str| Tab::People.url_with(id, &[("search", search), ("cursor", cursor)]);
+    let first = (offset > 0).then(|| page(""));
+    let next = next.map(|cursor| NavLink::new(t!("console-next"), page(&cursor)));
+    let columns = vec![
+        Column::new(t!("console-name"), Place::FirstLine),
+        Column::new(t!("console-email"), Place::WideOnly),
+        Column::new(t!("console-strongest-method"), Place::WideOnly),
+        Column::new(t!("console-access"), Place::SecondLine),
+        Column::new(t!("console-actions"), Place::Actions),
+    ];
+    let rows: Vec<_> = items.into_iter().map(|person| row(id, person)).collect();
+    view! { <Table columns rows /><Pager summary first next /> }.into_any()
+}
+
+fn row(id: &str, AdmittedPerson { person, address, is_invited, level, verdict }: AdmittedPerson) -> Vec<AnyView> {
+    let AccessStatus { tone, icon, text } = if is_invited {
+        AccessStatus { tone: Tone::Neutral, icon: IconName::Mail, text: t!("console-people-status", "invited") }
+    } else {
+        describe_verdict(&verdict, None)
+    };
+    let person_id = person.id.to_string();
+    let name = person.name().to_owned();
+    let href = url(paths::CHECK_ACCESS, &[("id", id), ("person", &person_id)]);
+    let described = t!("console-app-check-person", name = name.as_str());
+    vec![
+        view! { <PersonLink id=person_id name is_invited /> }.into_any(),
+        view! { <bdi>{address}</bdi> }.into_any(),
+        (!is_invited).then(|| view! { <Level level /> }).into_any(),
+        view! { <Status tone icon text /> }.into_any(),
+        view! { <ButtonLink label=t!("console-check") href described kind=Kind::Quiet /> }.into_any(),
+    ]
+}

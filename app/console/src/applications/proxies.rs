@@ -1,0 +1,275 @@
+//! The configuration of each reverse proxy, made from the files in `deploy/gate`, which the system tests run.
+//!
+//! nginx and Caddy get one block for each application. It has its own copy of those files, so that it needs no other
+//! file and can stand beside the blocks of other applications.
+
+use askama::Template;
+use postern_admin::PortalAddress;
+
+/// The portal's address in those files.
+const EXAMPLE_ADDRESS: &str = "127.0.0.1:3000";
+/// The application's host in those files.
+const EXAMPLE_HOST: &str = "wiki.example.org";
+
+macro_rules! deploy_file {
+    ($name:literal) => {
+        include_str!(concat!("../../../../deploy/gate/", $name))
+    };
+}
+
+const NGINX_HTTP: &str = deploy_file!("nginx-http.conf");
+const NGINX_SERVER: &str = deploy_file!("nginx-server.conf");
+const NGINX_LOCATION: &str = deploy_file!("nginx-location.conf");
+const CADDYFILE: &str = deploy_file!("Caddyfile");
+const TRAEFIK: &str = deploy_file!("traefik.yml");
+const HAPROXY: &str = deploy_file!("haproxy.cfg");
+const HAPROXY_LUA: &str = deploy_file!("haproxy.lua");
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Proxy {
+    Nginx,
+    Caddy,
+    Traefik,
+    Haproxy,
+}
+
+/// Text to paste into a file of the proxy.
+#[derive(Clone, Debug)]
+pub struct ProxyFile {
+    pub name: String,
+    pub text: String,
+}
+
+impl ProxyFile {
+    pub fn new(name: impl Into<String>, text: impl Into<String>) -> Self {
+        Self { name: name.into(), text: text.into() }
+    }
+}
+
+impl Proxy {
+    pub const ALL: [Self; 4] = [Self::Nginx, Self::Caddy, Self::Traefik, Self::Haproxy];
+
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Nginx => "nginx",
+            Self::Caddy => "Caddy",
+            Self::Traefik => "Traefik",
+            Self::Haproxy => "HAProxy",
+        }
+    }
+
+    /// Returns nginx for an unknown name.
+    pub fn from_name(name: &str) -> Self {
+        Self::ALL.into_iter().find(|proxy| proxy.name().eq_ignore_ascii_case(name)).unwrap_or(Self::Nginx)
+    }
+
+    /// Returns the hosts that [`Self::files`] should name, but leaves out.
+    pub fn omitted_hosts(self, hosts: &[String]) -> Vec<&str> {
+        hosts.iter().map(String::as_str).filter(|host| self != Self::Traefik && is_wildcard(host)).collect()
+    }
+
+    /// Returns the configuration for an application with these hosts. Wildcards are left out, because each proxy
+    /// matches them in its own way. The list is empty for Traefik and HAProxy if the portal terminates TLS. The
+    /// gate does not answer under the portal's own `Host`, and their files cannot verify its certificate under another.
+    pub fn files(self, portal: &PortalAddress, hosts: &[String]) -> Vec<ProxyFile> {
+        let mut hosts: Vec<&str> = hosts.iter().map(String::as_str).filter(|host| !is_wildcard(host)).collect();
+        if hosts.is_empty() {
+            hosts.push(EXAMPLE_HOST);
+        }
+        match (self, portal) {
+            (Self::Nginx, _) => vec![nginx_site(portal, &hosts)],
+            (Self::Caddy, _) => vec![caddy_site(portal, &hosts)],
+            (Self::Traefik | Self::Haproxy, PortalAddress::Https { .. }) => Vec::new(),
+            (Self::Traefik, PortalAddress::Http(_)) => {
+                vec![ProxyFile::new("traefik.yml", with_address(TRAEFIK, portal))]
+            }
+            (Self::Haproxy, PortalAddress::Http(_)) => vec![
+                ProxyFile::new("haproxy.cfg", HAPROXY.replace(EXAMPLE_HOST, &hosts.join(" "))),
+                ProxyFile::new("haproxy.lua", with_address(HAPROXY_LUA, portal)),
+            ],
+        }
+    }
+}
+
+fn is_wildcard(host: &str) -> bool {
+    host.starts_with('*')
+}
+
+fn with_address(file: &str, portal: &PortalAddress) -> String {
+    file.replace(EXAMPLE_ADDRESS, &portal.to_string())
+}
+
+/// Removes a file's first paragraph, which says how to install it.
+fn without_instructions(file: &str) -> &str {
+    file.split_once("\n\n").map_or(file, |(_, rest)| rest).trim()
+}
+
+#[derive(Template)]
+#[template(path = "nginx-site.txt", escape = "none")]
+struct NginxSite<'a> {
+    name: &'a str,
+    hosts: String,
+    /// A regular expression for any of the hosts.
+    host_pattern: String,
+    http: String,
+    server: String,
+    location: &'a str,
+}
+
+/// `hosts` must not be empty.
+fn nginx_site(portal: &PortalAddress, hosts: &[&str]) -> ProxyFile {
+    let name = hosts[0];
+    // nginx refuses two upstreams with the same name. The name is also the `Host` of its requests to the gate.
+    let upstream = format!("{name}.postern");
+    let http = with_address(without_instructions(NGINX_HTTP), portal);
+    let site = NginxSite {
+        name,
+        hosts: hosts.join(" "),
+        host_pattern: hosts.join("|").replace('.', r"\."),
+        http: http.replace("upstream postern", &format!("upstream {upstream}")),
+        server: nginx_gate_locations(portal, &upstream),
+        location: without_instructions(NGINX_LOCATION),
+    };
+    ProxyFile::new(format!("/etc/nginx/conf.d/{name}.conf"), site.to_string())
+}
+
+/// Returns the locations that send requests to the portal.
+fn nginx_gate_locations(portal: &PortalAddress, upstream: &str) -> String {
+    let proxy_pass = match portal {
+        PortalAddress::Http(_) => format!("proxy_pass http://{upstream}"),
+        // By default, nginx accepts any certificate, and chains with only one intermediate certificate.
+        PortalAddress::Https { host, .. } => format!(
+            "proxy_ssl_verify on;\n    \
+             proxy_ssl_verify_depth 4;\n    \
+             proxy_ssl_trusted_certificate /etc/ssl/certs/ca-certificates.crt;\n    \
+             proxy_ssl_server_name on;\n    \
+             proxy_ssl_name {host};\n    \
+             proxy_pass https://{upstream}"
+        ),
+    };
+    without_instructions(NGINX_SERVER).replace("proxy_pass http://postern", &proxy_pass)
+}
+
+#[derive(Template)]
+#[template(path = "caddy-site.txt", escape = "none")]
+struct CaddySite<'a> {
+    name: &'a str,
+    hosts: String,
+    gate: String,
+}
+
+/// `hosts` must not be empty.
+fn caddy_site(portal: &PortalAddress, hosts: &[&str]) -> ProxyFile {
+    let forward_auth = match portal {
+        PortalAddress::Http(_) => format!("{portal} {{"),
+        PortalAddress::Https { host, .. } => format!(
+            "https://{portal} {{\n\
+             \t\t# The gate does not answer under the portal's own host.\n\
+             \t\theader_up Host postern\n\
+             \t\ttransport http {{\n\
+             \t\t\ttls_server_name {host}\n\
+             \t\t}}"
+        ),
+    };
+    let snippet = without_instructions(CADDYFILE).trim_start_matches("(postern-gate) {").trim_end_matches('}').trim();
+    let gate = snippet.replace(&format!("{EXAMPLE_ADDRESS} {{"), &forward_auth);
+    let site = CaddySite { name: hosts[0], hosts: hosts.join(", "), gate };
+    ProxyFile::new("/etc/caddy/Caddyfile", site.to_string())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn behind_proxy() -> PortalAddress {
+        PortalAddress::Http(([10, 0, 0, 5], 8000).into())
+    }
+
+    fn with_tls() -> PortalAddress {
+        PortalAddress::Https { host: "mfa.example.org".into(), port: 8443 }
+    }
+
+    fn text(proxy: Proxy, portal: &PortalAddress, hosts: &[&str]) -> String {
+        let hosts: Vec<String> = hosts.iter().map(ToString::to_string).collect();
+        proxy.files(portal, &hosts).into_iter().map(|file| file.text).collect()
+    }
+
+    #[test]
+    fn every_proxy_gets_the_address_of_the_portal() {
+        for proxy in Proxy::ALL {
+            let text = text(proxy, &behind_proxy(), &["notes.example.org"]);
+            assert!(text.contains("10.0.0.5:8000") && !text.contains(":3000"), "{}", proxy.name());
+        }
+    }
+
+    #[test]
+    fn blocks_have_every_directive_of_the_tested_files_in_order() {
+        let names_portal = |line: &str| {
+            [EXAMPLE_ADDRESS, "http://postern", "upstream postern", "(postern-gate)"].iter().any(|it| line.contains(it))
+        };
+        for (proxy, file) in [
+            (Proxy::Nginx, NGINX_HTTP),
+            (Proxy::Nginx, NGINX_SERVER),
+            (Proxy::Nginx, NGINX_LOCATION),
+            (Proxy::Caddy, CADDYFILE),
+        ] {
+            for portal in [behind_proxy(), with_tls()] {
+                let block = text(proxy, &portal, &["notes.example.org"]);
+                let mut remaining = block.lines().map(str::trim);
+                let directives = file.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
+                for directive in directives.filter(|line| !names_portal(line)) {
+                    assert!(remaining.any(|line| line == directive), "{directive} is missing in:\n{block}");
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn nginx_verifies_a_portal_with_tls_in_both_locations() {
+        let text = text(Proxy::Nginx, &with_tls(), &["notes.example.org"]);
+        assert!(text.contains("server mfa.example.org:8443;"), "{text}");
+        for directive in
+            ["proxy_pass https://notes.example.org.postern", "proxy_ssl_verify on;", "proxy_ssl_name mfa.example.org;"]
+        {
+            assert_eq!(text.matches(directive).count(), 2, "{directive}: {text}");
+        }
+    }
+
+    /// Since version 2.11, Caddy sends the host of an HTTPS upstream as `Host`.
+    #[test]
+    fn caddy_asks_a_portal_with_tls_under_another_host() {
+        let text = text(Proxy::Caddy, &with_tls(), &["notes.example.org"]);
+        assert!(text.contains("forward_auth https://mfa.example.org:8443 {"), "{text}");
+        assert!(text.contains("header_up Host postern\n"), "{text}");
+    }
+
+    #[test]
+    fn proxies_with_only_plain_http_get_no_files_for_a_portal_with_tls() {
+        for proxy in [Proxy::Traefik, Proxy::Haproxy] {
+            assert_eq!(text(proxy, &with_tls(), &["notes.example.org"]), "", "{}", proxy.name());
+        }
+    }
+
+    #[test]
+    fn wildcards_are_reported_as_omitted_by_each_proxy_whose_files_name_hosts() {
+        let hosts = ["a.example.org".to_owned(), "*.example.net".to_owned()];
+        for proxy in Proxy::ALL {
+            let names_hosts = text(proxy, &behind_proxy(), &["a.example.org"]).contains("a.example.org");
+            let expected = if names_hosts { vec!["*.example.net"] } else { Vec::new() };
+            assert_eq!(proxy.omitted_hosts(&hosts), expected, "{}", proxy.name());
+        }
+    }
+
+    #[test]
+    fn files_name_the_hosts_of_the_application_without_wildcards() {
+        for (proxy, expected) in [
+            (Proxy::Nginx, "server_name a.example.org b.example.org;"),
+            (Proxy::Nginx, r"if ($host !~ ^(a\.example\.org|b\.example\.org)$) {"),
+            (Proxy::Caddy, "\na.example.org, b.example.org {\n"),
+            (Proxy::Haproxy, "-i a.example.org b.example.org }"),
+        ] {
+            let text = text(proxy, &behind_proxy(), &["a.example.org", "*.example.net", "b.example.org"]);
+            assert!(text.contains(expected), "{expected}: {text}");
+        }
+    }
+}

@@ -1,0 +1,224 @@
+//! The pages of applications with fixture data.
+
+use postern_admin::{
+    AccountPage, AdmittedPeople, AdmittedPerson, ApplicationCredentials, ApplicationProfile, ApplicationView,
+    ConnectionKind, ConnectionSettings, NamedPerson, PortalAddress, RadiusServer, RefusalView,
+};
+use postern_core::model::Role;
+use postern_identity::applications::{AccessVerdict, ApplicationFields, RemoteUser, Source, Warning};
+use postern_web::ui::prelude::*;
+use postern_web::ui::samples::{Samples, at};
+
+use super::access::{self, Access, access_column};
+use super::check::{self, Answer, Check};
+use super::connection::{connection_tab, proxy_tab};
+use super::list::{self, ListQuery};
+use super::page::{self, Tab};
+use super::proxies::{Proxy, ProxyFile};
+use super::refusals::RefusedRequest;
+use super::{delete, new, people, secrets, settings, tabs};
+use crate::audit::sample_entries;
+use crate::{Frame, paths};
+
+pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
+    tab_samples(samples, frame);
+    access::samples(samples, &frame(paths::APPLICATION, Role::Administrator));
+    let mut add = |name: &str, page, view: &dyn Fn(Frame) -> AnyView| {
+        samples.add(format!("admin-{name}"), page, || view(frame(page, Role::Administrator)));
+    };
+    let all = ListQuery::default();
+    add("applications", paths::APPLICATIONS, &|frame| list::view(frame, &all, vec![forge(), wiki()]));
+    add("applications-none", paths::APPLICATIONS, &|frame| list::view(frame, &all, Vec::new()));
+    add("application-new", paths::NEW_APPLICATION, &new::choice_view);
+    add("application-new-proxy", paths::NEW_PROXY_APPLICATION, &|frame| new::proxy_view(frame, Vec::new(), &portal()));
+    add("application-new-openid", paths::NEW_OPENID_APPLICATION, &|frame| new::openid_view(frame, Vec::new()));
+    add("application-new-radius", paths::NEW_RADIUS_APPLICATION, &|frame| new::radius_view(frame, Vec::new()));
+    add("application-check", paths::CHECK_ACCESS, &|frame| check::view(frame, check()));
+    add("application-replace-secret", paths::REPLACE_SECRET, &|frame| secrets::replace_view(frame, &forge()));
+    add("application-remove-secret", paths::REMOVE_SECRET, &|frame| secrets::remove_view(frame, &forge()));
+    add("application-delete", paths::DELETE_APPLICATION, &|frame| delete::view(frame, &forge(), admitted()));
+    add("application-credentials", paths::NEW_OPENID_APPLICATION, &|frame| {
+        let credentials = ApplicationCredentials {
+            id: forge().id,
+            issuer: Some(portal().issuer),
+            client_id: forge().client_id,
+            client_secret: Some("9f".repeat(32).into()),
+            secret: None,
+            warnings: Vec::new(),
+        };
+        secrets::credentials_view(frame, forge().name, credentials, &portal())
+    });
+    add("application-radius-credentials", paths::NEW_RADIUS_APPLICATION, &|frame| {
+        let credentials = ApplicationCredentials {
+            id: bastion().id,
+            issuer: None,
+            client_id: None,
+            client_secret: None,
+            secret: Some("K7".repeat(16).into()),
+            warnings: vec![Warning::RadiusOff],
+        };
+        secrets::credentials_view(frame, bastion().name, credentials, &portal())
+    });
+}
+
+fn tab_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
+    let mut add = |name: &str, application, tab, content: &dyn Fn(&Frame, &ApplicationProfile) -> AnyView| {
+        let frame = frame(paths::APPLICATION, Role::Administrator);
+        let start_url = Some("https://app.example.org/".to_owned());
+        let profile = ApplicationProfile { application, refusals: Vec::new(), start_url, admitted: 1 };
+        samples
+            .add(format!("admin-{name}"), frame.page, || page::view(&frame, &profile, tab, content(&frame, &profile)));
+    };
+    let overview = |frame: &Frame, profile: &ApplicationProfile| {
+        let main = access_column(frame, &profile.application, Access::default());
+        tabs::overview_tab(frame, profile, main, &portal(), refusals())
+    };
+    add("application", forge(), Tab::Overview, &overview);
+    add("application-behind-proxy", wiki(), Tab::Overview, &overview);
+    add("application-radius", bastion(), Tab::Overview, &|frame, it| {
+        let main = access_column(frame, &it.application, Access::default());
+        tabs::overview_tab(frame, it, main, &portal(), radius_refusals())
+    });
+    add("application-radius-connection", bastion(), Tab::Connection, &|frame, it| {
+        connection_tab(frame, it, &portal(), Proxy::Nginx)
+    });
+    add("application-radius-settings", bastion(), Tab::Settings, &|frame, it| {
+        settings::settings_tab(frame, &it.application)
+    });
+    add("application-people", forge(), Tab::People, &|_, it| people::people_tab(&it.application, "", admitted()));
+    add("application-connection", forge(), Tab::Connection, &|frame, it| {
+        connection_tab(frame, it, &portal(), Proxy::Nginx)
+    });
+    add("application-proxy-files", wiki(), Tab::Connection, &|frame, it| {
+        proxy_tab(frame, it, &portal(), Proxy::Caddy, vec![ProxyFile::new("/etc/caddy/Caddyfile", "# The block")])
+    });
+    add("application-proxy-not-ready", wiki(), Tab::Connection, &|frame, it| {
+        let address = PortalAddress::Https { host: "mfa.example.org".into(), port: 443 };
+        let settings = ConnectionSettings { address, has_trusted_proxies: false, ..portal() };
+        connection_tab(frame, it, &settings, Proxy::Traefik)
+    });
+    add("application-activity", forge(), Tab::Activity, &|frame, it| {
+        tabs::activity_tab(frame, &it.application.id, Some(sample_entries()), refusals())
+    });
+    add("application-settings", forge(), Tab::Settings, &|frame, it| settings::settings_tab(frame, &it.application));
+    add("application-read-only", wiki(), Tab::Settings, &|frame, it| settings::settings_tab(frame, &it.application));
+}
+
+fn portal() -> ConnectionSettings {
+    ConnectionSettings {
+        issuer: "https://mfa.example.org".into(),
+        address: PortalAddress::Http(([127, 0, 0, 1], 3000).into()),
+        has_trusted_proxies: true,
+        cookie_domains: vec!["example.org".into()],
+        remote_user: RemoteUser::Id,
+        radius: RadiusServer { host: "mfa.example.org".into(), port: 1812 },
+    }
+}
+
+fn forge() -> ApplicationView {
+    ApplicationView {
+        id: "3f".repeat(16),
+        name: "Forge".into(),
+        client_id: Some("3f".repeat(16)),
+        connection: ConnectionKind::OpenId,
+        source: Source::Store,
+        level: 2,
+        last_request_at: Some(at().rfc3339()),
+        warnings: vec![Warning::AdmitsStrangers, Warning::PreviousSecret],
+        settings: ApplicationFields {
+            name: Some("Forge".into()),
+            who: Some(vec!["everyone".into()]),
+            level: Some(2),
+            public: Some(false),
+            redirect_uris: Some(vec!["https://forge.example.org/callback".into()]),
+            ..ApplicationFields::default()
+        },
+    }
+}
+
+fn wiki() -> ApplicationView {
+    ApplicationView {
+        id: "wiki.example.org".into(),
+        name: "wiki.example.org".into(),
+        client_id: None,
+        connection: ConnectionKind::ReverseProxy,
+        source: Source::RulesFile,
+        last_request_at: None,
+        warnings: Vec::new(),
+        settings: ApplicationFields {
+            who: Some(vec!["group:staff".into()]),
+            level: Some(2),
+            hosts: Some(vec!["wiki.example.org".into()]),
+            ..ApplicationFields::default()
+        },
+        ..forge()
+    }
+}
+
+fn bastion() -> ApplicationView {
+    ApplicationView {
+        name: "Bastion".into(),
+        client_id: None,
+        connection: ConnectionKind::Radius,
+        warnings: vec![Warning::MessageAuthenticatorNotRequired],
+        settings: ApplicationFields {
+            name: Some("Bastion".into()),
+            who: Some(vec!["everyone".into()]),
+            level: Some(2),
+            radius_clients: Some(vec!["192.0.2.7/32".into(), "2001:db8::/64".into()]),
+            require_message_authenticator: Some(false),
+            ..ApplicationFields::default()
+        },
+        ..forge()
+    }
+}
+
+fn ada() -> NamedPerson {
+    NamedPerson { id: [1; 16].into(), display_name: Some("Ada Lovelace".into()), user_name: "ada".into() }
+}
+
+fn admitted() -> AdmittedPeople {
+    let verdict = AccessVerdict::LevelTooLow { level: 2, reachable: 1 };
+    let ada = AdmittedPerson { person: ada(), address: "ada@example.org".into(), is_invited: false, level: 1, verdict };
+    AdmittedPeople { items: vec![ada], next: Some("cursor".into()), total: 51, offset: 0 }
+}
+
+fn refusals() -> Vec<RefusedRequest> {
+    let request = RefusalView {
+        at: at().rfc3339(),
+        account: None,
+        error: "invalid_request".into(),
+        description: "redirect_uri is not registered for this application".into(),
+        level: None,
+        value: Some("https://forge.example.org/".into()),
+    };
+    let of_ada = RefusalView { error: "level_too_low".into(), level: Some(3), value: None, ..request.clone() };
+    vec![RefusedRequest { request: of_ada, person: Some(ada()) }, RefusedRequest { request, person: None }]
+}
+
+fn radius_refusals() -> Vec<RefusedRequest> {
+    let request = RefusalView {
+        at: at().rfc3339(),
+        account: None,
+        error: "wrong_secret".into(),
+        description: String::new(),
+        level: None,
+        value: Some("192.0.2.7".into()),
+    };
+    let of_ada = RefusalView { error: "replayed_code".into(), value: None, ..request.clone() };
+    vec![RefusedRequest { request: of_ada, person: Some(ada()) }, RefusedRequest { request, person: None }]
+}
+
+fn check() -> Check {
+    let id = ada().id.to_string();
+    let name = ada().name().to_owned();
+    let claims = [("name".into(), name.as_str().into())].into_iter().collect();
+    let answer = Answer { id, name, is_invited: false, verdict: AccessVerdict::Allowed { level: 2 }, claims };
+    Check {
+        application: forge(),
+        search: "Ada".into(),
+        people: AccountPage::default(),
+        url: None,
+        answer: Some(answer),
+    }
+}

@@ -1,0 +1,140 @@
+//! Showing a new secret once, replacing one, and removing the previous one.
+
+use postern_admin::{
+    Administration, ApplicationCredentials, ApplicationView, ConnectionKind, ConnectionSettings, Result,
+};
+use postern_core::model::Permission::ManageAccounts;
+use postern_identity::applications::{Source, Warning};
+use postern_web::ui::prelude::*;
+
+use super::connection::{client_values, copy, scopes};
+use super::page::{parents, summarize};
+use super::radius;
+use crate::components::{Banner, Bullets, Confirmation, ConsolePage, NavLink, Panel, SCRIPTS, application_url};
+use crate::{Frame, authorize, done, load, paths, requested_id};
+
+const REPLACE: Page = paths::REPLACE_SECRET;
+const REMOVE: Page = paths::REMOVE_SECRET;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(REPLACE, || load(REPLACE, load_page))
+        .page(REMOVE, || load(REMOVE, load_page))
+        .form::<ReplaceSecret>(paths::APPLICATION, &[field!(ReplaceSecret.id)])
+        .with_summary(async |form: ReplaceSecret| summarize(t!("console-app-replace-secret"), &form.id).await)
+        .form::<RemovePreviousSecret>(paths::APPLICATION, &[field!(RemovePreviousSecret.id)])
+        .with_summary(async |form: RemovePreviousSecret| {
+            Ok(summarize(t!("console-app-remove-secret"), &form.id).await?.destructive())
+        })
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    let application = admin.applications().get(&requested_id()).await?.application;
+    let is_confidential = application.settings.public == Some(false);
+    let has_secret =
+        application.source == Source::Store && (is_confidential || application.connection == ConnectionKind::Radius);
+    let has_previous = application.warnings.contains(&Warning::PreviousSecret);
+    Ok(match (frame.page, has_secret, has_previous) {
+        (REPLACE, true, false) => {
+            Reply::page(t!("console-app-replace-secret"), SCRIPTS, replace_view(frame, &application))
+        }
+        (REMOVE, true, true) => Reply::page(t!("console-app-remove-secret"), SCRIPTS, remove_view(frame, &application)),
+        _ => Reply::redirect_to(&application_url(&application.id)),
+    })
+}
+
+#[server(prefix = "/forms", endpoint = "admin/applications/replace-secret", protocol = HtmlForm)]
+async fn replace_secret(id: Input) -> UiResult {
+    let admin = authorize().await?;
+    // Nothing may fail after the change, because the secret cannot be shown later.
+    let frame = Frame::load(&admin, REPLACE).await?;
+    let name = admin.applications().get(id.text()).await?.application.name;
+    let settings = admin.applications().connection_settings().await?;
+    Ok(show_credentials(frame, name, admin.applications().replace_secret(id.text()).await?, &settings))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/applications/remove-previous-secret", protocol = HtmlForm)]
+async fn remove_previous_secret(id: Input) -> UiResult {
+    authorize().await?.applications().remove_previous_secret(id.text()).await?;
+    Ok(done(paths::APPLICATION, t!("console-app-remove-secret", "done")).for_id(id.text()))
+}
+
+pub fn replace_view(frame: Frame, application: &ApplicationView) -> AnyView {
+    let title = t!("console-app-replace-secret-question", name = application.name.as_str());
+    let parents = parents(application);
+    let hidden = vec![(field!(ReplaceSecret.id), application.id.clone())];
+    let cancel = application_url(&application.id);
+    let items = vec![t!("console-app-replace-secret", "both"), t!("console-app-replace-secret", "then")];
+    let label = t!("console-app-replace-secret");
+    view! {
+        <ConsolePage frame title parents>
+            <Confirmation action=ReplaceSecret::PATH hidden label kind=Kind::Filled cancel>
+                <Bullets items />
+            </Confirmation>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+pub fn remove_view(frame: Frame, application: &ApplicationView) -> AnyView {
+    let name = application.name.as_str();
+    let title = t!("console-app-remove-secret-question", name = name);
+    let text = t!("console-app-remove-secret-text", name = name);
+    let parents = parents(application);
+    let hidden = vec![(field!(RemovePreviousSecret.id), application.id.clone())];
+    let cancel = application_url(&application.id);
+    let label = t!("console-app-remove-secret");
+    view! {
+        <ConsolePage frame title parents>
+            <Confirmation action=RemovePreviousSecret::PATH hidden label cancel><p>{text}</p></Confirmation>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+/// Answers a form with the values of the application of this name. A secret is never put into a redirect.
+pub fn show_credentials(
+    frame: Frame,
+    name: String,
+    credentials: ApplicationCredentials,
+    settings: &ConnectionSettings,
+) -> Reply {
+    Reply::page(t!("console-app-values"), SCRIPTS, credentials_view(frame, name, credentials, settings))
+}
+
+pub fn credentials_view(
+    frame: Frame,
+    name: String,
+    credentials: ApplicationCredentials,
+    settings: &ConnectionSettings,
+) -> AnyView {
+    let ApplicationCredentials { id, client_secret, secret, warnings, .. } = credentials;
+    let text = if warnings.contains(&Warning::PreviousSecret) {
+        t!("console-app-secret-replaced", name = name.as_str())
+    } else {
+        t!("console-app-added-openid", name = name.as_str())
+    };
+    let href = application_url(&id);
+    let parents = vec![NavLink::new(name, &href)];
+    let values = if let Some(secret) = secret {
+        radius::credential_values(&settings.radius, secret.expose())
+    } else {
+        let secret = client_secret.map(|secret| secret.expose().clone()).unwrap_or_default();
+        vec![client_values(&settings.issuer, &id), scopes(), copy("secret", t!("console-app-secret"), secret)]
+            .into_any()
+    };
+    let listener_off = warnings.iter().find(|warning| **warning == Warning::RadiusOff).map(Warning::describe);
+    let listener_off = listener_off.map(|text| view! { <Banner tone=Tone::Warning>{text}</Banner> });
+    let panel = view! {
+        <Panel is_narrow=true is_padded=true>
+            <Banner tone=Tone::Positive>{text}</Banner>
+            {listener_off}
+            {values}
+            <p class="strong">{t!("console-app-secret", "once")}</p>
+            <div class="actions"><ButtonLink label=t!("console-app-done") href /></div>
+        </Panel>
+    }
+    .into_any();
+    view! { <ConsolePage frame title=t!("console-app-values") parents>{panel}</ConsolePage> }.into_any()
+}

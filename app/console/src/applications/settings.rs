@@ -1,0 +1,173 @@
+//! `/admin/applications/settings`: an application's name and addresses.
+
+use postern_admin::{Administration, ApplicationRefusal, ApplicationView, ConnectionKind, Result};
+use postern_core::model::Permission::ManageAccounts;
+use postern_identity::applications::{Algorithm, ApplicationFields, Source};
+use postern_identity::i18n::time;
+use postern_web::ui::prelude::*;
+
+use super::fields::{Fields, entries, host_entries, yes_if_checked};
+use super::new::client_type;
+use super::page::{self, Tab, can_change, summarize};
+use crate::components::{Banner, FormPanel, Panel, SCRIPTS, Select};
+use crate::{Frame, authorize, done, load, paths, requested_id};
+
+const PAGE: Page = paths::APPLICATION_SETTINGS;
+
+const FIELDS: [&str; 13] = [
+    field!(Change.id),
+    field!(Change.version),
+    field!(Change.name),
+    field!(Change.description),
+    field!(Change.url),
+    field!(Change.hosts),
+    field!(Change.redirect_uris),
+    field!(Change.allow_http),
+    field!(Change.post_logout_redirect_uris),
+    field!(Change.backchannel_logout_uri),
+    field!(Change.algorithm),
+    field!(Change.radius_clients),
+    field!(Change.allow_missing_message_authenticator),
+];
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<Change>(PAGE, &FIELDS).with_summary(summarize_change)
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    let profile = admin.applications().profile(&requested_id()).await?;
+    if can_change(&frame, &profile.application) {
+        admin.operator().require(ManageAccounts)?;
+    }
+    let content = settings_tab(&frame, &profile.application);
+    Ok(Reply::page(&profile.application.name, SCRIPTS, page::view(&frame, &profile, Tab::Settings, content)))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/applications/change", protocol = HtmlForm)]
+#[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
+async fn change(
+    id: Input,
+    version: Input,
+    name: Input,
+    description: Input,
+    url: Input,
+    hosts: Input,
+    redirect_uris: Input,
+    allow_http: Input,
+    post_logout_redirect_uris: Input,
+    backchannel_logout_uri: Input,
+    algorithm: Input,
+    radius_clients: Input,
+    allow_missing_message_authenticator: Input,
+) -> UiResult {
+    let admin = authorize().await?;
+    admin.operator().require(ManageAccounts)?;
+    let saved = admin.applications().get(id.text()).await?.application;
+    // The form sends every setting, so an old one would undo what somebody else has changed.
+    if version.optional().is_some_and(|shown| shown != version_of(&saved.settings)) {
+        return Err(ApplicationRefusal::ChangedMeanwhile.into());
+    }
+    let text = |input: &Input| Some(input.text().to_owned());
+    let common =
+        ApplicationFields { name: text(&name), description: text(&description), url: text(&url), ..Default::default() };
+    let fields = match saved.connection {
+        ConnectionKind::ReverseProxy => ApplicationFields { hosts: Some(host_entries(&hosts)), ..common },
+        ConnectionKind::OpenId => ApplicationFields {
+            redirect_uris: Some(entries(&redirect_uris)),
+            allow_http: Some(allow_http.is_checked()),
+            post_logout_redirect_uris: Some(entries(&post_logout_redirect_uris)),
+            backchannel_logout_uri: text(&backchannel_logout_uri),
+            algorithm: text(&algorithm),
+            ..common
+        },
+        ConnectionKind::Radius => ApplicationFields {
+            radius_clients: Some(entries(&radius_clients)),
+            require_message_authenticator: Some(!allow_missing_message_authenticator.is_checked()),
+            ..common
+        },
+    };
+    let change = admin.applications().change_version(&saved.id, &saved.settings.version(), &fields).await?;
+    let changed = change.application.settings.hosts.unwrap_or_default();
+    let removed = saved.settings.hosts.into_iter().flatten().filter(|host| !changed.contains(host));
+    let removed = removed.map(|host| t!("console-app-host-removed", host = host));
+    let lines: Vec<String> = [t!("console-app-saved")].into_iter().chain(removed).collect();
+    Ok(done(PAGE, lines.join("\n")).for_id(&saved.id))
+}
+
+async fn summarize_change(form: Change) -> UiResult<ActionSummary> {
+    Ok(summarize(t!("console-app-save"), &form.id)
+        .await?
+        .detail(t!("console-name"), form.name.text())
+        .detail(t!("console-description"), form.description.text())
+        .detail(t!("console-app-start-page"), form.url.text())
+        .detail(t!("console-app-hosts"), form.hosts.text())
+        .detail(t!("console-app-redirect-uris"), form.redirect_uris.text())
+        .detail(t!("console-app-allow-http"), yes_if_checked(&form.allow_http))
+        .detail(t!("console-app-post-logout-uris"), form.post_logout_redirect_uris.text())
+        .detail(t!("console-app-backchannel-uri"), form.backchannel_logout_uri.text())
+        .detail(t!("console-app-algorithm"), form.algorithm.text())
+        .detail(t!("console-radius-clients"), form.radius_clients.text())
+        .detail(t!("console-radius-exception"), yes_if_checked(&form.allow_missing_message_authenticator)))
+}
+
+/// Returns a hash of the settings, without those of who may open the application, which this form leaves alone.
+fn version_of(settings: &ApplicationFields) -> String {
+    ApplicationFields { who: None, level: None, level_from: None, fresh: None, paths: None, ..settings.clone() }
+        .version()
+}
+
+pub fn settings_tab(frame: &Frame, application: &ApplicationView) -> AnyView {
+    if can_change(frame, application) {
+        return form(frame, application);
+    }
+    let banner = (application.source != Source::Store)
+        .then(|| view! { <Banner tone=Tone::Neutral>{t!("admin-application-read-only")}</Banner> });
+    (banner, facts(&application.settings)).into_any()
+}
+
+fn form(frame: &Frame, application: &ApplicationView) -> AnyView {
+    let saved = &application.settings;
+    let fields = Fields::new(saved, &frame.flash);
+    let version = fields.value(field!(Change.version), Some(&version_of(saved)));
+    let hidden = vec![(field!(Change.id), application.id.clone()), (field!(Change.version), version)];
+    let connection = match application.connection {
+        ConnectionKind::ReverseProxy => fields.hosts(t!("console-app-hosts", "hint")),
+        ConnectionKind::Radius => fields.radius_clients(),
+        ConnectionKind::OpenId => {
+            let name = field!(Change.algorithm);
+            let options: Vec<_> = Algorithm::ALL.map(|it| (it.name().to_owned(), it.name().to_owned())).into();
+            let chosen = fields.value(name, saved.algorithm.as_deref());
+            let algorithm = view! { <Select name label=t!("console-app-algorithm") options chosen /> };
+            (fields.redirect_uris(), fields.post_logout_uris(), fields.backchannel_uri(), algorithm).into_any()
+        }
+    };
+    let is_radius = application.connection == ConnectionKind::Radius;
+    let url = if is_radius { fields.instructions_link() } else { fields.start_page() };
+    let fields = vec![fields.name(), fields.description(), url, connection];
+    view! { <FormPanel action=Change::PATH hidden label=t!("console-app-save")>{fields}</FormPanel> }.into_any()
+}
+
+fn facts(settings: &ApplicationFields) -> AnyView {
+    let list = |entries: &Option<Vec<String>>| entries.as_ref().map(|entries| entries.join(", "));
+    let is_excepted = settings.require_message_authenticator == Some(false);
+    let facts = [
+        (t!("console-name"), settings.name.clone()),
+        (t!("console-description"), settings.description.clone()),
+        (t!("console-app-start-page"), settings.url.clone()),
+        (t!("console-app-hosts"), list(&settings.hosts)),
+        (t!("console-type"), settings.public.map(client_type)),
+        (t!("console-app-redirect-uris"), list(&settings.redirect_uris)),
+        (t!("console-app-post-logout-uris"), list(&settings.post_logout_redirect_uris)),
+        (t!("console-app-backchannel-uri"), settings.backchannel_logout_uri.clone()),
+        (t!("console-app-algorithm"), settings.algorithm.clone()),
+        (t!("console-app-scopes", "granted"), list(&settings.scopes)),
+        (t!("console-app-refresh-lifetime"), settings.refresh_lifetime.map(time::duration)),
+        (t!("console-radius-clients"), list(&settings.radius_clients)),
+        (t!("console-radius-exception"), is_excepted.then(|| t!("console-settings-yes"))),
+    ];
+    let fact = |(name, value): (String, Option<String>)| {
+        value.filter(|value| !value.is_empty()).map(|value| view! { <Fact name><bdi>{value}</bdi></Fact> })
+    };
+    let facts: Vec<_> = facts.into_iter().filter_map(fact).collect();
+    view! { <Panel is_narrow=true is_padded=true><Facts>{facts}</Facts></Panel> }.into_any()
+}

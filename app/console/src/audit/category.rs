@@ -1,0 +1,210 @@
+//! The kinds of event that the filter offers, and how each event is marked in a list.
+
+use postern_identity::audit::Action;
+use postern_web::ui::prelude::*;
+
+/// Every action belongs to exactly one category.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Category {
+    Opened,
+    SignIns,
+    Failures,
+    Warnings,
+    Sessions,
+    Methods,
+    Accounts,
+    Groups,
+    Settings,
+    Api,
+    System,
+}
+
+impl Category {
+    pub const ALL: [Self; 11] = [
+        Self::Opened,
+        Self::SignIns,
+        Self::Failures,
+        Self::Warnings,
+        Self::Sessions,
+        Self::Methods,
+        Self::Accounts,
+        Self::Groups,
+        Self::Settings,
+        Self::Api,
+        Self::System,
+    ];
+
+    /// Returns its name in a URL, which differs from the names and prefixes of all actions.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Opened => "opened",
+            Self::SignIns => "sign-ins",
+            Self::Failures => "failures",
+            Self::Warnings => "warnings",
+            Self::Sessions => "sessions",
+            Self::Methods => "methods",
+            Self::Accounts => "accounts",
+            Self::Groups => "groups",
+            Self::Settings => "settings",
+            Self::Api => "api",
+            Self::System => "system",
+        }
+    }
+
+    pub fn label(self) -> String {
+        match self {
+            Self::Opened => t!("console-audit-kind-opened"),
+            Self::SignIns => t!("console-audit-kind-sign-ins"),
+            Self::Failures => t!("console-audit-kind-failures"),
+            Self::Warnings => t!("console-audit-kind-warnings"),
+            Self::Sessions => t!("console-audit-kind-sessions"),
+            Self::Methods => t!("console-person-methods"),
+            Self::Accounts => t!("console-audit-kind-accounts"),
+            Self::Groups => t!("console-audit-kind-groups"),
+            Self::Settings => t!("console-audit-kind-settings"),
+            Self::Api => t!("console-audit-kind-api"),
+            Self::System => t!("console-audit-kind-system"),
+        }
+    }
+
+    /// Returns the names of its actions, separated by commas.
+    pub fn actions(self) -> String {
+        let actions = Action::ALL.iter().filter(|action| Self::of(**action) == self);
+        actions.map(|action| action.name()).collect::<Vec<_>>().join(",")
+    }
+
+    const fn of(action: Action) -> Self {
+        match action {
+            Action::ApplicationOpened => Self::Opened,
+            Action::AccountCreated | Action::RecoveryLinkRedeemed | Action::SignedIn => Self::SignIns,
+            Action::SignInFailed => Self::Failures,
+            Action::FactorVerified | Action::SessionsEnded | Action::SignedOut | Action::TrustRevoked => Self::Sessions,
+            Action::AccountReported
+            | Action::ApplicationLocked
+            | Action::FactorAnomaly
+            | Action::FactorCloned
+            | Action::FactorLocked
+            | Action::FactorThrottled
+            | Action::OperatorRefused
+            | Action::RefreshTokenReused => Self::Warnings,
+            Action::AppPasswordCreated
+            | Action::AppPasswordRemoved
+            | Action::FactorAdded
+            | Action::FactorApproved
+            | Action::FactorRemoved
+            | Action::FactorRenamed
+            | Action::FactorsReset
+            | Action::HardwareTokenAssigned
+            | Action::HardwareTokenDeleted
+            | Action::HardwareTokenImported
+            | Action::HardwareTokenWithdrawn
+            | Action::RecoveryCodesRenewed
+            | Action::RecoveryLinkIssued
+            | Action::ReminderSent => Self::Methods,
+            Action::AccountDeleted
+            | Action::AccountDisabled
+            | Action::AccountEnabled
+            | Action::AccountExported
+            | Action::AccountRenamed
+            | Action::AccountUnlocked
+            | Action::AddressChanged
+            | Action::AddressProposed
+            | Action::AddressReleased
+            | Action::AddressRestored
+            | Action::ApplicationUnlocked
+            | Action::DirectoryAccountAdded
+            | Action::DirectoryConfirmed
+            | Action::DirectoryLinked
+            | Action::DirectoryUnlinked
+            | Action::InvitationRevoked
+            | Action::InvitationSent => Self::Accounts,
+            Action::GroupChanged
+            | Action::GroupCreated
+            | Action::GroupDeleted
+            | Action::GroupJoined
+            | Action::GroupLeft
+            | Action::RoleGranted
+            | Action::RoleKeyConfirmed
+            | Action::RoleRevoked
+            | Action::SetupLinkIssued
+            | Action::SetupLinkRedeemed => Self::Groups,
+            Action::ApplicationChanged
+            | Action::ApplicationRegistered
+            | Action::ApplicationRemoved
+            | Action::ApplicationSecretRemoved
+            | Action::ApplicationSecretReplaced => Self::Settings,
+            Action::AdminTokenCreated
+            | Action::AdminTokenRevoked
+            | Action::ApiKeyActivated
+            | Action::ApiKeyDeleted
+            | Action::ApiKeyDisabled
+            | Action::ApiKeyResumed
+            | Action::ApiKeyRotated => Self::Api,
+            Action::AuditExported
+            | Action::CommandRun
+            | Action::EventsDropped
+            | Action::LogLevelChanged
+            | Action::QuorumCodeShown
+            | Action::QuorumDealt
+            | Action::QuorumRedealt
+            | Action::QuorumRequested
+            | Action::SigningKeysRotated
+            | Action::StoreRestored
+            | Action::StoreUpgraded
+            | Action::TestEmailSent => Self::System,
+        }
+    }
+
+    const fn icon(self) -> IconName {
+        match self {
+            Self::Opened => IconName::Grid,
+            Self::SignIns => IconName::LogIn,
+            Self::Failures | Self::Warnings => IconName::Warning,
+            Self::Sessions => IconName::Laptop,
+            Self::Methods => IconName::Key,
+            Self::Accounts => IconName::User,
+            Self::Groups => IconName::Users,
+            Self::Settings => IconName::Sliders,
+            Self::Api => IconName::Code,
+            Self::System => IconName::Terminal,
+        }
+    }
+}
+
+/// Returns the icon of an action and its colour. Only what deserves a second look has one.
+pub fn mark(action: Action) -> (IconName, Tone) {
+    let category = Category::of(action);
+    match action {
+        Action::FactorAdded => (IconName::Key, Tone::Positive),
+        Action::InvitationSent | Action::ReminderSent | Action::TestEmailSent => (IconName::Mail, Tone::Neutral),
+        Action::FactorsReset | Action::RecoveryLinkIssued => (IconName::LifeBuoy, Tone::Warning),
+        Action::AccountReported
+        | Action::ApplicationLocked
+        | Action::FactorCloned
+        | Action::FactorLocked
+        | Action::OperatorRefused
+        | Action::RefreshTokenReused => (IconName::Ban, Tone::Negative),
+        _ if matches!(category, Category::Failures | Category::Warnings) => (category.icon(), Tone::Warning),
+        _ => (category.icon(), Tone::Neutral),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use postern_identity::audit::DailyCounts;
+
+    #[test]
+    fn sign_ins_are_the_events_that_the_overview_counts() {
+        for action in Action::ALL {
+            assert_eq!(Category::of(*action) == Category::SignIns, DailyCounts::SIGN_IN_ACTIONS.contains(action));
+        }
+    }
+
+    #[test]
+    fn no_category_hides_an_action_or_a_prefix_of_the_same_name() {
+        for category in Category::ALL {
+            assert!(!Action::ALL.iter().any(|action| action.is_selected_by(category.name())), "{category:?}");
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! Audit events as rows of translated sentences, grouped by day.
+
+use postern_admin::AuditEntry;
+use postern_core::model::Timestamp;
+use postern_identity::audit::epoch_day;
+use postern_identity::i18n::{self, time};
+use postern_web::ui::prelude::*;
+
+use super::category::mark;
+use super::sentence::sentence;
+use crate::components::{EmptyState, url};
+use crate::paths;
+
+/// Returns the rows of the entries of the audit log, or an empty state.
+#[expect(clippy::needless_pass_by_value, reason = "pages hand over what they have loaded")]
+pub fn event_list(entries: Vec<AuditEntry>, now: Timestamp) -> AnyView {
+    if entries.is_empty() {
+        return view! { <EmptyState icon=IconName::FileText title=t!("console-audit-no-events") /> }.into_any();
+    }
+    let days = entries.chunk_by(|a, b| epoch_day(a.event.at) == epoch_day(b.event.at));
+    let days = days.enumerate().map(|(index, entries)| {
+        let zone = (index == 0).then(|| view! { <span>{t!("console-audit-utc")}</span> });
+        view! {
+            <div class="event-day"><h2>{day_heading(entries[0].event.at, now)}</h2>{zone}</div>
+            <ol>{entries.iter().map(row).collect_view()}</ol>
+        }
+    });
+    view! { <div class="events">{days.collect_view()}</div> }.into_any()
+}
+
+fn day_heading(at: Timestamp, now: Timestamp) -> String {
+    let day = time::day(at);
+    match epoch_day(now) - epoch_day(at) {
+        0 => t!("console-audit-today", day = day),
+        1 => t!("console-audit-yesterday", day = day),
+        _ => day,
+    }
+}
+
+fn exact_time(at: Timestamp) -> String {
+    format!("{}, {}:{:02} UTC", time::day(at), at.time_of_day(), at.unix_secs() % 60)
+}
+
+/// The sentence is beside the `<summary>` and not in it, because a button cannot contain links.
+fn row(entry: &AuditEntry) -> AnyView {
+    let event = &entry.event;
+    let (name, tone) = mark(event.action);
+    let times = (event.count > 1)
+        .then(|| view! { " "<Badge text=t!("console-audit-times", count = i18n::number(event.count)) /> });
+    let summary = view! {
+        <span class="visually-hidden">{t!("console-details")}" "</span>
+        <span class="event-network">{event.network.clone()}</span>
+        <Icon name=IconName::ChevronDown />
+    };
+    view! {
+        <li class="event">
+            <time datetime=event.at.rfc3339()>{event.at.time_of_day()}</time>
+            <span class=tone.class("item-icon")><Icon name /></span>
+            <p>{sentence(entry)}{times}</p>
+            <details><summary>{summary.into_any()}</summary>{details(entry)}</details>
+        </li>
+    }
+    .into_any()
+}
+
+/// Shows what was recorded. That includes the user names, because people choose the names in a sentence themselves.
+fn details(entry: &AuditEntry) -> AnyView {
+    let event = &entry.event;
+    let subject = event.subject.as_ref().filter(|subject| Some(subject.id) != event.actor.id);
+    let is_renamed = |name: &String| entry.application.as_ref().is_some_and(|now| now.name.to_lowercase() != *name);
+    let facts = [
+        (t!("console-audit-time"), Some(exact_time(event.at))),
+        (t!("console-audit-actor"), event.actor.name.clone()),
+        (t!("console-api-token"), event.actor.token.as_ref().map(|token| token.name.clone())),
+        (t!("console-audit-level"), event.level.map(level_name)),
+        (t!("console-audit-subject"), subject.map(|subject| subject.user_name.clone())),
+        (t!("console-email-address"), event.address.as_ref().map(ToString::to_string)),
+        (t!("console-audit-recorded-name"), event.application.clone().filter(is_renamed)),
+        (t!("console-details"), event.detail.clone()),
+        (t!("console-audit-network"), event.network.clone()),
+        (t!("console-audit-request"), event.request_id.clone()),
+    ];
+    let facts = facts.into_iter().filter_map(|(label, value)| {
+        let value = value.filter(|value| !value.is_empty())?;
+        Some(view! { <div><dt>{label}</dt><dd><bdi>{value}</bdi></dd></div> })
+    });
+    let action = event.action.name();
+    let href = url(paths::AUDIT, &[("action", action)]);
+    view! {
+        <dl>
+            {facts.collect_view()}
+            <div><dt>{t!("console-audit-event")}</dt><dd><a href=href><code>{action}</code></a></dd></div>
+        </dl>
+    }
+    .into_any()
+}

@@ -1,0 +1,152 @@
+//! `/admin/audit`: filters, exports and verifies the audit log.
+
+mod category;
+mod filters;
+mod list;
+#[cfg(debug_assertions)]
+mod samples;
+mod sentence;
+
+use axum::extract::{Query, State};
+use axum::response::Response;
+use axum::routing::get;
+use http::StatusCode;
+use http::request::Parts;
+use postern_core::engine::Paged;
+use postern_core::model::{Permission, Timestamp};
+
+use crate::paths;
+
+pub use category::Category;
+pub use list::event_list;
+#[cfg(debug_assertions)]
+pub use samples::{sample_entries, samples};
+
+use self::filters::{AuditFilters, FORM_ID, filter_form};
+use super::components::{ConsolePage, EmptyState, Menu, NavLink, Pager, SCRIPTS};
+use super::download::download;
+use super::{Frame, authorize, done, load};
+use postern_admin::{
+    Administration, AuditChoices, AuditEntry, AuditRefusal, Authorizer, ExportQuery, PAGE_SIZE, Result, export_response,
+};
+use postern_identity::audit::time_of_id;
+use postern_identity::i18n;
+use postern_web::ui::Site;
+use postern_web::ui::prelude::*;
+
+const PAGE: Page = paths::AUDIT;
+const EXPORT: &str = "/admin/audit/export";
+
+pub fn routes(authorizer: &Authorizer) -> Routes {
+    let authorizer = authorizer.clone();
+    let export = move |site, filters, format, request| export(authorizer.clone(), site, filters, format, request);
+    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<Verify>(PAGE, &[]).route(EXPORT, get(export))
+}
+
+/// What the page shows.
+struct Listing {
+    filters: AuditFilters,
+    choices: AuditChoices,
+    /// `None` if a filter is invalid.
+    found: Option<Paged<AuditEntry>>,
+    is_first_page: bool,
+}
+
+async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
+    admin.operator().require(Permission::ReadAuditLog)?;
+    let filters = AuditFilters::of_page();
+    let cursor = query("cursor");
+    let is_first_page = cursor.is_none();
+    let found = frame.or_show(find_events(&admin, &filters, cursor, frame.now).await)?;
+    let shown = found.iter().flat_map(|page| &page.items).flat_map(|entry| entry.actor.iter().chain(&entry.subject));
+    let relevant = shown.map(|person| person.id).chain(filters.account.parse().ok()).collect();
+    let choices = admin.audit().choices(relevant).await?;
+    let status = if found.is_some() { StatusCode::OK } else { StatusCode::BAD_REQUEST };
+    let listing = Listing { filters, choices, found, is_first_page };
+    Ok(Reply::page(t!("console-audit-log"), SCRIPTS, view(frame, listing)).status(status))
+}
+
+async fn find_events(
+    admin: &Administration,
+    filters: &AuditFilters,
+    cursor: Option<String>,
+    now: Timestamp,
+) -> Result<Paged<AuditEntry>> {
+    Ok(admin.audit().entries(&filters.to_query(now)?, cursor).await?)
+}
+
+async fn export(
+    authorizer: Authorizer,
+    State(site): State<Site>,
+    Query(filters): Query<AuditFilters>,
+    Query(format): Query<ExportQuery>,
+    request: Parts,
+) -> Response {
+    let page = filters.url("");
+    let now = site.now();
+    let file = |admin| async move { Ok(export_response(&admin, &filters.to_query(now)?, format).await?) };
+    download(&authorizer, &site, &request, &page, file).await
+}
+
+#[server(prefix = "/forms", endpoint = "admin/audit/verify", protocol = HtmlForm)]
+async fn verify() -> UiResult {
+    let result = authorize().await?.audit().verify().await?;
+    if !result.problems.is_empty() {
+        return Err(AuditRefusal::Modified(result.problems).into());
+    }
+    let count = i18n::number(result.events);
+    Ok(done(PAGE, t!("console-audit-intact", count = count)))
+}
+
+fn view(frame: Frame, listing: Listing) -> AnyView {
+    let Listing { filters, choices, found, is_first_page } = listing;
+    let form = filter_form(&filters, choices, frame.totals.people);
+    let results = found.map(|found| {
+        let pager = pager(&filters, &found, is_first_page);
+        let events = match &found.next {
+            _ if !found.items.is_empty() || filters.is_empty() => event_list(found.items, frame.now),
+            Some(_) => view! { <EmptyState icon=IconName::Search title=t!("console-audit-no-match-yet") /> }.into_any(),
+            None => view! { <EmptyState icon=IconName::Search title=t!("console-audit-no-match") /> }.into_any(),
+        };
+        (events, pager)
+    });
+    view! { <ConsolePage frame title=t!("console-audit-log") actions=actions()>{form}{results}</ConsolePage> }
+        .into_any()
+}
+
+/// The buttons of the export submit the filters, so a file has what they say even before they were applied.
+fn actions() -> AnyView {
+    let formats = [("csv", "CSV"), ("jsonl", "JSON Lines")].map(|(value, label)| {
+        view! { <button type="submit" form=FORM_ID formaction=EXPORT name="format" value=value>{label}</button> }
+    });
+    // Enter in a field presses the form's first button in the document, which must not be one of these.
+    let default_button = view! {
+        <button type="submit" form=FORM_ID class="visually-hidden" tabindex="-1" aria-hidden="true"></button>
+    };
+    view! {
+        {default_button}
+        <ButtonForm action=Verify::PATH label=t!("console-audit-verify") kind=Kind::Outlined />
+        <Menu id="export" label=t!("console-export") icon=IconName::Download>
+            <p>{t!("console-audit-export-hint")}</p>
+            {formats}
+        </Menu>
+    }
+    .into_any()
+}
+
+/// A short page with a cursor means that the search has stopped before the start of the log, which the pager says.
+fn pager(filters: &AuditFilters, found: &Paged<AuditEntry>, is_first_page: bool) -> Option<AnyView> {
+    let (summary, next) = match found.next.as_deref() {
+        None if is_first_page => return None,
+        None => (t!("console-audit-end"), None),
+        Some(cursor) if found.items.len() == PAGE_SIZE => {
+            (String::new(), Some(NavLink::new(t!("console-audit-older"), filters.url(cursor))))
+        }
+        Some(cursor) => {
+            let searched = time_of_id(cursor).map(|at| t!("console-audit-searched-back", time = i18n::time::full(at)));
+            (searched.unwrap_or_default(), Some(NavLink::new(t!("console-audit-search-older"), filters.url(cursor))))
+        }
+    };
+    let first = (!is_first_page).then(|| filters.url(""));
+    Some(view! { <Pager summary first next /> }.into_any())
+}

@@ -1,0 +1,259 @@
+//! Says what happened in one translated sentence.
+//!
+//! A message is formatted with the names of its arguments between [`SLOT`]s, which are then replaced by links and bold
+//! text. So nothing that people have typed passes through a message, where it could imitate a slot.
+
+use postern_admin::{AuditEntry, NamedPerson};
+use postern_core::factor::{email_code, hotp, recovery_codes, security_key, totp};
+use postern_core::model::FactorKind;
+use postern_identity::audit::detail::{SAMPLE_RESET, is_expiry, parse_new_level, parse_renaming};
+use postern_identity::audit::{Action, ActorKind, AuditEvent};
+use postern_identity::i18n::{self, SLOT};
+use postern_web::ui::prelude::*;
+
+use crate::components::{application_url, person_url};
+
+/// Formats a message with a slot for each of these arguments.
+macro_rules! with_slots {
+    ($id:literal, $($name:ident),+) => {
+        t!($id, $($name = concat!("\0", stringify!($name), "\0")),+)
+    };
+}
+
+pub fn sentence(entry: &AuditEntry) -> AnyView {
+    let template = template(&entry.event);
+    let parts = template.split(SLOT).enumerate();
+    let parts = parts.map(|(index, part)| if index % 2 == 0 { part.to_owned().into_any() } else { fill(part, entry) });
+    parts.collect_view().into_any()
+}
+
+#[expect(clippy::too_many_lines, reason = "one line for each sentence")]
+fn template(event: &AuditEvent) -> String {
+    let is_own = event.actor.id.is_some() && event.actor.id == event.subject_id();
+    let is_from_file = event.actor.kind == ActorKind::System;
+    let is_by_password = event.actor.kind == ActorKind::AppPassword;
+    match event.action {
+        Action::AccountCreated => with_slots!("console-event-account-created", subject),
+        Action::AccountDeleted if is_own => with_slots!("console-event-own-account-deleted", actor),
+        Action::AccountDeleted => with_slots!("console-event-account-deleted", actor, subject),
+        Action::AccountDisabled => with_slots!("console-event-account-disabled", actor, subject),
+        Action::AccountEnabled => with_slots!("console-event-account-enabled", actor, subject),
+        Action::AccountExported => with_slots!("console-event-account-exported", actor),
+        Action::AccountRenamed if is_own => with_slots!("console-event-own-account-renamed", actor),
+        Action::AccountRenamed => with_slots!("console-event-account-renamed", actor, subject),
+        Action::AccountReported => with_slots!("console-event-account-reported", subject),
+        Action::AccountUnlocked => with_slots!("console-event-account-unlocked", actor, subject),
+        Action::AddressChanged if is_own => with_slots!("console-event-own-address-changed", actor, address),
+        Action::AddressChanged => with_slots!("console-event-address-changed", actor, subject, address),
+        Action::AddressProposed => with_slots!("console-event-address-proposed", actor, subject, address),
+        Action::AddressReleased => with_slots!("console-event-address-released", actor, address),
+        Action::AddressRestored => with_slots!("console-event-address-restored", subject, address),
+        Action::AdminTokenCreated => with_slots!("console-event-admin-token-created", actor, name),
+        Action::AdminTokenRevoked => with_slots!("console-event-admin-token-revoked", actor, name),
+        Action::ApiKeyActivated => with_slots!("console-event-api-key-activated", name, address),
+        Action::ApiKeyDeleted => with_slots!("console-event-api-key-deleted", actor, name, address),
+        Action::ApiKeyDisabled => with_slots!("console-event-api-key-disabled", actor, name, address),
+        Action::ApiKeyResumed => with_slots!("console-event-api-key-resumed", actor, name, address),
+        Action::ApiKeyRotated => with_slots!("console-event-api-key-rotated", name, address),
+        Action::AppPasswordCreated => with_slots!("console-event-app-password-created", actor, name),
+        Action::AppPasswordRemoved => with_slots!("console-event-app-password-removed", actor, name),
+        Action::ApplicationChanged if is_from_file => {
+            with_slots!("console-event-file-application-changed", application)
+        }
+        Action::ApplicationChanged if parse_new_level(detail(event)).is_some() => {
+            with_slots!("console-event-application-level-changed", actor, application, level)
+        }
+        Action::ApplicationChanged => with_slots!("console-event-application-changed", actor, application),
+        Action::ApplicationLocked => with_slots!("console-event-application-locked", application, subject),
+        Action::ApplicationOpened if event.actor.kind == ActorKind::Radius => {
+            with_slots!("console-event-application-opened-by-radius", actor, application, method)
+        }
+        Action::ApplicationOpened if is_by_password => {
+            with_slots!("console-event-application-opened-with-password", actor, application)
+        }
+        Action::ApplicationOpened => with_slots!("console-event-application-opened", actor, application),
+        Action::ApplicationRegistered if is_from_file => {
+            with_slots!("console-event-file-application-registered", application)
+        }
+        Action::ApplicationRegistered => with_slots!("console-event-application-registered", actor, application),
+        Action::ApplicationRemoved if is_from_file => {
+            with_slots!("console-event-file-application-removed", application)
+        }
+        Action::ApplicationRemoved => with_slots!("console-event-application-removed", actor, application),
+        Action::ApplicationSecretRemoved => with_slots!("console-event-secret-removed", actor, application),
+        Action::ApplicationSecretReplaced => with_slots!("console-event-secret-replaced", actor, application),
+        Action::ApplicationUnlocked => with_slots!("console-event-application-unlocked", actor, application),
+        Action::AuditExported => with_slots!("console-event-audit-exported", actor),
+        Action::CommandRun => with_slots!("console-event-command-run", actor, name),
+        Action::DirectoryAccountAdded => with_slots!("console-event-directory-account-added", actor, subject),
+        Action::DirectoryConfirmed => with_slots!("console-event-directory-confirmed", actor),
+        Action::DirectoryLinked => with_slots!("console-event-directory-linked", actor, subject, name),
+        Action::DirectoryUnlinked => with_slots!("console-event-directory-unlinked", actor, subject),
+        Action::EventsDropped if is_expiry(detail(event)) => t!("console-event-events-expired"),
+        Action::EventsDropped if detail(event) == SAMPLE_RESET => t!("console-event-sample-reset"),
+        Action::EventsDropped => t!("console-event-events-dropped"),
+        Action::FactorAdded => with_slots!("console-event-factor-added", actor, name),
+        Action::FactorAnomaly => with_slots!("console-event-factor-anomaly", subject),
+        Action::FactorApproved if is_own => with_slots!("console-event-own-factor-approved", actor, name),
+        Action::FactorApproved => with_slots!("console-event-factor-approved", actor, name, subject),
+        Action::FactorCloned => with_slots!("console-event-factor-cloned", name, subject),
+        Action::FactorLocked => with_slots!("console-event-factor-locked", subject, method),
+        Action::FactorRemoved if is_own => with_slots!("console-event-own-factor-removed", actor, name),
+        Action::FactorRemoved => with_slots!("console-event-factor-removed", actor, name, subject),
+        Action::FactorRenamed => with_slots!("console-event-factor-renamed", actor, name),
+        Action::FactorThrottled => with_slots!("console-event-factor-throttled", subject, method),
+        Action::FactorVerified => with_slots!("console-event-factor-verified", actor, method),
+        Action::FactorsReset => with_slots!("console-event-factors-reset", actor, subject),
+        Action::GroupChanged if parse_renaming(detail(event)).is_some() => {
+            with_slots!("console-event-group-renamed", actor, old, new)
+        }
+        Action::GroupChanged => with_slots!("console-event-group-changed", actor, name),
+        Action::GroupCreated => with_slots!("console-event-group-created", actor, name),
+        Action::GroupDeleted => with_slots!("console-event-group-deleted", actor, name),
+        Action::GroupJoined => with_slots!("console-event-group-joined", actor, subject, name),
+        Action::GroupLeft => with_slots!("console-event-group-left", actor, subject, name),
+        Action::HardwareTokenAssigned => with_slots!("console-event-token-assigned", actor, name, subject),
+        Action::HardwareTokenDeleted => with_slots!("console-event-token-deleted", actor, name),
+        Action::HardwareTokenImported => with_slots!("console-event-token-imported", actor, name),
+        Action::HardwareTokenWithdrawn => with_slots!("console-event-token-withdrawn", actor, name, subject),
+        Action::InvitationRevoked => with_slots!("console-event-invitation-revoked", actor, subject),
+        Action::InvitationSent => with_slots!("console-event-invitation-sent", actor, subject),
+        Action::LogLevelChanged => with_slots!("console-event-log-level-changed", actor, name),
+        Action::OperatorRefused => with_slots!("console-event-operator-refused", actor),
+        Action::QuorumCodeShown => with_slots!("console-event-quorum-code-shown", name),
+        Action::QuorumDealt => with_slots!("console-event-quorum-dealt", name),
+        Action::QuorumRedealt => with_slots!("console-event-quorum-redealt", name),
+        Action::QuorumRequested => with_slots!("console-event-quorum-requested", name),
+        Action::RecoveryCodesRenewed => with_slots!("console-event-codes-renewed", actor),
+        Action::RecoveryLinkIssued => with_slots!("console-event-recovery-link-issued", actor, subject),
+        Action::RecoveryLinkRedeemed => with_slots!("console-event-recovery-link-redeemed", subject),
+        Action::RefreshTokenReused => with_slots!("console-event-refresh-token-reused", subject, application),
+        Action::ReminderSent => with_slots!("console-event-reminder-sent", actor, subject),
+        Action::RoleGranted => with_slots!("console-event-role-granted", actor, subject, role),
+        Action::RoleKeyConfirmed => with_slots!("console-event-role-key-confirmed", actor, subject),
+        Action::RoleRevoked => with_slots!("console-event-role-revoked", actor, subject, role),
+        Action::SessionsEnded if is_own => with_slots!("console-event-own-sessions-ended", actor),
+        Action::SessionsEnded => with_slots!("console-event-sessions-ended", actor, subject),
+        Action::SetupLinkIssued => with_slots!("console-event-setup-link-issued", actor),
+        Action::SetupLinkRedeemed => with_slots!("console-event-setup-link-redeemed", subject),
+        Action::SignInFailed if event.subject.is_none() => t!("console-event-sign-in-failed-unknown"),
+        Action::SignInFailed if event.factor.is_none() && event.application.is_some() => {
+            with_slots!("console-event-sign-in-failed-at", subject, application)
+        }
+        Action::SignInFailed if event.factor.is_none() => with_slots!("console-event-sign-in-failed-somehow", subject),
+        Action::SignInFailed => with_slots!("console-event-sign-in-failed", subject, method),
+        Action::SignedIn => with_slots!("console-event-signed-in", subject, method),
+        Action::SignedOut if event.application.is_none() => with_slots!("console-event-signed-out", subject),
+        Action::SignedOut => with_slots!("console-event-signed-out-by-application", subject, application),
+        Action::SigningKeysRotated => with_slots!("console-event-signing-keys-rotated", actor),
+        Action::StoreRestored => with_slots!("console-event-store-restored", actor),
+        Action::StoreUpgraded => t!("console-event-store-upgraded"),
+        Action::TestEmailSent => with_slots!("console-event-test-email-sent", actor, address),
+        Action::TrustRevoked => with_slots!("console-event-trust-revoked", actor),
+    }
+}
+
+fn fill(slot: &str, entry: &AuditEntry) -> AnyView {
+    let event = &entry.event;
+    let address = event.address.as_ref().map(ToString::to_string);
+    match slot {
+        "actor" => actor(entry),
+        "subject" => {
+            let recorded = event.subject.as_ref().map(|subject| subject.user_name.clone());
+            entry.subject.as_ref().map_or_else(|| bold(recorded.or(address)), person)
+        }
+        "application" => match &entry.application {
+            Some(application) => link(application_url(&application.id), application.name.clone()),
+            None => bold(event.application.clone()),
+        },
+        // Of an address that its owner has released, only the masked form is recorded.
+        "address" => bold(address.or_else(|| event.detail.clone())),
+        "name" => bold(event.detail.clone().or_else(|| event.factor.as_ref().map(ToString::to_string))),
+        "method" => method(event.factor.as_ref()).into_any(),
+        "level" => bold(parse_new_level(detail(event)).map(level_name)),
+        "role" => bold(detail(event).parse().ok().map(i18n::role)),
+        "old" => bold(parse_renaming(detail(event)).map(|(old, _)| old.to_owned())),
+        "new" => bold(parse_renaming(detail(event)).map(|(_, new)| new.to_owned())),
+        _ => bold(None),
+    }
+}
+
+fn actor(entry: &AuditEntry) -> AnyView {
+    let actor = &entry.event.actor;
+    match actor.kind {
+        ActorKind::Session | ActorKind::AppPassword | ActorKind::AdminToken | ActorKind::Radius => {
+            entry.actor.as_ref().map_or_else(|| bold(actor.name.clone()), person)
+        }
+        ActorKind::CommandLine => {
+            let [before, after] = i18n::split_at_slot(&t!("console-event-by-command", name = SLOT));
+            (before, bold(actor.name.clone()), after).into_any()
+        }
+        ActorKind::AdminPassword => t!("console-event-by-password").into_any(),
+        ActorKind::Anonymous => t!("console-event-by-someone").into_any(),
+        ActorKind::Directory => t!("console-event-by-directory").into_any(),
+        ActorKind::Demo => t!("console-event-by-demo").into_any(),
+        ActorKind::System => "Postern".into_any(),
+    }
+}
+
+/// Names a kind of factor in the form that follows "with".
+fn method(kind: Option<&FactorKind>) -> String {
+    match kind {
+        Some(kind) if *kind == email_code::KIND => t!("console-event-with-email"),
+        Some(kind) if *kind == totp::KIND => t!("console-event-with-app"),
+        Some(kind) if *kind == hotp::KIND => t!("console-event-with-token"),
+        Some(kind) if *kind == security_key::KIND => t!("console-event-with-passkey"),
+        Some(kind) if *kind == recovery_codes::KIND => t!("console-event-with-recovery-code"),
+        _ => t!("console-event-with-other"),
+    }
+}
+
+fn detail(event: &AuditEvent) -> &str {
+    event.detail.as_deref().unwrap_or_default()
+}
+
+fn person(person: &NamedPerson) -> AnyView {
+    link(person_url(&person.id.to_string()), person.name().to_owned())
+}
+
+fn link(href: String, name: String) -> AnyView {
+    view! { <a href=href><bdi>{name}</bdi></a> }.into_any()
+}
+
+fn bold(text: Option<String>) -> AnyView {
+    match text.filter(|text| !text.is_empty()) {
+        Some(text) => view! { <b><bdi>{text}</bdi></b> }.into_any(),
+        None => t!("console-event-unknown").into_any(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use postern_core::model::Language;
+
+    use super::*;
+    use crate::audit::samples::entry;
+    use postern_identity::i18n::with_language;
+
+    #[test]
+    fn every_action_has_a_sentence_of_its_own_with_every_slot_filled() {
+        for language in Language::ALL {
+            with_language(language, || {
+                let sentences = Action::ALL.iter().map(|action| sentence(&entry(*action, 0, "auditor")).to_html());
+                let sentences: BTreeSet<String> = sentences.collect();
+                assert_eq!(sentences.len(), Action::ALL.len());
+                for html in sentences {
+                    assert!(!html.contains(&t!("console-event-unknown")) && !html.contains(['\0', '{']), "{html}");
+                }
+            });
+        }
+    }
+
+    #[test]
+    fn name_that_imitates_a_slot_stays_text() {
+        let html = sentence(&entry(Action::FactorAdded, 0, "\0subject\0")).to_html();
+        assert_eq!(html.matches("<a ").count(), 1, "{html}");
+    }
+}

@@ -1,0 +1,152 @@
+//! Containers, and the rows in them.
+
+use postern_web::ui::prelude::*;
+
+/// A box with a border. Tables and lists reach to its edges, unless it `is_padded`.
+#[component]
+pub fn Panel(
+    #[prop(optional, into)] title: Option<String>,
+    /// Quieter text or a badge after the title.
+    #[prop(optional)]
+    note: Option<AnyView>,
+    /// Links at the end of the title's line.
+    #[prop(optional)]
+    actions: Option<AnyView>,
+    #[prop(optional)] is_padded: bool,
+    /// Limits the width to that of a form.
+    #[prop(optional)]
+    is_narrow: bool,
+    children: Children,
+) -> impl IntoView {
+    view! {
+        <section class="box" class:narrow=is_narrow>
+            {title.map(|title| section_header(title, note, actions))}
+            <div class="box-body" class:padded=is_padded>{children()}</div>
+        </section>
+    }
+    .into_any()
+}
+
+/// Like a [`Panel`], without a border.
+#[component]
+pub fn Section(
+    #[prop(into)] title: String,
+    /// A line below the title.
+    #[prop(optional, into)]
+    hint: Option<String>,
+    #[prop(optional)] actions: Option<AnyView>,
+    children: Children,
+) -> impl IntoView {
+    view! {
+        <section class="section">
+            {section_header(title, None, actions)}
+            {hint.map(|hint| view! { <p class="hint">{hint}</p> })}
+            {children()}
+        </section>
+    }
+    .into_any()
+}
+
+fn section_header(title: String, note: Option<AnyView>, actions: Option<AnyView>) -> AnyView {
+    view! {
+        <div class="section-header">
+            <h2>{title}</h2>
+            {note.map(|note| view! { <span class="quiet">{note}</span> })}
+            {actions.map(|actions| view! { <div class="actions">{actions}</div> })}
+        </div>
+    }
+    .into_any()
+}
+
+/// Renders a link in the header of a panel or a section.
+pub fn quiet_link(label: String, href: String) -> AnyView {
+    view! { <ButtonLink label href kind=Kind::Quiet /> }.into_any()
+}
+
+/// Like [`quiet_link`], with the title of the section for those who hear the label alone.
+pub fn section_link(label: String, section: &str, href: String) -> AnyView {
+    let described = t!("console-action-on", action = label.as_str(), name = section);
+    view! { <ButtonLink label href described kind=Kind::Quiet /> }.into_any()
+}
+
+/// A list of [`Item`]s.
+#[component]
+pub fn Items(children: Children) -> impl IntoView {
+    view! { <ul class="items">{children()}</ul> }.into_any()
+}
+
+/// A row with an icon, a title and a second line. `children` are its actions.
+#[component]
+pub fn Item(
+    #[prop(optional)] icon: Option<IconName>,
+    #[prop(optional)] tone: Tone,
+    title: AnyView,
+    #[prop(optional)] facts: Option<AnyView>,
+    #[prop(optional)] children: Option<Children>,
+) -> impl IntoView {
+    view! {
+        <li class="item">
+            {icon.map(|name| view! { <span class=tone.class("item-icon")><Icon name /></span> })}
+            <div class="item-words">
+                <div class="item-title">{title}</div>
+                {facts.map(|facts| view! { <div class="item-facts">{facts}</div> })}
+            </div>
+            {children.map(|children| view! { <div class="item-actions">{children()}</div> })}
+        </li>
+    }
+    .into_any()
+}
+
+/// Stands in for a list without items. `children` lead to creating the first.
+#[component]
+pub fn EmptyState(
+    icon: IconName,
+    #[prop(into)] title: String,
+    #[prop(optional, into)] text: Option<String>,
+    #[prop(optional)] children: Option<Children>,
+) -> impl IntoView {
+    view! {
+        <div class="empty">
+            <Emblem icon />
+            <p class="strong">{title}</p>
+            {text.map(|text| view! { <p class="quiet">{text}</p> })}
+            {children.map(|children| children())}
+        </div>
+    }
+    .into_any()
+}
+
+/// Stands in for the list of a [`Panel`] or a [`Section`], where an [`EmptyState`] would be too large.
+#[component]
+pub fn EmptyLine(#[prop(into)] text: String) -> impl IntoView {
+    view! { <p class="empty-line">{text}</p> }.into_any()
+}
+
+/// A statement about the object of the page, on a tinted band.
+#[component]
+pub fn Banner(tone: Tone, #[prop(optional)] action: Option<AnyView>, children: Children) -> impl IntoView {
+    let name = tone.icon();
+    view! { <div class=tone.class("banner")><Icon name /><div>{children()}</div>{action}</div> }.into_any()
+}
+
+/// A value to paste into another program. `id` is unique on the page.
+#[component]
+pub fn CopyValue(#[prop(into)] id: String, #[prop(into)] label: String, #[prop(into)] value: String) -> impl IntoView {
+    // A file scrolls in its box, so the keyboard must be able to reach it.
+    let tabindex = value.contains('\n').then_some("0");
+    view! {
+        <div class="copy-value">
+            <p class="hint">{label.clone()}</p>
+            <div>
+                <code id=id.clone() dir="ltr" tabindex=tabindex data-as-is="">{value}</code>
+                <span hidden=true data-copy=id data-copied=t!("console-copied") data-not-copied=t!("console-not-copied")>
+                    <span role="status"></span>
+                    <button type="button" class="icon-button" aria-label=t!("console-copy", name = label)>
+                        <Icon name=IconName::Copy />
+                    </button>
+                </span>
+            </div>
+        </div>
+    }
+    .into_any()
+}

@@ -1,0 +1,167 @@
+//! Forms, and the fields that only the console has.
+
+use postern_web::ui::prelude::*;
+
+use super::boxes::Panel;
+use super::marks::Count;
+
+/// A form that changes something. It runs only once, however often it is submitted.
+#[component]
+pub fn Form(
+    #[prop(into)] action: String,
+    #[prop(optional)] hidden: Vec<(&'static str, String)>,
+    /// The label of its button.
+    #[prop(into)]
+    label: String,
+    #[prop(optional)] kind: Kind,
+    /// The URL to which "Cancel" leads.
+    #[prop(optional, into)]
+    cancel: Option<String>,
+    children: Children,
+) -> impl IntoView {
+    let cancel = cancel.map(|href| view! { <ButtonLink label=t!("console-cancel") href kind=Kind::Outlined /> });
+    view! {
+        <PostForm once=true action class="form">
+            <Hidden fields=hidden />
+            {children()}
+            <div class="actions"><Submit label kind />{cancel}</div>
+        </PostForm>
+    }
+    .into_any()
+}
+
+/// A [`Form`] in a narrow panel of its own.
+#[component]
+pub fn FormPanel(
+    #[prop(into)] action: String,
+    #[prop(optional)] hidden: Vec<(&'static str, String)>,
+    #[prop(into)] label: String,
+    #[prop(optional)] kind: Kind,
+    #[prop(optional, into)] cancel: Option<String>,
+    children: Children,
+) -> impl IntoView {
+    let form = view! { <Form action hidden label kind nostrip:cancel=cancel>{children()}</Form> }.into_any();
+    view! { <Panel is_narrow=true is_padded=true>{form}</Panel> }.into_any()
+}
+
+#[component]
+pub fn Hidden(fields: Vec<(&'static str, String)>) -> impl IntoView {
+    let field = |(name, value)| view! { <input type="hidden" name=name value=value /> };
+    fields.into_iter().map(field).collect_view().into_any()
+}
+
+/// A drop-down list of values and their labels.
+#[component]
+pub fn Select(
+    name: &'static str,
+    #[prop(into)] label: String,
+    options: Vec<(String, String)>,
+    #[prop(optional, into)] chosen: String,
+) -> impl IntoView {
+    let options = options.into_iter().map(|(value, label)| {
+        let selected = value == chosen;
+        view! { <option value=value selected=selected>{label}</option> }
+    });
+    view! {
+        <div class="field">
+            <label for=name>{label}</label>
+            <div class="field-row"><select class="input" id=name name=name>{options.collect_view()}</select></div>
+        </div>
+    }
+    .into_any()
+}
+
+#[component]
+pub fn FileField(name: &'static str, #[prop(into)] label: String, #[prop(into)] hint: String) -> impl IntoView {
+    view! {
+        <div class="field">
+            <label for=name>{label}</label>
+            <input class="file" type="file" id=name name=name required=true aria-describedby="file-hint" />
+            <p class="hint" id="file-hint">{hint}</p>
+        </div>
+    }
+    .into_any()
+}
+
+/// Checkboxes or radio buttons that belong together, side by side.
+#[component]
+pub fn Fieldset(
+    #[prop(into)] legend: String,
+    #[prop(optional, into)] hint: Option<String>,
+    children: Children,
+) -> impl IntoView {
+    view! {
+        <fieldset>
+            <legend>{legend}</legend>
+            {hint.map(|hint| view! { <p class="hint">{hint}</p> })}
+            <div class="options">{children()}</div>
+        </fieldset>
+    }
+    .into_any()
+}
+
+/// A checkbox with its label, and an optional second line.
+#[component]
+pub fn Checkbox(
+    name: &'static str,
+    #[prop(default = "yes".to_owned(), into)] value: String,
+    #[prop(into)] label: String,
+    #[prop(optional, into)] hint: Option<String>,
+    #[prop(optional)] checked: bool,
+) -> impl IntoView {
+    view! {
+        <label class="checkbox">
+            <input type="checkbox" name=name value=value checked=checked />
+            <span>{label}{hint.map(|hint| view! { " "<span class="hint">{hint}</span> })}</span>
+        </label>
+    }
+    .into_any()
+}
+
+/// A checkbox in a frame, in a [`Fieldset`].
+#[component]
+pub fn CheckboxChip(
+    name: &'static str,
+    #[prop(into)] value: String,
+    #[prop(into)] label: String,
+    #[prop(optional)] count: Option<usize>,
+    #[prop(optional)] checked: bool,
+) -> impl IntoView {
+    view! {
+        <label class="checkbox-chip">
+            <input type="checkbox" name=name value=value checked=checked />
+            {label}
+            {count.map(|count| view! { " "<Count count /> })}
+        </label>
+    }
+    .into_any()
+}
+
+/// A radio button with an explanation, in a [`Fieldset`]. `children` are fields that belong to this option.
+#[component]
+pub fn RadioCard(
+    name: &'static str,
+    #[prop(into)] value: String,
+    #[prop(into)] label: String,
+    /// The lines below the label.
+    #[prop(optional)]
+    hints: Vec<String>,
+    /// A symbol after the label.
+    #[prop(optional)]
+    mark: Option<AnyView>,
+    #[prop(optional)] checked: bool,
+    #[prop(optional)] children: Option<Children>,
+) -> impl IntoView {
+    let hints = hints.into_iter().map(|hint| view! { " "<span class="hint">{hint}</span> });
+    view! {
+        <div class="radio-card">
+            <label>
+                <input type="radio" name=name value=value checked=checked />
+                <span><strong>{label}</strong>{hints.collect_view()}</span>
+                {mark}
+            </label>
+            {children.map(|children| children())}
+        </div>
+    }
+    .into_any()
+}

@@ -1,0 +1,129 @@
+//! Small things that stand in a line of text or in a cell.
+
+use postern_core::model::Timestamp;
+use postern_identity::i18n;
+use postern_identity::users::AccountState;
+use postern_web::ui::prelude::*;
+
+use super::urls::{application_url, person_url};
+
+/// A quiet number after a label.
+#[component]
+pub fn Count(count: usize) -> impl IntoView {
+    view! { <span class="count">{i18n::number(count)}</span> }.into_any()
+}
+
+/// The name of an entry in the directory. It wraps after its commas.
+pub fn distinguished_name(dn: &str) -> AnyView {
+    let parts = dn.split_inclusive(',').map(|part| view! { {part.to_owned()}<wbr /> }).collect_view();
+    view! { <code class="long-text" dir="ltr" data-as-is="">{parts}</code> }.into_any()
+}
+
+/// A state in words, with an icon or else a dot.
+#[component]
+pub fn Status(
+    #[prop(optional)] tone: Tone,
+    #[prop(optional)] icon: Option<IconName>,
+    #[prop(into)] text: String,
+) -> impl IntoView {
+    let mark =
+        icon.map_or_else(|| view! { <span class="dot"></span> }.into_any(), |name| view! { <Icon name /> }.into_any());
+    view! { <span class=tone.class("status")>{mark}<span>{text}</span></span> }.into_any()
+}
+
+/// The state of an account.
+#[component]
+pub fn AccountStateBadge(
+    state: AccountState,
+    /// In a list most people are active, so only the other states stand out.
+    #[prop(optional)]
+    is_in_list: bool,
+) -> impl IntoView {
+    let (text, tone) = match state {
+        AccountState::Invited => (t!("console-people-status", "invited"), Tone::Warning),
+        AccountState::Active => (t!("console-people-status", "active"), Tone::Positive),
+        AccountState::Disabled => (t!("console-people-status", "disabled"), Tone::Neutral),
+    };
+    if is_in_list && state == AccountState::Active {
+        view! { <Status text tone /> }.into_any()
+    } else {
+        view! { <Badge text tone /> }.into_any()
+    }
+}
+
+/// Marks a person or a group that follows the directory.
+pub fn directory_badge() -> AnyView {
+    view! { <Badge text=t!("console-from-directory") /> }.into_any()
+}
+
+/// A person's avatar and name, as a link to their page.
+#[component]
+pub fn PersonLink(
+    #[prop(into)] id: String,
+    #[prop(into)] name: String,
+    #[prop(optional)] is_invited: bool,
+) -> impl IntoView {
+    let avatar = view! { <Avatar name=name.clone() /> };
+    view! { <a class="named" class:invited=is_invited href=person_url(&id)>{avatar}<bdi>{name}</bdi></a> }.into_any()
+}
+
+/// An application's monogram and name, as a link to its page.
+#[component]
+pub fn ApplicationLink(#[prop(into)] id: String, #[prop(into)] name: String) -> impl IntoView {
+    let monogram = view! { <Monogram name=name.clone() /> };
+    view! { <a class="named" href=application_url(&id)>{monogram}<bdi>{name}</bdi></a> }.into_any()
+}
+
+/// Names, each in a small frame.
+#[component]
+pub fn Tags(names: Vec<String>) -> impl IntoView {
+    let tags = names.into_iter().map(|name| view! { <li>{name}</li> });
+    view! { <ul class="tags">{tags.collect_view()}</ul> }.into_any()
+}
+
+/// A time from a view (RFC 3339), relative to `now` if it is recent. Without one, it says "Never".
+#[component]
+pub fn TimeOrNever(#[prop(into)] at: Option<String>, now: Timestamp) -> impl IntoView {
+    match at.and_then(|at| at.parse().ok()) {
+        Some(at) => view! { <RelativeTime at now /> }.into_any(),
+        None => t!("console-never").into_any(),
+    }
+}
+
+/// A part of a [`ShareBar`].
+#[derive(Clone, Debug)]
+pub struct Share {
+    /// The class that colours it: `strong`, `fair` or `weak`.
+    pub series: &'static str,
+    pub count: usize,
+    pub label: String,
+    pub hint: Option<String>,
+    /// The list of those that it counts.
+    pub href: Option<String>,
+}
+
+/// A bar that is divided in proportion, with a legend that gives the numbers.
+#[component]
+pub fn ShareBar(shares: Vec<Share>) -> impl IntoView {
+    let mut total = 0;
+    let mut parts = Vec::new();
+    for share in shares.iter().filter(|share| share.count > 0) {
+        parts.push(view! { <rect data-series=share.series x=total width=share.count height="1" /> });
+        total += share.count;
+    }
+    let legend = shares.into_iter().map(|Share { series, count, label, hint, href }| {
+        let text = view! { <strong>{i18n::number(count)}</strong>" "{label} };
+        let text = match href {
+            Some(href) => view! { <a href=href>{text}</a> }.into_any(),
+            None => text.into_any(),
+        };
+        view! { <li data-series=series>{text}{hint.map(|hint| view! { <p class="hint">{hint}</p> })}</li> }
+    });
+    view! {
+        <svg class="share-bar" viewBox=format!("0 0 {} 1", total.max(1)) preserveAspectRatio="none" aria-hidden="true">
+            {parts}
+        </svg>
+        <ul class="legend">{legend.collect_view()}</ul>
+    }
+    .into_any()
+}

@@ -1,0 +1,175 @@
+//! Whole pages, and their header.
+
+use postern_admin::AdminRefusal;
+use postern_core::model::Permission;
+use postern_identity::i18n::{self, Message};
+use postern_web::ui::prelude::*;
+
+use super::forms::FormPanel;
+use super::marks::Count;
+use crate::refusal::explain;
+use crate::{Frame, paths};
+
+/// The scripts of every page.
+pub const SCRIPTS: &[&str] = &["local-time.js", "copy.js", "filter.js"];
+
+/// One of several links that switch what a page shows: a tab, a filter chip or an entry of a menu.
+#[derive(Clone, Debug, Default)]
+pub struct NavLink {
+    pub label: String,
+    pub href: String,
+    pub count: Option<usize>,
+    pub is_current: bool,
+}
+
+impl NavLink {
+    pub fn new(label: impl Into<String>, href: impl Into<String>) -> Self {
+        Self { label: label.into(), href: href.into(), ..Self::default() }
+    }
+
+    pub fn count(self, count: usize) -> Self {
+        Self { count: Some(count), ..self }
+    }
+
+    pub fn current(self, is_current: bool) -> Self {
+        Self { is_current, ..self }
+    }
+
+    pub fn link(self, class: Option<&'static str>) -> AnyView {
+        let Self { label, href, count, is_current } = self;
+        let count = count.map(|count| view! { " "<Count count /> });
+        view! { <a class=class href=href aria-current=is_current.then_some("true")>{label}{count}</a> }.into_any()
+    }
+}
+
+/// A page: breadcrumb, title and actions, then tabs, then the outcome of the last form, then the content.
+#[component]
+pub fn ConsolePage(
+    frame: Frame,
+    #[prop(into)] title: String,
+    /// The pages between the section of the sidebar and this one.
+    #[prop(optional)]
+    parents: Vec<NavLink>,
+    /// An avatar or a monogram before the title.
+    #[prop(optional)]
+    emblem: Option<AnyView>,
+    /// A badge after the title.
+    #[prop(optional)]
+    badge: Option<AnyView>,
+    /// A line below the title.
+    #[prop(optional)]
+    lede: Option<AnyView>,
+    /// Buttons and menus, of which at most one is filled.
+    #[prop(optional)]
+    actions: Option<AnyView>,
+    #[prop(optional)] tabs: Vec<NavLink>,
+    children: Children,
+) -> impl IntoView {
+    let sidebar = sidebar(&frame);
+    let section = sidebar.lists.iter().flatten().find(|link| link.is_current && link.path != frame.page.path());
+    let trail = section.map(|link| NavLink::new(&link.label, link.path)).into_iter().chain(parents);
+    let trail: Vec<_> =
+        trail.map(|page| view! { <li>{page.link(None)}<Icon name=IconName::ChevronRight /></li> }).collect();
+    let breadcrumb = (!trail.is_empty()).then(|| {
+        view! {
+            <nav class="breadcrumb" aria-label=t!("console-breadcrumb")>
+                <ol>{trail}<li aria-current="page">{title.clone()}</li></ol>
+            </nav>
+        }
+    });
+    let tabs: Vec<_> = tabs.into_iter().map(|tab| view! { <li>{tab.link(None)}</li> }).collect();
+    let tabs =
+        (!tabs.is_empty()).then(|| view! { <nav class="tabs" aria-label=t!("console-tabs")><ul>{tabs}</ul></nav> });
+    let outcome = outcome(&frame.flash);
+    view! {
+        <SidebarPage sidebar>
+            {breadcrumb}
+            <div class="page-header">
+                {emblem}
+                <div class="page-title">
+                    <div><h1>{title}</h1>{badge}</div>
+                    {lede.map(|lede| view! { <p>{lede}</p> })}
+                </div>
+                {actions.map(|actions| view! { <div class="actions">{actions}</div> })}
+            </div>
+            {tabs}
+            {outcome}
+            {children()}
+        </SidebarPage>
+    }
+    .into_any()
+}
+
+fn sidebar(frame: &Frame) -> Sidebar {
+    let here = frame.page.path();
+    let link = |page: Page, label, icon, count: Option<usize>| SidebarLink {
+        label,
+        path: page.path(),
+        icon,
+        count: count.map(i18n::number),
+        is_current: page == frame.page || (page != Page::ADMIN && here.starts_with(page.path())),
+    };
+    let mut main = vec![
+        link(Page::ADMIN, t!("console-overview"), IconName::Chart, None),
+        link(paths::PEOPLE, t!("console-people"), IconName::User, Some(frame.totals.people)),
+        link(paths::GROUPS, t!("console-groups"), IconName::Users, Some(frame.totals.groups)),
+        link(paths::APPLICATIONS, t!("console-applications"), IconName::Grid, Some(frame.totals.applications)),
+    ];
+    if frame.has(Permission::ReadAuditLog) {
+        main.push(link(paths::AUDIT, t!("console-audit-log"), IconName::FileText, None));
+    }
+    let mut other = Vec::new();
+    if frame.has_directory || frame.page == paths::DIRECTORY {
+        other.push(link(paths::DIRECTORY, t!("console-directory"), IconName::BookUser, None));
+    }
+    other.extend([
+        link(paths::HARDWARE_TOKENS, t!("console-hardware-tokens"), IconName::Token, None),
+        link(Page::ADMIN_API_TOKENS, t!("console-api-tokens"), IconName::Code, None),
+        link(paths::SETTINGS, t!("console-settings"), IconName::Sliders, None),
+    ]);
+    Sidebar { lists: vec![main, other], role: frame.role.map_or_else(|| t!("layout-demo"), i18n::role) }
+}
+
+fn outcome(flash: &FlashMessage) -> Option<AnyView> {
+    let (note, details) = if let Some(refusal) = flash.refusal_as::<AdminRefusal>() {
+        (NoteView::refused(Message::new(t!("admin-refused"), explain(&refusal))), refusal.details())
+    } else if flash.outcome() == Some(Outcome::SteppedUp) {
+        (NoteView::done(message!("step-up-confirmed")), Vec::new())
+    } else if flash.outcome() == Some(Outcome::SubmitAgain) {
+        (NoteView::wait(message!("admin-submit-again")), Vec::new())
+    } else {
+        let text: String = flash.get()?;
+        let mut lines = text.lines().map(str::to_owned);
+        (NoteView::done(Message::new(t!("admin-done"), lines.next()?)), lines.collect())
+    };
+    Some(view! { <Note note /><Bullets items=details /> }.into_any())
+}
+
+/// A bulleted list, or nothing if there are no items.
+#[component]
+pub fn Bullets(items: Vec<String>) -> impl IntoView {
+    let items: Vec<_> = items.into_iter().map(|item| view! { <li>{item}</li> }).collect();
+    (!items.is_empty()).then(|| view! { <ul class="points">{items}</ul> }).into_any()
+}
+
+/// A main column, and a side column that follows it on a narrow screen.
+#[component]
+pub fn Columns(side: AnyView, children: Children) -> impl IntoView {
+    view! { <div class="columns"><div>{children()}</div><div>{side}</div></div> }.into_any()
+}
+
+/// The content of a page that asks before a change. The page's title is the question, and `children` name who is
+/// affected and how.
+#[component]
+pub fn Confirmation(
+    #[prop(into)] action: String,
+    hidden: Vec<(&'static str, String)>,
+    #[prop(into)] label: String,
+    #[prop(default = Kind::Danger)] kind: Kind,
+    /// The URL to which "Cancel" leads.
+    #[prop(into)]
+    cancel: String,
+    children: Children,
+) -> impl IntoView {
+    view! { <FormPanel action hidden label kind cancel>{children()}</FormPanel> }.into_any()
+}

@@ -1,0 +1,217 @@
+//! Lists: the filters above a table, the table, and the pager below it.
+
+use postern_admin::PAGE_SIZE;
+use postern_identity::i18n;
+use postern_web::ui::prelude::*;
+
+use super::forms::Hidden;
+use super::page::NavLink;
+
+/// Where a column goes on a phone, on which each row has two lines.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Place {
+    /// A checkbox before the lines. Its heading is only read aloud.
+    Select,
+    FirstLine,
+    SecondLine,
+    /// After the lines.
+    End,
+    /// Left out, because the page of the row has it too.
+    WideOnly,
+    /// Buttons or a menu. Its heading is only read aloud.
+    Actions,
+}
+
+impl Place {
+    const fn class(self) -> &'static str {
+        match self {
+            Self::Select => "select",
+            Self::FirstLine => "first-line",
+            Self::SecondLine => "second-line",
+            Self::End => "end",
+            Self::WideOnly => "wide-only",
+            Self::Actions => "row-actions",
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Direction {
+    Ascending,
+    Descending,
+}
+
+/// The heading of a column.
+#[derive(Clone, Debug)]
+pub struct Column {
+    label: String,
+    place: Place,
+    /// The URL that sorts by this column.
+    sort_url: Option<String>,
+    /// Set if the table is sorted by this column.
+    direction: Option<Direction>,
+}
+
+impl Column {
+    pub const fn new(label: String, place: Place) -> Self {
+        Self { label, place, sort_url: None, direction: None }
+    }
+
+    pub fn sortable(self, url: String, direction: Option<Direction>) -> Self {
+        Self { sort_url: Some(url), direction, ..self }
+    }
+
+    fn heading(self) -> AnyView {
+        let (order, name) = match self.direction {
+            Some(Direction::Ascending) => (Some("ascending"), IconName::ArrowUp),
+            Some(Direction::Descending) => (Some("descending"), IconName::ArrowDown),
+            None => (None, IconName::ChevronsUpDown),
+        };
+        let label = match self.sort_url {
+            Some(href) => view! { <a href=href>{self.label}<Icon name /></a> }.into_any(),
+            None => view! { <span>{self.label}</span> }.into_any(),
+        };
+        view! { <th scope="col" class=self.place.class() aria-sort=order>{label}</th> }.into_any()
+    }
+}
+
+/// A table with one cell for each column in each row. Outside a panel, it reaches to the edges of the page.
+#[component]
+pub fn Table(columns: Vec<Column>, rows: Vec<Vec<AnyView>>) -> impl IntoView {
+    let row = |cells: Vec<AnyView>| {
+        debug_assert_eq!(cells.len(), columns.len(), "a row has one cell for each column");
+        let cells = cells.into_iter().zip(&columns);
+        let cells = cells.map(|(cell, column)| view! { <td class=column.place.class()>{cell}</td> });
+        view! { <tr>{cells.collect_view()}</tr> }
+    };
+    let rows = rows.into_iter().map(row).collect_view();
+    view! {
+        <div class="table">
+            <table>
+                <thead><tr>{columns.into_iter().map(Column::heading).collect_view()}</tr></thead>
+                <tbody>{rows}</tbody>
+            </table>
+        </div>
+    }
+    .into_any()
+}
+
+/// What a page of a list shows, and the links to other pages of it.
+#[component]
+pub fn Pager(#[prop(into)] summary: String, first: Option<String>, next: Option<NavLink>) -> impl IntoView {
+    let first = first.map(|href| view! { <ButtonLink label=t!("console-first-page") href kind=Kind::Outlined /> });
+    let next = next.map(|NavLink { label, href, .. }| {
+        view! { <a class=Kind::Outlined.class() href=href rel="next">{label}<Icon name=IconName::ChevronRight /></a> }
+    });
+    view! { <div class="pager"><p>{summary}</p>{first}{next}</div> }.into_any()
+}
+
+/// Returns the summary of a page with `shown` rows, after `offset` rows on earlier pages.
+pub fn range_summary(offset: usize, shown: usize, total: usize) -> String {
+    let first = i18n::number(offset + 1);
+    let last = i18n::number(offset + shown);
+    t!("console-range", first = first, last = last, total = i18n::number(total))
+}
+
+/// Returns the parameter `offset` of the page that is being loaded, for [`paged_table`].
+pub fn requested_offset() -> usize {
+    query("offset").and_then(|offset| offset.parse().ok()).unwrap_or_default()
+}
+
+/// Shows the page of `items` that begins at `offset`, and its pager. Past the end, it shows the first page.
+///
+/// `url` returns the URL of the list for a value of the parameter `offset`, which is empty for the first page.
+pub fn paged_table<T>(
+    columns: Vec<Column>,
+    items: Vec<T>,
+    offset: usize,
+    row: impl Fn(T) -> Vec<AnyView>,
+    url: impl Fn(&str) -> String,
+) -> AnyView {
+    let total = items.len();
+    let offset = if offset < total { offset } else { 0 };
+    let rows: Vec<_> = items.into_iter().skip(offset).take(PAGE_SIZE).map(row).collect();
+    let end = offset + rows.len();
+    let summary = range_summary(offset, rows.len(), total);
+    let first = (offset > 0).then(|| url(""));
+    let next = (end < total).then(|| NavLink::new(t!("console-next"), url(&end.to_string())));
+    view! { <Table columns rows /><Pager summary first next /> }.into_any()
+}
+
+/// The row above a list, for a [`Search`], [`Chips`] and menus.
+#[component]
+pub fn Filters(children: Children) -> impl IntoView {
+    view! { <div class="filters">{children()}</div> }.into_any()
+}
+
+/// A field that loads `page` with the parameter `search`, and with the other filters in `hidden`.
+#[component]
+pub fn Search(
+    page: Page,
+    #[prop(into)] label: String,
+    #[prop(into)] value: String,
+    #[prop(optional)] mut hidden: Vec<(&'static str, String)>,
+) -> impl IntoView {
+    hidden.retain(|(_, value)| !value.is_empty());
+    let field = view! {
+        <input class="input" type="search" name="search" value=value maxlength="254" placeholder=label.clone() aria-label=label.clone() />
+    };
+    view! {
+        <form method="get" action=page.path() class="search" role="search" aria-label=label novalidate=true>
+            <Hidden fields=hidden />
+            {field}
+            <button type="submit" class="icon-button" aria-label=t!("console-search")><Icon name=IconName::Search /></button>
+        </form>
+    }
+    .into_any()
+}
+
+/// Filters of which one applies.
+#[component]
+pub fn Chips(choices: Vec<NavLink>) -> impl IntoView {
+    choices.into_iter().map(|choice| choice.link(Some("chip"))).collect_view().into_any()
+}
+
+/// A filter that applies, as a link that removes it.
+#[component]
+pub fn AppliedFilter(#[prop(into)] label: String, #[prop(into)] href: String) -> impl IntoView {
+    let described = t!("console-remove-filter", name = label.as_str());
+    view! { <a class="chip applied" href=href aria-label=described>{label}<Icon name=IconName::Close /></a> }.into_any()
+}
+
+/// What the button of a [`Menu`] looks like.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Trigger {
+    #[default]
+    Button,
+    Chip,
+    /// Three dots. The label is only read aloud.
+    Dots,
+}
+
+/// A button that opens a popover with `links`, followed by `children`. `id` is unique on the page.
+#[component]
+pub fn Menu(
+    #[prop(into)] id: String,
+    #[prop(into)] label: String,
+    #[prop(optional)] trigger: Trigger,
+    #[prop(optional)] icon: Option<IconName>,
+    #[prop(optional)] links: Vec<NavLink>,
+    #[prop(optional)] children: Option<Children>,
+) -> impl IntoView {
+    let text =
+        || view! { {icon.map(|name| view! { <Icon name /> })}{label.clone()}<Icon name=IconName::ChevronDown /> };
+    let (class, described, content) = match trigger {
+        Trigger::Button => (Kind::Outlined.class(), None, text().into_any()),
+        Trigger::Chip => ("chip", None, text().into_any()),
+        Trigger::Dots => ("icon-button", Some(label), view! { <Icon name=IconName::Ellipsis /> }.into_any()),
+    };
+    view! {
+        <button type="button" class=class popovertarget=id.clone() aria-label=described>{content}</button>
+        <div class="menu" id=id popover="auto">
+            {links.into_iter().map(|link| link.link(None)).collect_view()}
+            {children.map(|children| children())}
+        </div>
+    }
+    .into_any()
+}

@@ -1,0 +1,28 @@
+//! Several names or statements in one line of text.
+
+use postern_identity::i18n;
+use postern_web::ui::prelude::*;
+
+/// Lists the first `names` of `total`, and counts the others: `Ada, Grace and 3 others`.
+pub fn names_in_sentence(names: &[String], total: usize) -> String {
+    let others = total.saturating_sub(names.len());
+    t!("console-names-and-others", names = names.join(", "), count = others, number = i18n::number(others))
+}
+
+/// Lists the first name and as many more as fit into `width` characters, and counts the others: `staff, ops +3`.
+pub fn names_in_cell(names: &[impl ToString], width: usize) -> String {
+    let mut text = String::new();
+    for (index, name) in names.iter().map(ToString::to_string).enumerate() {
+        let longer = if index == 0 { name } else { format!("{text}, {name}") };
+        if index > 0 && longer.chars().count() > width {
+            return format!("{text}\u{a0}+{}", i18n::number(names.len() - index));
+        }
+        text = longer;
+    }
+    text
+}
+
+/// Joins short statements on one line.
+pub fn in_one_line(facts: impl IntoIterator<Item = AnyView>) -> AnyView {
+    facts.into_iter().enumerate().map(|(index, fact)| ((index > 0).then_some(" · "), fact)).collect_view().into_any()
+}

@@ -1,0 +1,27 @@
+//! The URLs of the console's pages.
+
+use std::fmt::Display;
+
+use postern_web::ui::path::Page;
+use url::form_urlencoded::Serializer;
+
+use crate::paths;
+
+/// Returns a path with those parameters that are not empty.
+pub fn url(path: impl Display, parameters: &[(&str, &str)]) -> String {
+    let given = parameters.iter().filter(|(_, value)| !value.is_empty());
+    let query = Serializer::new(String::new()).extend_pairs(given).finish();
+    if query.is_empty() { path.to_string() } else { format!("{path}?{query}") }
+}
+
+pub fn person_url(id: &str) -> String {
+    url(paths::PERSON, &[("id", id)])
+}
+
+pub fn group_url(id: &str) -> String {
+    url(paths::GROUP, &[("id", id)])
+}
+
+pub fn application_url(id: &str) -> String {
+    url(paths::APPLICATION, &[("id", id)])
+}

@@ -1,0 +1,54 @@
+//! Whether a person can open an application, and why.
+
+use postern_core::rules::gate::Member;
+use postern_core::rules::level;
+use postern_core::rules::sign_up::AllowListEntry;
+use postern_identity::applications::AccessVerdict;
+use postern_web::ui::prelude::*;
+
+/// The content of a [`Status`](super::Status) that says whether somebody has access.
+pub struct AccessStatus {
+    pub tone: Tone,
+    pub icon: IconName,
+    pub text: String,
+}
+
+/// Says why a person is allowed or refused.
+pub fn describe_verdict(verdict: &AccessVerdict, admitted_as: Option<&Member>) -> AccessStatus {
+    let allowed = |text| AccessStatus { tone: Tone::Positive, icon: IconName::Check, text };
+    let refused = |text| AccessStatus { tone: Tone::Neutral, icon: IconName::Ban, text };
+    match verdict {
+        AccessVerdict::Public => allowed(t!("console-person-allowed", "public")),
+        AccessVerdict::Allowed { .. } => allowed(match admitted_as {
+            None => t!("console-person-allowed"),
+            Some(Member::Everyone) => t!("console-person-allowed", "everyone"),
+            Some(Member::Group(group)) => t!("console-person-allowed", "through", group = group.as_str()),
+            Some(Member::Listed(AllowListEntry::Address(_))) => t!("console-person-allowed", "address"),
+            Some(Member::Listed(AllowListEntry::Domain(domain))) => {
+                t!("console-person-allowed", "domain", domain = domain)
+            }
+        }),
+        AccessVerdict::NoRule => refused(t!("console-person-refused", "no-rule")),
+        AccessVerdict::Disabled => refused(t!("console-person-refused", "disabled")),
+        AccessVerdict::NotListed { groups } => refused(match groups.as_slice() {
+            [] => t!("console-person-refused"),
+            [group] => t!("console-person-refused", "group", group = group),
+            [first @ .., last] => t!("console-person-refused", "groups", groups = first.join(", "), last = last),
+        }),
+        AccessVerdict::LevelTooLow { level: level::PASSKEY, .. } => {
+            AccessStatus { tone: Tone::Warning, icon: IconName::Key, text: t!("console-needs-passkey") }
+        }
+        AccessVerdict::LevelTooLow { .. } => {
+            AccessStatus { tone: Tone::Warning, icon: IconName::Smartphone, text: t!("console-needs-second-factor") }
+        }
+        AccessVerdict::NoAuthenticator => {
+            AccessStatus { tone: Tone::Warning, icon: IconName::Smartphone, text: t!("console-needs-authenticator") }
+        }
+        AccessVerdict::Locked => {
+            AccessStatus { tone: Tone::Negative, icon: IconName::Lock, text: t!("console-radius-reason", "locked") }
+        }
+        AccessVerdict::MailboxNotVerified => {
+            AccessStatus { tone: Tone::Warning, icon: IconName::Mail, text: t!("console-needs-email-code") }
+        }
+    }
+}

@@ -1,0 +1,159 @@
+//! The forms that start a run: test, preview, run now, and the confirmation of what waits.
+
+use postern_admin::{AdminRefusal, Administration, DirectoryRefusal, DirectoryRequest, RequestRefusal};
+use postern_core::model::Permission::ManageAccounts;
+use postern_directory::{Health, Hold, Outcome, Report, Run, RunKind};
+use postern_web::ui::prelude::*;
+
+use super::counts::counts_in_words;
+use super::{Directory, PAGE};
+use crate::{Frame, action_summary, authorize, done};
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .form::<StartRun>(PAGE, &[field!(StartRun.action)])
+        .with_summary(summarize_run)
+        .form::<ConfirmChanges>(PAGE, &[field!(ConfirmChanges.digest)])
+        .with_summary(summarize_confirmation)
+}
+
+/// A button in the header of the page.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Action {
+    Test,
+    Preview,
+    Sync,
+}
+
+impl Action {
+    const ALL: [Self; 3] = [Self::Test, Self::Preview, Self::Sync];
+
+    fn parse(name: &str) -> Result<Self, AdminRefusal> {
+        Self::ALL
+            .into_iter()
+            .find(|action| action.name() == name)
+            .ok_or_else(|| AdminRefusal::Request(RequestRefusal::invalid("action")))
+    }
+
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Test => "test",
+            Self::Preview => "preview",
+            Self::Sync => "sync",
+        }
+    }
+
+    fn label(self) -> String {
+        match self {
+            Self::Test => t!("console-directory-action", "test"),
+            Self::Preview => t!("console-directory-action", "preview"),
+            Self::Sync => t!("console-directory-action"),
+        }
+    }
+
+    const fn request(self) -> DirectoryRequest {
+        match self {
+            Self::Test => DirectoryRequest::Test,
+            Self::Preview => DirectoryRequest::Preview,
+            Self::Sync => DirectoryRequest::Sync,
+        }
+    }
+}
+
+#[server(prefix = "/forms", endpoint = "admin/directory/run", protocol = HtmlForm)]
+async fn start_run(action: Input) -> UiResult {
+    let admin = authorize().await?;
+    admin.operator().require(ManageAccounts)?;
+    start(&admin, Action::parse(action.text())?.request()).await
+}
+
+async fn summarize_run(form: StartRun) -> UiResult<ActionSummary> {
+    directory_summary(&authorize().await?, Action::parse(form.action.text())?.label())
+}
+
+#[server(prefix = "/forms", endpoint = "admin/directory/confirm", protocol = HtmlForm)]
+async fn confirm_changes(digest: Input) -> UiResult {
+    start(&authorize().await?, DirectoryRequest::Confirm(digest.text().to_owned())).await
+}
+
+/// Fails for another plan than the latest, whose changes can no longer be named.
+async fn summarize_confirmation(form: ConfirmChanges) -> UiResult<ActionSummary> {
+    let admin = authorize().await?;
+    let report =
+        admin.directory().report().await?.filter(|report| report.digest.as_deref() == Some(form.digest.text()));
+    let report = report.ok_or_else(|| RequestRefusal::invalid("digest"))?;
+    let summary = directory_summary(&admin, confirmation_label(&report))?
+        .detail(t!("console-directory-changes"), counts_in_words(report.counts.waiting));
+    Ok(if takes_access_away(&report) { summary.destructive() } else { summary })
+}
+
+fn directory_summary(admin: &Administration, action: String) -> UiResult<ActionSummary> {
+    let directory = admin.directory();
+    let settings = directory.settings().ok_or(DirectoryRefusal::NotConfigured)?;
+    Ok(action_summary(action).detail(t!("console-directory"), &settings.url))
+}
+
+/// Starts a run, and redirects to the page. That shows the result of a short run, and the progress of a long one.
+pub async fn start(admin: &Administration, request: DirectoryRequest) -> UiResult {
+    let result = admin.directory().begin_run(request).await?.finish_in_background().await?;
+    Ok(match result.and_then(|result| success_message(&result.run)) {
+        Some(message) => done(PAGE, message),
+        None => Reply::redirect(PAGE),
+    })
+}
+
+/// Returns `None` if the page has more to say about the run than that it is done.
+fn success_message(run: &Run) -> Option<String> {
+    let changes = run.counts.changes.total();
+    match (run.kind, run.outcome) {
+        (RunKind::Test, _) | (_, Outcome::Failed | Outcome::Interrupted | Outcome::ChangedSincePreview) => None,
+        (RunKind::Preview, _) => Some(t!("console-directory-done", "preview")),
+        (_, Outcome::Held) => None,
+        _ if changes > 0 => Some(t_count!("console-directory-done", "changes", count = changes)),
+        (_, Outcome::Completed) => Some(t!("console-directory-done")),
+    }
+}
+
+/// The buttons of the page's header, for those who may start a run.
+pub fn buttons(frame: &Frame, directory: &Directory) -> Option<AnyView> {
+    let primary = match directory.status.health {
+        _ if directory.has_waiting_changes() => None,
+        Health::NotConfirmed => Some(Action::Preview),
+        Health::Failing | Health::Held => Some(Action::Test),
+        Health::Ok | Health::Overdue => Some(Action::Sync),
+    };
+    let button = |action: Action| {
+        let kind = if primary == Some(action) { Kind::Filled } else { Kind::Outlined };
+        let hidden = vec![(field!(StartRun.action), action.name().to_owned())];
+        view! { <ButtonForm once=true action=StartRun::PATH label=action.label() kind hidden /> }
+    };
+    frame.has(ManageAccounts).then(|| Action::ALL.into_iter().map(button).collect_view().into_any())
+}
+
+/// The button that applies the waiting changes of `report`, which have this digest, and no others.
+pub fn confirmation_button(report: &Report, digest: &str) -> AnyView {
+    let label = confirmation_label(report);
+    let kind = if takes_access_away(report) { Kind::Danger } else { Kind::Filled };
+    let hidden = vec![(field!(ConfirmChanges.digest), digest.to_owned())];
+    view! { <ButtonForm once=true action=ConfirmChanges::PATH label kind hidden /> }.into_any()
+}
+
+const fn takes_access_away(report: &Report) -> bool {
+    report.counts.waiting.disable > 0 || matches!(report.hold, Some(Hold::Empty | Hold::MassChange))
+}
+
+fn confirmation_label(report: &Report) -> String {
+    let waiting = report.counts.waiting;
+    let total = waiting.total();
+    if waiting.disable == total {
+        t_count!("console-directory-confirm", "disable", count = total)
+    } else if waiting.disable > 0 {
+        t_count!("console-directory-confirm", "disable-and-more", count = waiting.disable)
+    } else if takes_access_away(report) {
+        t_count!("console-directory-confirm", "groups", count = total)
+    } else if waiting.adopt == total {
+        t_count!("console-directory-confirm", "adopt", count = total)
+    } else {
+        t_count!("console-directory-confirm", count = total)
+    }
+}

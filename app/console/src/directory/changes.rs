@@ -1,0 +1,110 @@
+//! The changes of the latest report: those that wait for a confirmation, and those that need none.
+
+use postern_core::model::Permission::ManageAccounts;
+use postern_directory::{ChangeCounts, ChangeKind, Hold, PlannedChange, Report};
+use postern_identity::i18n::{self, Message};
+use postern_web::ui::prelude::*;
+
+use super::actions::confirmation_button;
+use super::counts::count_in_words;
+use super::lists::{collapsible, entry_name, omitted, person_item, unlisted};
+use super::notices::hold_reason;
+use crate::Frame;
+use crate::components::{Banner, Count, EmptyLine, Panel, in_one_line};
+
+pub fn waiting_panel(frame: &Frame, report: &Report, invites: bool) -> Option<AnyView> {
+    let digest = report.digest.as_deref()?;
+    let counts = report.counts.waiting;
+    let (tone, Message { title, text }) = match report.hold {
+        None => (Tone::Neutral, message!("console-directory-adoptions")),
+        Some(hold @ Hold::FirstRun) => (Tone::Neutral, hold_reason(hold)),
+        Some(hold @ (Hold::Empty | Hold::MassChange)) => (Tone::Negative, hold_reason(hold)),
+    };
+    let lists = lists_by_kind(&report.waiting, counts, omitted);
+    let new_groups = new_groups(report).filter(|_| creates_groups_on_confirmation(report));
+    let invitations = invitations(counts, invites);
+    let decision = if frame.has(ManageAccounts) {
+        confirmation_button(report, digest)
+    } else {
+        view! { <p class="quiet">{t!("console-directory-waiting", "reader")}</p> }.into_any()
+    };
+    let note = view! { <Badge text=i18n::number(counts.total()) tone=Tone::Warning /> }.into_any();
+    let panel = view! {
+        <Panel title=t!("console-directory-waiting") note>
+            <div class="remarks"><Banner tone><p><strong>{title}</strong></p><p>{text}</p></Banner></div>
+            {lists}
+            <div class="remarks">{new_groups}{invitations}<div class="actions">{decision}</div></div>
+        </Panel>
+    };
+    Some(panel.into_any())
+}
+
+/// What a preview would change without a confirmation, or what the last run has changed.
+pub fn changes_panel(report: &Report, invites: bool) -> Option<AnyView> {
+    let counts = report.counts.changes;
+    let (title, rest): (String, fn(usize) -> Option<AnyView>) = if report.is_preview {
+        (t!("console-directory-changes", "preview"), omitted)
+    } else {
+        (t!("console-directory-changes", "applied"), unlisted)
+    };
+    let new_groups = new_groups(report).filter(|_| !creates_groups_on_confirmation(report));
+    if counts.total() == 0 && new_groups.is_none() {
+        let is_only_result = report.is_preview && report.digest.is_none();
+        let text = t!("console-directory-changes", "none");
+        return is_only_result.then(|| view! { <Panel title><EmptyLine text /></Panel> }.into_any());
+    }
+    let lists = lists_by_kind(&report.changes, counts, rest);
+    let remarks: Vec<_> = new_groups.into_iter().chain(invitations(counts, invites)).collect();
+    let remarks = (!remarks.is_empty()).then(|| view! { <div class="remarks">{remarks}</div> });
+    let note = view! { <Count count=counts.total() /> }.into_any();
+    Some(view! { <Panel title note>{lists}{remarks}</Panel> }.into_any())
+}
+
+fn creates_groups_on_confirmation(report: &Report) -> bool {
+    report.hold.is_some_and(Hold::holds_everything)
+}
+
+fn new_groups(report: &Report) -> Option<AnyView> {
+    let text = t!("console-directory-new-groups", names = report.new_groups.join(", "));
+    (!report.new_groups.is_empty()).then(|| view! { <p>{text}</p> }.into_any())
+}
+
+/// Says whether joiners are emailed, if there are any.
+fn invitations(counts: ChangeCounts, invites: bool) -> Option<AnyView> {
+    let text = if invites { t!("console-directory-joiners") } else { t!("console-directory-joiners", "not-emailed") };
+    (counts.create > 0).then(|| view! { <p>{text}</p> }.into_any())
+}
+
+/// `rest` says how many changes of a kind the stored report has left out.
+fn lists_by_kind(changes: &[PlannedChange], counts: ChangeCounts, rest: fn(usize) -> Option<AnyView>) -> Vec<AnyView> {
+    let list = |(kind, count): (ChangeKind, usize)| {
+        let items: Vec<_> = changes.iter().filter(|change| change.kind == kind).map(item).collect();
+        let rest = rest(count.saturating_sub(items.len()));
+        collapsible(count_in_words(kind, count), items, rest)
+    };
+    counts.by_kind().map(list).collect()
+}
+
+fn item(change: &PlannedChange) -> AnyView {
+    let effects = effects(change);
+    // The entry shows who gets the account, and is all there is to say about one that has only moved.
+    let entry = (change.kind == ChangeKind::Adopt || effects.is_empty()).then(|| entry_name(&change.person));
+    let facts = in_one_line(entry.into_iter().chain(effects.into_iter().map(IntoAny::into_any)));
+    person_item(&change.person, facts, None)
+}
+
+/// Says what the person gains or loses.
+fn effects(change: &PlannedChange) -> Vec<String> {
+    let PlannedChange { joins, leaves, proposed_address, .. } = change;
+    let effects = [
+        change.is_missing.then(|| t!("console-directory-effect", "missing")),
+        change.is_disabled.then(|| t!("console-directory-effect", "disabled")),
+        (change.kind == ChangeKind::Disable).then(|| t!("console-directory-effect")),
+        (change.kind == ChangeKind::Enable).then(|| t!("console-directory-effect", "enabled")),
+        (!leaves.is_empty()).then(|| t!("console-directory-effect", "leaves", groups = leaves.join(", "))),
+        (!joins.is_empty()).then(|| t!("console-directory-effect", "joins", groups = joins.join(", "))),
+        change.is_renamed.then(|| t!("console-directory-effect", "renamed")),
+        proposed_address.as_deref().map(|address| t!("console-directory-proposed", address = address)),
+    ];
+    effects.into_iter().flatten().collect()
+}

@@ -1,0 +1,102 @@
+//! The connection: its settings and schedule, and what a test has found.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use postern_core::model::Timestamp;
+use postern_directory::{DirectoryStatus, ReadSummary, RunKind};
+use postern_identity::i18n::{self, time};
+use postern_web::ui::prelude::*;
+
+use super::history::recently_requested;
+use super::lists::collapsible;
+use crate::components::{Banner, Item, Panel, Section, TimeOrNever, names_in_sentence};
+
+/// How many groups without members a warning names.
+const MAX_NAMED_GROUPS: usize = 5;
+
+pub fn section(status: &DirectoryStatus, now: Timestamp) -> AnyView {
+    let invitations = if status.invites {
+        t!("console-directory-invitations", "on")
+    } else {
+        t!("console-directory-invitations", "off")
+    };
+    let facts = facts([
+        (
+            t!("console-directory-connection", "server"),
+            view! { <code dir="ltr" data-as-is="">{status.url.clone()}</code> }.into_any(),
+        ),
+        (
+            t!("console-directory-connection", "interval"),
+            time::period(Duration::from_secs(status.interval_secs)).into_any(),
+        ),
+        (
+            t!("console-directory-connection", "last-success"),
+            view! { <TimeOrNever at=status.last_success_at.clone() now /> }.into_any(),
+        ),
+        (t!("console-directory-next-run"), next_run(status, now).into_any()),
+        (t!("console-directory-invitations"), invitations.into_any()),
+    ]);
+    view! { <Section title=t!("console-directory-connection")>{facts}</Section> }.into_any()
+}
+
+fn facts(facts: impl IntoIterator<Item = (String, AnyView)>) -> AnyView {
+    let facts = facts.into_iter().map(|(name, value)| view! { <Fact name>{value}</Fact> }).collect_view();
+    view! { <Facts>{facts}</Facts> }.into_any()
+}
+
+fn next_run(status: &DirectoryStatus, now: Timestamp) -> String {
+    match now.until(status.next_run_at.parse().unwrap_or(now)).as_secs() {
+        0 => t!("console-directory-next-run", "due"),
+        secs => t!("console-directory-next-run", "in", duration = time::rounded_duration(secs)),
+    }
+}
+
+/// What a test has found, if that is what an operator has just asked for.
+pub fn test_panel(status: &DirectoryStatus, now: Timestamp) -> Option<AnyView> {
+    let test = recently_requested(status, now).filter(|run| run.kind == RunKind::Test)?;
+    let read = test.read.as_ref()?;
+    let mut banners = vec![banner(Tone::Positive, t!("console-directory-test", "works"))];
+    banners.extend(warnings(read).into_iter().map(|text| banner(Tone::Warning, text)));
+    let counts = [
+        (t!("console-directory-test", "entries"), read.entries),
+        (t!("console-directory-test", "with-id"), read.with_id),
+        (t!("console-directory-test", "with-address"), read.with_address),
+        (t!("console-directory-test", "disabled"), read.disabled),
+    ];
+    let counts = facts(counts.map(|(name, count)| (name, i18n::number(count).into_any())));
+    let groups = (!read.members.is_empty()).then(|| groups(&read.members));
+    let note = view! { <TimeOrNever at=test.started_at.clone() now /> }.into_any();
+    let title = t!("console-directory-test");
+    Some(view! { <Panel title note><div class="remarks">{banners}{counts}</div>{groups}</Panel> }.into_any())
+}
+
+fn banner(tone: Tone, text: String) -> AnyView {
+    view! { <Banner tone>{text}</Banner> }.into_any()
+}
+
+fn groups(members: &BTreeMap<String, usize>) -> AnyView {
+    let item = |(name, count): (&String, &usize)| {
+        let title = name.clone().into_any();
+        let count = t_count!("console-directory-test", "members", count = *count);
+        view! { <Item title>{count}</Item> }.into_any()
+    };
+    let summary = t_count!("console-directory-test", "groups", count = members.len());
+    collapsible(summary, members.iter().map(item).collect(), None)
+}
+
+/// Says what looks like a mistake in the settings, and names the setting.
+fn warnings(read: &ReadSummary) -> Vec<String> {
+    if read.entries == 0 {
+        return vec![t!("console-directory-warning")];
+    }
+    let empty_groups: Vec<_> =
+        read.members.iter().filter(|(_, count)| **count == 0).map(|(name, _)| name.clone()).collect();
+    let names = names_in_sentence(&empty_groups[..empty_groups.len().min(MAX_NAMED_GROUPS)], empty_groups.len());
+    let warnings = [
+        (read.with_id == 0).then(|| t!("console-directory-warning", "no-ids")),
+        (read.with_address == 0).then(|| t!("console-directory-warning", "no-addresses")),
+        (!empty_groups.is_empty()).then(|| t!("console-directory-warning", "empty-groups", names = names)),
+    ];
+    warnings.into_iter().flatten().collect()
+}

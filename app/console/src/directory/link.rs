@@ -1,0 +1,125 @@
+//! Resolves a conflict: an entry gets the account with its address, or a new one.
+
+use postern_admin::{AccountSummary, Administration, DirectoryRequest, RequestRefusal, Result, parse};
+use postern_core::model::Permission::ManageAccounts;
+use postern_directory::Conflict;
+use postern_identity::i18n;
+use postern_web::ui::prelude::*;
+
+use super::actions::start;
+use super::lists::entry_name;
+use crate::components::{Banner, Confirmation, ConsolePage, SCRIPTS, person_url, url};
+use crate::{Frame, action_summary, authorize, load, paths};
+
+const PAGE: Page = paths::LINK_ENTRY;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(PAGE, || load(PAGE, load_page))
+        .form::<LinkEntry>(super::PAGE, &[field!(LinkEntry.entry), field!(LinkEntry.address)])
+        .with_summary(summarize)
+}
+
+pub fn link_url(entry: &str, address: &str) -> String {
+    url(PAGE, &[("entry", entry), ("address", address)])
+}
+
+/// A conflict that an administrator can resolve.
+pub struct Candidate {
+    pub conflict: Conflict,
+    /// `None` if no account has the address.
+    pub account: Option<AccountSummary>,
+}
+
+impl Candidate {
+    /// Returns `None` unless the latest report has such a conflict.
+    async fn find(admin: &Administration, entry: &str, address: &str) -> Result<Option<Self>> {
+        let is_wanted = |Conflict { kind, person }: &Conflict| {
+            kind.is_resolvable() && person.entry == entry && person.address.as_deref() == Some(address)
+        };
+        let conflicts = admin.directory().report().await?.unwrap_or_default().conflicts;
+        let Some(conflict) = conflicts.into_iter().find(is_wanted) else { return Ok(None) };
+        let account = admin.inspection().account_summaries(conflict.person.account.as_slice()).await?.pop();
+        Ok(Some(Self { conflict, account }))
+    }
+
+    fn address(&self) -> String {
+        self.conflict.person.address.clone().unwrap_or_default()
+    }
+
+    /// Names the account by what its owner cannot choose freely.
+    fn describe_account(&self) -> String {
+        match &self.account {
+            Some(account) => format!("{} ({})", account.address.ascii_address, account.user_name),
+            None => t!("console-directory-link", "new-account", address = self.address()),
+        }
+    }
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    let entry = query("entry").unwrap_or_default();
+    let address = query("address").unwrap_or_default();
+    Ok(match Candidate::find(&admin, &entry, &address).await? {
+        Some(candidate) => Reply::page(t!("console-directory-link"), SCRIPTS, view(frame, &candidate)),
+        // The conflict has been resolved meanwhile.
+        None => Reply::redirect(super::PAGE),
+    })
+}
+
+#[server(prefix = "/forms", endpoint = "admin/directory/link", protocol = HtmlForm)]
+async fn link_entry(entry: Input, address: Input) -> UiResult {
+    let admin = authorize().await?;
+    admin.operator().require(ManageAccounts)?;
+    let address = parse(address.text(), "address")?;
+    start(&admin, DirectoryRequest::Link { entry: entry.text().to_owned(), address }).await
+}
+
+async fn summarize(form: LinkEntry) -> UiResult<ActionSummary> {
+    let candidate = Candidate::find(&authorize().await?, form.entry.text(), form.address.text()).await?;
+    let candidate = candidate.ok_or_else(|| RequestRefusal::invalid("entry"))?;
+    Ok(action_summary(t!("console-directory-link"))
+        .detail(t!("console-directory-link", "entry"), &candidate.conflict.person.dn)
+        .detail(t!("console-directory-link", "account"), candidate.describe_account()))
+}
+
+pub fn view(frame: Frame, candidate: &Candidate) -> AnyView {
+    let Conflict { kind, person } = &candidate.conflict;
+    let title = t!("console-directory-link", "question", address = candidate.address());
+    let reason = kind.message();
+    let facts = facts(candidate);
+    let hidden =
+        vec![(field!(LinkEntry.entry), person.entry.clone()), (field!(LinkEntry.address), candidate.address())];
+    let label = t!("console-directory-link");
+    view! {
+        <ConsolePage frame title>
+            <Confirmation action=LinkEntry::PATH hidden label kind=Kind::Filled cancel=super::PAGE.path()>
+                <Banner tone=Tone::Warning>{reason}</Banner>
+                {facts}
+                <p>{t!("console-directory-link", "effect")}</p>
+            </Confirmation>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+fn facts(candidate: &Candidate) -> AnyView {
+    let person = &candidate.conflict.person;
+    let description = candidate.describe_account();
+    let account = match &candidate.account {
+        Some(account) => view! { <a href=person_url(&account.id)>{description}</a> }.into_any(),
+        None => description.into_any(),
+    };
+    let name = |name: String| view! { <bdi>{name}</bdi> }.into_any();
+    let summary = candidate.account.as_ref();
+    let facts = [
+        (t!("console-directory-link", "entry"), Some(entry_name(person))),
+        (t!("console-directory-link", "entry-name"), person.name.clone().map(name)),
+        (t!("console-directory-link", "account"), Some(account)),
+        (t!("console-directory-link", "account-name"), summary.and_then(|it| it.display_name.clone()).map(name)),
+        (t!("console-person-role"), summary.and_then(|it| it.role).map(|role| i18n::role(role).into_any())),
+    ];
+    let facts = facts.into_iter().filter_map(|(name, value)| value.map(|value| view! { <Fact name>{value}</Fact> }));
+    let facts = facts.collect_view();
+    view! { <Facts>{facts}</Facts> }.into_any()
+}

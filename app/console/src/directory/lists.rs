@@ -1,0 +1,56 @@
+//! The lists of people in a report.
+
+use postern_directory::Person;
+use postern_identity::i18n::SLOT;
+use postern_web::ui::prelude::*;
+
+use crate::components::{Item, Items, distinguished_name, person_url};
+
+/// A longer list is collapsed at first.
+pub const MAX_OPEN_ITEMS: usize = 10;
+
+/// The command that prints a report with complete lists.
+const FULL_REPORT_COMMAND: &str = "postern directory sync --dry-run";
+
+/// A list of [`person_item`]s under a summary, followed by `rest`.
+pub fn collapsible(summary: String, items: Vec<AnyView>, rest: Option<AnyView>) -> AnyView {
+    let open = items.len() <= MAX_OPEN_ITEMS;
+    let items = (!items.is_empty()).then(|| view! { <Items>{items}</Items> });
+    view! { <Disclosure summary open>{items}{rest}</Disclosure> }.into_any()
+}
+
+/// Says how many items a stored report has left out, if any, and which command prints them.
+pub fn omitted(count: usize) -> Option<AnyView> {
+    let command = view! { <code dir="ltr" data-as-is="">{FULL_REPORT_COMMAND}</code> };
+    let text = embed(&t_count!("console-directory-more", "command", count = count, command = SLOT), command);
+    (count > 0).then(|| view! { <p class="remarks-line">{text}</p> }.into_any())
+}
+
+/// Like [`omitted`], for changes that were applied, which no later preview has.
+pub fn unlisted(count: usize) -> Option<AnyView> {
+    let text = t_count!("console-directory-more", count = count);
+    (count > 0).then(|| view! { <p class="remarks-line">{text}</p> }.into_any())
+}
+
+/// A row with a person's name and address. It links to their account, if they have one.
+pub fn person_item(person: &Person, facts: AnyView, action: Option<AnyView>) -> AnyView {
+    let name = view! { <bdi>{label(person).to_owned()}</bdi> };
+    let name = match &person.account {
+        Some(id) => view! { <a class="named" href=person_url(id)>{name}</a> }.into_any(),
+        None => name.into_any(),
+    };
+    // People may be able to choose their name, so it never stands alone.
+    let address = person.address.clone().filter(|_| person.name.is_some());
+    let address = address.map(|address| view! { " "<span class="quiet"><Address address /></span> });
+    let title = (name, address).into_any();
+    view! { <Item title facts>{action}</Item> }.into_any()
+}
+
+fn label(person: &Person) -> &str {
+    person.name.as_deref().or(person.address.as_deref()).unwrap_or(&person.dn)
+}
+
+/// The distinguished name of a person's entry.
+pub fn entry_name(person: &Person) -> AnyView {
+    distinguished_name(&person.dn)
+}

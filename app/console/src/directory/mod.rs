@@ -1,0 +1,122 @@
+//! `/admin/directory`: how the portal follows its directory, what waits for a decision, and the last runs.
+
+mod actions;
+mod changes;
+mod connection;
+mod counts;
+mod entries;
+mod history;
+mod link;
+mod lists;
+mod notices;
+#[cfg(debug_assertions)]
+pub mod samples;
+
+use http::header;
+
+use crate::paths;
+
+pub(super) use notices::health_problem;
+
+use super::components::{Columns, ConsolePage, EmptyState, Panel, SCRIPTS, Section};
+use super::{Frame, load};
+use postern_admin::{Administration, Result};
+use postern_directory::{DirectoryStatus, Progress, Report, RunKind};
+use postern_web::ui::prelude::*;
+
+const PAGE: Page = paths::DIRECTORY;
+
+/// How often the page reloads while it follows a run.
+const REFRESH_SECS: u32 = 2;
+
+/// What is known about a connected directory.
+pub(super) struct Directory {
+    pub status: DirectoryStatus,
+    /// `None` until a preview or a run has read the directory.
+    pub report: Option<Report>,
+}
+
+impl Directory {
+    /// Returns `None` if the portal has no directory.
+    pub async fn load(admin: &Administration) -> Result<Option<Self>> {
+        // The status comes first: once it shows that a run has ended, that run's report is stored.
+        let Some(status) = admin.directory().status().await? else { return Ok(None) };
+        Ok(Some(Self { status, report: admin.directory().report().await? }))
+    }
+
+    /// Returns the run whose progress the page follows by reloading itself. A scheduled run counts only once it has
+    /// changes to apply. Otherwise it would interrupt the reader for nothing, and runs that wait for a silent server
+    /// one after the other would keep an idle session alive.
+    fn followed_run(&self) -> Option<&Progress> {
+        let is_followed = |run: &&Progress| run.kind != RunKind::Scheduled || run.total.is_some_and(|total| total > 0);
+        self.status.running.as_ref().filter(is_followed)
+    }
+
+    fn has_waiting_changes(&self) -> bool {
+        self.report.as_ref().is_some_and(|report| report.digest.is_some())
+    }
+}
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, load_page)).merge(actions::routes()).merge(link::routes())
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    let title = t!("console-directory");
+    let Some(directory) = Directory::load(&admin).await? else {
+        return Ok(Reply::page(title, SCRIPTS, not_connected_view(frame)));
+    };
+    let reply = Reply::page(title, SCRIPTS, view(frame, &directory));
+    Ok(if directory.followed_run().is_some() { reply.header(header::REFRESH, REFRESH_SECS) } else { reply })
+}
+
+fn view(frame: Frame, directory: &Directory) -> AnyView {
+    let status = &directory.status;
+    let (actions, notices, mut panels) = match directory.followed_run() {
+        Some(run) => (None, Vec::new(), vec![notices::progress_panel(run)]),
+        None => {
+            (actions::buttons(&frame, directory), notices::banners(directory, frame.now), results(&frame, directory))
+        }
+    };
+    panels.push(history::panel(&status.runs, frame.now));
+    let badge = notices::health_badge(status.health);
+    let side = connection::section(status, frame.now);
+    view! {
+        <ConsolePage frame title=t!("console-directory") badge nostrip:actions=actions>
+            {notices}
+            <div class="directory"><Columns side>{panels}</Columns></div>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+/// The panels about a recent test and the latest report. What needs a decision comes first.
+fn results(frame: &Frame, Directory { status, report }: &Directory) -> Vec<AnyView> {
+    let mut panels = vec![connection::test_panel(status, frame.now)];
+    if let Some(report) = report {
+        panels.extend([
+            changes::waiting_panel(frame, report, status.invites),
+            entries::conflicts_panel(frame, report),
+            changes::changes_panel(report, status.invites),
+            entries::proposals_panel(report),
+            entries::problems_panel(report),
+        ]);
+    }
+    panels.into_iter().flatten().collect()
+}
+
+fn not_connected_view(frame: Frame) -> AnyView {
+    let title = t!("console-directory-none");
+    let text = t!("console-directory-none", "text");
+    view! {
+        <ConsolePage frame title=t!("console-directory")>
+            <Panel><EmptyState icon=IconName::BookUser title text /></Panel>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+/// Says on the settings page how to connect a directory, because until then the sidebar has no entry for it.
+pub(super) fn not_connected_section() -> AnyView {
+    view! { <Section title=t!("console-directory")><p>{t!("console-directory-none", "text")}</p></Section> }.into_any()
+}

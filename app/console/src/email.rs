@@ -1,0 +1,146 @@
+//! What became of a person's last email, and the forms that send a test email.
+
+use std::sync::Arc;
+
+use postern_admin::status_api::Process;
+use postern_admin::{Administration, EmailStatus, LastEmail, parse};
+use postern_core::model::{EmailAddress, EmailKind, Permission, Timestamp};
+use postern_identity::i18n::time;
+use postern_web::ui::prelude::*;
+
+use super::components::{Form, Section, Status, TimeOrNever};
+use super::{Frame, action_summary, authorize, describe_account, done};
+use crate::paths;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .form::<TestAddress>(paths::SETTINGS, &[field!(TestAddress.address)])
+        .with_summary(summarize_test_address)
+        .form::<TestPerson>(paths::PERSON, &[field!(TestPerson.id)])
+        .with_summary(summarize_test_person)
+}
+
+#[server(prefix = "/forms", endpoint = "admin/settings/test-email", protocol = HtmlForm)]
+async fn test_address(address: Input) -> UiResult {
+    let admin = authorize().await?;
+    admin.operator().require(Permission::SupportAccounts)?;
+    send_test(&admin, &parse(address.text(), "address")?, paths::SETTINGS).await
+}
+
+async fn summarize_test_address(form: TestAddress) -> UiResult<ActionSummary> {
+    let to: EmailAddress = parse(form.address.text(), "address")?;
+    Ok(action_summary(t!("console-test-email-send")).detail(t!("console-email-address"), to.to_punycode()))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/people/test-email", protocol = HtmlForm)]
+async fn test_person(id: Input) -> UiResult {
+    let admin = authorize().await?;
+    admin.operator().require(Permission::SupportAccounts)?;
+    let account = admin.inspection().account(&id.text()).await?;
+    let reply = send_test(&admin, &parse(&account.address.address, "address")?, paths::PERSON).await?;
+    Ok(reply.for_id(&account.id))
+}
+
+async fn summarize_test_person(form: TestPerson) -> UiResult<ActionSummary> {
+    let account = authorize().await?.inspection().account(&form.id.text()).await?;
+    Ok(action_summary(t!("console-test-email-send")).detail(t!("console-email-address"), describe_account(&account)))
+}
+
+async fn send_test(admin: &Administration, to: &EmailAddress, page: Page) -> UiResult {
+    let (request, process) = context::<Arc<dyn Process>>()?;
+    admin.email().send_test(process.mailer(), to, Some(request.context.session.handle)).await?;
+    let address = to.to_string();
+    let text =
+        if site().demo { t!("console-test-email-in-outbox") } else { t!("console-test-email-sent", address = address) };
+    Ok(done(page, text))
+}
+
+/// The section "Test email" of the settings page. `own_address` is filled in.
+pub fn test_email_section(frame: &Frame, own_address: &str) -> AnyView {
+    let name = field!(TestAddress.address);
+    let value = frame.entered(TestAddress::PATH, name, own_address);
+    view! {
+        <Section title=t!("console-email-kind", "test")>
+            <Form action=TestAddress::PATH label=t!("console-test-email-send")>
+                <TextField name label=t!("console-email-address") value inputmode="email" />
+            </Form>
+        </Section>
+    }
+    .into_any()
+}
+
+const fn appearance(status: EmailStatus) -> (Tone, IconName) {
+    match status {
+        EmailStatus::Sent => (Tone::Neutral, IconName::Mail),
+        EmailStatus::Waiting => (Tone::Warning, IconName::Clock),
+        EmailStatus::Rejected | EmailStatus::Expired => (Tone::Negative, IconName::Warning),
+    }
+}
+
+/// Says when an email was sent, relative to `now` if that was recently.
+pub fn describe_sent(at: Timestamp, now: Timestamp) -> String {
+    match time::ago(at, now) {
+        Some(ago) => t!("console-email-sent-ago", ago = ago),
+        None => t!("console-email-sent-on", day = time::day(at)),
+    }
+}
+
+/// One line for a list, such as "Sent 5 minutes ago" or "Rejected: 550 5.1.1 no such user".
+#[component]
+pub fn LastEmailStatus(last_email: LastEmail, now: Timestamp) -> impl IntoView {
+    let at = last_email.at.parse().unwrap_or(now);
+    let text = match last_email.status {
+        EmailStatus::Sent => describe_sent(at, now),
+        EmailStatus::Waiting => t!("console-email-waiting"),
+        EmailStatus::Rejected => t!("console-email-rejected", reply = last_email.reply.unwrap_or_default()),
+        EmailStatus::Expired => t!("console-email-expired"),
+    };
+    let (tone, icon) = appearance(last_email.status);
+    view! { <span class="email-status"><Status tone icon text /></span> }.into_any()
+}
+
+/// The section "Last email" of the page of the person with this id, with "Send test" for those who may.
+pub fn last_email_section(frame: &Frame, id: &str, last_email: Option<&LastEmail>) -> AnyView {
+    let hidden = vec![(field!(TestPerson.id), id.to_owned())];
+    let actions = frame.has(Permission::SupportAccounts).then(|| {
+        view! { <ButtonForm once=true action=TestPerson::PATH label=t!("console-email-send-test") kind=Kind::Quiet hidden /> }
+    });
+    let content = match last_email {
+        Some(last_email) => details(last_email, frame.now),
+        None => view! { <p class="quiet">{t!("console-email-none")}</p> }.into_any(),
+    };
+    view! { <Section title=t!("console-last-email") actions=actions.into_any()>{content}</Section> }.into_any()
+}
+
+fn details(LastEmail { kind, status, at, reply }: &LastEmail, now: Timestamp) -> AnyView {
+    let kind = match kind {
+        EmailKind::Code => t!("console-email-kind", "code"),
+        EmailKind::Invitation => t!("console-email-kind", "invitation"),
+        EmailKind::Reminder => t!("console-email-kind", "reminder"),
+        EmailKind::Notification => t!("console-email-kind"),
+        EmailKind::ApiKey => t!("console-email-kind", "api-key"),
+        EmailKind::Test => t!("console-email-kind", "test"),
+    };
+    let text = match status {
+        EmailStatus::Sent => t!("console-email-status"),
+        EmailStatus::Waiting if reply.is_none() => t!("console-email-waiting"),
+        EmailStatus::Waiting => t!("console-email-status", "retrying"),
+        EmailStatus::Rejected => t!("console-email-status", "rejected"),
+        EmailStatus::Expired => t!("console-email-expired"),
+    };
+    let (tone, icon) =
+        if *status == EmailStatus::Sent { (Tone::Positive, IconName::Check) } else { appearance(*status) };
+    view! {
+        <div class="last-email">
+            <p>{kind}" · "<TimeOrNever at=at.clone() now /></p>
+            <p><Status tone icon text /></p>
+            {reply.clone().map(server_reply)}
+        </div>
+    }
+    .into_any()
+}
+
+/// What a mail server has replied, or why it could not be reached. It is not translated.
+pub fn server_reply(reply: String) -> AnyView {
+    view! { <p class="server-reply"><samp lang="en" data-as-is="">{reply}</samp></p> }.into_any()
+}

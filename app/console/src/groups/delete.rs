@@ -1,0 +1,98 @@
+//! Deleting a group.
+
+use postern_admin::{AccountSummary, Administration, GroupDetails, GroupView, Result};
+use postern_core::model::Permission::ManageAccounts;
+use postern_identity::users::AccountState;
+use postern_web::ui::prelude::*;
+
+use super::{application_list, explain_in_file, members_of, parents, requested_group};
+use crate::components::{Banner, Confirmation, ConsolePage, Panel, PersonLink, SCRIPTS, group_url, url};
+use crate::{Frame, action_summary, authorize, done, load, paths};
+
+const PAGE: Page = paths::DELETE_GROUP;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(PAGE, || load(PAGE, load_page))
+        .form::<DeleteGroup>(paths::GROUPS, &[field!(DeleteGroup.group)])
+        .with_summary(summarize)
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    let details = requested_group(&admin).await?;
+    let members = members_of(&admin, &details.name, "", None).await?.items;
+    Ok(Reply::page(t!("console-delete-group"), SCRIPTS, view(frame, details, members)))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/groups/delete", protocol = HtmlForm)]
+async fn delete_group(group: Input) -> UiResult {
+    let admin = authorize().await?;
+    admin.operator().require(ManageAccounts)?;
+    let name = admin.groups().get(group.text()).await?.name;
+    let deleted = admin.groups().delete(&name).await?;
+    Ok(done(paths::GROUPS, t!("console-group-deleted", name = deleted.name)))
+}
+
+async fn summarize(form: DeleteGroup) -> UiResult<ActionSummary> {
+    let group = authorize().await?.groups().get(form.group.text()).await?.group;
+    Ok(action_summary(t!("console-delete-group"))
+        .detail(t!("console-group"), group.name)
+        .detail(t!("console-group-members"), group.members)
+        .destructive())
+}
+
+/// `members` are the first members of the group.
+pub fn view(frame: Frame, details: GroupDetails, members: Vec<AccountSummary>) -> AnyView {
+    let parents = parents(&details.group);
+    let name = details.group.name.clone();
+    let (title, content) = if details.is_in_file || !details.applications.is_empty() {
+        (t!("console-delete-group", "impossible", name = name), obstacles(details))
+    } else {
+        (t!("console-delete-group", "question", name = name), confirmation(details.group, members))
+    };
+    view! { <ConsolePage frame title parents>{content}</ConsolePage> }.into_any()
+}
+
+fn obstacles(GroupDetails { group, applications, is_in_file, .. }: GroupDetails) -> AnyView {
+    let reason = if is_in_file { explain_in_file(&group) } else { t!("console-group-in-use") };
+    let applications = (!applications.is_empty()).then(|| view! { <Panel>{application_list(applications)}</Panel> });
+    let href = group_url(&group.id);
+    view! {
+        <Panel is_narrow=true is_padded=true>
+            <Banner tone=Tone::Warning>{reason}</Banner>
+            {applications}
+            <div class="actions"><ButtonLink label=t!("console-group-back") href kind=Kind::Outlined /></div>
+        </Panel>
+    }
+    .into_any()
+}
+
+fn confirmation(group: GroupView, members: Vec<AccountSummary>) -> AnyView {
+    let omitted = group.members.saturating_sub(members.len());
+    let others = (omitted > 0).then(|| {
+        let href = url(paths::PEOPLE, &[("group", &group.name)]);
+        view! { <li><a href=href>{t_count!("console-group-more-members", count = omitted)}</a></li> }
+    });
+    let member = |person: AccountSummary| {
+        let name = person.name().to_owned();
+        let is_invited = person.state == AccountState::Invited;
+        view! { <li><PersonLink id=person.id name is_invited /></li> }
+    };
+    let effects = if members.is_empty() {
+        view! { <p>{t!("console-delete-group", "unused")}</p> }.into_any()
+    } else {
+        view! {
+            <p class="strong">{t_count!("console-delete-group", "members", count = group.members)}</p>
+            <ul class="name-list">{members.into_iter().map(member).collect_view()}{others}</ul>
+            <p>{t!("console-delete-group", "effect")}</p>
+        }
+        .into_any()
+    };
+    let cancel = group_url(&group.id);
+    let hidden = vec![(field!(DeleteGroup.group), group.id)];
+    view! {
+        <Confirmation action=DeleteGroup::PATH hidden label=t!("console-delete-group") cancel>{effects}</Confirmation>
+    }
+    .into_any()
+}

@@ -1,0 +1,134 @@
+//! A group, with its members and the applications that it opens.
+
+use postern_admin::{AccountPage, AccountSummary, Administration, GroupApplication, GroupDetails, GroupView, Result};
+use postern_core::model::Permission::ManageAccounts;
+use postern_identity::users::AccountState;
+use postern_web::ui::prelude::*;
+
+use super::{application_list, members_of, requested_group};
+use crate::components::{
+    AccountStateBadge, Column, Columns, ConsolePage, EmptyLine, EmptyState, Filters, NavLink, Pager, Panel, PersonLink,
+    Place, SCRIPTS, Search, Table, directory_badge, distinguished_name, quiet_link, url,
+};
+use crate::{Frame, load, paths};
+
+const PAGE: Page = paths::GROUP;
+
+/// A page of the members that match a search.
+pub struct Members {
+    pub search: String,
+    pub is_first_page: bool,
+    pub people: AccountPage,
+}
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, load_page))
+}
+
+async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
+    let details = requested_group(&admin).await?;
+    let search = query("search").unwrap_or_default();
+    let cursor = query("cursor");
+    let is_first_page = cursor.is_none();
+    let people = frame.or_show(members_of(&admin, &details.name, &search, cursor).await)?.unwrap_or_default();
+    let title = details.group.name.clone();
+    Ok(Reply::page(title, SCRIPTS, view(frame, details, Members { search, is_first_page, people })))
+}
+
+pub fn view(frame: Frame, GroupDetails { group, applications, .. }: GroupDetails, members: Members) -> AnyView {
+    let actions = frame.has(ManageAccounts).then(|| actions(&group.id)).into_any();
+    let count = t_count!("console-group-member-count", count = group.members);
+    let description = group.description.clone().map(|text| view! { <bdi>{text}</bdi>" · " });
+    let lede = view! { {description}<span class="one-line">{count}</span> }.into_any();
+    let badge = group.directory_dn.is_some().then(directory_badge);
+    let side = (group.directory_dn.as_deref().map(directory_panel), applications_panel(applications)).into_any();
+    let members = if group.members == 0 {
+        view! { <Panel><EmptyState icon=IconName::Users title=t!("console-group-no-members") /></Panel> }.into_any()
+    } else {
+        member_list(&frame, &group, members)
+    };
+    view! { <ConsolePage frame title=group.name nostrip:badge=badge lede actions><Columns side>{members}</Columns></ConsolePage> }
+        .into_any()
+}
+
+fn actions(id: &str) -> AnyView {
+    let href = |page: Page| url(page, &[("id", id)]);
+    view! {
+        <ButtonLink label=t!("console-edit") href=href(paths::EDIT_GROUP) kind=Kind::Outlined />
+        <ButtonLink label=t!("console-delete") href=href(paths::DELETE_GROUP) kind=Kind::Danger />
+        <ButtonLink label=t!("console-group-add-people") href=href(paths::ADD_MEMBERS) icon=IconName::Plus />
+    }
+    .into_any()
+}
+
+fn directory_panel(dn: &str) -> AnyView {
+    let dn = distinguished_name(dn);
+    view! {
+        <Panel title=t!("console-group-mapped") is_padded=true>
+            <p>{dn}</p>
+            <p class="hint">{t!("console-group-mapped", "text")}</p>
+        </Panel>
+    }
+    .into_any()
+}
+
+fn applications_panel(applications: Vec<GroupApplication>) -> AnyView {
+    let content = if applications.is_empty() {
+        view! { <EmptyLine text=t!("console-group-opens-nothing") /> }.into_any()
+    } else {
+        application_list(applications)
+    };
+    view! { <Panel title=t!("console-group-opens")>{content}</Panel> }.into_any()
+}
+
+fn member_list(frame: &Frame, group: &GroupView, Members { search, is_first_page, people }: Members) -> AnyView {
+    let first = (!is_first_page).then(|| url(PAGE, &[("id", &group.id), ("search", &search)]));
+    let next = people.next.map(|cursor| {
+        NavLink::new(t!("console-next"), url(PAGE, &[("id", &group.id), ("search", &search), ("cursor", &cursor)]))
+    });
+    let summary = t_count!("console-group-member-count", count = people.total);
+    let pager = (first.is_some() || next.is_some()).then(|| view! { <Pager summary first next /> });
+    let mut columns = vec![
+        Column::new(t!("console-name"), Place::FirstLine),
+        Column::new(t!("console-email"), Place::SecondLine),
+        Column::new(t!("console-status"), Place::End),
+    ];
+    columns.extend(frame.has(ManageAccounts).then(|| Column::new(t!("console-actions"), Place::Actions)));
+    let rows: Vec<_> = people.items.into_iter().map(|person| row(frame, group, person)).collect();
+    let table = if rows.is_empty() {
+        view! { <EmptyState icon=IconName::Search title=t!("console-picker-nobody") /> }.into_any()
+    } else {
+        view! { <Table columns rows /> }.into_any()
+    };
+    let hidden = vec![("id", group.id.clone())];
+    let in_list = url(paths::PEOPLE, &[("group", &group.name)]);
+    let actions = quiet_link(t!("console-group-in-people"), in_list);
+    view! {
+        <Filters><Search page=PAGE label=t!("console-search-people") value=search hidden /></Filters>
+        <Panel title=t!("console-group-members") actions>{table}</Panel>
+        {pager}
+    }
+    .into_any()
+}
+
+fn row(frame: &Frame, group: &GroupView, person: AccountSummary) -> Vec<AnyView> {
+    let name = person.name().to_owned();
+    let is_synced = group.name.parse().is_ok_and(|name| person.has_group_from_directory(&name));
+    let may_remove = !is_synced && frame.may_change(person.role.is_some(), ManageAccounts);
+    let remove = may_remove.then(|| {
+        let parameters = [("action", "remove-group"), ("to", &group.name), ("person", &person.id), ("from", &group.id)];
+        let href = url(paths::BULK_ACTION, &parameters);
+        let described = t!("console-group-remove", "described", name = name.as_str());
+        view! { <ButtonLink label=t!("console-group-remove") href described kind=Kind::Quiet /> }
+    });
+    let status = view! { <AccountStateBadge state=person.state is_in_list=true /> }.into_any();
+    let is_invited = person.state == AccountState::Invited;
+    let origin = is_synced.then(|| (" ", directory_badge()));
+    let mut cells = vec![
+        view! { <PersonLink id=person.id name is_invited />{origin} }.into_any(),
+        view! { <bdi>{person.address.address}</bdi> }.into_any(),
+        status,
+    ];
+    cells.extend(frame.has(ManageAccounts).then(|| remove.into_any()));
+    cells
+}

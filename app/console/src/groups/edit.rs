@@ -1,0 +1,127 @@
+//! Creating a group, and changing its name or description.
+
+use postern_admin::{AdminRefusal, Administration, GroupDetails, GroupFields, GroupRefusal, RequestRefusal, Result};
+use postern_core::model::Permission::ManageAccounts;
+use postern_web::ui::prelude::*;
+
+use super::{explain_in_file, parents, requested_group};
+use crate::components::{Banner, ConsolePage, FormPanel, SCRIPTS, group_url};
+use crate::{Frame, action_summary, authorize, done, load, paths};
+
+const NEW: Page = paths::NEW_GROUP;
+const EDIT: Page = paths::EDIT_GROUP;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(NEW, || load(NEW, load_new))
+        .page(EDIT, || load(EDIT, load_edit))
+        .form::<CreateGroup>(NEW, &[field!(CreateGroup.name), field!(CreateGroup.description)])
+        .with_summary(summarize_create)
+        .form::<ChangeGroup>(EDIT, &[field!(ChangeGroup.id), field!(ChangeGroup.name), field!(ChangeGroup.description)])
+        .with_summary(summarize_change)
+}
+
+async fn load_new(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    Ok(Reply::page(t!("console-create-group"), SCRIPTS, new_view(frame)))
+}
+
+async fn load_edit(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    Ok(Reply::page(t!("console-edit-group"), SCRIPTS, edit_view(frame, requested_group(&admin).await?)))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/groups/create", protocol = HtmlForm)]
+async fn create_group(name: Input, description: Input) -> UiResult {
+    let group = authorize().await?.groups().create(&fields(&name, &description)).await?;
+    Ok(done(paths::GROUP, t!("console-group-created", name = group.name)).for_id(&group.id))
+}
+
+async fn summarize_create(form: CreateGroup) -> UiResult<ActionSummary> {
+    Ok(action_summary(t!("console-create-group"))
+        .detail(t!("console-name"), form.name.text())
+        .detail(t!("console-description"), form.description.text()))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/groups/change", protocol = HtmlForm)]
+async fn change_group(id: Input, name: Input, description: Input) -> UiResult {
+    let admin = authorize().await?;
+    admin.operator().require(ManageAccounts)?;
+    let old = admin.groups().get(id.text()).await?.name;
+    let group = admin.groups().change(&old, &fields(&name, &description)).await?;
+    let outcome = if group.name == old.as_str() {
+        t!("console-group-saved", name = group.name)
+    } else {
+        t!("console-group-renamed", old = old.as_str(), name = group.name)
+    };
+    Ok(done(paths::GROUP, outcome).for_id(&group.id))
+}
+
+async fn summarize_change(form: ChangeGroup) -> UiResult<ActionSummary> {
+    let current = authorize().await?.groups().get(form.id.text()).await?;
+    Ok(action_summary(t!("console-edit-group"))
+        .detail(t!("console-group"), current.name)
+        .detail(t!("console-name"), form.name.text())
+        .detail(t!("console-description"), form.description.text()))
+}
+
+fn fields(name: &Input, description: &Input) -> GroupFields {
+    GroupFields { name: Some(name.text().to_owned()), description: Some(description.text().to_owned()) }
+}
+
+pub fn new_view(frame: Frame) -> AnyView {
+    let fields = (name_field(&frame, CreateGroup::PATH, ""), description_field(&frame, CreateGroup::PATH, ""));
+    view! {
+        <ConsolePage frame title=t!("console-create-group")>
+            <FormPanel action=CreateGroup::PATH label=t!("console-create-group") cancel=paths::GROUPS.path()>
+                {fields}
+            </FormPanel>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+pub fn edit_view(frame: Frame, GroupDetails { group, is_in_file, .. }: GroupDetails) -> AnyView {
+    let mut hidden = vec![(field!(ChangeGroup.id), group.id.clone())];
+    let name = if is_in_file {
+        hidden.push((field!(ChangeGroup.name), group.name.clone()));
+        let reason = explain_in_file(&group);
+        view! { <Banner tone=Tone::Neutral>{reason}</Banner> }.into_any()
+    } else {
+        let warning = view! { <Banner tone=Tone::Warning>{t!("console-group-rename-warning")}</Banner> };
+        (name_field(&frame, ChangeGroup::PATH, &group.name), warning).into_any()
+    };
+    let description = description_field(&frame, ChangeGroup::PATH, group.description.as_deref().unwrap_or_default());
+    let cancel = group_url(&group.id);
+    let parents = parents(&group);
+    view! {
+        <ConsolePage frame title=t!("console-edit-group") parents>
+            <FormPanel action=ChangeGroup::PATH hidden label=t!("console-save") cancel>{name}{description}</FormPanel>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+fn name_field(frame: &Frame, form: &str, current: &str) -> AnyView {
+    let name = field!(ChangeGroup.name);
+    let value = frame.entered(form, name, current);
+    let refused = matches!(
+        frame.flash.refusal_as::<AdminRefusal>(),
+        Some(
+            AdminRefusal::Request(RequestRefusal::InvalidGroup(_))
+                | AdminRefusal::Group(GroupRefusal::NameTaken(_) | GroupRefusal::InFile(_))
+        )
+    );
+    let hint = t!("console-group-name-hint");
+    view! { <TextField label=t!("console-name") name value hint refused autocomplete="off" /> }.into_any()
+}
+
+fn description_field(frame: &Frame, form: &str, current: &str) -> AnyView {
+    let name = field!(ChangeGroup.description);
+    let value = frame.entered(form, name, current);
+    let refused =
+        frame.flash.refusal_as::<AdminRefusal>() == Some(AdminRefusal::Request(RequestRefusal::invalid(name)));
+    let label = t!("console-group-description", "optional");
+    view! { <TextField label name value refused maxlength=200 autocomplete="off" presence=Presence::Optional /> }
+        .into_any()
+}

@@ -1,0 +1,72 @@
+//! The list of groups.
+
+use postern_admin::{Administration, GroupView, Result};
+use postern_core::model::Permission::ManageAccounts;
+use postern_web::ui::prelude::*;
+
+use crate::components::{
+    Column, ConsolePage, EmptyState, Filters, Place, SCRIPTS, Search, directory_badge, group_url, names_in_cell,
+    paged_table, requested_offset, url,
+};
+use crate::{Frame, load, paths};
+
+const PAGE: Page = paths::GROUPS;
+
+/// How many characters the applications of a row take, if it has several.
+const MAX_APPLICATIONS_WIDTH: usize = 48;
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, load_page))
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    let search = query("search").unwrap_or_default();
+    let offset = requested_offset();
+    Ok(Reply::page(t!("console-groups"), SCRIPTS, view(frame, admin.groups().list().await?, &search, offset)))
+}
+
+/// Shows the groups that match `search`, without the first `offset` of them.
+pub fn view(frame: Frame, groups: Vec<GroupView>, search: &str, offset: usize) -> AnyView {
+    let create = frame.has(ManageAccounts).then(|| {
+        view! { <ButtonLink label=t!("console-create-group") href=paths::NEW_GROUP.path() icon=IconName::Plus /> }
+    });
+    let content = if groups.is_empty() {
+        view! { <EmptyState icon=IconName::Users title=t!("console-no-groups") text=t!("console-groups-intro") /> }
+            .into_any()
+    } else {
+        let value = search.to_owned();
+        let filters = view! { <Filters><Search page=PAGE label=t!("console-search-groups") value /></Filters> };
+        (filters, results(groups, search, offset)).into_any()
+    };
+    view! { <ConsolePage frame title=t!("console-groups") actions=create.into_any()>{content}</ConsolePage> }.into_any()
+}
+
+fn results(mut groups: Vec<GroupView>, search: &str, offset: usize) -> AnyView {
+    let wanted = search.trim().to_lowercase();
+    groups.retain(|group| group.description.iter().chain([&group.name]).any(|it| it.to_lowercase().contains(&wanted)));
+    if groups.is_empty() {
+        return view! { <EmptyState icon=IconName::Search title=t!("console-no-matching-groups") /> }.into_any();
+    }
+    let columns = vec![
+        Column::new(t!("console-name"), Place::FirstLine),
+        Column::new(t!("console-description"), Place::WideOnly),
+        Column::new(t!("console-group-members"), Place::End),
+        Column::new(t!("console-applications"), Place::SecondLine),
+    ];
+    paged_table(columns, groups, offset, row, |offset| url(PAGE, &[("search", search), ("offset", offset)]))
+}
+
+fn row(GroupView { id, name, description, members, applications, directory_dn }: GroupView) -> Vec<AnyView> {
+    let applications = if applications.is_empty() {
+        t!("console-group-no-applications")
+    } else {
+        names_in_cell(&applications, MAX_APPLICATIONS_WIDTH)
+    };
+    let origin = directory_dn.map(|_| (" ", directory_badge()));
+    vec![
+        view! { <a class="named" href=group_url(&id)><bdi>{name}</bdi></a>{origin} }.into_any(),
+        description.map(|text| view! { <bdi class="long-text">{text}</bdi> }).into_any(),
+        view! { <span class="one-line">{t_count!("console-group-member-count", count = members)}</span> }.into_any(),
+        applications.into_any(),
+    ]
+}

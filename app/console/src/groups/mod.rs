@@ -1,0 +1,62 @@
+//! `/admin/groups`: groups, their members, and the applications that they open.
+
+mod delete;
+mod details;
+mod edit;
+mod list;
+mod members;
+#[cfg(debug_assertions)]
+pub mod samples;
+
+use postern_admin::{AccountPage, AccountQuery, Administration, GroupApplication, GroupDetails, GroupView, Result};
+use postern_core::model::GroupName;
+use postern_identity::users::AccountOrder;
+use postern_web::ui::prelude::*;
+
+use super::components::{ApplicationLink, Item, Items, NavLink, group_url};
+use crate::requested_id;
+
+pub fn routes() -> Routes {
+    Routes::from_iter([list::routes(), details::routes(), edit::routes(), members::routes(), delete::routes()])
+}
+
+/// Returns the group that the URL of the page names.
+async fn requested_group(admin: &Administration) -> Result<GroupDetails> {
+    Ok(admin.groups().get(&requested_id()).await?)
+}
+
+/// Returns a page of the members of a group, by name.
+async fn members_of(
+    admin: &Administration,
+    group: &GroupName,
+    search: &str,
+    cursor: Option<String>,
+) -> Result<AccountPage> {
+    let filter = AccountQuery {
+        search: Some(search.to_owned()),
+        group: Some(group.to_string()),
+        sort: Some(AccountOrder::Name.name().to_owned()),
+        ..AccountQuery::default()
+    };
+    Ok(admin.inspection().accounts(&filter, cursor).await?)
+}
+
+/// Returns the breadcrumb of a page that changes a group.
+fn parents(group: &GroupView) -> Vec<NavLink> {
+    vec![NavLink::new(&group.name, group_url(&group.id))]
+}
+
+/// Says why a group that the configuration names can be neither renamed nor deleted.
+fn explain_in_file(group: &GroupView) -> String {
+    if group.directory_dn.is_some() { t!("console-group-mapped", "fixed") } else { t!("console-group-in-file") }
+}
+
+fn application_list(applications: Vec<GroupApplication>) -> AnyView {
+    let item = |GroupApplication { id, name, level }| {
+        let title = view! { <ApplicationLink id name /> }.into_any();
+        let access = level.map_or_else(|| t!("console-group-some-paths"), level_name);
+        view! { <Item title><span class="hint">{access}</span></Item> }
+    };
+    let items = applications.into_iter().map(item).collect_view();
+    view! { <div class="group-applications"><Items>{items}</Items></div> }.into_any()
+}

@@ -1,0 +1,91 @@
+//! The pages of groups with fixture data.
+
+use postern_admin::{AccountPage, AccountSummary, GroupApplication, GroupDetails, GroupView};
+use postern_core::model::Role::{self, Administrator, Auditor};
+use postern_identity::users::AccountState;
+use postern_web::ui::prelude::*;
+use postern_web::ui::samples::Samples;
+
+use super::details::Members;
+use super::{delete, details, edit, list, members};
+use crate::components::{ConsolePage, GroupPicker};
+use crate::samples::{link, summary};
+use crate::{Frame, paths};
+
+pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
+    let mut add = |name: &str, page, role, view: &dyn Fn(Frame) -> AnyView| {
+        samples.add(format!("console-{name}"), page, || view(frame(page, role)));
+    };
+    add("groups", paths::GROUPS, Administrator, &|frame| list::view(frame, vec![staff().group, team(1)], "", 0));
+    add("groups-empty", paths::GROUPS, Administrator, &|frame| list::view(frame, Vec::new(), "", 0));
+    for (name, role) in [("group", Administrator), ("group-read-only", Auditor)] {
+        let members = || Members { search: String::new(), is_first_page: true, people: people() };
+        add(name, paths::GROUP, role, &|frame| details::view(frame, staff(), members()));
+    }
+    add("group-mapped", paths::GROUP, Administrator, &|frame| {
+        let mut details = staff();
+        details.group.directory_dn = Some("cn=staff,ou=groups,dc=example,dc=org".into());
+        let mut people = people();
+        people.items[0].directory = Some(link());
+        details::view(frame, details, Members { search: String::new(), is_first_page: true, people })
+    });
+    add("group-new", paths::NEW_GROUP, Administrator, &edit::new_view);
+    for (name, is_in_file) in [("group-edit", false), ("group-edit-in-file", true)] {
+        let details = || GroupDetails { is_in_file, ..staff() };
+        add(name, paths::EDIT_GROUP, Administrator, &|frame| edit::edit_view(frame, details()));
+    }
+    add("group-add-people", paths::ADD_MEMBERS, Administrator, &|frame| {
+        members::view(frame, staff(), String::new(), people())
+    });
+    for (name, applications) in [("group-delete", Vec::new()), ("group-delete-in-use", staff().applications)] {
+        let details = || GroupDetails { applications: applications.clone(), ..staff() };
+        add(name, paths::DELETE_GROUP, Administrator, &|frame| delete::view(frame, details(), people().items));
+    }
+    add("group-picker-many", paths::INVITE, Administrator, &|frame| {
+        let groups = (1..=13).map(team).collect();
+        let chosen = vec![team(7).name];
+        let picker = view! { <GroupPicker name="group" legend=t!("console-groups") groups chosen /> };
+        view! { <ConsolePage frame title=t!("console-groups")>{picker}</ConsolePage> }.into_any()
+    });
+}
+
+fn staff() -> GroupDetails {
+    let application = |name: &str, level| GroupApplication { id: name.to_lowercase(), name: name.to_owned(), level };
+    GroupDetails {
+        name: "staff".parse().expect("a name"),
+        group: GroupView {
+            id: "AgICAgICAgICAgICAgICAg".into(),
+            name: "staff".into(),
+            description: Some("All employees".into()),
+            members: 52,
+            applications: vec!["Payroll".into(), "Wiki".into()],
+            directory_dn: None,
+        },
+        applications: vec![application("Payroll", None), application("Wiki", Some(2))],
+        is_in_file: false,
+    }
+}
+
+fn team(number: usize) -> GroupView {
+    let name = format!("team-{number}");
+    GroupView {
+        id: name.clone(),
+        name,
+        description: None,
+        members: number,
+        applications: Vec::new(),
+        directory_dn: None,
+    }
+}
+
+fn people() -> AccountPage {
+    let invited = AccountSummary {
+        id: "AwMDAwMDAwMDAwMDAwMDAw".into(),
+        display_name: Some("Grace Hopper".into()),
+        state: AccountState::Invited,
+        role: None,
+        groups: Vec::new(),
+        ..summary()
+    };
+    AccountPage { items: vec![summary(), invited], next: Some("cursor".into()), total: 52 }
+}

@@ -1,0 +1,135 @@
+//! Adding tokens to the inventory: from a key file, or one at a time.
+
+use postern_admin::{Administration, HardwareTokenRefusal, Result};
+use postern_core::model::Permission::ManageAccounts;
+use postern_identity::hardware_tokens::{SeedEncoding, SeedFields, SeedFile};
+use postern_identity::import::FileProblem;
+use postern_web::ui::prelude::*;
+
+use crate::components::{ConsolePage, FileField, FormPanel, SCRIPTS, Select};
+use crate::refusal::invalid_field;
+use crate::{Frame, IMPORT_SUMMARY_LIMIT, authorize, done, load, paths};
+
+const LIST: Page = paths::HARDWARE_TOKENS;
+const IMPORT: Page = paths::IMPORT_TOKENS;
+const NEW: Page = paths::NEW_TOKEN;
+
+/// The forms have no summary for a step-up, which must not keep their secrets. The page is shown again instead.
+pub fn routes() -> Routes {
+    let echoed =
+        [field!(Add.serial), field!(Add.encoding), field!(Add.kind), field!(Add.algorithm), field!(Add.digits)];
+    Routes::new()
+        .page(IMPORT, || load(IMPORT, load_import))
+        .page(NEW, || load(NEW, load_new))
+        .upload_form::<Import>(IMPORT, &[])
+        .form::<Add>(NEW, &echoed)
+}
+
+async fn load_import(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    Ok(Reply::page(t!("console-import-tokens"), SCRIPTS, import_view(frame)))
+}
+
+async fn load_new(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    Ok(Reply::page(t!("console-add-token"), SCRIPTS, new_view(frame)))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/hardware-tokens/import", protocol = HtmlForm)]
+async fn import(file: Input, password: Input) -> UiResult {
+    let file = file.text().to_owned().into();
+    let password = password.text().to_owned().into();
+    Ok(done(LIST, authorize().await?.hardware_tokens().import(file, password).await?.describe(IMPORT_SUMMARY_LIMIT)))
+}
+
+/// `kind` is `hotp`, or `totp-` and the period.
+#[server(prefix = "/forms", endpoint = "admin/hardware-tokens/add", protocol = HtmlForm)]
+async fn add(serial: Input, seed: Input, encoding: Input, kind: Input, algorithm: Input, digits: Input) -> UiResult {
+    let admin = authorize().await?;
+    admin.operator().require(ManageAccounts)?;
+    let encoding = if encoding.text() == "hex" { SeedEncoding::Hex } else { SeedEncoding::Base32 };
+    let mut kind = kind.text().split('-');
+    let fields = SeedFields {
+        serial: serial.text(),
+        seed: encoding.decode(seed.text()),
+        kind: kind.next(),
+        algorithm: algorithm.optional(),
+        digits: digits.optional(),
+        period: kind.next(),
+        counter: None,
+    };
+    let token = fields
+        .validate_with(invalid_field)
+        .map_err(|reason| HardwareTokenRefusal::from(vec![FileProblem::new("", reason)]))?;
+    let serial = token.serial.clone();
+    let report = admin.hardware_tokens().add_tokens(SeedFile { tokens: vec![token], ..SeedFile::default() }).await?;
+    if !report.skipped.is_empty() {
+        return Err(HardwareTokenRefusal::from(report.skipped).into());
+    }
+    let outcome = if report.imported == 0 {
+        t!("console-add-token", "known", serial = serial)
+    } else {
+        t!("console-add-token", "done", serial = serial)
+    };
+    Ok(done(LIST, outcome))
+}
+
+pub fn import_view(frame: Frame) -> AnyView {
+    let fields = view! {
+        <FileField name=field!(Import.file) label=t!("console-key-file") hint=t!("console-key-file", "hint") />
+        <TextField
+            label=t!("console-key-file-password")
+            name=field!(Import.password)
+            kind="password"
+            autocomplete="off"
+            hint=t!("console-key-file-password", "hint")
+            presence=Presence::Optional
+        />
+    };
+    form_view(
+        frame,
+        t!("console-import-tokens"),
+        Import::PATH,
+        t!("console-import-tokens", "submit"),
+        fields.into_any(),
+    )
+}
+
+pub fn new_view(frame: Frame) -> AnyView {
+    let select = |name: &'static str, label: String, options: Vec<(&str, String)>| {
+        let options = options.into_iter().map(|(value, label)| (value.to_owned(), label)).collect();
+        view! { <Select name label options chosen=frame.entered(Add::PATH, name, "") /> }.into_any()
+    };
+    let plain = |values: &[&'static str]| values.iter().map(|value| (*value, (*value).to_owned())).collect();
+    let time_based = |seconds: u8| t!("console-token-totp", seconds = seconds);
+    let encodings = vec![("base32", "Base32".to_owned()), ("hex", t!("console-token-hex"))];
+    let kinds = vec![("totp-30", time_based(30)), ("totp-60", time_based(60)), ("hotp", t!("console-token-hotp"))];
+    let settings = [
+        select(field!(Add.encoding), t!("console-token-seed-encoding"), encodings),
+        select(field!(Add.kind), t!("console-type"), kinds),
+        select(field!(Add.algorithm), t!("console-token-algorithm"), plain(&["SHA1", "SHA256", "SHA512"])),
+        select(field!(Add.digits), t!("console-token-digits"), plain(&["6", "8"])),
+    ];
+    let serial = frame.entered(Add::PATH, field!(Add.serial), "");
+    let fields = view! {
+        <TextField label=t!("console-token-serial") name=field!(Add.serial) value=serial autocomplete="off" />
+        <TextField
+            label=t!("console-token-seed")
+            name=field!(Add.seed)
+            hint=t!("console-token-seed-hint")
+            autocomplete="off"
+            mono=true
+        />
+        <div class="field-pairs">{settings}</div>
+    };
+    form_view(frame, t!("console-add-token"), Add::PATH, t!("console-add-token"), fields.into_any())
+}
+
+fn form_view(frame: Frame, title: String, action: &'static str, label: String, fields: AnyView) -> AnyView {
+    view! {
+        <ConsolePage frame title>
+            <FormPanel action label cancel=LIST.path()>{fields}</FormPanel>
+        </ConsolePage>
+    }
+    .into_any()
+}

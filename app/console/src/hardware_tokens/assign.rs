@@ -1,0 +1,114 @@
+//! Assigning a token to a person. The URL can name the token (`id`) or the person (`person`).
+
+use postern_admin::{
+    AccountPage, Administration, HardwareTokenRefusal, InventoryToken, RequestRefusal, Result, TokenFilter,
+};
+use postern_core::engine::Paged;
+use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
+use postern_web::ui::prelude::*;
+
+use crate::components::{
+    ConsolePage, EmptyState, Filters, Form, Panel, PersonPicker, SCRIPTS, Search, Select, find_people,
+};
+use crate::{Frame, action_summary, authorize, describe_account, done, load, paths};
+
+const PAGE: Page = paths::ASSIGN_TOKEN;
+
+/// What can be chosen, and what is chosen already.
+pub struct Choices {
+    /// The first tokens that nobody has.
+    pub tokens: Paged<InventoryToken>,
+    pub serial: String,
+    pub search: String,
+    pub people: AccountPage,
+}
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(PAGE, || load(PAGE, load_page))
+        .form::<Assign>(PAGE, &[field!(Assign.serial), field!(Assign.account)])
+        .with_summary(summarize)
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(SupportAccounts)?;
+    let given = |field, parameter| frame.entered(Assign::PATH, field, &query(parameter).unwrap_or_default());
+    let serial = given(field!(Assign.serial), "id");
+    let person = given(field!(Assign.account), "person");
+    let search = query("search");
+    let people = find_people(&admin, search.as_deref().unwrap_or(&person)).await?;
+    let tokens =
+        admin.hardware_tokens().find(&TokenFilter { is_assigned: Some(false), ..TokenFilter::default() }, None).await?;
+    let choices = Choices { tokens, serial, search: search.unwrap_or_default(), people };
+    Ok(Reply::page(t!("console-assign-token"), SCRIPTS, view(frame, choices)))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/hardware-tokens/assign", protocol = HtmlForm)]
+async fn assign(serial: Input, account: Input) -> UiResult {
+    let admin = authorize().await?;
+    admin.operator().require(SupportAccounts)?;
+    let person = admin.inspection().account(&account.optional().ok_or(HardwareTokenRefusal::NobodyChosen)?).await?;
+    let serial = serial.optional().ok_or_else(|| RequestRefusal::invalid("serial"))?;
+    admin.hardware_tokens().assign_free(serial, &person.id).await?;
+    let name = person.name();
+    Ok(done(paths::HARDWARE_TOKENS, t!("console-assign-token", "done", serial = serial, name = name)))
+}
+
+async fn summarize(form: Assign) -> UiResult<ActionSummary> {
+    let account = authorize().await?.inspection().account(&form.account.text()).await?;
+    Ok(action_summary(t!("console-assign-token"))
+        .detail(t!("console-token-serial"), form.serial.text())
+        .detail(t!("console-person"), describe_account(&account)))
+}
+
+pub fn view(frame: Frame, choices: Choices) -> AnyView {
+    let has_tokens = !choices.tokens.items.is_empty() || choices.tokens.next.is_some();
+    let content = if has_tokens { form(&frame, choices) } else { no_tokens(&frame) };
+    view! { <ConsolePage frame title=t!("console-assign-token")>{content}</ConsolePage> }.into_any()
+}
+
+fn no_tokens(frame: &Frame) -> AnyView {
+    let import = frame.has(ManageAccounts).then(|| {
+        let href = paths::IMPORT_TOKENS.path();
+        view! { <div class="actions"><ButtonLink label=t!("console-import-tokens") href icon=IconName::Upload /></div> }
+    });
+    view! {
+        <EmptyState icon=IconName::Token title=t!("console-no-free-tokens") text=t!("console-no-free-tokens", "text")>
+            {import}
+        </EmptyState>
+    }
+    .into_any()
+}
+
+fn form(frame: &Frame, Choices { tokens, serial, search, people }: Choices) -> AnyView {
+    let out_of_reach = people.items.iter().filter(|person| !frame.may_change(person.role.is_some(), SupportAccounts));
+    let unavailable = out_of_reach.map(|person| (person.id.clone(), t!("console-people-status", "has-role"))).collect();
+    let chosen = if let [only] = people.items.as_slice() { vec![only.id.clone()] } else { Vec::new() };
+    let hidden = vec![("id", serial.clone())];
+    let fields = view! {
+        <PersonPicker name=field!(Assign.account) legend=t!("console-person") people chosen unavailable />
+        {token_field(tokens, serial)}
+        <p class="quiet">{t!("console-assign-token", "text")}</p>
+    }
+    .into_any();
+    let cancel = paths::HARDWARE_TOKENS.path();
+    view! {
+        <Panel is_narrow=true is_padded=true>
+            <Filters><Search page=PAGE label=t!("console-search-people") value=search hidden /></Filters>
+            <Form action=Assign::PATH label=t!("console-assign-token") cancel>{fields}</Form>
+        </Panel>
+    }
+    .into_any()
+}
+
+/// Returns a list of the free tokens or, if they are too many, a field for the number that is printed on one.
+fn token_field(tokens: Paged<InventoryToken>, serial: String) -> AnyView {
+    let name = field!(Assign.serial);
+    let label = t!("console-token-serial");
+    if tokens.next.is_some() {
+        return view! { <TextField name label value=serial autocomplete="off" /> }.into_any();
+    }
+    let serials = tokens.items.into_iter().map(|token| (token.serial.clone(), token.serial));
+    let options = std::iter::once((String::new(), t!("console-choose-token"))).chain(serials).collect();
+    view! { <Select name label options chosen=serial /> }.into_any()
+}

@@ -1,0 +1,112 @@
+//! Taking a token back from its assignee, and deleting one from the inventory.
+
+use postern_admin::{Administration, Result, TokenAssignee};
+use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
+use postern_web::ui::prelude::*;
+
+use crate::components::{Banner, Confirmation, ConsolePage, PersonLink, SCRIPTS, url};
+use crate::{Frame, action_summary, authorize, describe_account, done, load, paths, requested_id, require_to_change};
+
+const LIST: Page = paths::HARDWARE_TOKENS;
+const TAKE_BACK: Page = paths::TAKE_BACK_TOKEN;
+const DELETE: Page = paths::DELETE_TOKEN;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(TAKE_BACK, || load(TAKE_BACK, load_take_back))
+        .page(DELETE, || load(DELETE, load_delete))
+        .form::<TakeBack>(LIST, &[field!(TakeBack.serial), field!(TakeBack.account)])
+        .with_summary(summarize_take_back)
+        .form::<DeleteToken>(LIST, &[field!(DeleteToken.serial)])
+        .with_summary(summarize_delete)
+}
+
+async fn load_take_back(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(SupportAccounts)?;
+    let token = admin.hardware_tokens().get(&requested_id()).await?;
+    let Some(assignee) = token.assignee else { return Ok(show_in_list(&token.serial)) };
+    require_to_change(&admin, assignee.has_role, SupportAccounts)?;
+    Ok(Reply::page(t!("console-take-back-token", "submit"), SCRIPTS, take_back_view(frame, token.serial, assignee)))
+}
+
+async fn load_delete(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    let token = admin.hardware_tokens().get(&requested_id()).await?;
+    if token.assignee.is_some() {
+        return Ok(show_in_list(&token.serial));
+    }
+    Ok(Reply::page(t!("console-delete-token"), SCRIPTS, delete_view(frame, token.serial, token.was_used)))
+}
+
+/// Redirects to the present state of a token that has changed since the list was shown.
+fn show_in_list(serial: &str) -> Reply {
+    Reply::redirect_to(&url(LIST, &[("search", serial)]))
+}
+
+/// `account` is the assignee whom the confirmation has named.
+#[server(prefix = "/forms", endpoint = "admin/hardware-tokens/unassign", protocol = HtmlForm)]
+async fn take_back(serial: Input, account: Input) -> UiResult {
+    let admin = authorize().await?;
+    admin.operator().require(SupportAccounts)?;
+    let person = admin.inspection().account(&account.text()).await?;
+    admin.hardware_tokens().take_back(serial.text(), &person.id).await?;
+    let name = person.name();
+    Ok(done(LIST, t!("console-take-back-token", "done", serial = serial.text(), name = name)))
+}
+
+async fn summarize_take_back(form: TakeBack) -> UiResult<ActionSummary> {
+    let account = authorize().await?.inspection().account(&form.account.text()).await?;
+    Ok(action_summary(t!("console-take-back-token", "submit"))
+        .detail(t!("console-token-serial"), form.serial.text())
+        .detail(t!("console-person"), describe_account(&account))
+        .destructive())
+}
+
+#[server(prefix = "/forms", endpoint = "admin/hardware-tokens/delete", protocol = HtmlForm)]
+async fn delete_token(serial: Input) -> UiResult {
+    authorize().await?.hardware_tokens().delete(serial.text()).await?;
+    Ok(done(LIST, t!("console-delete-token", "done", serial = serial.text())))
+}
+
+async fn summarize_delete(form: DeleteToken) -> UiResult<ActionSummary> {
+    Ok(action_summary(t!("console-delete-token")).detail(t!("console-token-serial"), form.serial.text()).destructive())
+}
+
+pub fn take_back_view(frame: Frame, serial: String, assignee: TokenAssignee) -> AnyView {
+    let TokenAssignee { id, name, is_invited, has_confirmed, has_other_factor, .. } = assignee;
+    let title = t!("console-take-back-token", "question", serial = serial.as_str());
+    let effect = if has_confirmed {
+        t!("console-take-back-token", "confirmed")
+    } else {
+        t!("console-take-back-token", "unconfirmed")
+    };
+    let warning = (has_confirmed && !has_other_factor)
+        .then(|| view! { <Banner tone=Tone::Warning>{t!("console-take-back-token", "only")}</Banner> });
+    let hidden = vec![(field!(TakeBack.serial), serial), (field!(TakeBack.account), id.clone())];
+    let label = t!("console-take-back-token", "submit");
+    view! {
+        <ConsolePage frame title>
+            <Confirmation action=TakeBack::PATH hidden label cancel=LIST.path()>
+                <p><PersonLink id name is_invited /></p>
+                <p>{effect}</p>
+                {warning}
+            </Confirmation>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+pub fn delete_view(frame: Frame, serial: String, was_used: bool) -> AnyView {
+    let title = t!("console-delete-token", "question", serial = serial.as_str());
+    let warning = was_used.then(|| view! { <Banner tone=Tone::Warning>{t!("console-delete-token", "used")}</Banner> });
+    let hidden = vec![(field!(DeleteToken.serial), serial)];
+    view! {
+        <ConsolePage frame title>
+            <Confirmation action=DeleteToken::PATH hidden label=t!("console-delete-token") cancel=LIST.path()>
+                <p>{t!("console-delete-token", "text")}</p>
+                {warning}
+            </Confirmation>
+        </ConsolePage>
+    }
+    .into_any()
+}

@@ -1,0 +1,242 @@
+//! The admin console, `/admin`. Pages show only what their operator may do, and the use cases check it again.
+//!
+//! A file with one page has `load_page`, which reads what the page needs, and `view`, which renders it. A file with
+//! several names them `load_*` and `*_view`. The nearest `samples.rs` renders each view with fixture data.
+//!
+//! May use `postern-core`, `postern-identity`, `postern-web`, `postern-admin`, `postern-sso` and `postern-directory`.
+
+// Leptos view types nest deeper than the default limit.
+#![recursion_limit = "256"]
+#![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
+
+#[macro_use]
+extern crate postern_identity;
+
+mod api_tokens;
+mod applications;
+mod audit;
+mod components;
+mod directory;
+mod download;
+mod email;
+mod groups;
+mod hardware_tokens;
+mod health;
+mod no_access;
+mod overview;
+pub mod paths;
+mod people;
+mod person;
+mod refusal;
+#[cfg(debug_assertions)]
+mod samples;
+mod settings;
+
+use std::sync::Arc;
+
+use futures::FutureExt as _;
+use futures::future::BoxFuture;
+use http::StatusCode;
+use http::request::Parts;
+use postern_admin::status_api::Process;
+use postern_admin::{
+    AccountView, AdminError, AdminRefusal, Administration, Authorizer, RequestRefusal, Result, Totals,
+};
+use postern_core::model::{Permission, Refusal, Role, SessionContext, Timestamp};
+use postern_identity::users::SessionState;
+use postern_web::ui::path::OPEN_DEMO_CONSOLE;
+use postern_web::ui::prelude::*;
+use postern_web::ui::{RefusedForm, handle_refusal, sign_in_first};
+
+#[cfg(debug_assertions)]
+pub use samples::samples;
+
+translations!();
+
+/// Returns the pages and forms below `/admin`.
+pub fn routes(admin: &Administration, process: Arc<dyn Process>) -> Routes {
+    let authorizer = Authorizer::new(admin);
+    let routes = Routes::from_iter([
+        overview::routes(),
+        people::routes(&authorizer),
+        person::routes(),
+        groups::routes(),
+        directory::routes(),
+        hardware_tokens::routes(),
+        applications::routes(),
+        audit::routes(&authorizer),
+        email::routes(),
+        settings::routes(),
+        api_tokens::routes(),
+    ]);
+    routes.provide(authorizer).provide(process)
+}
+
+/// What every page of the console is rendered with.
+#[derive(Clone)]
+pub(crate) struct Frame {
+    pub page: Page,
+    pub permissions: Vec<Permission>,
+    pub flash: FlashMessage,
+    pub now: Timestamp,
+    /// `None` for the demo's administrator.
+    pub role: Option<Role>,
+    pub totals: Totals,
+    /// Whether a directory is connected.
+    pub has_directory: bool,
+}
+
+impl Frame {
+    /// Returns the frame of a page, without a flash message.
+    async fn load(admin: &Administration, page: Page) -> Result<Self> {
+        let request = request()?;
+        let permissions = Permission::ALL.into_iter().filter(|permission| admin.operator().has(*permission)).collect();
+        let role = if request.context.is_signed_in() {
+            request.state().await?.user().role().map(|grant| grant.role)
+        } else {
+            None
+        };
+        let totals = admin.overview().totals().await?;
+        let has_directory = admin.directory().settings().is_some();
+        Ok(Self { page, permissions, flash: FlashMessage::default(), now: site().now(), role, totals, has_directory })
+    }
+
+    pub fn has(&self, permission: Permission) -> bool {
+        self.permissions.contains(&permission)
+    }
+
+    /// Returns whether the operator may use a permission on a person who has a role or none.
+    pub fn may_change(&self, has_role: bool, permission: Permission) -> bool {
+        permissions_to_change(has_role, permission).all(|permission| self.has(permission))
+    }
+
+    /// Returns what was entered in a field of the form with the path `form` if it was refused, or else `current`.
+    pub fn entered(&self, form: &str, field: &str, current: &str) -> String {
+        self.flash.echoed(field).filter(|_| self.flash.is_from(form)).unwrap_or(current).to_owned()
+    }
+
+    /// Shows a refusal of the page's own query like that of a form, and returns `None` instead.
+    pub fn or_show<T>(&mut self, result: Result<T, impl Into<AdminError<AdminRefusal>>>) -> Result<Option<T>> {
+        match result.map_err(Into::into) {
+            Err(AdminError::Refused(refusal)) if refusal != AdminRefusal::Request(RequestRefusal::Forbidden) => {
+                self.flash = refusal.into();
+                Ok(None)
+            }
+            result => result.map(Some),
+        }
+    }
+}
+
+/// Returns what it takes to use a permission on a person. The use cases enforce it.
+fn permissions_to_change(has_role: bool, permission: Permission) -> impl Iterator<Item = Permission> {
+    has_role.then_some(Permission::ManageRoles).into_iter().chain([permission])
+}
+
+/// Like [`Frame::may_change`], but fails as `Operator::require` does.
+fn require_to_change(admin: &Administration, has_role: bool, permission: Permission) -> Result<()> {
+    for permission in permissions_to_change(has_role, permission) {
+        admin.operator().require(permission)?;
+    }
+    Ok(())
+}
+
+/// Authorises a session by its role or, in the demo, by its note.
+async fn authorize_session(
+    authorizer: &Authorizer,
+    context: &SessionContext,
+    state: Option<&SessionState>,
+) -> Result<Administration> {
+    let by_role = state.map_or(Err(Refusal::NoSession.into()), |state| authorizer.for_session(context, state));
+    if by_role.is_err()
+        && let Some(demo) = authorizer.for_demo(context).await?
+    {
+        return Ok(demo);
+    }
+    Ok(by_role?)
+}
+
+/// Returns the use cases with the permissions of the current request.
+async fn authorize() -> Result<Administration> {
+    let (request, authorizer) = context::<Authorizer>()?;
+    let state = if request.context.is_signed_in() { Some(request.state().await?) } else { None };
+    authorize_session(&authorizer, &request.context, state.as_deref()).await
+}
+
+/// Loads a page for an operator. Anybody else is asked to sign in or to verify a key, or is told what is missing.
+///
+/// A page with a form calls `Operator::require` first, so that a step-up comes before the form is filled in, and
+/// returns to the same URL.
+fn load<'a, F: Future<Output = Result<Reply>> + Send + 'a>(
+    page: Page,
+    load: impl FnOnce(Administration, Frame) -> F + Send + 'a,
+) -> BoxFuture<'a, UiResult> {
+    load_with(page, Box::new(|admin, frame| load(admin, frame).boxed())).boxed()
+}
+
+/// The part of a page that differs. It is boxed, so that the binary has the rest once rather than for each page.
+type Loader<'a> = Box<dyn FnOnce(Administration, Frame) -> BoxFuture<'a, Result<Reply>> + Send + 'a>;
+
+async fn load_with(page: Page, load: Loader<'_>) -> UiResult {
+    let request = request()?;
+    let site = site();
+    let reply = async {
+        let admin = authorize().await?;
+        let flash = request.flash(page).await?.filter(|flash| !is_about_another_object(flash)).unwrap_or_default();
+        let frame = Frame { flash, ..Frame::load(&admin, page).await? };
+        match load(admin, frame.clone()).await {
+            Err(AdminError::Refused(refusal)) if !refusal.is_step_up() => Ok(no_access::refusal_reply(frame, &refusal)),
+            reply => reply,
+        }
+    };
+    match reply.await {
+        Ok(reply) => Ok(reply),
+        Err(AdminError::InternalError(error)) => Err(error.into()),
+        Err(AdminError::Refused(refusal)) if refusal.is_step_up() => {
+            let form = RefusedForm { query: query_string(), ..RefusedForm::for_page(page, Vec::new()) };
+            Ok(handle_refusal(&request, form, refusal.into()).await?)
+        }
+        Err(AdminError::Refused(AdminRefusal::Request(RequestRefusal::Shared(Refusal::NoSession)))) if !site.demo => {
+            Ok(sign_in_first(&site, page, &query_string()))
+        }
+        Err(AdminError::Refused(_)) => {
+            let state = request.state().await?;
+            let is_demo_visitor = site.demo && !request.context.is_signed_in();
+            let status = if is_demo_visitor { StatusCode::OK } else { StatusCode::FORBIDDEN };
+            let view = no_access::no_access_view(&state, site.demo.then_some(OPEN_DEMO_CONSOLE));
+            Ok(Reply::page(t!("admin-title"), &[], view).status(status))
+        }
+    }
+}
+
+/// A refused form stays with its page for a while, but concerns one person, group or application.
+fn is_about_another_object(flash: &FlashMessage) -> bool {
+    matches!((flash.echoed("id"), query("id")), (Some(echoed), Some(requested)) if echoed != requested)
+}
+
+/// Returns the parameter `id` of the page that is being loaded.
+fn requested_id() -> String {
+    query("id").unwrap_or_default()
+}
+
+/// Returns the query string of the page that is being rendered.
+fn query_string() -> String {
+    with_context(|parts: &Parts| parts.uri.query().map(str::to_owned)).flatten().unwrap_or_default()
+}
+
+/// How many entries of each list the summary of an import shows. It has to fit into a flash message.
+const IMPORT_SUMMARY_LIMIT: usize = 40;
+
+/// Redirects to a page, which says what a form has done. Further lines of `text` are shown as a list.
+fn done(page: Page, text: String) -> Reply {
+    Reply::flash(FlashMessage::custom(&text), page)
+}
+
+/// Describes a change in the console for a step-up.
+fn action_summary(action: String) -> ActionSummary {
+    ActionSummary::new(t!("step-up-intro-admin-change"), action.clone()).detail(t!("admin-action"), action)
+}
+
+/// Names an account by what its owner cannot choose freely: the address and the user name.
+fn describe_account(account: &AccountView) -> String {
+    format!("{} ({})", account.address.ascii_address, account.user_name)
+}

@@ -1,0 +1,75 @@
+//! The pages that stand in for one that cannot be shown.
+
+use postern_admin::{AdminRefusal, RequestRefusal, has_confirmed_key};
+use postern_identity::i18n::Message;
+use postern_identity::users::SessionState;
+use postern_web::api::ToProblem as _;
+use postern_web::ui::prelude::*;
+
+use super::Frame;
+use super::components::{ConsolePage, SCRIPTS};
+
+/// Tells an operator why a page was refused, with the status that the admin API gives for the same reason.
+pub fn refusal_reply(frame: Frame, refusal: &AdminRefusal) -> Reply {
+    let message = match refusal {
+        AdminRefusal::Request(RequestRefusal::Forbidden) => message!("admin-no-access"),
+        _ => Message::new(t!("console-cannot-show"), refusal.message()),
+    };
+    Reply::page(message.title.clone(), SCRIPTS, refused_view(frame, message)).status(refusal.to_problem().status())
+}
+
+pub fn refused_view(frame: Frame, Message { title, text }: Message) -> AnyView {
+    view! {
+        <ConsolePage frame title>
+            <p>{text}</p>
+            <p><ButtonLink label=t!("console-to-overview") href=Page::ADMIN.path() kind=Kind::Outlined /></p>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+/// Tells somebody who is no operator what they lack. In the demo, they can submit the form at `demo_form` instead.
+pub fn no_access_view(state: &SessionState, demo_form: Option<&'static str>) -> AnyView {
+    if state.user().role().is_some() && !has_confirmed_key(state.user()) {
+        let keys = state.enrolled().filter_map(|key| Some((key.name.clone(), state.fingerprint(key)?)));
+        return key_needed_view(keys.collect(), demo_form);
+    }
+    no_role_view(demo_form)
+}
+
+/// `keys` are the names and fingerprints of the keys that this session has used.
+pub fn key_needed_view(keys: Vec<(String, String)>, demo_form: Option<&'static str>) -> AnyView {
+    let fact = |(name, fingerprint): (String, String)| {
+        view! { <Fact name><p class="quiet">{t!("recovery-fingerprint")}</p><code>{fingerprint}</code></Fact> }
+    };
+    let facts: Vec<_> = keys.into_iter().map(fact).collect();
+    let demo = demo_form
+        .map(|action| view! { <ButtonForm once=true action label=t!("admin-demo", "button") kind=Kind::Outlined /> });
+    let content = view! {
+        {(!facts.is_empty()).then(|| view! { <dl class="panel">{facts}</dl> })}
+        <div class="actions">
+            <ButtonLink label=t!("admin-key-needed", "button") href=Page::SECURITY.path() />
+            {demo}
+            <ButtonLink label=t!("console-your-applications") href=Page::ACCOUNT.path() kind=Kind::Quiet />
+        </div>
+    };
+    card(IconName::Key, message!("admin-key-needed"), content.into_any())
+}
+
+pub fn no_role_view(demo_form: Option<&'static str>) -> AnyView {
+    let Some(action) = demo_form else {
+        let back = view! { <ButtonLink label=t!("console-your-applications") href=Page::ACCOUNT.path() /> };
+        return card(IconName::Lock, message!("admin-no-access"), back.into_any());
+    };
+    let actions = view! {
+        <div class="actions">
+            <ButtonForm once=true action label=t!("admin-demo", "button") />
+            <ButtonLink label=t!("console-cancel") href="/" kind=Kind::Quiet />
+        </div>
+    };
+    card(IconName::Sliders, message!("admin-demo"), actions.into_any())
+}
+
+fn card(icon: IconName, Message { title, text }: Message, content: AnyView) -> AnyView {
+    view! { <CardPage><Emblem icon /><Heading title lede=text />{content}</CardPage> }.into_any()
+}

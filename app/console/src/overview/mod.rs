@@ -1,0 +1,87 @@
+//! `/admin`: what is left to set up, figures, sign-ins by day, what needs attention, enrolment and health.
+
+mod attention;
+mod chart;
+mod checklist;
+mod figures;
+mod health;
+#[cfg(debug_assertions)]
+pub mod samples;
+
+use std::sync::Arc;
+
+use postern_admin::status_api::{BackupStatus, Process};
+use postern_admin::{Administration, Overview, RejectedInvitations, Result};
+use postern_core::model::Permission;
+use postern_core::port::StoreMemory;
+use postern_web::ui::prelude::*;
+
+use super::components::{ConsolePage, SCRIPTS};
+use super::directory::Directory;
+use super::health::Health;
+use super::{Frame, load};
+use crate::paths;
+
+const PAGE: Page = Page::ADMIN;
+
+/// What the store and this process report.
+struct Report {
+    overview: Overview,
+    rejected: RejectedInvitations,
+    health: Health,
+    store_memory: Option<StoreMemory>,
+    /// `None` if no backups are scheduled.
+    backups: Option<BackupStatus>,
+    /// `None` if no directory is connected.
+    directory: Option<Directory>,
+}
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, load_page)).merge(checklist::routes())
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    let process = expect_context::<Arc<dyn Process>>();
+    let report = Report {
+        overview: admin.overview().load().await?,
+        rejected: admin.inspection().rejected_invitations().await?,
+        health: Health::load(&admin, process.as_ref()).await?,
+        store_memory: process.store_memory().await,
+        backups: process.backup_status().await,
+        directory: Directory::load(&admin).await?,
+    };
+    let (name, value) = chart::AS_TABLE;
+    let as_table = query(name).is_some_and(|given| given == value);
+    Ok(Reply::page(t!("console-overview"), SCRIPTS, view(frame, &report, as_table)))
+}
+
+fn view(frame: Frame, report: &Report, as_table: bool) -> AnyView {
+    let actions = actions(&frame);
+    let checklist = checklist::view(&frame, report);
+    let figures = figures::view(&frame, &report.overview);
+    let panels = vec![
+        attention::panel(&frame, report),
+        chart::panel(&report.overview.days, as_table),
+        figures::enrolment_panel(report.overview.coverage),
+        health::panel(report, frame.now),
+    ];
+    view! {
+        <ConsolePage frame title=t!("console-overview") actions>
+            {checklist}
+            {figures}
+            <div class="overview">{panels}</div>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+fn actions(frame: &Frame) -> AnyView {
+    let add = frame.has(Permission::ManageAccounts).then(|| {
+        let href = paths::NEW_APPLICATION.path();
+        view! { <ButtonLink label=t!("console-app-add") href kind=Kind::Outlined /> }
+    });
+    let invite = frame.has(Permission::SupportAccounts).then(|| {
+        view! { <ButtonLink label=t!("console-invite") href=paths::INVITE.path() icon=IconName::Plus /> }
+    });
+    (add, invite).into_any()
+}

@@ -1,0 +1,71 @@
+//! The overview with fixture data.
+
+use std::time::Duration;
+
+use postern_admin::status_api::BackupStatus;
+use postern_admin::{Administrators, Overview, RejectedInvitations};
+use postern_core::model::Role;
+use postern_core::port::StoreStatus;
+use postern_identity::audit::{DailyCounts, Usage};
+use postern_identity::users::Coverage;
+use postern_web::ui::path::Page;
+use postern_web::ui::samples::{Samples, at};
+
+use super::{PAGE, Report, view};
+use crate::health::Health;
+use crate::samples::healthy;
+use crate::{Frame, Totals, directory};
+
+const DAY: Duration = Duration::from_hours(24);
+
+pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
+    let administrator = || frame(PAGE, Role::Administrator);
+    samples.add("admin-overview", PAGE, || view(administrator(), &troubled(), false));
+    samples.add("admin-overview-auditor", PAGE, || view(frame(PAGE, Role::Auditor), &troubled(), true));
+    samples.add("admin-overview-directory", PAGE, || {
+        let report = Report { directory: Some(directory::samples::held()), ..empty() };
+        view(Frame { has_directory: true, ..administrator() }, &report, false)
+    });
+    samples.add("admin-overview-empty", PAGE, || {
+        view(Frame { totals: Totals::default(), ..administrator() }, &empty(), false)
+    });
+}
+
+fn empty() -> Report {
+    let overview = Overview {
+        days: (0..3).rev().map(|ago| (at() - DAY * ago, DailyCounts::default())).collect(),
+        coverage: Coverage::default(),
+        not_enrolled: Vec::new(),
+        administrators: Administrators { with_key: 0, without_key: None },
+        passkey_applications: 0,
+        audit_usage: Usage { bytes: 0, change_bytes: 0, max_bytes: 1_000 },
+        is_checklist_hidden: false,
+        last_sample_day: None,
+    };
+    Report {
+        overview,
+        rejected: RejectedInvitations::default(),
+        health: healthy(),
+        store_memory: None,
+        backups: None,
+        directory: None,
+    }
+}
+
+fn troubled() -> Report {
+    let day = |ago: u32| (at() - DAY * ago, DailyCounts { sign_ins: (600 * ago).into(), failures: (ago % 2).into() });
+    let overview = Overview {
+        days: (0..3).rev().map(day).collect(),
+        coverage: Coverage { with_key: 31, with_code: 13, not_enrolled: 4, invited: 3, disabled: 1 },
+        not_enrolled: vec!["Chloé Martin".into(), "Felix Brandt".into(), "hugo".into()],
+        administrators: Administrators { with_key: 1, without_key: None },
+        passkey_applications: 1,
+        audit_usage: Usage { bytes: 900, change_bytes: 100, max_bytes: 1_000 },
+        is_checklist_hidden: false,
+        last_sample_day: None,
+    };
+    let backups = Some(BackupStatus { interval: DAY, age: Some(DAY * 9) });
+    let store = StoreStatus { is_up: false, ..healthy().store };
+    let health = Health { store, mail_failure: Some("timed out".to_owned()), ..healthy() };
+    Report { overview, health, backups, ..empty() }
+}

@@ -1,0 +1,50 @@
+//! The paths of the pages that no other crate links to.
+
+postern_web::pages! {
+    HARDWARE_TOKENS = "/admin/hardware-tokens";
+    APPLICATIONS = "/admin/applications";
+    APPLICATION = "/admin/applications/application";
+    AUDIT = "/admin/audit";
+    PEOPLE = "/admin/people";
+    PERSON = "/admin/people/person";
+    PERSON_CONFIRM = "/admin/people/person/confirm";
+    PERSON_RECOVERY = "/admin/people/person/recovery-link";
+    PERSON_DETAILS = "/admin/people/person/edit";
+    PERSON_GROUPS = "/admin/people/person/groups";
+    PERSON_ROLE = "/admin/people/person/role";
+    PERSON_KEY = "/admin/people/person/approve-key";
+    INVITE = "/admin/people/invite";
+    IMPORT = "/admin/people/import";
+    /// Confirms an action on several people.
+    BULK_ACTION = "/admin/people/change";
+    BULK_RESULT = "/admin/people/changed";
+    RELEASE_ADDRESS = "/admin/people/release";
+    GROUPS = "/admin/groups";
+    GROUP = "/admin/groups/group";
+    NEW_GROUP = "/admin/groups/new";
+    EDIT_GROUP = "/admin/groups/edit";
+    ADD_MEMBERS = "/admin/groups/add-people";
+    DELETE_GROUP = "/admin/groups/delete";
+    NEW_APPLICATION = "/admin/applications/new";
+    NEW_PROXY_APPLICATION = "/admin/applications/new/reverse-proxy";
+    NEW_OPENID_APPLICATION = "/admin/applications/new/openid-connect";
+    NEW_RADIUS_APPLICATION = "/admin/applications/new/radius";
+    APPLICATION_SETTINGS = "/admin/applications/settings";
+    CHECK_ACCESS = "/admin/applications/check";
+    REPLACE_SECRET = "/admin/applications/replace-secret";
+    REMOVE_SECRET = "/admin/applications/remove-secret";
+    DELETE_APPLICATION = "/admin/applications/delete";
+    PATH_RULE = "/admin/applications/rule";
+    /// Shows whom a change to the access rules of an application affects.
+    REVIEW_ACCESS = "/admin/applications/review";
+    ASSIGN_TOKEN = "/admin/hardware-tokens/assign";
+    IMPORT_TOKENS = "/admin/hardware-tokens/import";
+    NEW_TOKEN = "/admin/hardware-tokens/new";
+    TAKE_BACK_TOKEN = "/admin/hardware-tokens/take-back";
+    DELETE_TOKEN = "/admin/hardware-tokens/delete";
+    SETTINGS = "/admin/settings";
+    NEW_API_TOKEN = "/admin/api-tokens/new";
+    REVOKE_API_TOKEN = "/admin/api-tokens/revoke";
+    DIRECTORY = "/admin/directory";
+    LINK_ENTRY = "/admin/directory/link";
+}

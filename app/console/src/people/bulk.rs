@@ -1,0 +1,208 @@
+//! Confirms an action on several people. Its form posts the ids of those whom the page names, so nobody is changed who
+//! has begun to match the list's filters since.
+
+use postern_admin::{
+    AdminError, AdminRefusal, Administration, BulkAction, BulkEntry, BulkPreview, GroupView, RequestRefusal, Result,
+    Selection, parse,
+};
+use postern_core::model::{GroupName, Refusal, UserId};
+use postern_identity::i18n;
+use postern_web::ui::prelude::*;
+use url::form_urlencoded;
+
+use super::bulk_result::{self, BulkReport};
+use super::bulk_texts;
+use super::list_query::ListQuery;
+use crate::components::{Confirmation, ConsolePage, EmptyState, Panel, SCRIPTS, Section, Select};
+use crate::{Frame, authorize, load, paths, query_string};
+
+const PAGE: Page = paths::BULK_ACTION;
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<ChangePeople>(PAGE, &[])
+}
+
+/// An action that waits for confirmation.
+pub struct Proposal {
+    pub action: BulkAction,
+    pub group: Option<GroupName>,
+    /// The groups to choose from, if the action needs one and has none.
+    pub groups: Vec<GroupView>,
+    pub preview: BulkPreview,
+    /// The query string of the page.
+    pub query: String,
+}
+
+async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
+    let list_query = ListQuery::parse(&query_string());
+    let proposal = match propose(&admin, &list_query).await {
+        Err(AdminError::Refused(refusal)) if refusal.is_step_up() => return Err(refusal.into()),
+        proposal => frame.or_show(proposal)?.flatten(),
+    };
+    let (title, content) = match proposal {
+        Some(proposal) => (title(&proposal), content(proposal)),
+        None => (t!("console-bulk-nobody"), nobody_selected(&list_query)),
+    };
+    Ok(Reply::page(title.clone(), SCRIPTS, view! { <ConsolePage frame title>{content}</ConsolePage> }))
+}
+
+/// Returns `None` if nobody is selected.
+async fn propose(admin: &Administration, list_query: &ListQuery) -> Result<Option<Proposal>> {
+    let Some(action) = query("action") else { return Ok(None) };
+    let action = parse_action(&action)?;
+    let group = parse_group(action, &query("to").unwrap_or_default())?;
+    let selection = if query("all").is_some() {
+        Selection::Matching { query: list_query.to_account_query(), cursor: query("cursor") }
+    } else {
+        let query = query_string();
+        let people = form_urlencoded::parse(query.as_bytes()).filter(|(name, _)| name == "person");
+        Selection::People(people.map(|(_, id)| parse(&id, "person")).collect::<Result<_, _>>()?)
+    };
+    let preview = admin.people().preview_bulk_action(action, group.as_ref(), selection).await?;
+    let groups = if action.needs_group() && group.is_none() { admin.groups().list().await? } else { Vec::new() };
+    Ok((!preview.entries.is_empty()).then(|| Proposal { action, group, groups, preview, query: query_string() }))
+}
+
+fn parse_action(name: &str) -> Result<BulkAction, AdminRefusal> {
+    BulkAction::ALL
+        .into_iter()
+        .find(|action| action.name() == name)
+        .ok_or_else(|| AdminRefusal::Request(RequestRefusal::invalid("action")))
+}
+
+fn parse_group(action: BulkAction, name: &str) -> Result<Option<GroupName>, RequestRefusal> {
+    (action.needs_group() && !name.is_empty()).then(|| parse(name, "to")).transpose()
+}
+
+/// `page` is the query string of the confirmation, and `next` the cursor of the people who did not fit on it.
+#[server(prefix = "/forms", endpoint = "admin/people/change", protocol = HtmlForm)]
+async fn change_people(
+    action: Input,
+    to: Input,
+    #[server(default)] person: Vec<String>,
+    page: Input,
+    next: Input,
+) -> UiResult {
+    let admin = authorize().await?;
+    let pairs = form_urlencoded::parse(page.text().as_bytes());
+    let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish();
+    match apply(&admin, action.text(), to.text(), &person).await {
+        Ok(report) => Ok(bulk_result::show(&report, &ListQuery::parse(&query), next.text())),
+        // The page asks for the step-up, and keeps the selection.
+        Err(AdminError::Refused(refusal)) if refusal.is_step_up() && !query.is_empty() => {
+            Ok(Reply::redirect(PAGE).with_query(&query))
+        }
+        Err(AdminError::Refused(refusal)) if !query.is_empty() => Ok(Reply::flash(refusal, PAGE).with_query(&query)),
+        Err(error) => Err(error.into()),
+    }
+}
+
+async fn apply(admin: &Administration, action: &str, group: &str, people: &[String]) -> Result<BulkReport> {
+    let action = parse_action(action)?;
+    let group = parse_group(action, group)?;
+    let people: Vec<UserId> = people.iter().map(|id| parse(id, "person")).collect::<Result<_, _>>()?;
+    let results = admin.people().apply_bulk_action(action, group.as_ref(), &people).await?;
+    Ok(BulkReport { action, group: group.map(String::from).unwrap_or_default(), results })
+}
+
+pub fn title(Proposal { action, group, preview, .. }: &Proposal) -> String {
+    match preview.entries.iter().filter(|entry| entry.skip.is_none()).count() {
+        0 => bulk_texts::label(*action),
+        count => bulk_texts::question(*action, group.as_ref().map_or("", GroupName::as_str), count),
+    }
+}
+
+pub fn content(Proposal { action, group, groups, preview, query }: Proposal) -> AnyView {
+    let list_query = ListQuery::parse(&query);
+    let cancel = list_query.back_url();
+    let group = group.map(String::from);
+    let BulkPreview { entries, remaining, next } = preview;
+    let (affected, skipped): (Vec<_>, Vec<_>) = entries.into_iter().partition(|entry| entry.skip.is_none());
+    let needs_choice = action.needs_group() && group.is_none();
+    if needs_choice && groups.is_empty() {
+        return no_groups();
+    }
+    let skipped = (!skipped.is_empty()).then(|| skipped_people(skipped));
+    if affected.is_empty() {
+        let next = next.map(|next| bulk_result::next_url(&list_query, action, &group.unwrap_or_default(), &next));
+        return nothing_to_do(skipped, &list_query, next);
+    }
+    let mut hidden = vec![(field!(ChangePeople.action), action.name().to_owned()), (field!(ChangePeople.page), query)];
+    hidden.extend(group.map(|group| (field!(ChangePeople.to), group)));
+    hidden.extend(next.map(|next| (field!(ChangePeople.next), next)));
+    hidden.extend(affected.iter().map(|entry| (field!(ChangePeople.person), entry.id.to_string())));
+    let kind = match action {
+        BulkAction::AddToGroup | BulkAction::SendInvitation | BulkAction::ResendInvitation | BulkAction::Remind => {
+            Kind::Filled
+        }
+        BulkAction::RemoveFromGroup | BulkAction::RevokeInvitation | BulkAction::Disable => Kind::Danger,
+    };
+    let choice = needs_choice.then(|| group_field(action, groups, &list_query));
+    let remaining = (remaining > 0)
+        .then(|| view! { <p class="hint">{t!("console-bulk-remaining", count = i18n::number(remaining))}</p> });
+    view! {
+        <Confirmation action=ChangePeople::PATH hidden label=bulk_texts::label(action) kind cancel>
+            <p>{bulk_texts::consequence(action)}</p>
+            {choice}
+            {names(t!("console-bulk-affected"), affected)}
+            {skipped}
+            {remaining}
+        </Confirmation>
+    }
+    .into_any()
+}
+
+fn group_field(action: BulkAction, groups: Vec<GroupView>, list_query: &ListQuery) -> AnyView {
+    let mut options = vec![(String::new(), t!("console-bulk-choose-group"))];
+    options.extend(groups.into_iter().map(|group| (group.name.clone(), group.name)));
+    let chosen = if action == BulkAction::RemoveFromGroup { list_query.group.clone() } else { String::new() };
+    view! { <Select name=field!(ChangePeople.to) label=t!("console-group") options chosen /> }.into_any()
+}
+
+/// A long list scrolls, so that the buttons below it stay in sight.
+fn names(label: String, entries: Vec<BulkEntry>) -> AnyView {
+    let item = |BulkEntry { name, address, is_invited, skip, .. }| {
+        let avatar = view! { <Avatar name=name.clone() /> };
+        view! {
+            <li>
+                <span class="named" class:invited=is_invited>{avatar}<bdi>{name}</bdi></span>
+                " "<bdi class="quiet">{address}</bdi>
+                {skip.map(|skip| view! { " "<span class="hint">{bulk_texts::reason(&skip)}</span> })}
+            </li>
+        }
+    };
+    let items = entries.into_iter().map(item).collect_view();
+    view! { <ul class="chosen-people" tabindex="0" aria-label=label>{items}</ul> }.into_any()
+}
+
+fn skipped_people(entries: Vec<BulkEntry>) -> AnyView {
+    let title = t_count!("console-bulk-skipped", count = entries.len());
+    let names = names(title.clone(), entries);
+    view! { <Section title>{names}</Section> }.into_any()
+}
+
+fn nothing_to_do(skipped: Option<AnyView>, list_query: &ListQuery, next: Option<String>) -> AnyView {
+    let links = bulk_result::onward_links(list_query, next);
+    view! {
+        <Panel is_narrow=true is_padded=true>
+            <p>{t!("console-bulk-nothing-to-do")}</p>
+            {skipped}
+            <div class="actions">{links}</div>
+        </Panel>
+    }
+    .into_any()
+}
+
+fn nobody_selected(list_query: &ListQuery) -> AnyView {
+    let links = bulk_result::onward_links(list_query, None);
+    view! { <EmptyState icon=IconName::User title=t!("console-bulk-nobody", "text")>{links}</EmptyState> }.into_any()
+}
+
+fn no_groups() -> AnyView {
+    view! {
+        <EmptyState icon=IconName::Users title=t!("console-bulk-no-groups")>
+            <ButtonLink label=t!("console-groups") href=paths::GROUPS.path() kind=Kind::Quiet />
+        </EmptyState>
+    }
+    .into_any()
+}

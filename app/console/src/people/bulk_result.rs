@@ -1,0 +1,92 @@
+//! What an action has done to each of several people.
+
+use postern_admin::{Administration, BulkAction, BulkEntry, BulkResults, Result};
+use postern_identity::i18n::Message;
+use postern_web::ui::prelude::*;
+use serde::{Deserialize, Serialize};
+
+use super::bulk_texts;
+use super::list_query::ListQuery;
+use crate::components::{Column, ConsolePage, Panel, PersonLink, Place, SCRIPTS, Status, Table};
+use crate::{Frame, load, paths, query_string};
+
+const PAGE: Page = paths::BULK_RESULT;
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, load_page))
+}
+
+/// The flash message of the page. It has no names, which would not fit.
+#[derive(Serialize, Deserialize)]
+pub struct BulkReport {
+    pub action: BulkAction,
+    /// Empty unless the action needs a group.
+    pub group: String,
+    pub results: BulkResults,
+}
+
+/// Redirects to the page. `next` is the cursor of further selected people, or empty.
+pub fn show(report: &BulkReport, list_query: &ListQuery, next: &str) -> Reply {
+    let query = list_query.url("", &[("cursor", next)]);
+    Reply::flash(FlashMessage::custom(report), PAGE).with_query(query.trim_start_matches('?'))
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    let list_query = ListQuery::parse(&query_string());
+    let Some(BulkReport { action, group, results }) = frame.flash.get() else {
+        return Ok(Reply::redirect_to(&list_query.back_url()));
+    };
+    let entries = admin.people().name_bulk_results(results).await?;
+    let next = query("cursor").map(|cursor| next_url(&list_query, action, &group, &cursor));
+    let view = view(frame, action, &group, entries, onward_links(&list_query, next));
+    Ok(Reply::page(bulk_texts::label(action), SCRIPTS, view))
+}
+
+/// Returns the URL that confirms the same action for the people of a list who come after `cursor`.
+pub fn next_url(list_query: &ListQuery, action: BulkAction, group: &str, cursor: &str) -> String {
+    let parameters = [("action", action.name()), ("to", group), ("all", "yes"), ("cursor", cursor)];
+    list_query.url(paths::BULK_ACTION, &parameters)
+}
+
+pub fn onward_links(list_query: &ListQuery, next: Option<String>) -> AnyView {
+    let label = if list_query.from.is_empty() { t!("console-bulk-back") } else { t!("console-group-back") };
+    view! {
+        <ButtonLink label href=list_query.back_url() kind=Kind::Outlined />
+        {next.map(|href| view! { <ButtonLink label=t!("console-bulk-continue") href /> })}
+    }
+    .into_any()
+}
+
+pub fn view(frame: Frame, action: BulkAction, group: &str, mut entries: Vec<BulkEntry>, actions: AnyView) -> AnyView {
+    let changed = entries.iter().filter(|entry| entry.skip.is_none()).count();
+    let summary = bulk_texts::summary(action, group, changed);
+    let note = match entries.len() - changed {
+        0 => NoteView::done(Message::new(t!("admin-done"), summary)),
+        count => NoteView::wait(Message::new(t_count!("console-bulk-skipped", count = count), summary)),
+    };
+    entries.sort_by_key(|entry| entry.skip.is_none());
+    let row = |BulkEntry { id, name, address, is_invited, skip }| {
+        let (tone, icon, text) = match skip {
+            Some(skip) => (Tone::Warning, IconName::Alert, bulk_texts::reason(&skip)),
+            None => (Tone::Positive, IconName::Check, bulk_texts::result(action)),
+        };
+        vec![
+            view! { <PersonLink id=id.to_string() name is_invited /> }.into_any(),
+            view! { <bdi>{address}</bdi> }.into_any(),
+            view! { <Status tone icon text /> }.into_any(),
+        ]
+    };
+    let rows = entries.into_iter().map(row).collect();
+    let columns = vec![
+        Column::new(t!("console-name"), Place::FirstLine),
+        Column::new(t!("console-email"), Place::SecondLine),
+        Column::new(t!("console-bulk-result"), Place::End),
+    ];
+    view! {
+        <ConsolePage frame title=bulk_texts::label(action) actions>
+            <Note note />
+            <Panel><Table columns rows /></Panel>
+        </ConsolePage>
+    }
+    .into_any()
+}

@@ -1,0 +1,207 @@
+//! Invites the people in a file, after a preview. The preview stores nothing: its form carries the file.
+
+use std::collections::BTreeMap;
+
+use postern_admin::{
+    AdminError, AdminRefusal, Administration, GroupView, ImportPreview, InvitationRefusal, InvitationReport,
+    PlannedInvitation, Result, first_entries, parse_groups,
+};
+use postern_core::model::GroupName;
+use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
+use postern_identity::i18n;
+use postern_web::ui::prelude::*;
+
+use crate::components::{
+    Banner, Bullets, Column, Columns, ConsolePage, FileField, GroupPicker, NavLink, Panel, Place, SCRIPTS, Section,
+    Table, Tags,
+};
+use crate::{Frame, IMPORT_SUMMARY_LIMIT, authorize, done, load, paths};
+
+const PAGE: Page = paths::IMPORT;
+
+/// How many people a preview lists.
+const MAX_ROWS: usize = 1_000;
+
+const EXAMPLE: &str = "email,name,groups\nada@example.org,Ada King,staff;it\nben@example.org,Ben Cole,staff";
+
+/// The forms have no summary for a step-up, which cannot keep a file. The page is shown again instead.
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(PAGE, || load(PAGE, load_page))
+        .upload_form::<Preview>(PAGE, &[field!(Preview.groups)])
+        .upload_form::<Import>(PAGE, &[field!(Import.groups)])
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(SupportAccounts)?;
+    Ok(Reply::page(t!("console-import"), SCRIPTS, view(frame, admin.groups().list().await?)))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/invitations/preview", protocol = HtmlForm)]
+async fn preview(file: Input, #[server(default)] groups: Vec<String>) -> UiResult {
+    let admin = authorize().await?;
+    let groups = parse_groups(&groups.join(","), &[])?;
+    show_preview(&admin, file.text(), &groups, FlashMessage::default()).await
+}
+
+#[server(prefix = "/forms", endpoint = "admin/invitations/import", protocol = HtmlForm)]
+async fn import(file: Input, digest: Input, #[server(default)] groups: Vec<String>) -> UiResult {
+    let admin = authorize().await?;
+    let groups = parse_groups(&groups.join(","), &[])?;
+    let refusal =
+        match admin.invitations().import_as_previewed(file.text(), &groups, i18n::current(), digest.text()).await {
+            Ok(report) => {
+                return Ok(done(paths::PEOPLE, report.describe(IMPORT_SUMMARY_LIMIT)).with_query("status=invited"));
+            }
+            Err(AdminError::Refused(refusal @ InvitationRefusal::ChangedSincePreview)) => AdminRefusal::from(refusal),
+            Err(error) => return Err(error.into()),
+        };
+    show_preview(&admin, file.text(), &groups, refusal.into()).await
+}
+
+async fn show_preview(admin: &Administration, file: &str, groups: &[GroupName], flash: FlashMessage) -> UiResult {
+    let preview = admin.invitations().preview_import(file, groups, i18n::current()).await?;
+    let mut hidden = vec![(field!(Import.file), file.to_owned()), (field!(Import.digest), preview.digest.clone())];
+    hidden.extend(groups.iter().map(|name| (field!(Import.groups), name.to_string())));
+    let show = move |_, frame| async move {
+        let frame = Frame { flash, ..frame };
+        Ok(Reply::page(preview_title(&preview), SCRIPTS, preview_view(frame, preview, hidden)))
+    };
+    load(PAGE, show).await
+}
+
+pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
+    let name = field!(Preview.groups);
+    let chosen: Vec<String> = frame.flash.echoed_values(name).map(str::to_owned).collect();
+    let picker = (frame.has(ManageAccounts) && !groups.is_empty())
+        .then(|| view! { <GroupPicker name legend=t!("console-import-groups") groups chosen /> });
+    let side = format_help(frame.has(ManageAccounts));
+    let hint = t!("console-import-file", "hint", count = i18n::number(postern_identity::import::MAX_ROWS));
+    let file = view! {
+        <FileField name=field!(Preview.file) label=t!("console-import-file") hint />
+    };
+    let actions = view! {
+        <Submit label=t!("console-import", "preview") />
+        <ButtonLink label=t!("console-cancel") href=paths::PEOPLE.path() kind=Kind::Outlined />
+    };
+    let form = view! {
+        <PostForm action=Preview::PATH class="form">{file}{picker}<div class="actions">{actions}</div></PostForm>
+    }
+    .into_any();
+    view! {
+        <ConsolePage frame title=t!("console-import")>
+            <Columns side><Panel is_narrow=true is_padded=true>{form}</Panel></Columns>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+fn format_help(may_give_groups: bool) -> AnyView {
+    let columns = if may_give_groups {
+        t!("console-import-format", "all-columns")
+    } else {
+        t!("console-import-format", "columns")
+    };
+    let example = may_give_groups.then(|| view! { <pre class="file-example" dir="ltr">{EXAMPLE}</pre> });
+    view! {
+        <Section title=t!("console-import-format")>
+            <p class="quiet">{columns}</p>
+            {example}
+            <p class="quiet">{t!("console-import-format", "exports")}</p>
+        </Section>
+    }
+    .into_any()
+}
+
+fn preview_title(preview: &ImportPreview) -> String {
+    match preview.people.len() {
+        0 => t!("console-import-nobody"),
+        count => t_count!("console-import", "question", count = count),
+    }
+}
+
+/// `hidden` are the fields that the import needs.
+pub fn preview_view(frame: Frame, preview: ImportPreview, hidden: Vec<(&'static str, String)>) -> AnyView {
+    let title = preview_title(&preview);
+    let ImportPreview { people, report, .. } = preview;
+    let lede = t!("console-import", "lede").into_any();
+    let parents = vec![NavLink::new(t!("console-import"), PAGE.path())];
+    let facts = report_sections(&report);
+    if people.is_empty() {
+        let actions =
+            view! { <ButtonLink label=t!("console-import-nobody", "button") href=PAGE.path() kind=Kind::Outlined /> };
+        return view! { <ConsolePage frame title parents actions=actions.into_any()>{facts}</ConsolePage> }.into_any();
+    }
+    let label = t_count!("console-import", "send", count = people.len());
+    let actions = view! {
+        <ButtonLink label=t!("console-cancel") href=PAGE.path() kind=Kind::Outlined />
+        <ButtonForm once=true action=Import::PATH hidden label />
+    }
+    .into_any();
+    let warning = external_addresses(&people);
+    let table = planned_people(people);
+    view! { <ConsolePage frame title parents lede actions>{warning}<Columns side=facts>{table}</Columns></ConsolePage> }
+        .into_any()
+}
+
+fn external_addresses(people: &[PlannedInvitation]) -> Option<AnyView> {
+    let external: Vec<_> = people.iter().filter(|person| person.is_external).collect();
+    let addresses = external.iter().map(|person| person.invitation.address.ascii_address.clone());
+    let addresses = first_entries(addresses, IMPORT_SUMMARY_LIMIT).join(", ");
+    let text = t!("console-import-external", addresses = addresses);
+    (!external.is_empty()).then(|| view! { <Banner tone=Tone::Warning>{text}</Banner> }.into_any())
+}
+
+fn planned_people(people: Vec<PlannedInvitation>) -> AnyView {
+    let new = people.iter().filter(|person| person.is_new).count();
+    let note =
+        t!("console-import-counts", new = i18n::number(new), again = i18n::number(people.len() - new)).into_any();
+    let omitted = people.len().saturating_sub(MAX_ROWS);
+    let omitted = (omitted > 0).then(|| view! { <p class="hint">{t!("import-more-entries", count = omitted)}</p> });
+    let rows = people.into_iter().take(MAX_ROWS).map(planned_person).collect();
+    let columns = vec![
+        Column::new(t!("console-name"), Place::FirstLine),
+        Column::new(t!("console-email"), Place::SecondLine),
+        Column::new(t!("console-groups"), Place::SecondLine),
+        Column::new(t!("console-status"), Place::End),
+    ];
+    view! { <Panel title=t!("console-people") note><Table columns rows /></Panel>{omitted} }.into_any()
+}
+
+fn planned_person(person: PlannedInvitation) -> Vec<AnyView> {
+    let PlannedInvitation { invitation, is_new, has_chosen_user_name, .. } = person;
+    let user_name = has_chosen_user_name.then(|| view! { " "<span class="hint">{invitation.user_name}</span> });
+    let groups: Vec<String> = invitation.groups.into_iter().map(String::from).collect();
+    let (text, tone) =
+        if is_new { (t!("console-import-new"), Tone::Positive) } else { (t!("console-import-again"), Tone::Warning) };
+    vec![
+        view! { <bdi>{invitation.display_name}</bdi>{user_name} }.into_any(),
+        view! { <bdi>{invitation.address.ascii_address}</bdi> }.into_any(),
+        groups.join(", ").into_any(),
+        view! { <Badge text tone /> }.into_any(),
+    ]
+}
+
+/// Lists the groups, the ignored columns and who is skipped.
+fn report_sections(report: &InvitationReport) -> AnyView {
+    let counted = |groups: &BTreeMap<String, usize>| -> Vec<String> {
+        groups.iter().map(|(name, count)| format!("{name} ({})", i18n::number(*count))).collect()
+    };
+    let tags = |title: String, names: Vec<String>| {
+        let names = first_entries(names.into_iter(), IMPORT_SUMMARY_LIMIT);
+        (!names.is_empty()).then(|| view! { <Section title><Tags names /></Section> }.into_any())
+    };
+    let mut items = first_entries(report.skipped.iter().map(ToString::to_string), MAX_ROWS);
+    if report.already_invited > 0 {
+        items.insert(0, t_count!("console-import-already-invited", count = report.already_invited));
+    }
+    let title = t_count!("console-bulk-skipped", count = report.skipped.len() + report.already_invited);
+    [
+        tags(t!("console-groups"), counted(&report.groups)),
+        tags(t!("console-import-new-groups"), report.created_groups.clone()),
+        tags(t!("console-import-removed-groups"), counted(&report.removed_groups)),
+        tags(t!("console-import-ignored-columns"), report.ignored_columns.clone()),
+        (!items.is_empty()).then(|| view! { <Section title><Bullets items /></Section> }.into_any()),
+    ]
+    .into_any()
+}

@@ -1,0 +1,144 @@
+//! Invites one person.
+
+use postern_admin::{
+    AdminRefusal, Administration, GroupView, InvitationRefusal, InviteeFields, RequestRefusal, Result,
+};
+use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
+use postern_core::model::{Language, Refusal};
+use postern_identity::i18n;
+use postern_web::ui::prelude::*;
+
+use crate::components::{Columns, ConsolePage, FormPanel, GroupPicker, SCRIPTS, Section, Select};
+use crate::{Frame, action_summary, authorize, done, load, paths};
+
+const PAGE: Page = paths::INVITE;
+
+pub fn routes() -> Routes {
+    let echoed = [
+        field!(Invite.address),
+        field!(Invite.name),
+        field!(Invite.username),
+        field!(Invite.language),
+        field!(Invite.groups),
+    ];
+    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<Invite>(PAGE, &echoed).with_summary(summarize)
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(SupportAccounts)?;
+    let groups = admin.groups().list().await?;
+    Ok(Reply::page(t!("console-invite-person"), SCRIPTS, view(frame, groups)))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/invitations/invite", protocol = HtmlForm)]
+async fn invite(
+    address: Input,
+    name: Input,
+    username: Input,
+    language: Input,
+    #[server(default)] groups: Vec<String>,
+) -> UiResult {
+    let admin = authorize().await?;
+    let fields = InviteeFields {
+        address: address.text().to_owned(),
+        name: Some(name.text().to_owned()),
+        username: Some(username.text().to_owned()),
+        groups: Some(groups.join(",")),
+        language: Some(language.text().to_owned()),
+    };
+    let invitation = admin.invitations().invite(fields.parse(&[], i18n::current())?).await?;
+    let mut lines = vec![t!("admin-invited", address = invitation.address.address)];
+    lines.extend(invitation.created_groups.iter().map(|group| t!("admin-group-created", name = group.as_str())));
+    Ok(done(paths::PEOPLE, lines.join("\n")).with_query("status=invited&sort=newest"))
+}
+
+async fn summarize(form: Invite) -> UiResult<ActionSummary> {
+    Ok(action_summary(t!("console-invite", "button"))
+        .detail(t!("console-email-address"), form.address.text())
+        .detail(t!("console-name"), form.name.text())
+        .detail(t!("account-user-name"), form.username.text())
+        .detail(t!("console-groups"), form.groups.join(", ")))
+}
+
+pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
+    let field = |name: &'static str, label: String, presence| {
+        let value = frame.entered(Invite::PATH, name, "");
+        let refused = is_refused(&frame, name);
+        view! { <TextField name label value presence refused autocomplete="off" /> }.into_any()
+    };
+    let address = field(field!(Invite.address), t!("console-email-address"), Presence::Required);
+    let name = field(field!(Invite.name), t!("console-invite-name"), Presence::Optional);
+    let grants = frame.has(ManageAccounts).then(|| group_and_user_name_fields(&frame, groups));
+    let language = language_field(&frame);
+    let side = alternatives(&frame);
+    view! {
+        <ConsolePage frame title=t!("console-invite-person")>
+            <Columns side>
+                <FormPanel action=Invite::PATH label=t!("console-invite", "button") cancel=paths::PEOPLE.path()>
+                    {[Some(address), Some(name), grants, Some(language)]}
+                </FormPanel>
+            </Columns>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+/// Returns whether the form was refused because of a field.
+fn is_refused(frame: &Frame, name: &str) -> bool {
+    match frame.flash.refusal_as() {
+        Some(AdminRefusal::Request(RequestRefusal::Invalid(field))) => field == name,
+        Some(AdminRefusal::Invitation(InvitationRefusal::UserNameTaken)) => name == field!(Invite.username),
+        Some(AdminRefusal::Request(RequestRefusal::Shared(Refusal::AddressTaken | Refusal::AddressReserved))) => {
+            name == field!(Invite.address)
+        }
+        _ => false,
+    }
+}
+
+/// The fields for what applications trust.
+fn group_and_user_name_fields(frame: &Frame, groups: Vec<GroupView>) -> AnyView {
+    let chosen: Vec<String> = frame.flash.echoed_values(field!(Invite.groups)).map(str::to_owned).collect();
+    view! {
+        <GroupPicker name=field!(Invite.groups) legend=t!("console-groups") groups chosen />
+        <TextField
+            name=field!(Invite.username)
+            label=t!("console-invite-user-name")
+            hint=t!("console-invite-user-name", "hint")
+            value=frame.entered(Invite::PATH, field!(Invite.username), "")
+            presence=Presence::Optional
+            refused=is_refused(frame, field!(Invite.username))
+            autocomplete="off"
+        />
+    }
+    .into_any()
+}
+
+fn language_field(frame: &Frame) -> AnyView {
+    let name = field!(Invite.language);
+    let options = Language::ALL.map(|language| (language.tag().to_owned(), language.name().to_owned())).into();
+    let chosen = frame.entered(Invite::PATH, name, i18n::current().tag());
+    view! { <Select name label=t!("console-invite-language") options chosen /> }.into_any()
+}
+
+fn alternatives(frame: &Frame) -> AnyView {
+    let section = |title: String, text: String, label: String, page: Page| {
+        view! {
+            <Section title>
+                <p class="quiet">{text}</p>
+                <p><ButtonLink label href=page.path() kind=Kind::Outlined /></p>
+            </Section>
+        }
+        .into_any()
+    };
+    let import =
+        section(t!("console-invite-many"), t!("console-invite-many", "text"), t!("console-import"), paths::IMPORT);
+    let release = frame.has(ManageAccounts).then(|| {
+        section(
+            t!("console-release", "question"),
+            t!("console-release", "text"),
+            t!("console-release"),
+            paths::RELEASE_ADDRESS,
+        )
+    });
+    (import, release).into_any()
+}

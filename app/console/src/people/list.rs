@@ -1,0 +1,196 @@
+//! The list of people.
+
+use postern_admin::{Administration, EmailStatus, GroupView, ListedPerson, PeopleList, Result};
+use postern_core::model::Permission::{ManageRoles, SupportAccounts};
+use postern_core::model::Timestamp;
+use postern_identity::i18n::{self, time};
+use postern_identity::users::{AccountOrder, AccountSort, AccountState};
+use postern_web::ui::prelude::*;
+
+use super::filters::{filters, sort_bar};
+use super::list_query::ListQuery;
+use super::selection::{self, Preselection};
+use super::{bulk_texts, export};
+use crate::components::{
+    AccountStateBadge, Banner, Column, ConsolePage, Direction, EmptyState, Menu, NavLink, Pager, PersonLink, Place,
+    SCRIPTS, Status, Table, Trigger, names_in_cell, person_url,
+};
+use crate::email::LastEmailStatus;
+use crate::{Frame, load, paths, query_string};
+
+const PAGE: Page = paths::PEOPLE;
+
+/// A row names a person's first group, and further ones while they fit into this many characters.
+const MAX_GROUPS_WIDTH: usize = 16;
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, load_page))
+}
+
+async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
+    let list_query = ListQuery::parse(&query_string());
+    let list = admin.people().list(&list_query.to_account_query(), query("cursor")).await;
+    let list = frame.or_show(list)?.unwrap_or_default();
+    let groups = admin.groups().list().await?;
+    let view = view(frame, &list_query, &list, &groups, query("select").is_some());
+    Ok(Reply::page(t!("console-people"), SCRIPTS, view))
+}
+
+pub fn view(frame: Frame, query: &ListQuery, list: &PeopleList, groups: &[GroupView], selects_all: bool) -> AnyView {
+    let actions = header_actions(&frame, query);
+    let help = (query.help == "role" && frame.has(ManageRoles))
+        .then(|| view! { <Banner tone=Tone::Neutral>{t!("console-people-add-administrator")}</Banner> }.into_any());
+    let is_unused = frame.totals.people == 0 && !query.is_filtered();
+    let filters = (!is_unused).then(|| filters(query, &list.counts, groups));
+    let content = if is_unused {
+        let text = t!("console-people-none", "text");
+        view! { <EmptyState icon=IconName::User title=t!("console-people-none") text /> }.into_any()
+    } else if list.people.is_empty() {
+        no_match()
+    } else {
+        people(&frame, query, list, selects_all)
+    };
+    view! { <ConsolePage frame title=t!("console-people") actions>{help}{filters}{content}</ConsolePage> }.into_any()
+}
+
+fn header_actions(frame: &Frame, query: &ListQuery) -> AnyView {
+    let link = |label: String, href: String, icon, kind| view! { <ButtonLink label href icon kind /> }.into_any();
+    let export = link(t!("console-export"), query.url(export::PATH, &[]), IconName::Download, Kind::Outlined);
+    let import = link(t!("console-import"), paths::IMPORT.to_string(), IconName::Upload, Kind::Outlined);
+    let invite = link(t!("console-invite"), paths::INVITE.to_string(), IconName::Plus, Kind::Filled);
+    let may_invite = frame.has(SupportAccounts);
+    view! { <div class="when-wide">{export}{may_invite.then_some(import)}</div>{may_invite.then_some(invite)} }
+        .into_any()
+}
+
+fn no_match() -> AnyView {
+    view! {
+        <EmptyState icon=IconName::Search title=t!("console-people-no-match")>
+            <ButtonLink label=t!("console-people-no-match", "button") href=PAGE.path() kind=Kind::Quiet />
+        </EmptyState>
+    }
+    .into_any()
+}
+
+fn people(frame: &Frame, query: &ListQuery, list: &PeopleList, selects_all: bool) -> AnyView {
+    let actions = selection::actions(frame, &list.people);
+    let selected = match (selects_all, list.people.len() == list.total) {
+        (false, _) => Preselection::Nobody,
+        (true, true) => Preselection::Page,
+        (true, false) => Preselection::AllPages,
+    };
+    let may_act = !actions.is_empty();
+    let row = |person: &ListedPerson| {
+        let mut cells = cells(person, frame.now);
+        if may_act {
+            cells.insert(0, selection::checkbox(&person.account.id, person.account.name(), selected));
+            cells.push(row_menu(query, person));
+        }
+        cells
+    };
+    let rows = list.people.iter().map(row).collect();
+    let mut columns = columns(query);
+    if may_act {
+        columns.insert(0, Column::new(t!("console-people-selection"), Place::Select));
+        columns.push(Column::new(t!("console-actions"), Place::Actions));
+    }
+    let table = view! { {sort_bar(query, list.total)}<Table columns rows />{pager(query, list)} }.into_any();
+    if may_act {
+        selection::form(query, &actions, selected, list.total, table)
+    } else {
+        view! { <div class="people">{table}</div> }.into_any()
+    }
+}
+
+fn columns(query: &ListQuery) -> Vec<Column> {
+    let current = query.order();
+    let sortable = |label, place, order| {
+        let is_current = current.order == order;
+        let next = AccountSort { order, is_reversed: is_current && !current.is_reversed };
+        // Sign-ins are listed from the latest.
+        let is_descending = current.is_reversed != (order == AccountOrder::LastSignIn);
+        let direction = if is_descending { Direction::Descending } else { Direction::Ascending };
+        Column::new(label, place).sortable(query.with("sort", &next.to_string()), is_current.then_some(direction))
+    };
+    vec![
+        sortable(t!("console-name"), Place::FirstLine, AccountOrder::Name),
+        sortable(t!("console-email"), Place::SecondLine, AccountOrder::Address),
+        sortable(t!("console-status"), Place::End, AccountOrder::Status),
+        sortable(t!("console-people-level-or-invitation"), Place::End, AccountOrder::Level),
+        Column::new(t!("console-groups"), Place::WideOnly),
+        sortable(t!("console-people-last-sign-in"), Place::WideOnly, AccountOrder::LastSignIn),
+    ]
+}
+
+fn cells(person: &ListedPerson, now: Timestamp) -> Vec<AnyView> {
+    let account = &person.account;
+    let is_invited = account.state == AccountState::Invited;
+    let role = account.role.map(|role| view! { " "<span class="role">{i18n::role(role)}</span> });
+    let level = match person.level {
+        _ if is_invited => invitation(person, now),
+        Some(level) => view! { <Level level /> }.into_any(),
+        None => ().into_any(),
+    };
+    vec![
+        view! { <PersonLink id=account.id.clone() name=account.name().to_owned() is_invited />{role} }.into_any(),
+        view! { <bdi>{account.address.address.clone()}</bdi> }.into_any(),
+        view! { <AccountStateBadge state=account.state is_in_list=true /> }.into_any(),
+        level,
+        names_in_cell(&account.groups, MAX_GROUPS_WIDTH).into_any(),
+        last_sign_in(person.last_sign_in, now),
+    ]
+}
+
+fn invitation(person: &ListedPerson, now: Timestamp) -> AnyView {
+    let status = |tone, icon, text: String| view! { <Status tone icon text /> }.into_any();
+    if person.account.has_unsent_invitation {
+        return status(Tone::Warning, IconName::Mail, t!("console-people-invitation-not-sent"));
+    }
+    let Some(expires_at) = person.invitation_expires_at else {
+        return status(Tone::Warning, IconName::Ban, t!("console-people-invitation-revoked"));
+    };
+    let day = time::day(expires_at);
+    match person.account.last_email.clone() {
+        // Sending it again would not help, so a rejection matters more than the expiry.
+        Some(last_email) if now < expires_at || last_email.status == EmailStatus::Rejected => {
+            view! { <LastEmailStatus last_email now /> }.into_any()
+        }
+        None if now < expires_at => status(Tone::Neutral, IconName::Mail, t!("console-people-valid-until", day = day)),
+        _ => status(Tone::Warning, IconName::Clock, t!("console-people-expired-on", day = day)),
+    }
+}
+
+fn last_sign_in(at: Option<Timestamp>, now: Timestamp) -> AnyView {
+    match at {
+        Some(at) if time::ago(at, now).is_some() => view! { <RelativeTime at now /> }.into_any(),
+        Some(at) => view! { <Day at /> }.into_any(),
+        None => t!("console-never").into_any(),
+    }
+}
+
+fn row_menu(query: &ListQuery, person: &ListedPerson) -> AnyView {
+    let account = &person.account;
+    let mut links = vec![NavLink::new(t!("console-people-open"), person_url(&account.id))];
+    links.extend(person.actions.iter().map(|action| {
+        let href = query.url(paths::BULK_ACTION, &[("action", action.name()), ("person", &account.id)]);
+        NavLink::new(bulk_texts::label(*action), href)
+    }));
+    let label = t!("console-people-actions-for", name = account.name());
+    view! { <Menu id=format!("actions-{}", account.id) label trigger=Trigger::Dots links /> }.into_any()
+}
+
+fn pager(query: &ListQuery, list: &PeopleList) -> AnyView {
+    let summary = if list.people.len() == list.total {
+        t_count!("console-people-total", count = list.total)
+    } else {
+        t!(
+            "console-people-range",
+            first = i18n::number(list.offset + 1),
+            last = i18n::number(list.offset + list.people.len()),
+            count = i18n::number(list.total)
+        )
+    };
+    let first = (list.offset > 0).then(|| query.with("cursor", ""));
+    let next = list.next.as_ref().map(|cursor| NavLink::new(t!("console-next"), query.with("cursor", cursor)));
+    view! { <Pager summary first next /> }.into_any()
+}

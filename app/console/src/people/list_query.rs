@@ -1,0 +1,99 @@
+//! The filters and the order of the list, as its URL has them.
+
+use std::fmt::Display;
+
+use postern_admin::AccountQuery;
+use postern_identity::users::{AccountOrder, AccountSort};
+use postern_web::ui::path::Page;
+use url::form_urlencoded;
+
+use crate::components::{group_url, url};
+use crate::paths;
+
+/// Each member is empty if it is not set.
+#[derive(Clone, Debug, Default)]
+pub struct ListQuery {
+    pub search: String,
+    pub group: String,
+    pub status: String,
+    pub level: String,
+    pub sort: String,
+    /// The id of the group on whose page people were chosen, instead of in the list.
+    pub from: String,
+    /// `role` if the list says how to grant one.
+    pub help: String,
+}
+
+impl ListQuery {
+    /// Reads a query string, and ignores its other parameters.
+    pub fn parse(query: &str) -> Self {
+        let get = |wanted: &str| {
+            let found = form_urlencoded::parse(query.as_bytes()).find(|(name, _)| name == wanted);
+            found.map(|(_, value)| value.trim().to_owned()).unwrap_or_default()
+        };
+        Self {
+            search: get("search"),
+            group: get("group"),
+            status: get("status"),
+            level: get("level"),
+            sort: get("sort"),
+            from: get("from"),
+            help: get("help"),
+        }
+    }
+
+    pub fn is_filtered(&self) -> bool {
+        [&self.search, &self.group, &self.status, &self.level].iter().any(|value| !value.is_empty())
+    }
+
+    /// Returns the order, which is by name unless another one is set.
+    pub fn order(&self) -> AccountSort {
+        AccountSort::parse(&self.sort).unwrap_or_else(|| AccountOrder::Name.into())
+    }
+
+    pub fn to_account_query(&self) -> AccountQuery {
+        let Self { search, group, status, level, sort, .. } = self.clone();
+        let sort = if sort.is_empty() { self.order().to_string() } else { sort };
+        AccountQuery {
+            search: Some(search),
+            group: Some(group),
+            status: Some(status),
+            level: Some(level),
+            sort: Some(sort),
+        }
+    }
+
+    /// Returns the parameters that are set.
+    pub fn fields(&self) -> Vec<(&'static str, String)> {
+        let Self { search, group, status, level, sort, from, help } = self.clone();
+        let all = [
+            ("search", search),
+            ("group", group),
+            ("status", status),
+            ("level", level),
+            ("sort", sort),
+            ("from", from),
+            ("help", help),
+        ];
+        all.into_iter().filter(|(_, value)| !value.is_empty()).collect()
+    }
+
+    /// Returns the URL of the page on which people were chosen.
+    pub fn back_url(&self) -> String {
+        if self.from.is_empty() { self.url(paths::PEOPLE, &[]) } else { group_url(&self.from) }
+    }
+
+    /// Returns the URL of the list's first page, with one parameter set or, if `value` is empty, removed.
+    pub fn with(&self, name: &str, value: &str) -> String {
+        self.url(paths::PEOPLE, &[(name, value)])
+    }
+
+    /// Returns `path` with these parameters, and with `others` in addition or in their place.
+    pub fn url(&self, path: impl Display, others: &[(&str, &str)]) -> String {
+        let fields = self.fields();
+        let kept = fields.iter().filter(|(name, _)| others.iter().all(|(other, _)| other != name));
+        let parameters: Vec<_> =
+            kept.map(|(name, value)| (*name, value.as_str())).chain(others.iter().copied()).collect();
+        url(path, &parameters)
+    }
+}

@@ -1,0 +1,47 @@
+//! Releases an address that is reserved for a former account.
+
+use postern_admin::{Administration, Result, parse};
+use postern_core::model::Permission::ManageAccounts;
+use postern_web::ui::prelude::*;
+
+use crate::components::{ConsolePage, FormPanel, SCRIPTS};
+use crate::{Frame, action_summary, authorize, done, load, paths};
+
+const PAGE: Page = paths::RELEASE_ADDRESS;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(PAGE, || load(PAGE, load_page))
+        .form::<Release>(PAGE, &[field!(Release.address)])
+        .with_summary(summarize)
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    Ok(Reply::page(t!("console-release"), SCRIPTS, view(frame)))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/release-address", protocol = HtmlForm)]
+async fn release(address: Input) -> UiResult {
+    authorize().await?.accounts().release_address(&parse(address.text(), "address")?).await?;
+    Ok(done(paths::INVITE, t!("console-release", "done", address = address.text().trim())))
+}
+
+async fn summarize(form: Release) -> UiResult<ActionSummary> {
+    Ok(action_summary(t!("console-release")).detail(t!("console-email-address"), form.address.text()))
+}
+
+pub fn view(frame: Frame) -> AnyView {
+    let name = field!(Release.address);
+    let value = frame.entered(Release::PATH, name, &query("address").unwrap_or_default());
+    let cancel = paths::INVITE.path();
+    view! {
+        <ConsolePage frame title=t!("console-release")>
+            <FormPanel action=Release::PATH label=t!("recovery-release") kind=Kind::Danger cancel>
+                <p>{t!("console-release", "warning")}</p>
+                <TextField name label=t!("console-email-address") value autocomplete="off" />
+            </FormPanel>
+        </ConsolePage>
+    }
+    .into_any()
+}

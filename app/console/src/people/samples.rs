@@ -1,0 +1,165 @@
+//! The pages about people with fixture data.
+
+use std::time::Duration;
+
+use postern_admin::{
+    AccountSummary, AdminRefusal, BulkAction, BulkEntry, BulkPreview, EmailStatus, GroupView, ImportPreview,
+    Invitation, InvitationReport, LastEmail, ListedPerson, PeopleList, PlannedInvitation, Skip,
+};
+use postern_core::model::{DisplayAddress, EmailAddress, EmailKind, Role};
+use postern_identity::import::{FileProblem, invalid};
+use postern_identity::users::{AccountState, StatusCounts};
+use postern_web::ui::prelude::*;
+use postern_web::ui::samples::{Samples, at};
+
+use super::bulk::{self, Proposal};
+use super::list_query::ListQuery;
+use super::{bulk_result, import, invite, list, release};
+use crate::components::ConsolePage;
+use crate::{Frame, paths};
+
+pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
+    let mut add = |name: &str, page, role, view: &dyn Fn(Frame) -> AnyView| {
+        samples.add(format!("admin-people{name}"), page, || view(frame(page, role)));
+    };
+    let admin = Role::Administrator;
+    let everybody = ListQuery::default();
+    let filtered = ListQuery::parse("search=zed&group=staff&level=2&status=disabled");
+    add("", paths::PEOPLE, admin, &|frame| list::view(frame, &everybody, &people(), &groups(), false));
+    add("-all-selected", paths::PEOPLE, Role::HelpDesk, &|frame| list::view(frame, &everybody, &people(), &[], true));
+    add("-read-only", paths::PEOPLE, Role::Auditor, &|frame| list::view(frame, &everybody, &people(), &[], false));
+    add("-no-match", paths::PEOPLE, admin, &|frame| {
+        list::view(frame, &filtered, &PeopleList::default(), &groups(), false)
+    });
+    add("-confirm", paths::BULK_ACTION, admin, &confirmation);
+    add("-results", paths::BULK_RESULT, admin, &|frame| {
+        let links = bulk_result::onward_links(&ListQuery::default(), None);
+        bulk_result::view(frame, BulkAction::AddToGroup, "staff", entries(), links)
+    });
+    add("-invite", paths::INVITE, admin, &|frame| invite::view(frame, groups()));
+    add("-release", paths::RELEASE_ADDRESS, admin, &release::view);
+    add("-import-refused", paths::IMPORT, admin, &|frame| {
+        let flash = AdminRefusal::Invitation(vec![FileProblem::new("7", invalid("address"))].into()).into();
+        import::view(Frame { flash, ..frame }, groups())
+    });
+    add("-import-preview", paths::IMPORT, admin, &|frame| {
+        import::preview_view(frame, preview(), vec![("file", "bruno@example.org".to_owned())])
+    });
+}
+
+fn address(mailbox: &str) -> DisplayAddress {
+    (&format!("{mailbox}@example.org").parse::<EmailAddress>().expect("an address")).into()
+}
+
+fn groups() -> Vec<GroupView> {
+    let name = "staff".to_owned();
+    vec![GroupView {
+        id: "AgICAgICAgICAgICAgICAg".into(),
+        name,
+        description: None,
+        members: 2,
+        applications: vec![],
+        directory_dn: None,
+    }]
+}
+
+fn person(number: u8, name: &str, state: AccountState) -> ListedPerson {
+    let has_signed_in = state != AccountState::Invited;
+    let account = AccountSummary {
+        id: postern_core::model::UserId::from([number; 16]).to_string(),
+        user_name: name.to_lowercase(),
+        state,
+        display_name: Some(name.to_owned()),
+        address: address(&name.to_lowercase()),
+        created_at: at().rfc3339(),
+        last_used_at: None,
+        disabled_at: None,
+        directory: None,
+        has_unsent_invitation: false,
+        role: None,
+        factors: Vec::new(),
+        sessions: 0,
+        app_passwords: 0,
+        groups: vec!["staff".parse().expect("a group")],
+        last_email: None,
+    };
+    let actions = match state {
+        AccountState::Invited => vec![BulkAction::Disable, BulkAction::ResendInvitation],
+        AccountState::Active => vec![BulkAction::Remind, BulkAction::Disable],
+        AccountState::Disabled => Vec::new(),
+    };
+    ListedPerson {
+        account,
+        level: has_signed_in.then_some(1),
+        last_sign_in: has_signed_in.then(at),
+        invitation_expires_at: (!has_signed_in).then(|| at() - Duration::from_hours(24)),
+        actions,
+    }
+}
+
+fn people() -> PeopleList {
+    let mut ada = person(1, "Ada", AccountState::Active);
+    ada.account.role = Some(Role::Auditor);
+    let mut bruno = person(2, "Bruno", AccountState::Invited);
+    bruno.account.last_email = Some(LastEmail {
+        kind: EmailKind::Invitation,
+        status: EmailStatus::Rejected,
+        at: at().rfc3339(),
+        reply: Some("550 5.1.1".to_owned()),
+    });
+    PeopleList {
+        people: vec![ada, bruno, person(3, "Carmen", AccountState::Invited), person(4, "Hugo", AccountState::Disabled)],
+        next: Some("cursor".to_owned()),
+        total: 52,
+        offset: 0,
+        counts: StatusCounts { all: 52, by_status: [2, 49, 3, 1, 1, 1] },
+    }
+}
+
+fn entries() -> Vec<BulkEntry> {
+    let entry = |number, name: &str, skip| BulkEntry {
+        id: [number; 16].into(),
+        name: name.to_owned(),
+        address: address(&name.to_lowercase()).address,
+        is_invited: false,
+        skip,
+    };
+    vec![entry(1, "Ada", None), entry(2, "Bruno", Some(Skip::HasRole))]
+}
+
+fn confirmation(frame: Frame) -> AnyView {
+    let proposal = Proposal {
+        action: BulkAction::AddToGroup,
+        group: None,
+        groups: groups(),
+        preview: BulkPreview { entries: entries(), remaining: 50, next: Some("cursor".to_owned()) },
+        query: "action=add-group&all=yes".to_owned(),
+    };
+    let title = bulk::title(&proposal);
+    view! { <ConsolePage frame title>{bulk::content(proposal)}</ConsolePage> }.into_any()
+}
+
+fn preview() -> ImportPreview {
+    let invitation = Invitation {
+        address: address("bruno"),
+        display_name: Some("Bruno Keller".to_owned()),
+        user_name: "bruno".to_owned(),
+        groups: vec!["sales".parse().expect("a group")],
+        sent: true,
+        created_groups: Vec::new(),
+        until: at().rfc3339(),
+        expired: false,
+    };
+    let report = InvitationReport {
+        invited: 1,
+        already_invited: 2,
+        have_account: 1,
+        skipped: vec![FileProblem::new("ada@example.org", t!("import-skipped-has-account"))],
+        groups: [("sales".to_owned(), 1)].into(),
+        removed_groups: [("staff".to_owned(), 1)].into(),
+        created_groups: vec!["sales".to_owned()],
+        ignored_columns: vec!["Office".to_owned()],
+    };
+    let people = vec![PlannedInvitation { invitation, is_new: false, has_chosen_user_name: true, is_external: true }];
+    ImportPreview { people, report, digest: String::new() }
+}

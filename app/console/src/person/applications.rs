@@ -1,0 +1,116 @@
+//! The applications that a person can and cannot open, each with the reason.
+
+use postern_identity::applications::{AccessVerdict, ApplicationAccess};
+use postern_identity::i18n::time;
+use postern_web::ui::prelude::*;
+
+use super::context::PersonContext;
+use crate::components::{
+    AccessStatus, ApplicationLink, Banner, Column, EmptyLine, EmptyState, Hidden, Panel, Place, Status, Table,
+    describe_verdict, quiet_link, section_link,
+};
+use crate::paths;
+
+/// How many applications the overview lists.
+const MAX_IN_OVERVIEW: usize = 3;
+
+/// A URL that the operator has asked about, and the verdict unless it is malformed.
+#[derive(Default)]
+pub struct CheckedUrl {
+    pub url: String,
+    pub verdict: Option<AccessVerdict>,
+}
+
+pub fn panel(context: &PersonContext) -> AnyView {
+    let title = t!("console-applications");
+    let mut applications: Vec<_> = context.person.applications.iter().collect();
+    if applications.is_empty() {
+        return view! { <Panel title><EmptyLine text=t!("console-person-applications", "none") /></Panel> }.into_any();
+    }
+    applications.sort_by_key(|application| rank(application));
+    applications.truncate(MAX_IN_OVERVIEW);
+    let href = context.tab_url("applications");
+    let check = quiet_link(t!("console-person-check-url"), format!("{href}#url"));
+    let actions = (check, section_link(t!("console-show-all"), &title, href)).into_any();
+    let note = count(context);
+    let table = table(applications);
+    view! { <Panel title note actions>{table}</Panel> }.into_any()
+}
+
+/// Puts first what the person should be able to open and cannot, now or soon, and last what is not meant for them.
+fn rank(application: &ApplicationAccess) -> u8 {
+    match &application.verdict {
+        verdict if !verdict.is_entitled() => 2,
+        verdict if verdict.is_allowed() && application.upcoming_level.is_none() => 1,
+        _ => 0,
+    }
+}
+
+pub fn tab(context: &PersonContext, checked: CheckedUrl) -> AnyView {
+    if context.person.applications.is_empty() {
+        return view! { <EmptyState icon=IconName::Grid title=t!("console-person-applications", "none") /> }.into_any();
+    }
+    let note = count(context);
+    let table = table(context.person.applications.iter().collect());
+    (url_check(context, checked), view! { <Panel title=t!("console-applications") note>{table}</Panel> }).into_any()
+}
+
+fn count(context: &PersonContext) -> AnyView {
+    let applications = &context.person.applications;
+    let allowed = applications.iter().filter(|it| it.verdict.is_allowed()).count();
+    t!("console-person-applications", allowed = allowed, total = applications.len()).into_any()
+}
+
+fn url_check(context: &PersonContext, CheckedUrl { url, verdict }: CheckedUrl) -> AnyView {
+    let mut fields = context.id_field();
+    fields.push(("tab", "applications".to_owned()));
+    let result = verdict.map(|verdict| {
+        let tone = if verdict.is_allowed() { Tone::Positive } else { Tone::Warning };
+        let text = describe_verdict(&verdict, None).text;
+        view! { <Banner tone>{text}</Banner> }
+    });
+    let label = t!("console-person-check-url");
+    let hint = t!("console-person-check-url", "hint");
+    view! {
+        <form method="get" action=paths::PERSON.path() class="filters url-check" novalidate=true>
+            <Hidden fields />
+            <TextField name="url" label value=url hint maxlength=2000 inputmode="url" autocomplete="off">
+                <Submit label=t!("console-check") kind=Kind::Outlined />
+            </TextField>
+        </form>
+        {result}
+    }
+    .into_any()
+}
+
+fn table(applications: Vec<&ApplicationAccess>) -> AnyView {
+    let columns = vec![
+        Column::new(t!("console-app"), Place::FirstLine),
+        Column::new(t!("console-required-level"), Place::End),
+        Column::new(t!("console-access"), Place::SecondLine),
+    ];
+    let rows = applications.into_iter().map(row).collect();
+    view! { <div class="access-table"><Table columns rows /></div> }.into_any()
+}
+
+fn row(application: &ApplicationAccess) -> Vec<AnyView> {
+    let AccessStatus { tone, icon, text } = match application.upcoming_level {
+        Some(upcoming) if upcoming.needs_key() => AccessStatus {
+            tone: Tone::Warning,
+            icon: IconName::Clock,
+            text: t!("console-person-needs", "passkey-from", day = time::day(upcoming.from)),
+        },
+        Some(upcoming) => AccessStatus {
+            tone: Tone::Warning,
+            icon: IconName::Clock,
+            text: t!("console-person-needs", "factor-from", day = time::day(upcoming.from)),
+        },
+        None => describe_verdict(&application.verdict, application.admitted_as.as_ref()),
+    };
+    let level = (application.verdict != AccessVerdict::Public).then(|| view! { <Level level=application.level /> });
+    vec![
+        view! { <ApplicationLink id=application.id.clone() name=application.name.clone() /> }.into_any(),
+        level.into_any(),
+        view! { <Status tone icon text /> }.into_any(),
+    ]
+}

@@ -1,0 +1,148 @@
+//! The person whom a page is about, as its operator may see and change them.
+
+use std::sync::Arc;
+
+use postern_admin::status_api::Process;
+use postern_admin::{
+    AccountView, AdminRefusal, Administration, DisabledBy, FactorView, Person, Reason, RequestRefusal, Result,
+};
+use postern_core::factor::{recovery_codes, security_key};
+use postern_core::model::{DisplayAddress, Permission};
+use postern_directory::LinkView;
+use postern_web::ui::prelude::*;
+
+use crate::components::{ConsolePage, NavLink, SCRIPTS, person_url, url};
+use crate::{Frame, action_summary, authorize, describe_account, done, paths, require_to_change};
+
+pub struct PersonContext {
+    pub frame: Frame,
+    pub person: Person,
+}
+
+impl PersonContext {
+    /// Loads the person whom the parameter `id` names.
+    pub async fn load(admin: &Administration, frame: Frame) -> Result<Self> {
+        let id = query("id").ok_or(RequestRefusal::NoAccount)?;
+        let mail_failure = expect_context::<Arc<dyn Process>>().mail_failure();
+        Ok(Self { frame, person: admin.diagnosis().person(&id, mail_failure).await? })
+    }
+
+    /// Like [`Self::load`], for a page with a form that needs this permission.
+    pub async fn load_to_change(admin: &Administration, frame: Frame, permission: Permission) -> Result<Self> {
+        let context = Self::load(admin, frame).await?;
+        require_to_change(admin, context.account().role.is_some(), permission)?;
+        Ok(context)
+    }
+
+    pub const fn account(&self) -> &AccountView {
+        &self.person.account
+    }
+
+    pub fn name(&self) -> &str {
+        self.account().name()
+    }
+
+    /// Returns whether the operator may use a permission on this person.
+    pub fn may(&self, permission: Permission) -> bool {
+        self.frame.may_change(self.account().role.is_some(), permission)
+    }
+
+    /// Returns the entry of the directory that the person follows.
+    pub const fn link(&self) -> Option<&LinkView> {
+        self.account().directory.as_ref()
+    }
+
+    pub fn proposed_address(&self) -> Option<&DisplayAddress> {
+        self.link()?.proposed_address.as_ref()
+    }
+
+    pub fn is_disabled_by(&self, who: DisabledBy) -> bool {
+        self.account().disabled_by.contains(&who)
+    }
+
+    pub fn has_reason(&self, is_match: impl Fn(&Reason) -> bool) -> bool {
+        self.person.sign_in.reasons.iter().any(is_match)
+    }
+
+    pub fn factor(&self, id: &str) -> Option<&FactorView> {
+        self.account().factors.iter().find(|factor| factor.id == id)
+    }
+
+    /// Returns the second factors that are not suspended, without recovery codes.
+    pub fn second_factors(&self) -> impl Iterator<Item = &FactorView> {
+        self.account().factors.iter().filter(|factor| !factor.suspended && !is_recovery_codes(factor))
+    }
+
+    /// Returns whether the person has a passkey or a security key, even a suspended one.
+    pub fn has_key(&self) -> bool {
+        self.account().factors.iter().any(is_key)
+    }
+
+    /// Returns the URL of one of the pages about this person.
+    pub fn url(&self, page: Page) -> String {
+        url(page, &[("id", &self.account().id)])
+    }
+
+    pub fn tab_url(&self, tab: &str) -> String {
+        url(paths::PERSON, &[("id", &self.account().id), ("tab", tab)])
+    }
+
+    /// Returns the URL of the person's own page.
+    pub fn back(&self) -> String {
+        person_url(&self.account().id)
+    }
+
+    /// Returns the field by which every form names the person.
+    pub fn id_field(&self) -> Vec<(&'static str, String)> {
+        vec![("id", self.account().id.clone())]
+    }
+
+    pub fn is_refused(&self, form: &str) -> bool {
+        self.frame.flash.is_from(form) && self.frame.flash.refusal_as::<AdminRefusal>().is_some()
+    }
+
+    /// Renders a page below the person's own. Its second line is what they cannot choose freely.
+    pub fn subpage(&self, title: String, content: AnyView) -> Subpage {
+        let frame = self.frame.clone();
+        let parents = vec![NavLink::new(self.name(), self.back())];
+        let lede = view! { <bdi>{describe_account(self.account())}</bdi> }.into_any();
+        let view = view! { <ConsolePage frame title=title.clone() parents lede>{content}</ConsolePage> }.into_any();
+        Subpage { title, view }
+    }
+}
+
+/// A page below the person's own.
+pub struct Subpage {
+    pub title: String,
+    pub view: AnyView,
+}
+
+impl Subpage {
+    pub fn into_reply(self) -> Reply {
+        Reply::page(self.title, SCRIPTS, self.view)
+    }
+}
+
+pub fn is_key(factor: &FactorView) -> bool {
+    factor.kind == security_key::KIND.as_str()
+}
+
+pub fn is_recovery_codes(factor: &FactorView) -> bool {
+    factor.kind == recovery_codes::KIND.as_str()
+}
+
+/// Returns the name that the owner gave to a factor. Recovery codes have none.
+pub fn factor_name(factor: &FactorView) -> String {
+    if is_recovery_codes(factor) { t!("console-person-recovery-codes") } else { factor.name.clone() }
+}
+
+/// Returns to a person's page, which says what a form has done.
+pub fn changed(account: &AccountView, text: String) -> Reply {
+    done(paths::PERSON, text).for_id(&account.id)
+}
+
+/// Describes a change to the person with this id for a step-up.
+pub async fn summarize(id: &Input, action: String) -> UiResult<(ActionSummary, AccountView)> {
+    let account = authorize().await?.inspection().account(&id.text()).await?;
+    Ok((action_summary(action).detail(t!("console-person"), describe_account(&account)), account))
+}

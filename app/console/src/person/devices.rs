@@ -1,0 +1,67 @@
+//! Where a person is signed in, and what else acts in their name.
+
+use postern_admin::AdminTokenView;
+use postern_identity::i18n::SLOT;
+use postern_sso::oidc::Device;
+use postern_web::ui::prelude::*;
+
+use super::action::PersonAction;
+use super::context::PersonContext;
+use crate::components::{EmptyLine, Item, Items, Panel, in_one_line, quiet_link, section_link};
+
+/// How many devices the overview lists.
+const MAX_IN_OVERVIEW: usize = 2;
+
+pub fn panel(context: &PersonContext) -> AnyView {
+    list(context, MAX_IN_OVERVIEW)
+}
+
+pub fn tab(context: &PersonContext) -> AnyView {
+    let account = context.account();
+    let mut rows: Vec<_> = account.admin_tokens.iter().map(token_row).collect();
+    if account.app_passwords > 0 {
+        let title = t!("console-person-programs", "app-passwords", count = account.app_passwords).into_any();
+        rows.push(view! { <Item icon=IconName::Terminal title /> }.into_any());
+    }
+    let programs =
+        (!rows.is_empty()).then(|| view! { <Panel title=t!("console-person-programs")><Items>{rows}</Items></Panel> });
+    (list(context, usize::MAX), programs).into_any()
+}
+
+fn list(context: &PersonContext, limit: usize) -> AnyView {
+    let title = t!("console-person-devices");
+    let devices = &context.person.devices;
+    let end = PersonAction::EndSessions.link(context).map(|link| quiet_link(link.label, link.href));
+    let all = (devices.len() > limit).then(|| section_link(t!("console-show-all"), &title, context.tab_url("devices")));
+    let rows: Vec<_> = devices.iter().take(limit).map(|device| device_row(context, device)).collect();
+    let content = if rows.is_empty() {
+        view! { <EmptyLine text=t!("console-person-devices", "none") /> }.into_any()
+    } else {
+        view! { <Items>{rows}</Items> }.into_any()
+    };
+    let actions = (end, all).into_any();
+    view! { <Panel title actions>{content}</Panel> }.into_any()
+}
+
+fn device_row(context: &PersonContext, device: &Device) -> AnyView {
+    let name = device.heading();
+    let sign_out = PersonAction::SignOutDevice.is_offered(context).then(|| {
+        let label = PersonAction::SignOutDevice.label();
+        let described = t!("console-action-on", action = label.as_str(), name = format!("{name}, {}", device.network));
+        let href = PersonAction::SignOutDevice.confirmation_url(context, &device.handle.to_string());
+        view! { <ButtonLink label href described kind=Kind::Outlined /> }
+    });
+    let applications = (!device.applications.is_empty()).then(|| device.applications.join(", ").into_any());
+    let time = view! { <RelativeTime at=device.last_used_at now=context.frame.now /> };
+    let active = embed(&t!("account-last-active", time = SLOT), time);
+    let facts = in_one_line(applications.into_iter().chain([active, device.network.clone().into_any()]));
+    view! { <Item icon=device.icon() title=name.into_any() facts>{sign_out}</Item> }.into_any()
+}
+
+fn token_row(token: &AdminTokenView) -> AnyView {
+    let title = t!("console-person-programs", "api-token", name = &token.name).into_any();
+    let expiry = token.expires_at.parse().ok();
+    let expiry = expiry.map(|at| embed(&t!("app-password-valid-until", time = SLOT), view! { <Day at /> }));
+    let facts = in_one_line([token.scopes.join(", ").into_any()].into_iter().chain(expiry));
+    view! { <Item icon=IconName::Code title facts /> }.into_any()
+}

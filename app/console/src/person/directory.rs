@@ -1,0 +1,47 @@
+//! What a person's page shows about their entry in the directory.
+
+use postern_core::model::DisplayAddress;
+use postern_directory::LinkStatus;
+use postern_web::ui::prelude::*;
+
+use super::action::PersonAction;
+use super::context::PersonContext;
+use crate::components::{Banner, Section, distinguished_name, quiet_link};
+
+/// Returns `None` unless the person is from the directory.
+pub fn section(context: &PersonContext) -> Option<AnyView> {
+    let link = context.link()?;
+    let status = match link.status {
+        LinkStatus::Enabled => t!("console-person-directory", "enabled"),
+        LinkStatus::Disabled => t!("console-person-directory", "disabled"),
+        LinkStatus::Missing => t!("console-person-directory", "missing"),
+    };
+    let dn = distinguished_name(&link.dn);
+    let id = link.entry_id.clone();
+    let section = view! {
+        <Section title=t!("console-person-directory")>
+            <Facts>
+                <Fact name=t!("console-person-directory", "entry")>{dn}</Fact>
+                <Fact name=t!("console-status")>{status}</Fact>
+                <Fact name=t!("console-person-directory", "id")><code>{id}</code></Fact>
+            </Facts>
+        </Section>
+    };
+    Some(section.into_any())
+}
+
+/// Returns `None` unless the directory has another address than the account.
+pub fn proposal_banner(context: &PersonContext) -> Option<AnyView> {
+    let proposed = context.proposed_address()?;
+    let confirm = PersonAction::ConfirmAddress;
+    let review =
+        || quiet_link(t!("console-person-proposal", "review"), confirm.confirmation_url(context, &proposed.address));
+    let action = confirm.is_offered(context).then(review).into_any();
+    let text = with_addresses(&t!("console-person-proposal", address = with_punycode(proposed)));
+    Some(view! { <Banner tone=Tone::Neutral action>{text}</Banner> }.into_any())
+}
+
+/// Adds the Punycode form if it differs, which exposes a look-alike domain.
+pub fn with_punycode(DisplayAddress { address, ascii_address }: &DisplayAddress) -> String {
+    if address.is_ascii() { address.clone() } else { format!("{address} ({ascii_address})") }
+}

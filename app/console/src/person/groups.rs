@@ -1,0 +1,92 @@
+//! Changes a person's groups.
+
+use postern_admin::{Administration, GroupView, RequestRefusal, Result, parse};
+use postern_core::model::GroupName;
+use postern_core::model::Permission::ManageAccounts;
+use postern_web::ui::prelude::*;
+
+use super::context::{PersonContext, Subpage, changed, summarize};
+use crate::components::{FormPanel, GroupPicker};
+use crate::{Frame, authorize, load, paths};
+
+const PAGE: Page = paths::PERSON_GROUPS;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(PAGE, || load(PAGE, load_page))
+        .form::<SetGroups>(PAGE, &[field!(SetGroups.id), field!(SetGroups.group), field!(SetGroups.shown)])
+        .with_summary(summarize_groups)
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    let context = PersonContext::load_to_change(&admin, frame, ManageAccounts).await?;
+    let groups = admin.groups().list().await?;
+    Ok(view(&context, groups).into_reply())
+}
+
+pub fn view(context: &PersonContext, groups: Vec<GroupView>) -> Subpage {
+    let chosen: Vec<_> = context.account().operator_groups().map(ToString::to_string).collect();
+    let fixed: Vec<_> = context.link().into_iter().flat_map(|link| &link.groups).map(ToString::to_string).collect();
+    let mut hidden = context.id_field();
+    hidden.extend(chosen.iter().map(|name| (field!(SetGroups.shown), name.clone())));
+    let cancel = context.back();
+    let hint = if fixed.is_empty() {
+        t!("console-person-set-groups", "hint")
+    } else {
+        t!("console-person-set-groups", "directory-hint")
+    };
+    let content = view! {
+        <FormPanel action=SetGroups::PATH hidden label=t!("console-save") cancel>
+            <GroupPicker name=field!(SetGroups.group) legend=t!("console-groups") hint groups chosen fixed />
+        </FormPanel>
+    };
+    context.subpage(t!("console-person-set-groups"), content.into_any())
+}
+
+/// `shown` are the groups that were checked when the page was loaded. Only the difference is applied, so that what
+/// another operator has changed meanwhile stays.
+#[server(prefix = "/forms", endpoint = "admin/person/groups", protocol = HtmlForm)]
+async fn set_groups(
+    id: Input,
+    #[server(default)] group: Vec<String>,
+    #[server(default)] shown: Vec<String>,
+) -> UiResult {
+    let admin = authorize().await?;
+    admin.operator().require(ManageAccounts)?;
+    let account = admin.inspection().account(&id.text()).await?;
+    let join = difference(&group, &shown)?;
+    let leave = difference(&shown, &group)?;
+    admin.groups().change_memberships(&id.text(), &join, &leave).await?;
+    let name = account.name();
+    let report = match (join.is_empty(), leave.is_empty()) {
+        (true, true) => t!("console-person-set-groups", "unchanged", name = name),
+        (false, true) => t!("console-person-set-groups", "joined", name = name, joined = list(&join)),
+        (true, false) => t!("console-person-set-groups", "left", name = name, left = list(&leave)),
+        (false, false) => {
+            t!("console-person-set-groups", "both", name = name, joined = list(&join), left = list(&leave))
+        }
+    };
+    Ok(changed(&account, report))
+}
+
+async fn summarize_groups(form: SetGroups) -> UiResult<ActionSummary> {
+    let (mut summary, _) = summarize(&form.id, t!("console-person-set-groups")).await?;
+    let join = difference(&form.group, &form.shown)?;
+    let leave = difference(&form.shown, &form.group)?;
+    if !join.is_empty() {
+        summary = summary.detail(t!("console-person-set-groups", "join"), list(&join));
+    }
+    if !leave.is_empty() {
+        summary = summary.detail(t!("console-person-set-groups", "leave"), list(&leave));
+    }
+    Ok(summary)
+}
+
+/// Returns the groups that are not among `others`.
+fn difference(names: &[String], others: &[String]) -> Result<Vec<GroupName>, RequestRefusal> {
+    names.iter().filter(|name| !others.contains(name)).map(|name| parse(name, "group")).collect()
+}
+
+fn list(groups: &[GroupName]) -> String {
+    groups.iter().map(GroupName::as_str).collect::<Vec<_>>().join(", ")
+}

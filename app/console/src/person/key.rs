@@ -1,0 +1,64 @@
+//! Approves a person's passkey by its fingerprint, which no page of the console shows.
+
+use postern_admin::{Administration, Result};
+use postern_core::model::Permission::SupportAccounts;
+use postern_web::ui::prelude::*;
+
+use super::context::{PersonContext, Subpage, changed, is_key, summarize};
+use crate::components::FormPanel;
+use crate::{Frame, authorize, load, paths};
+
+const PAGE: Page = paths::PERSON_KEY;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(PAGE, || load(PAGE, load_page))
+        .form::<ApprovePersonKey>(PAGE, &[field!(ApprovePersonKey.id), field!(ApprovePersonKey.fingerprint)])
+        .with_summary(summarize_key)
+}
+
+/// Returns whether the operator may approve a key, and the person has one that would gain by it.
+pub fn offers_approval(context: &PersonContext) -> bool {
+    let has_role = context.account().role.is_some();
+    let mut keys = context.account().factors.iter().filter(|factor| is_key(factor));
+    context.may(SupportAccounts)
+        && keys.any(|key| key.needs_approval || key.suspended || (has_role && !key.confirmed_for_role))
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    let context = PersonContext::load_to_change(&admin, frame, SupportAccounts).await?;
+    Ok(view(&context).into_reply())
+}
+
+pub fn view(context: &PersonContext) -> Subpage {
+    let name = field!(ApprovePersonKey.fingerprint);
+    let value = context.frame.entered(ApprovePersonKey::PATH, name, "");
+    let refused = context.is_refused(ApprovePersonKey::PATH);
+    let text = match context.account().role {
+        Some(_) => t!("console-person-approve-key", "with-role"),
+        None => t!("console-person-approve-key", "text"),
+    };
+    let hint = t!("console-person-approve-key", "hint", name = context.name());
+    let hidden = context.id_field();
+    let cancel = context.back();
+    let content = view! {
+        <FormPanel action=ApprovePersonKey::PATH hidden label=t!("console-person-approve-key") cancel>
+            <p>{text}</p>
+            <TextField name label=t!("admin-fingerprint") value hint refused mono=true autocomplete="off" />
+        </FormPanel>
+    };
+    context.subpage(t!("console-person-approve-key"), content.into_any())
+}
+
+#[server(prefix = "/forms", endpoint = "admin/person/approve-key", protocol = HtmlForm)]
+async fn approve_person_key(id: Input, fingerprint: Input) -> UiResult {
+    let admin = authorize().await?;
+    let account = admin.inspection().account(&id.text()).await?;
+    admin.accounts().approve_key(&id.text(), fingerprint.text().trim()).await?;
+    Ok(changed(&account, t!("console-person-approve-key", "done", name = account.name())))
+}
+
+async fn summarize_key(form: ApprovePersonKey) -> UiResult<ActionSummary> {
+    let (summary, _) = summarize(&form.id, t!("console-person-approve-key")).await?;
+    Ok(summary.detail(t!("admin-fingerprint"), form.fingerprint.text()))
+}

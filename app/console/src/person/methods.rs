@@ -1,0 +1,85 @@
+//! A person's second factors and recovery codes.
+
+use postern_admin::FactorView;
+use postern_core::factor::{hotp, totp};
+use postern_core::model::Permission::SupportAccounts;
+use postern_identity::i18n::SLOT;
+use postern_identity::users::AccountState;
+use postern_web::ui::prelude::*;
+
+use super::action::PersonAction;
+use super::context::{PersonContext, factor_name, is_key, is_recovery_codes};
+use crate::components::{EmptyLine, Item, Items, Panel, TimeOrNever, in_one_line, quiet_link, url};
+use crate::paths;
+
+pub fn panel(context: &PersonContext) -> AnyView {
+    let account = context.account();
+    let actions = (context.may(SupportAccounts) && account.state != AccountState::Disabled)
+        .then(|| quiet_link(t!("console-person-assign-token"), url(paths::ASSIGN_TOKEN, &[("person", &account.id)])));
+    let mut rows: Vec<_> = account.factors.iter().map(|factor| factor_row(context, factor)).collect();
+    rows.extend(account.unconfirmed_tokens.iter().map(|serial| token_row(serial)));
+    let content = if rows.is_empty() {
+        view! { <EmptyLine text=t!("console-person-methods", "none") /> }.into_any()
+    } else {
+        view! { <Items>{rows}</Items> }.into_any()
+    };
+    view! { <Panel title=t!("console-person-methods") actions=actions.into_any()>{content}</Panel> }.into_any()
+}
+
+fn factor_row(context: &PersonContext, factor: &FactorView) -> AnyView {
+    let name = factor_name(factor);
+    let remove = PersonAction::RemoveFactor.is_offered(context).then(|| {
+        let label = PersonAction::RemoveFactor.label();
+        let described = t!("console-action-on", action = label.as_str(), name = name.as_str());
+        let href = PersonAction::RemoveFactor.confirmation_url(context, &factor.id);
+        view! { <ButtonLink label href described kind=Kind::Outlined /> }
+    });
+    let is_role_key = context.account().role.is_some() && is_key(factor);
+    let badges = [
+        factor.suspended.then(|| (t!("console-person-factor", "suspended"), Tone::Negative)),
+        factor.needs_approval.then(|| (t!("console-person-factor", "not-approved"), Tone::Warning)),
+        factor.confirmed_for_role.then(|| (t!("console-person-factor", "confirmed"), Tone::Positive)),
+        (is_role_key && !factor.confirmed_for_role)
+            .then(|| (t!("console-person-factor", "not-confirmed"), Tone::Warning)),
+    ];
+    let badges = badges.into_iter().flatten().map(|(text, tone)| view! { " "<Badge text tone /> }).collect_view();
+    let title = view! { <bdi>{name}</bdi>{badges} }.into_any();
+    let icon = icon(context, factor);
+    let facts = facts(context, factor);
+    view! { <Item icon title facts>{remove}</Item> }.into_any()
+}
+
+fn icon(context: &PersonContext, factor: &FactorView) -> IconName {
+    if is_key(factor) {
+        IconName::Key
+    } else if is_recovery_codes(factor) {
+        IconName::FileText
+    } else if factor.kind == hotp::KIND.as_str() || context.person.token_factors.contains(&factor.id) {
+        IconName::Token
+    } else if factor.kind == totp::KIND.as_str() {
+        IconName::Smartphone
+    } else {
+        IconName::Lock
+    }
+}
+
+fn facts(context: &PersonContext, factor: &FactorView) -> AnyView {
+    if let Some(count) = factor.left {
+        return t!("console-person-recovery-codes", "left", count = count).into_any();
+    }
+    let now = context.frame.now;
+    let provider = factor.provider.as_ref().map(|name| t!("console-person-factor", "provider", provider = name));
+    let added =
+        factor.added_at.parse().ok().map(|at| embed(&t!("console-person-factor", time = SLOT), view! { <Day at /> }));
+    let used = match factor.last_used_at.clone() {
+        Some(at) => embed(&t!("account-used", time = SLOT), view! { <TimeOrNever at now /> }),
+        None => t!("account-not-used").into_any(),
+    };
+    in_one_line(provider.map(IntoAny::into_any).into_iter().chain(added).chain([used]))
+}
+
+fn token_row(serial: &str) -> AnyView {
+    let title = t!("console-person-token", serial = serial).into_any();
+    let facts = t!("console-person-token", "waiting").into_any();
+    view! { <Item icon=IconName::Token tone=Tone::Warning title facts /> }.into_any()
+}

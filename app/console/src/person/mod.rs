@@ -1,0 +1,44 @@
+//! `/admin/people/person`: one person, and what an operator can do for them.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `context` | the person as all of these pages get them, and who may change them |
+//! | `page`, `status`, `methods`, `applications`, `devices`, `activity`, `directory` | the page and its tabs |
+//! | `action`, `confirm`, `recovery` | the changes that take no input, and the pages that ask first |
+//! | `details`, `groups`, `role`, `key` | the changes that do |
+
+mod action;
+mod activity;
+mod applications;
+mod confirm;
+mod context;
+mod details;
+mod devices;
+mod directory;
+mod groups;
+mod key;
+mod methods;
+mod page;
+mod recovery;
+mod role;
+#[cfg(debug_assertions)]
+mod samples;
+mod status;
+
+#[cfg(debug_assertions)]
+pub(super) use samples::samples;
+
+use postern_web::ui::Routes;
+
+pub fn routes() -> Routes {
+    Routes::from_iter([
+        page::routes(),
+        action::routes(),
+        confirm::routes(),
+        recovery::routes(),
+        details::routes(),
+        groups::routes(),
+        role::routes(),
+        key::routes(),
+    ])
+}

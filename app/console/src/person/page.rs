@@ -1,0 +1,176 @@
+//! A person's page: its header, its tabs and the overview.
+
+use postern_admin::{Administration, Result};
+use postern_core::model::Permission::{ManageAccounts, ManageRoles, SupportAccounts};
+use postern_identity::i18n::{self, SLOT};
+use postern_identity::users::AccountState;
+use postern_web::ui::factor::FactorCatalog;
+use postern_web::ui::prelude::*;
+
+use super::action::PersonAction;
+use super::applications::{self, CheckedUrl};
+use super::context::PersonContext;
+use super::{activity, devices, directory, key, methods, recovery, role, status};
+use crate::components::{
+    AccountStateBadge, Chips, Columns, ConsolePage, EmptyLine, Menu, NavLink, SCRIPTS, Section, TimeOrNever,
+    directory_badge, group_url, in_one_line, section_link,
+};
+use crate::email::last_email_section;
+use crate::{Frame, load, paths};
+
+const PAGE: Page = paths::PERSON;
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, load_page))
+}
+
+pub enum Tab {
+    Overview,
+    Applications(CheckedUrl),
+    Devices,
+    Activity,
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    if query("id").is_none() {
+        return Ok(Reply::redirect(paths::PEOPLE));
+    }
+    let mut context = PersonContext::load(&admin, frame).await?;
+    let tab = match query("tab").as_deref() {
+        Some("applications") => Tab::Applications(check_url(&admin, &mut context).await?),
+        Some("devices") => Tab::Devices,
+        Some("activity") => Tab::Activity,
+        _ => Tab::Overview,
+    };
+    Ok(Reply::page(context.name(), SCRIPTS, view(&context, tab, &catalog())))
+}
+
+async fn check_url(admin: &Administration, context: &mut PersonContext) -> Result<CheckedUrl> {
+    let Some(url) = query("url").filter(|url| !url.trim().is_empty()) else { return Ok(CheckedUrl::default()) };
+    let verdict = admin.diagnosis().check_access(&context.account().id, &url).await;
+    Ok(CheckedUrl { url, verdict: context.frame.or_show(verdict)? })
+}
+
+pub fn view(context: &PersonContext, tab: Tab, catalog: &FactorCatalog) -> AnyView {
+    let account = context.account();
+    let tabs = vec![
+        NavLink::new(t!("console-overview"), context.back()).current(matches!(tab, Tab::Overview)),
+        NavLink::new(t!("console-applications"), context.tab_url("applications"))
+            .count(context.person.applications.len())
+            .current(matches!(tab, Tab::Applications(_))),
+        NavLink::new(t!("console-person-devices"), context.tab_url("devices"))
+            .count(context.person.devices.len())
+            .current(matches!(tab, Tab::Devices)),
+        NavLink::new(t!("console-activity"), context.tab_url("activity")).current(matches!(tab, Tab::Activity)),
+    ];
+    let content = match tab {
+        Tab::Overview => overview(context, catalog),
+        Tab::Applications(checked) => applications::tab(context, checked),
+        Tab::Devices => devices::tab(context),
+        Tab::Activity => activity::tab(context, catalog),
+    };
+    let origin = context.link().map(|_| (" ", directory_badge()));
+    let badge = view! { <AccountStateBadge state=account.state />{origin} }.into_any();
+    let title = context.name().to_owned();
+    let is_invited = account.state == AccountState::Invited;
+    let emblem = view! { <div class:invited=is_invited><Avatar name=title.clone() /></div> }.into_any();
+    let frame = context.frame.clone();
+    let lede = lede(context);
+    let actions = actions(context);
+    view! { <ConsolePage frame title emblem badge lede actions tabs>{content}</ConsolePage> }.into_any()
+}
+
+fn lede(context: &PersonContext) -> AnyView {
+    let account = context.account();
+    let now = context.frame.now;
+    let active = match account.last_used_at.clone() {
+        Some(at) => embed(&t!("console-person-last-active", time = SLOT), view! { <TimeOrNever at now /> }),
+        None => t!("console-person-never-signed-in").into_any(),
+    };
+    in_one_line([view! { <Address address=account.address.address.clone() /> }.into_any(), active])
+}
+
+fn actions(context: &PersonContext) -> AnyView {
+    let button = |link: NavLink, kind| view! { <ButtonLink label=link.label href=link.href kind /> }.into_any();
+    let recovery = NavLink::new(t!("console-person-recovery"), context.url(paths::PERSON_RECOVERY));
+    let primary = recovery::is_offered(context)
+        .then(|| button(recovery, Kind::Filled))
+        .or_else(|| PersonAction::SendInvitation.button(context, Kind::Filled))
+        .or_else(|| PersonAction::ResendInvitation.button(context, Kind::Filled))
+        .or_else(|| PersonAction::InviteAgain.button(context, Kind::Filled))
+        .or_else(|| PersonAction::Enable.link(context).map(|link| button(link, Kind::Filled)));
+    let revoke = PersonAction::RevokeInvitation.link(context);
+    let mut disable = PersonAction::Disable.link(context);
+    // Disabling what the directory has disabled already is rare, and stays in the menu.
+    let is_enabled = context.account().state != AccountState::Disabled;
+    let secondary = revoke.or_else(|| disable.take_if(|_| is_enabled)).map(|link| button(link, Kind::Danger));
+    let more = [
+        context.may(ManageRoles).then(|| NavLink::new(role::role_label(context), context.url(paths::PERSON_ROLE))),
+        PersonAction::RevokeRole.link(context),
+        key::offers_approval(context)
+            .then(|| NavLink::new(t!("console-person-approve-key"), context.url(paths::PERSON_KEY))),
+        PersonAction::ResetFactors.link(context),
+        disable,
+        PersonAction::Unlink.link(context),
+        PersonAction::Delete.link(context),
+    ];
+    let links: Vec<_> = more.into_iter().flatten().collect();
+    let menu = (!links.is_empty()).then(|| view! { <Menu id="more" label=t!("console-more") links /> });
+    (primary, secondary, menu).into_any()
+}
+
+fn overview(context: &PersonContext, catalog: &FactorCatalog) -> AnyView {
+    let account = context.account();
+    let last_email = last_email_section(&context.frame, &account.id, account.last_email.as_ref());
+    let mut side = vec![details(context)];
+    side.extend(directory::section(context));
+    side.extend([groups(context), last_email, activity::section(context, catalog)]);
+    let mut main = vec![status::banner(context)];
+    main.extend(directory::proposal_banner(context));
+    main.extend([methods::panel(context), applications::panel(context)]);
+    main.extend((account.state == AccountState::Active).then(|| devices::panel(context)));
+    view! { <Columns side=side.into_any()>{main}</Columns> }.into_any()
+}
+
+fn details(context: &PersonContext) -> AnyView {
+    let account = context.account();
+    let title = t!("console-details");
+    let edit = context
+        .may(SupportAccounts)
+        .then(|| section_link(t!("console-edit"), &title, context.url(paths::PERSON_DETAILS)));
+    let day = |at: &str| at.parse().ok().map(|at| view! { <Day at /> }.into_any());
+    let former = (!account.former_addresses.is_empty()).then(|| with_addresses(&account.former_addresses.join(", ")));
+    let role = account.role.map_or_else(|| t!("console-person-role", "none"), i18n::role);
+    let facts = [
+        (t!("account-user-name"), Some(account.user_name.clone().into_any())),
+        (t!("console-person-role"), Some(role.into_any())),
+        (t!("console-person-details", "created"), day(&account.created_at)),
+        (t!("console-person-details", "inviter"), context.person.inviter.as_deref().map(with_addresses)),
+        (t!("console-people-status", "disabled"), account.disabled_at.as_deref().and_then(day)),
+        (t!("console-person-details", "former-addresses"), former),
+        (t!("console-person-details", "id"), Some(view! { <code>{account.id.clone()}</code> }.into_any())),
+    ];
+    let facts = facts.into_iter().filter_map(|(name, value)| value.map(|value| view! { <Fact name>{value}</Fact> }));
+    let facts = facts.collect_view();
+    view! { <Section title actions=edit.into_any()><Facts>{facts}</Facts></Section> }.into_any()
+}
+
+fn groups(context: &PersonContext) -> AnyView {
+    let title = t!("console-groups");
+    let href = context.url(paths::PERSON_GROUPS);
+    let change =
+        context.may(ManageAccounts).then(|| section_link(t!("console-person-set-groups", "link"), &title, href));
+    let groups = context.person.groups.iter();
+    let choices: Vec<_> = groups.map(|it| NavLink::new(&it.name, group_url(&it.id)).count(it.members)).collect();
+    let content = if choices.is_empty() {
+        view! { <EmptyLine text=t!("console-person-no-groups") /> }.into_any()
+    } else {
+        view! { <div class="filters"><Chips choices /></div> }.into_any()
+    };
+    let synced = context.link().filter(|link| !link.groups.is_empty()).map(|link| {
+        let names: Vec<_> = link.groups.iter().map(ToString::to_string).collect();
+        let text = t!("console-person-directory", "groups", names = names.join(", "));
+        view! { <p class="hint">{text}</p> }
+    });
+    view! { <Section title actions=change.into_any()>{content}{synced}</Section> }.into_any()
+}

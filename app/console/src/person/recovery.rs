@@ -1,0 +1,109 @@
+//! Helps somebody who has lost a device: removes what was on it, and issues a recovery link.
+
+use postern_admin::{Administration, Result, parse};
+use postern_core::model::Permission::SupportAccounts;
+use postern_core::rules::limits::RECOVERY_LINK_LIFETIME;
+use postern_identity::users::AccountState;
+use postern_web::ui::prelude::*;
+
+use super::context::{PersonContext, Subpage, factor_name, summarize};
+use crate::components::{Banner, Checkbox, Confirmation, CopyValue, Panel};
+use crate::{Frame, authorize, load, paths};
+
+const PAGE: Page = paths::PERSON_RECOVERY;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(PAGE, || load(PAGE, load_page))
+        .form::<Recover>(paths::PERSON, &[field!(Recover.id), field!(Recover.lost)])
+        .with_summary(summarize_recovery)
+}
+
+pub fn is_offered(context: &PersonContext) -> bool {
+    let person = &context.person;
+    let can_be_locked_out = person.account.state == AccountState::Active && person.requires_second_factor;
+    can_be_locked_out && !person.is_operator && context.may(SupportAccounts)
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    let context = PersonContext::load_to_change(&admin, frame, SupportAccounts).await?;
+    if is_offered(&context) {
+        return Ok(view(&context).into_reply());
+    }
+    // If the form was refused for the same reason, the person's page says so.
+    Ok(Reply::flash(context.frame.flash.clone(), paths::PERSON).for_id(&context.account().id))
+}
+
+pub fn view(context: &PersonContext) -> Subpage {
+    let name = context.name();
+    let factors = context.account().factors.iter();
+    let choices: Vec<_> = factors
+        .map(|it| view! { <Checkbox name=field!(Recover.lost) value=it.id.clone() label=factor_name(it) /> })
+        .collect();
+    let lost = (!choices.is_empty()).then(|| {
+        view! {
+            <fieldset class="checkbox-list">
+                <legend>{t!("console-person-recovery", "lost")}</legend>
+                <p class="hint">{t!("console-person-recovery", "lost-hint")}</p>
+                {choices}
+            </fieldset>
+        }
+    });
+    let hidden = context.id_field();
+    let cancel = context.back();
+    let text = t!("console-person-recovery", "text", name = name);
+    let content = view! {
+        <Confirmation action=Recover::PATH hidden label=t!("console-person-recovery") kind=Kind::Filled cancel>
+            <Banner tone=Tone::Warning>{t!("console-person-recovery", "warning")}</Banner>
+            <p>{text}</p>
+            {lost}
+        </Confirmation>
+    };
+    context.subpage(t!("console-person-recovery", "question", name = name), content.into_any())
+}
+
+#[server(prefix = "/forms", endpoint = "admin/person/recover", protocol = HtmlForm)]
+async fn recover(id: Input, #[server(default)] lost: Vec<String>) -> UiResult {
+    let admin = authorize().await?;
+    admin.operator().require(SupportAccounts)?;
+    // Nothing may fail between issuing the link and showing it.
+    let context = PersonContext {
+        frame: Frame::load(&admin, PAGE).await?,
+        person: admin.diagnosis().person(&id.text(), None).await?,
+    };
+    let ids = lost.iter().filter(|id| !id.is_empty()).map(|id| parse(id, "factor")).collect::<Result<Vec<_>, _>>()?;
+    let link = admin.accounts().recover(&id.text(), &ids).await?;
+    Ok(link_view(&context, link.url.expose().clone(), &lost).into_reply())
+}
+
+async fn summarize_recovery(form: Recover) -> UiResult<ActionSummary> {
+    let (summary, account) = summarize(&form.id, t!("console-person-recovery")).await?;
+    let lost: Vec<_> = account.factors.iter().filter(|it| form.lost.contains(&it.id)).map(factor_name).collect();
+    Ok(summary.detail(t!("console-person-recovery", "lost"), lost.join(", ")))
+}
+
+/// Shows a new link. `context` is from before the factors with the ids `removed` were removed.
+pub fn link_view(context: &PersonContext, link: String, removed: &[String]) -> Subpage {
+    let name = context.name();
+    let removed: Vec<_> = removed.iter().filter_map(|id| context.factor(id)).map(factor_name).collect();
+    let factors = &context.account().factors;
+    let warning = (removed.is_empty() && !factors.is_empty()).then(|| {
+        let methods: Vec<_> = factors.iter().map(factor_name).collect();
+        let text = t!("console-person-recovery-link", "kept", methods = methods.join(", "));
+        view! { <Banner tone=Tone::Warning>{text}</Banner> }.into_any()
+    });
+    let removed = (!removed.is_empty())
+        .then(|| view! { <p>{t!("console-person-recovery-link", "removed", methods = removed.join(", "))}</p> });
+    let label = t!("console-back-to", name = name);
+    let href = context.back();
+    let content = view! {
+        <Panel is_narrow=true is_padded=true>
+            <p>{t!("console-person-recovery-link", "text", hours = RECOVERY_LINK_LIFETIME.as_secs() / 3600)}</p>
+            <CopyValue id="secret" label=t!("console-person-recovery-link") value=link />
+            {removed}
+            {warning}
+            <div class="actions"><ButtonLink label href /></div>
+        </Panel>
+    };
+    context.subpage(t!("console-person-recovery-link", "title", name = name), content.into_any())
+}

@@ -1,0 +1,80 @@
+//! Grants a role to a person. It takes the fingerprint of their passkey, which no page of the console shows.
+
+use postern_admin::{Administration, Result, parse};
+use postern_core::model::Permission::ManageRoles;
+use postern_core::model::Role;
+use postern_identity::i18n;
+use postern_web::ui::prelude::*;
+
+use super::context::{PersonContext, Subpage, changed, summarize};
+use crate::components::{Fieldset, FormPanel, RadioCard};
+use crate::{Frame, authorize, load, paths};
+
+const PAGE: Page = paths::PERSON_ROLE;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(PAGE, || load(PAGE, load_page))
+        .form::<GrantRole>(PAGE, &[field!(GrantRole.id), field!(GrantRole.role), field!(GrantRole.fingerprint)])
+        .with_summary(summarize_role)
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    let context = PersonContext::load_to_change(&admin, frame, ManageRoles).await?;
+    Ok(view(&context).into_reply())
+}
+
+pub fn view(context: &PersonContext) -> Subpage {
+    let name = field!(GrantRole.role);
+    let current = context.account().role;
+    let chosen = context.frame.entered(GrantRole::PATH, name, current.map(Role::name).unwrap_or_default());
+    let cards = [
+        (Role::HelpDesk, t!("console-person-role", "help-desk")),
+        (Role::Auditor, t!("console-person-role", "auditor")),
+        (Role::Administrator, t!("console-person-role", "administrator")),
+    ]
+    .map(|(role, hint)| {
+        let checked = chosen == role.name();
+        view! { <RadioCard name value=role.name() label=i18n::role(role) hints=vec![hint] checked /> }.into_any()
+    });
+    let replacement = current.map(|_| view! { <p>{t!("console-person-grant-role", "replaces")}</p> });
+    let name = field!(GrantRole.fingerprint);
+    let value = context.frame.entered(GrantRole::PATH, name, "");
+    let label = t!("console-person-grant-role", "key");
+    let hint = t!("console-person-grant-role", "hint");
+    let hidden = context.id_field();
+    let cancel = context.back();
+    let content = view! {
+        <FormPanel action=GrantRole::PATH hidden label=t!("console-person-grant-role") cancel>
+            <Fieldset legend=t!("console-person-role")>{cards}</Fieldset>
+            <TextField name label value hint mono=true presence=Presence::Optional autocomplete="off" />
+            {replacement}
+        </FormPanel>
+    };
+    context.subpage(role_label(context), content.into_any())
+}
+
+pub fn role_label(context: &PersonContext) -> String {
+    match context.account().role {
+        Some(_) => t!("console-person-grant-role", "change"),
+        None => t!("console-person-grant-role"),
+    }
+}
+
+#[server(prefix = "/forms", endpoint = "admin/person/role", protocol = HtmlForm)]
+async fn grant_role(id: Input, role: Input, fingerprint: Input) -> UiResult {
+    let admin = authorize().await?;
+    admin.operator().require(ManageRoles)?;
+    let account = admin.inspection().account(&id.text()).await?;
+    let role = parse(role.text(), "role")?;
+    admin.accounts().grant_role(&id.text(), role, fingerprint.optional()).await?;
+    let report = t!("console-person-grant-role", "done", name = account.name(), role = i18n::role(role));
+    Ok(changed(&account, report))
+}
+
+async fn summarize_role(form: GrantRole) -> UiResult<ActionSummary> {
+    let (summary, _) = summarize(&form.id, t!("console-person-grant-role")).await?;
+    Ok(summary
+        .detail(t!("console-person-role"), i18n::role(parse(form.role.text(), "role")?))
+        .detail(t!("admin-fingerprint"), form.fingerprint.text()))
+}

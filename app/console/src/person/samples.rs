@@ -1,0 +1,234 @@
+//! The pages about a person, with fixture data.
+
+use postern_admin::{
+    AccountView, AdminTokenView, DisabledBy, FactorView, Findings, GroupView, Person, Reason, SignInMethod,
+};
+use postern_core::factor::{email_code, recovery_codes, security_key, totp};
+use postern_core::model::{BrowserName, EmailAddress, Event, EventKind, EventSource, Role};
+use postern_directory::{LinkStatus, LinkView};
+use postern_identity::applications::{AccessVerdict, ApplicationAccess};
+use postern_identity::users::AccountState;
+use postern_sso::oidc::Device;
+use postern_web::ui::factor::FactorCatalog;
+use postern_web::ui::prelude::*;
+use postern_web::ui::samples::{Samples, at};
+
+use super::action::PersonAction;
+use super::applications::CheckedUrl;
+use super::context::PersonContext;
+use super::page::{self, Tab};
+use super::{confirm, details, groups, key, recovery, role};
+use crate::samples::link;
+use crate::{Frame, paths};
+
+const PROPOSED: &str = "bruno.keller@example.org";
+
+pub fn samples(samples: &mut Samples, catalog: &FactorCatalog, frame: &dyn Fn(Page, Role) -> Frame) {
+    let mut add =
+        |name: &str, page: Page, role: Role, person: fn() -> Person, view: &dyn Fn(&PersonContext) -> AnyView| {
+            samples.add(format!("admin-person{name}"), page, || {
+                view(&PersonContext { frame: frame(page, role), person: person() })
+            });
+        };
+    let overview = |context: &PersonContext| page::view(context, Tab::Overview, catalog);
+    add("", paths::PERSON, Role::Administrator, bruno, &overview);
+    add("-read-only", paths::PERSON, Role::Auditor, bruno, &overview);
+    add("-locked", paths::PERSON, Role::Administrator, locked_operator, &overview);
+    add("-invited", paths::PERSON, Role::Administrator, invited, &overview);
+    add("-synced", paths::PERSON, Role::Administrator, synced, &overview);
+    add("-joiner", paths::PERSON, Role::Administrator, joiner, &overview);
+    add("-leaver", paths::PERSON, Role::Administrator, leaver, &overview);
+    add("-synced-details", paths::PERSON_DETAILS, Role::Administrator, synced, &|it| details::view(it).view);
+    add("-synced-groups", paths::PERSON_GROUPS, Role::Administrator, synced, &|it| {
+        groups::view(it, bruno().groups).view
+    });
+    for (name, action, item) in [
+        ("-synced-address", PersonAction::ConfirmAddress, PROPOSED),
+        ("-synced-unlink", PersonAction::Unlink, ""),
+        ("-synced-delete", PersonAction::Delete, ""),
+    ] {
+        add(name, paths::PERSON_CONFIRM, Role::Administrator, synced, &|it| {
+            confirm::view(it, action, item).expect(name).view
+        });
+    }
+    add("-applications", paths::PERSON, Role::HelpDesk, bruno, &|context| {
+        let checked = CheckedUrl { url: "shop.example.org".into(), verdict: Some(AccessVerdict::NoRule) };
+        page::view(context, Tab::Applications(checked), catalog)
+    });
+    add("-devices", paths::PERSON, Role::Administrator, locked_operator, &|it| page::view(it, Tab::Devices, catalog));
+    add("-activity", paths::PERSON, Role::Administrator, bruno, &|it| page::view(it, Tab::Activity, catalog));
+    for (name, action, item) in
+        [("-remove-factor", PersonAction::RemoveFactor, "app"), ("-disable", PersonAction::Disable, "")]
+    {
+        add(name, paths::PERSON_CONFIRM, Role::HelpDesk, bruno, &|it| {
+            confirm::view(it, action, item).expect(name).view
+        });
+    }
+    add("-recovery", paths::PERSON_RECOVERY, Role::HelpDesk, bruno, &|it| recovery::view(it).view);
+    add("-recovery-link", paths::PERSON_RECOVERY, Role::HelpDesk, bruno, &|context| {
+        recovery::link_view(context, "http://localhost:3000/recover?ticket=AAAA".into(), &["app".into()]).view
+    });
+    add("-details", paths::PERSON_DETAILS, Role::Administrator, bruno, &|it| details::view(it).view);
+    add("-groups", paths::PERSON_GROUPS, Role::Administrator, bruno, &|it| groups::view(it, bruno().groups).view);
+    add("-role", paths::PERSON_ROLE, Role::Administrator, locked_operator, &|it| role::view(it).view);
+    add("-key", paths::PERSON_KEY, Role::Administrator, locked_operator, &|it| key::view(it).view);
+}
+
+fn factor(id: &str, kind: &str, name: &str) -> FactorView {
+    FactorView {
+        id: id.into(),
+        kind: kind.into(),
+        name: name.into(),
+        provider: None,
+        added_at: at().rfc3339(),
+        last_used_at: Some(at().rfc3339()),
+        left: None,
+        fingerprint: None,
+        needs_approval: false,
+        confirmed_for_role: false,
+        suspended: false,
+    }
+}
+
+fn account() -> AccountView {
+    let codes = FactorView { left: Some(10), ..factor("codes", recovery_codes::KIND.as_str(), "Recovery codes") };
+    AccountView {
+        id: "AQEBAQEBAQEBAQEBAQEBAQ".into(),
+        user_name: "bruno".into(),
+        state: AccountState::Active,
+        display_name: Some("Bruno Keller".into()),
+        address: (&"bruno@example.org".parse::<EmailAddress>().expect("an address")).into(),
+        former_addresses: vec!["keller@example.org".into()],
+        created_at: at().rfc3339(),
+        last_used_at: Some(at().rfc3339()),
+        disabled_at: None,
+        disabled_by: Vec::new(),
+        directory: None,
+        has_unsent_invitation: false,
+        role: None,
+        groups: vec!["staff".parse().expect("a group")],
+        factors: vec![factor("app", totp::KIND.as_str(), "Authenticator app"), codes],
+        unconfirmed_tokens: Vec::new(),
+        sessions: Vec::new(),
+        devices: Vec::new(),
+        app_passwords: 0,
+        locked_applications: Vec::new(),
+        admin_tokens: Vec::new(),
+        activity: Vec::new(),
+        older_events: 0,
+        last_email: None,
+    }
+}
+
+fn bruno() -> Person {
+    let application = |name: &str, level, verdict: AccessVerdict| ApplicationAccess {
+        id: name.to_lowercase(),
+        name: name.into(),
+        level,
+        admitted_as: "group:staff".parse().ok().filter(|_| verdict.is_entitled()),
+        verdict,
+        upcoming_level: None,
+    };
+    let device = Device {
+        handle: [2; 16].into(),
+        is_program: false,
+        browser: BrowserName { browser: Some("Firefox".into()), system: Some("Windows".into()) },
+        network: "192.0.2.7".into(),
+        last_used_at: at(),
+        applications: vec!["Wiki".into()],
+    };
+    let staff = GroupView {
+        id: "staff".into(),
+        name: "staff".into(),
+        description: None,
+        members: 34,
+        directory_dn: None,
+        applications: Vec::new(),
+    };
+    Person {
+        account: account(),
+        sign_in: Findings {
+            methods: vec![SignInMethod::SecondFactor, SignInMethod::RecoveryCode],
+            reasons: Vec::new(),
+        },
+        applications: vec![
+            application("Git", 3, AccessVerdict::NotListed { groups: vec!["engineering".into(), "it".into()] }),
+            application("Payroll", 3, AccessVerdict::LevelTooLow { level: 3, reachable: 2 }),
+            application("Wiki", 2, AccessVerdict::Allowed { level: 2 }),
+        ],
+        devices: vec![device],
+        activity: vec![
+            Event::new(at(), EventKind::WrongAnswers, totp::KIND, EventSource::Network("192.0.2.7".into())),
+            Event::new(at(), EventKind::Removed, email_code::KIND, EventSource::Operator),
+        ],
+        groups: vec![staff],
+        token_factors: Vec::new(),
+        inviter: None,
+        has_administrators_grants: true,
+        requires_second_factor: true,
+        is_operator: false,
+    }
+}
+
+fn synced() -> Person {
+    let mut person = bruno();
+    let proposed: EmailAddress = PROPOSED.parse().expect("an address");
+    person.account.directory = Some(LinkView { proposed_address: Some((&proposed).into()), ..link() });
+    person
+}
+
+fn joiner() -> Person {
+    let mut person = invited();
+    person.account.directory = Some(link());
+    person.account.has_unsent_invitation = true;
+    person.sign_in.reasons = vec![Reason::InvitationNotSent];
+    person.inviter = None;
+    person
+}
+
+fn leaver() -> Person {
+    let mut person = bruno();
+    person.account.directory = Some(LinkView { status: LinkStatus::Missing, ..link() });
+    person.account.state = AccountState::Disabled;
+    person.account.disabled_at = Some(at().rfc3339());
+    person.account.disabled_by = vec![DisabledBy::Directory];
+    person.sign_in = Findings { methods: Vec::new(), reasons: vec![Reason::DisabledByDirectory] };
+    person.applications.clear();
+    person.devices.clear();
+    person
+}
+
+fn locked_operator() -> Person {
+    let mut person = bruno();
+    let key = factor("key", security_key::KIND.as_str(), "Laptop");
+    let scopes = vec!["audit:read".into()];
+    person.account.factors.push(FactorView { provider: Some("Windows Hello".into()), needs_approval: true, ..key });
+    person.account.role = Some(Role::Auditor);
+    person.account.app_passwords = 2;
+    person.account.locked_applications = vec!["VPN".into()];
+    person.account.admin_tokens =
+        vec![AdminTokenView { id: "token".into(), name: "Reports".into(), scopes, expires_at: at().rfc3339() }];
+    person.sign_in.reasons = vec![Reason::FactorBlocked { factor: totp::KIND.to_string() }, Reason::RoleKeyNeeded];
+    person
+}
+
+fn invited() -> Person {
+    let reasons =
+        vec![Reason::Invited { until: at().rfc3339() }, Reason::EmailRejected { reply: "550 no such user".into() }];
+    let account = AccountView {
+        state: AccountState::Invited,
+        last_used_at: None,
+        factors: Vec::new(),
+        unconfirmed_tokens: vec!["TK0001".into()],
+        ..account()
+    };
+    Person {
+        account,
+        sign_in: Findings { methods: Vec::new(), reasons },
+        applications: Vec::new(),
+        devices: Vec::new(),
+        activity: Vec::new(),
+        inviter: Some("Ada Okafor".into()),
+        ..bruno()
+    }
+}

@@ -1,0 +1,164 @@
+//! The first thing on a person's page: whether they can sign in.
+
+use postern_admin::{DisabledBy, Reason, SignInMethod};
+use postern_core::model::Permission::ManageAccounts;
+use postern_core::model::{FAILURES_FOR_LOCKOUT, SendLimit};
+use postern_core::rules::limits;
+use postern_directory::LinkStatus;
+use postern_identity::i18n::time;
+use postern_web::ui::prelude::*;
+
+use super::action::PersonAction;
+use super::context::{PersonContext, factor_name};
+use super::key::offers_approval;
+use crate::components::{Banner, Bullets, quiet_link};
+use crate::paths;
+
+pub fn banner(context: &PersonContext) -> AnyView {
+    let name = context.name();
+    let findings = &context.person.sign_in;
+    let mut reasons: Vec<_> = findings.reasons.iter().collect();
+    reasons.sort_by_key(|reason| !is_obstacle(reason));
+    let mut items: Vec<_> = reasons.into_iter().map(|reason| describe(reason, context)).collect();
+    items.dedup();
+    let locked = &context.account().locked_applications;
+    items.extend(
+        locked.iter().map(|name| t!("console-reason-application-locked", name = name, count = FAILURES_FOR_LOCKOUT)),
+    );
+    let (tone, headline, text) = match findings.methods.first() {
+        None => (Tone::Negative, t!("console-person-cannot-sign-in", name = name), None),
+        Some(_) if findings.reasons.iter().any(is_obstacle) => {
+            let methods: Vec<_> = findings.methods.iter().copied().map(method_name).collect();
+            items.push(t!("console-person-may-have-trouble", "works", methods = methods.join(", ")));
+            (Tone::Warning, t!("console-person-may-have-trouble", name = name), None)
+        }
+        Some(best) => {
+            let (tone, text) = describe_method(*best, context);
+            let is_limited =
+                !locked.is_empty() || context.has_reason(|reason| !matches!(reason, Reason::Invited { .. }));
+            (if is_limited { Tone::Warning } else { tone }, t!("console-person-can-sign-in", name = name), text)
+        }
+    };
+    let text = text.or_else(|| if items.len() == 1 { items.pop() } else { None });
+    let action = remedy(context).into_any();
+    view! {
+        <div class="sign-in-status">
+            <Banner tone action><p><strong>{headline}</strong>" "{text}</p><Bullets items /></Banner>
+        </div>
+    }
+    .into_any()
+}
+
+/// Returns whether a reason can make an attempt to sign in fail.
+const fn is_obstacle(reason: &Reason) -> bool {
+    !matches!(
+        reason,
+        Reason::Invited { .. }
+            | Reason::RecoveryLinkIssued { .. }
+            | Reason::ApplicationWaits { .. }
+            | Reason::LongerCodes
+            | Reason::SecondFactorNeeded
+            | Reason::NoRecoveryCodeLeft
+            | Reason::ApprovedKeyNeeded
+            | Reason::RoleKeyNeeded
+            | Reason::AddressNotVerified
+    )
+}
+
+fn describe_method(best: SignInMethod, context: &PersonContext) -> (Tone, Option<String>) {
+    let (tone, text) = match best {
+        SignInMethod::Invitation => return (Tone::Neutral, None),
+        SignInMethod::Passkey => (Tone::Positive, t!("console-person-can-sign-in", "passkey")),
+        SignInMethod::SecondFactor if context.has_key() => (Tone::Positive, t!("console-person-can-sign-in", "key")),
+        SignInMethod::SecondFactor => (Tone::Positive, t!("console-person-can-sign-in", "second-factor")),
+        SignInMethod::EmailCode => (Tone::Warning, t!("console-person-can-sign-in", "email")),
+        SignInMethod::RecoveryCode => (Tone::Warning, t!("console-person-can-sign-in", "recovery-code")),
+        SignInMethod::TrustedBrowser => (Tone::Warning, t!("console-person-can-sign-in", "trusted-browser")),
+        SignInMethod::RecoveryLink => (Tone::Warning, t!("console-person-can-sign-in", "recovery-link")),
+    };
+    (tone, Some(text))
+}
+
+fn method_name(method: SignInMethod) -> String {
+    match method {
+        SignInMethod::Passkey => t!("console-person-method"),
+        SignInMethod::SecondFactor => t!("console-person-method", "second-factor"),
+        SignInMethod::RecoveryCode => t!("console-person-method", "recovery-code"),
+        SignInMethod::TrustedBrowser => t!("console-person-method", "trusted-browser"),
+        SignInMethod::EmailCode => t!("console-person-method", "email"),
+        SignInMethod::RecoveryLink => t!("console-person-method", "recovery-link"),
+        SignInMethod::Invitation => t!("console-person-method", "invitation"),
+    }
+}
+
+/// Returns the one action that helps most, unless the page's header has it.
+fn remedy(context: &PersonContext) -> Option<AnyView> {
+    let is_mail_down = context.has_reason(|reason| matches!(reason, Reason::MailServerDown { .. }));
+    let is_rejected = context.has_reason(|reason| matches!(reason, Reason::EmailRejected { .. }));
+    let new_address = || quiet_link(t!("console-person-set-address"), context.url(paths::PERSON_DETAILS));
+    let approval = || quiet_link(t!("console-person-approve-key"), context.url(paths::PERSON_KEY));
+    PersonAction::Unblock
+        .button(context, Kind::Quiet)
+        .or_else(|| is_mail_down.then(|| quiet_link(t!("console-check-mail-server"), paths::SETTINGS.to_string())))
+        .or_else(|| (is_rejected && context.may(ManageAccounts)).then(new_address))
+        .or_else(|| offers_approval(context).then(approval))
+        .or_else(|| PersonAction::RemindOfFactor.button(context, Kind::Quiet))
+        .or_else(|| PersonAction::RemindOfPasskey.button(context, Kind::Quiet))
+}
+
+fn describe(reason: &Reason, context: &PersonContext) -> String {
+    let at = |until: &str| until.parse().map(time::full).unwrap_or_default();
+    let names = |kind: &str| {
+        let factors = context.account().factors.iter().filter(|factor| factor.kind == kind && !factor.suspended);
+        factors.map(factor_name).collect::<Vec<_>>().join(", ")
+    };
+    match reason {
+        Reason::Disabled if context.is_disabled_by(DisabledBy::Directory) => t!("console-reason-disabled", "operator"),
+        Reason::Disabled => t!("console-reason-disabled"),
+        Reason::DisabledByDirectory if context.link().is_some_and(|link| link.status == LinkStatus::Missing) => {
+            t!("console-reason-disabled", "entry-missing")
+        }
+        Reason::DisabledByDirectory => t!("console-reason-disabled", "entry-disabled"),
+        Reason::NoAccount | Reason::SignUpClosed | Reason::AddressReserved | Reason::MailboxDisabled => {
+            t!("admin-refusal-no-account")
+        }
+        Reason::Invited { until } => t!("console-reason-invited", time = at(until)),
+        Reason::InvitationNotSent => t!("console-reason-invitation-not-sent"),
+        Reason::InvitationExpired => t!("console-reason-invitation-expired"),
+        Reason::InvitationRevoked => t!("console-reason-invitation-revoked"),
+        Reason::FactorWaits { factor, until } => t!("console-reason-waits", method = names(factor), time = at(until)),
+        Reason::FactorBlocked { factor } => {
+            t!("console-reason-locked", method = names(factor), count = limits::FACTOR.blocked_at)
+        }
+        Reason::ApplicationWaits { application, until } => {
+            t!("console-reason-application-waits", name = application, time = at(until))
+        }
+        Reason::RecoveryLinkNeeded => t!("console-reason-recovery-link-needed"),
+        Reason::RecoveryLinkIssued { until } => t!("console-reason-recovery-link-issued", time = at(until)),
+        Reason::FactorsSuspended => t!("console-reason-suspended"),
+        Reason::FactorUnsupported { name } => t!("console-reason-unsupported", method = name),
+        Reason::FactorDamaged { name } => t!("console-reason-damaged", method = name),
+        Reason::KeyForOtherHost { name, host } => t!("console-reason-other-host", method = name, host = host),
+        Reason::KeyCloned => t!("console-reason-cloned"),
+        Reason::ApprovedKeyNeeded => t!("console-reason-approved-key"),
+        Reason::RoleKeyNeeded => t!("console-reason-role-key"),
+        Reason::AddressNotVerified => t!("console-reason-address-not-verified"),
+        Reason::SecondFactorNeeded => t!("console-reason-second-factor"),
+        Reason::NoRecoveryCodeLeft => t!("console-reason-no-recovery-codes"),
+        Reason::LongerCodes => t!("console-reason-longer-codes"),
+        Reason::SendsUsedUp { limit, until } => match limit {
+            SendLimit::Address => t!("console-reason-limit", time = at(until)),
+            SendLimit::Portal => t!("console-reason-limit", "portal", time = at(until)),
+            SendLimit::AddressAndDevice => t!("console-reason-limit", "browser", time = at(until)),
+            SendLimit::Network | SendLimit::Site | SendLimit::AddressAndNetwork => {
+                t!("console-reason-limit", "network", time = at(until))
+            }
+        },
+        Reason::TooManySessions { until } => t!("console-reason-sessions", time = at(until)),
+        Reason::MailServerDown { reply } => t!("console-reason-mail-down", reply = reply),
+        Reason::EmailRejected { reply } => t!("console-reason-email-rejected", reply = reply),
+        Reason::EmailDelayed { reply } => t!("console-reason-email-delayed", reply = reply),
+        Reason::EmailExpired => t!("console-reason-email-expired"),
+        Reason::StoreUnhealthy { problem } => t!("console-reason-store", problem = problem),
+    }
+}

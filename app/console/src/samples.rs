@@ -1,0 +1,138 @@
+//! The console's pages with fixture data.
+
+use std::time::Duration;
+
+use postern_admin::{AccountSummary, MailStatus};
+use postern_core::model::{
+    AdminToken, AdminTokenValue, AppPasswordValue, DisplayAddress, EmailAddress, Permission, Role,
+};
+use postern_core::port::{MailServer, StoreStatus};
+use postern_directory::{LinkStatus, LinkView};
+use postern_identity::settings::Settings;
+use postern_identity::users::AccountState;
+use postern_web::ui::factor::FactorCatalog;
+use postern_web::ui::prelude::*;
+use postern_web::ui::samples::{Samples, at};
+
+use super::health::Health;
+use super::{
+    Frame, Totals, api_tokens, applications, audit, directory, groups, hardware_tokens, no_access, overview, people,
+    person, settings,
+};
+use crate::paths;
+
+pub fn samples(samples: &mut Samples, factors: &FactorCatalog) {
+    let frame = |page, role: Role| Frame {
+        page,
+        permissions: role.permissions().into(),
+        flash: FlashMessage::default(),
+        now: at(),
+        role: Some(role),
+        totals: Totals { people: 52, groups: 3, applications: 2 },
+        has_directory: false,
+    };
+    applications::samples(samples, &frame);
+    overview::samples::samples(samples, &frame);
+    people::samples::samples(samples, &frame);
+    groups::samples::samples(samples, &frame);
+    directory::samples::samples(samples, &frame);
+    hardware_tokens::samples::samples(samples, &frame);
+    api_token_samples(samples, &frame);
+    no_access_samples(samples, &frame);
+    settings_samples(samples, &frame(paths::SETTINGS, Role::Administrator));
+    audit::samples(samples, &frame(paths::AUDIT, Role::Auditor));
+    person::samples(samples, factors, &frame);
+}
+
+fn api_token_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
+    let frame = |page| frame(page, Role::Administrator);
+    let value = AdminTokenValue(AppPasswordValue::new([1; 16].into(), [2; 16].into(), [3; 16]));
+    let token = |name: &str, expires_at| {
+        AdminToken::new(&value, name.to_owned(), vec![Permission::ReadAuditLog], [4; 16].into(), expires_at)
+    };
+    let now = frame(Page::ADMIN_API_TOKENS).now;
+    let valid = token("Reports", now + Duration::from_hours(48));
+    let tokens = vec![valid.clone(), token("Old script", now)];
+    samples.add("console-api-tokens", Page::ADMIN_API_TOKENS, || {
+        api_tokens::list_view(frame(Page::ADMIN_API_TOKENS), Some(tokens))
+    });
+    samples.add("console-api-tokens-empty", Page::ADMIN_API_TOKENS, || {
+        api_tokens::list_view(frame(Page::ADMIN_API_TOKENS), Some(Vec::new()))
+    });
+    samples.add("console-api-tokens-demo", Page::ADMIN_API_TOKENS, || {
+        api_tokens::list_view(frame(Page::ADMIN_API_TOKENS), None)
+    });
+    samples.add("console-api-token-new", paths::NEW_API_TOKEN, || api_tokens::new_view(frame(paths::NEW_API_TOKEN)));
+    samples.add("console-api-token-created", paths::NEW_API_TOKEN, || {
+        api_tokens::created_view(frame(paths::NEW_API_TOKEN), value.to_text().expose().clone())
+    });
+    samples.add("console-api-token-revoke", paths::REVOKE_API_TOKEN, || {
+        api_tokens::revoke_view(frame(paths::REVOKE_API_TOKEN), &valid)
+    });
+}
+
+fn no_access_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
+    let keys = || vec![("YubiKey".into(), "1A2B-3C4D".into())];
+    samples.add("admin-key-needed", Page::ADMIN, || no_access::key_needed_view(keys(), None));
+    samples.add("admin-no-role", Page::ADMIN, || no_access::no_role_view(None));
+    samples.add("admin-demo", Page::ADMIN, || no_access::no_role_view(Some(postern_web::ui::path::OPEN_DEMO_CONSOLE)));
+    samples.add("admin-forbidden", paths::AUDIT, || {
+        no_access::refused_view(frame(paths::AUDIT, Role::HelpDesk), message!("admin-no-access"))
+    });
+}
+
+fn settings_samples(samples: &mut Samples, frame: &Frame) {
+    let earlier = Some(frame.now - Duration::from_mins(4));
+    let used = || Health { mail: MailStatus { last_sent_at: earlier, tested_at: earlier }, ..healthy() };
+    let failure = "mail server mail.example.org:465 (smtp.url) timed out after 20 s".to_owned();
+    let mail_down = Health { mail_failure: Some(failure), ..used() };
+    let demo = Health { mail_server: None, ..used() };
+    for (name, health) in [("", used()), ("-mail-down", mail_down), ("-demo", demo)] {
+        samples.add(format!("admin-settings{name}"), frame.page, || {
+            settings::view(frame.clone(), &Settings::default(), &health, "ada@example.org", false)
+        });
+    }
+}
+
+pub(super) fn healthy() -> Health {
+    let server = MailServer { address: "mail.example.org:465".to_owned(), sender: "mfa@example.org".to_owned() };
+    let store = StoreStatus { is_shared: true, version: Some("7.0.15".to_owned()), is_up: true };
+    Health { store, mail_server: Some(server), mail_failure: None, mail: MailStatus::default() }
+}
+
+fn address() -> DisplayAddress {
+    (&"ada@example.org".parse::<EmailAddress>().expect("an address")).into()
+}
+
+/// Returns the entry of somebody whose name and group `staff` are from the directory.
+pub(super) fn link() -> LinkView {
+    LinkView {
+        entry_id: "6f1c2a54-8d0e-4b7a-9c35-1e2f3a4b5c6d".into(),
+        dn: "uid=bruno,ou=people,dc=example,dc=org".into(),
+        status: LinkStatus::Enabled,
+        sets_name: true,
+        groups: vec!["staff".parse().expect("a group")],
+        proposed_address: None,
+    }
+}
+
+pub(super) fn summary() -> AccountSummary {
+    AccountSummary {
+        id: "AQEBAQEBAQEBAQEBAQEBAQ".into(),
+        user_name: "ada".into(),
+        state: AccountState::Active,
+        display_name: Some("Ada Lovelace".into()),
+        address: address(),
+        created_at: at().rfc3339(),
+        last_used_at: Some(at().rfc3339()),
+        disabled_at: None,
+        directory: None,
+        has_unsent_invitation: false,
+        role: Some(Role::Auditor),
+        factors: vec!["totp".into()],
+        sessions: 1,
+        app_passwords: 0,
+        groups: vec!["staff".parse().expect("a group")],
+        last_email: None,
+    }
+}

@@ -1,0 +1,166 @@
+//! Creates the sample company in place of what is left of an earlier one.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_admin::{AdminError, ApplicationRefusal, GroupFields, GroupRefusal, RequestRefusal, Result};
+use postern_core::model::{GroupId, GroupName, Timestamp, UserId};
+use postern_core::port::Revision;
+use postern_core::rules::level;
+use postern_identity::applications::{ApplicationFields, Registry};
+use postern_identity::audit::{Action, AuditEvent};
+use postern_identity::backend::Backend;
+use tokio::task::JoinSet;
+use tracing::instrument::WithSubscriber as _;
+use tracing::subscriber::NoSubscriber;
+
+use super::client::{page_path, start_path};
+use super::company::{APPLICATIONS, Application, EMPLOYEE, GROUPS, Group, HISTORY_DAYS, PEOPLE, REPORTS};
+use super::history::History;
+use super::names::{Registrations, numbered};
+use super::recording_store::RecordingStore;
+use super::removal::remove_all;
+use super::schedule;
+use super::simulation::{Factory, SimulatedClock, Simulation};
+use super::tables::Company;
+
+/// The time between two changes to groups and applications.
+const SETUP_STEP: Duration = Duration::from_mins(3);
+
+/// How long people have until [`REPORTS`] needs a passkey.
+const PASSKEY_NOTICE: Duration = Duration::from_hours(14 * 24);
+
+/// One attempt to create the company.
+pub(super) struct Creation<'a> {
+    portal: &'a Backend,
+    registry: &'a Registry,
+    factory: &'a Factory,
+    store: Arc<RecordingStore>,
+    now: Timestamp,
+}
+
+impl<'a> Creation<'a> {
+    /// `lease` is a revision of the company's state. Once the state changes, the commits of this attempt fail.
+    pub fn new(portal: &'a Arc<Backend>, registry: &'a Registry, factory: &'a Factory, lease: Revision) -> Self {
+        let store = Arc::new(RecordingStore::new(Arc::clone(portal), lease));
+        Self { portal, registry, factory, store, now: portal.now() }
+    }
+
+    /// Returns the company, and the audit events of its history, which are not stored yet.
+    pub async fn run(self) -> Result<(Company, Vec<AuditEvent>)> {
+        let (simulation, clock) = self.simulation();
+        let kept_groups = remove_all(&simulation).await?;
+        // Discards the events of the removal, because the audit log gets a single event for the reset.
+        self.store.take_events();
+
+        clock.set(schedule::time(self.now, HISTORY_DAYS, 13));
+        let mut registrations = Registrations::default();
+        for group in &GROUPS {
+            clock.advance(SETUP_STEP);
+            registrations.groups.insert(group.name, self.create_group(&simulation, group, &kept_groups).await?);
+        }
+        for application in &APPLICATIONS {
+            clock.advance(SETUP_STEP);
+            let id = self.register(&simulation, application, &registrations).await?;
+            registrations.applications.insert(application.slug.to_owned(), id);
+        }
+        let applications = registrations.applications.clone();
+        let employee = self.play_histories(Arc::new(registrations)).await?;
+        clock.set(schedule::time(self.now, 3, 10));
+        self.announce_passkeys(&simulation, &applications).await?;
+
+        let events = self.store.take_events();
+        note_last_requests(&simulation, &clock, &events).await?;
+        let origin = self.portal.settings.origin.clone();
+        Ok((Company { created_at: self.now, origin, employee, applications }, events))
+    }
+
+    fn simulation(&self) -> (Simulation, Arc<SimulatedClock>) {
+        let clock = Arc::new(SimulatedClock::new(self.now));
+        (Simulation::new(self.portal, self.factory, self.store.clone(), clock.clone()), clock)
+    }
+
+    /// Creates a group, unless it is among the `kept` ones of an earlier company. Returns its name.
+    async fn create_group(&self, simulation: &Simulation, group: &Group, kept: &[GroupId]) -> Result<GroupName> {
+        let catalog = self.registry.refresh().await?;
+        let mut names = numbered(group.name, "-").filter_map(|name| name.parse::<GroupName>().ok());
+        let name = names.find(|name| catalog.groups().find(name).is_none_or(|other| kept.contains(&other.id)));
+        let name = name.ok_or(GroupRefusal::TooMany)?;
+        if catalog.groups().find(&name).is_none() {
+            let fields = GroupFields { name: Some(name.to_string()), description: Some(group.description.to_owned()) };
+            simulation.use_cases.admin.groups().create(&fields).await?;
+        }
+        Ok(name)
+    }
+
+    /// Registers an application, and returns its id.
+    async fn register(
+        &self,
+        simulation: &Simulation,
+        application: &Application,
+        registrations: &Registrations,
+    ) -> Result<String> {
+        let origin = &self.portal.settings.origin;
+        let page = format!("{origin}{}", page_path(application.slug));
+        let who = match application.groups {
+            [] => vec!["everyone".to_owned()],
+            groups => registrations.group_names(groups).iter().map(|name| format!("group:{name}")).collect(),
+        };
+        let mut fields = ApplicationFields {
+            description: Some(application.description.to_owned()),
+            url: Some(format!("{origin}{}", start_path(application.slug))),
+            who: Some(who),
+            level: Some(application.level),
+            fresh: application.fresh,
+            public: Some(true),
+            redirect_uris: Some(vec![page.clone()]),
+            post_logout_redirect_uris: Some(vec![page]),
+            ..ApplicationFields::default()
+        };
+        for name in numbered(application.name, " ") {
+            fields.name = Some(name);
+            match simulation.use_cases.admin.applications().register(&fields).await {
+                Err(AdminError::Refused(ApplicationRefusal::NameTaken)) => {}
+                registered => return Ok(registered?.id),
+            }
+        }
+        Err(ApplicationRefusal::NameTaken.into())
+    }
+
+    /// Plays the histories of all people side by side, so that the store can batch their writes. Returns the employee.
+    async fn play_histories(&self, registrations: Arc<Registrations>) -> Result<UserId> {
+        let mut histories = JoinSet::new();
+        for (number, person) in (1..).zip(&PEOPLE) {
+            let (simulation, clock) = self.simulation();
+            let history =
+                Box::pin(History::new(simulation, clock, Arc::clone(&registrations), person, number).play(self.now));
+            // Each verification would be a line in the process log.
+            let history = history.with_subscriber(NoSubscriber::default());
+            histories.spawn(async move { history.await.map(|id| (person.name, id)) });
+        }
+        let accounts: Result<BTreeMap<_, _>> = histories.join_all().await.into_iter().collect();
+        Ok(accounts?.remove(EMPLOYEE).ok_or(RequestRefusal::NoAccount)?)
+    }
+
+    /// Schedules the change after which [`REPORTS`] needs a passkey.
+    async fn announce_passkeys(&self, simulation: &Simulation, applications: &BTreeMap<String, String>) -> Result<()> {
+        let id = applications.get(REPORTS).ok_or(ApplicationRefusal::NotFound)?;
+        let level_from = Some((self.now + PASSKEY_NOTICE).iso_day());
+        let fields = ApplicationFields { level: Some(level::PASSKEY), level_from, ..ApplicationFields::default() };
+        simulation.use_cases.admin.applications().change(id, &fields).await?;
+        Ok(())
+    }
+}
+
+/// Stores when each application was opened last. `events` are ordered by time.
+async fn note_last_requests(simulation: &Simulation, clock: &SimulatedClock, events: &[AuditEvent]) -> Result<()> {
+    let monitor = &simulation.use_cases.monitor;
+    for event in events.iter().filter(|event| event.action == Action::ApplicationOpened) {
+        clock.set(event.at);
+        if let Some(id) = &event.application_id {
+            monitor.note_request(id);
+        }
+    }
+    Ok(monitor.store_requests().await?)
+}

@@ -1,0 +1,101 @@
+//! Signs a visitor in as the employee of the sample company, by typing her codes for them.
+//!
+//! The visitor ends up in a trusted browser, with only an email code in the session. That opens most applications, but
+//! is never fresh, so one that needs a recent factor asks for a step-up.
+
+use std::sync::Arc;
+
+use postern_core::engine;
+use postern_core::factor::hotp;
+use postern_core::model::{Browser, EmailAddress, FactorId, Refusal, SessionContext, User, UserId};
+use postern_identity::users::{self, SignedIn, address_of};
+
+use super::error::{CompanyRefusal, Result};
+use super::service::SampleCompany;
+use super::simulation::Simulation;
+
+/// The account as which visitors sign in.
+#[derive(Debug)]
+pub struct Employee {
+    pub id: UserId,
+    pub address: EmailAddress,
+    /// Her hardware token.
+    pub token: FactorId,
+}
+
+impl SampleCompany {
+    /// Returns the employee, and creates the company first if there is none.
+    ///
+    /// # Errors
+    /// As [`Self::create`]. [`CompanyRefusal::EmployeeChanged`] and [`CompanyRefusal::OriginChanged`] last until a reset.
+    pub async fn employee(&self) -> Result<Employee> {
+        let company = self.load_or_create().await?;
+        if company.origin != self.backend.settings.origin {
+            return Err(CompanyRefusal::OriginChanged.into());
+        }
+        let user = self.load_user(company.employee).await?;
+        let token = user.find_by_kind(&hotp::KIND).filter(|token| token.confirmed_at.is_some());
+        match (address_of(&user)?, token) {
+            (Some(address), Some(token)) if !user.is_disabled() => {
+                Ok(Employee { id: company.employee, address, token: token.id })
+            }
+            _ => Err(CompanyRefusal::EmployeeChanged.into()),
+        }
+    }
+
+    /// Signs an anonymous session in as the employee. As with any sign-in, the session's own factors are deleted. No
+    /// email is sent, and no rate limit applies. Her account takes the browser's language, which it would override.
+    ///
+    /// # Errors
+    /// [`CompanyRefusal::EmployeeChanged`], or [`CompanyRefusal::Busy`] if another browser has used the same code.
+    pub async fn sign_in(&self, context: &SessionContext, employee: &Employee) -> Result<SignedIn> {
+        let _lock = self.lock.lock().await;
+        let backend = &self.backend;
+        let simulation =
+            Simulation::new(backend, &*self.factory, Arc::clone(&backend.store), Arc::clone(&backend.clock));
+        let signed_in = async {
+            let browser = self.trusted_browser(&simulation, context, employee).await?;
+            let context = SessionContext { browser, ..context.clone() };
+            let code = simulation.request_code(&context, &employee.address).await?;
+            let signed_in = simulation.sign_in_with_codes(&context, &code, false).await?;
+            let context = SessionContext { session: signed_in.session.clone(), ..context };
+            simulation.use_cases.accounts.set_language(&context, context.browser.language).await?;
+            Ok::<_, engine::UseCaseError>(signed_in)
+        };
+        Box::pin(signed_in).await.map_err(|error| error.map_refusal(to_company_refusal))
+    }
+
+    /// Returns the visitor's browser as one that the employee trusts. If necessary, signs in with her token first.
+    async fn trusted_browser(
+        &self,
+        simulation: &Simulation,
+        context: &SessionContext,
+        employee: &Employee,
+    ) -> engine::Result<Browser> {
+        let browser = context.browser.clone();
+        let user = self.load_user(employee.id).await?;
+        let trusted = simulation.use_cases.users.trusted_browsers(&user, self.backend.now());
+        let is_trusted = trusted.iter().any(|trusted| browser.devices.contains(&trusted.device));
+        if is_trusted || self.backend.settings.browser_trust.is_none() {
+            return Ok(browser);
+        }
+        let earlier = SessionContext::new(simulation.new_session(), context.network, browser.clone());
+        let code = simulation.request_code(&earlier, &employee.address).await?;
+        let SignedIn { devices, accounts, .. } = simulation.sign_in_with_codes(&earlier, &code, true).await?;
+        Ok(Browser { devices, accounts, ..browser })
+    }
+
+    /// Returns an empty user if the account was deleted.
+    async fn load_user(&self, id: UserId) -> Result<User, engine::InternalError> {
+        let stored = self.backend.records.load(&users::tables::user(id), self.backend.now()).await?;
+        Ok(stored.map(|(user, _)| user).unwrap_or_default())
+    }
+}
+
+/// A wrong or used code means that another instance has signed the employee in at the same time.
+fn to_company_refusal(refusal: Refusal) -> CompanyRefusal {
+    match refusal {
+        Refusal::Wrong { .. } | Refusal::Replayed { .. } | Refusal::NoPendingCode => CompanyRefusal::Busy,
+        _ => CompanyRefusal::EmployeeChanged,
+    }
+}

@@ -1,0 +1,45 @@
+//! The reasons for which the sample company cannot be entered.
+
+use postern_core::engine::{self, ProductRefusal};
+use postern_core::model::Refusal;
+use postern_web::ui::FlashRefusal;
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum CompanyRefusal {
+    Shared(Refusal),
+    /// Another instance is creating the company, or is signing somebody in as the employee.
+    Busy,
+    /// A use case has refused a step of the creation, or a real portal uses the store. The log says why.
+    NotCreated,
+    /// The employee is disabled, deleted or locked out, or has lost her hardware token.
+    EmployeeChanged,
+    /// The applications were registered for another public origin.
+    OriginChanged,
+    /// The sample application was deleted.
+    NoApplication,
+}
+
+pub type UseCaseError = engine::UseCaseError<CompanyRefusal>;
+
+pub type Result<T, E = UseCaseError> = std::result::Result<T, E>;
+
+impl From<Refusal> for CompanyRefusal {
+    fn from(refusal: Refusal) -> Self {
+        Self::Shared(refusal)
+    }
+}
+
+impl ProductRefusal for CompanyRefusal {}
+
+impl From<CompanyRefusal> for UseCaseError {
+    fn from(refusal: CompanyRefusal) -> Self {
+        Self::Refused(refusal)
+    }
+}
+
+impl FlashRefusal for CompanyRefusal {
+    fn shared(&self) -> Option<&Refusal> {
+        if let Self::Shared(refusal) = self { Some(refusal) } else { None }
+    }
+}

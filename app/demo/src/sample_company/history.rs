@@ -1,0 +1,219 @@
+//! Plays one person's month: the invitation, the enrolment and the sign-ins.
+
+use std::net::{IpAddr, Ipv4Addr};
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_admin::{AdminError, ApplicationRefusal, RequestRefusal, Result};
+use postern_core::factor::{hotp, security_key, totp};
+use postern_core::model::{
+    Browser, BrowserName, Code, EmailAddress, FactorId, Language, Network, Refusal, SessionContext, Timestamp, UserId,
+};
+use postern_identity::users::{Invitee, SignedIn};
+use postern_sso::oidc::Parameters;
+use postern_sso::{gate, oidc};
+
+use super::client::Client;
+use super::company::{Application, DOMAIN, Method, Person, STAFF};
+use super::names::{Registrations, numbered};
+use super::passkey::Passkey;
+use super::schedule::{self, ScheduledSignIn};
+use super::simulation::{SimulatedClock, Simulation, UseCases};
+
+/// The browsers and systems that people use, each with the AAGUID of its passkey provider.
+const DEVICES: [(&str, &str, u128); 4] = [
+    ("Safari", "macOS", 0xfbfc_3007_154e_4ecc_8c0b_6e02_0557_d7bd),
+    ("Chrome", "Windows", 0xea9b_8d66_4d01_1d21_3ce4_b6b4_8cb5_75d4),
+    ("Edge", "Windows", 0xbada_5566_a7aa_401f_bd96_4561_9a55_120d),
+    ("Firefox", "Linux", 0xd548_826e_79b4_db40_a3d8_1111_6f7e_8349),
+];
+
+/// The office's IP address. Like those of people's homes, it is reserved for documentation (RFC 5737).
+const OFFICE: Ipv4Addr = Ipv4Addr::new(203, 0, 113, 10);
+
+/// How long a person takes for one step.
+const STEP: Duration = Duration::from_secs(20);
+
+/// Simulates what one person does in their browser.
+pub(super) struct History {
+    simulation: Simulation,
+    clock: Arc<SimulatedClock>,
+    registrations: Arc<Registrations>,
+    person: &'static Person,
+    browser: Browser,
+    home: Ipv4Addr,
+    passkey_provider: u128,
+    passkey: Option<Passkey>,
+}
+
+impl History {
+    /// `clock` is that of the simulation, and `number` is the person's position in the company.
+    pub fn new(
+        simulation: Simulation,
+        clock: Arc<SimulatedClock>,
+        registrations: Arc<Registrations>,
+        person: &'static Person,
+        number: u8,
+    ) -> Self {
+        let (browser, system, passkey_provider) = DEVICES[usize::from(number) % DEVICES.len()];
+        let name = BrowserName { browser: Some(browser.into()), system: Some(system.into()) };
+        let browser = Browser { name, ..Browser::default() };
+        let home = Ipv4Addr::new(198, 51, 100, number);
+        Self { simulation, clock, registrations, person, browser, home, passkey_provider, passkey: None }
+    }
+
+    /// Plays everything up to `now`, and returns the id of the person's account.
+    pub async fn play(mut self, now: Timestamp) -> Result<UserId> {
+        self.clock.set(schedule::invited_at(self.person, now));
+        let address = self.invite().await?;
+        for (index, scheduled) in schedule::sign_ins(self.person, now).into_iter().enumerate() {
+            self.clock.set(scheduled.at);
+            let context = self.sign_in(&address, &scheduled).await?;
+            if index == 0 {
+                self.enrol(&context, &address).await?;
+            }
+            self.open(&context, scheduled.application).await?;
+        }
+        let UseCases { admin, users, .. } = &self.simulation.use_cases;
+        if let Some(at) = schedule::disabled_at(self.person, now) {
+            self.clock.set(at);
+            admin.accounts().disable(&address).await?;
+        }
+        let found = users.repository().find_by_address(&address, now).await?;
+        Ok(found.ok_or(RequestRefusal::NoAccount)?.id)
+    }
+
+    /// Invites the person, and returns their address.
+    async fn invite(&self) -> Result<EmailAddress> {
+        let UseCases { admin, users, .. } = &self.simulation.use_cases;
+        let address = self.free_address().await?;
+        let mut groups = self.registrations.group_names(&[STAFF, self.person.team]);
+        groups.sort();
+        let display_name = Some(self.person.name.to_owned());
+        admin
+            .invitations()
+            .invite(Invitee { display_name, groups, ..Invitee::new(address.clone(), Language::English) })
+            .await?;
+        if let Some(email) = self.simulation.read_email().await? {
+            users.record_delivery(&email, Ok(())).await?;
+        }
+        Ok(address)
+    }
+
+    /// Returns the person's address, with a number if another account has it.
+    async fn free_address(&self) -> Result<EmailAddress> {
+        let repository = self.simulation.use_cases.users.repository();
+        for mailbox in numbered(self.person.mailbox, "") {
+            let address = format!("{mailbox}@{DOMAIN}").parse().map_err(Refusal::from)?;
+            if repository.address_owner(&mut self.simulation.backend.begin(), &address).await?.is_none() {
+                return Ok(address);
+            }
+        }
+        Err(Refusal::AddressTaken.into())
+    }
+
+    /// Returns the context of the new session.
+    async fn sign_in(&mut self, address: &EmailAddress, scheduled: &ScheduledSignIn) -> Result<SessionContext> {
+        let network = Network::from(IpAddr::V4(if scheduled.is_from_home { self.home } else { OFFICE }));
+        let visitor = SessionContext::new(self.simulation.new_session(), network, self.browser.clone());
+        let SignedIn { session, devices, accounts, .. } = match &self.passkey {
+            Some(passkey) => self.sign_in_with_passkey(&visitor, passkey).await?,
+            None => self.sign_in_with_codes(&visitor, address, scheduled.has_typo).await?,
+        };
+        self.browser.devices = devices;
+        self.browser.accounts = accounts;
+        Ok(SessionContext::new(session, network, self.browser.clone()))
+    }
+
+    async fn sign_in_with_passkey(&self, context: &SessionContext, passkey: &Passkey) -> Result<SignedIn> {
+        let keys = &self.simulation.use_cases.security_keys;
+        let response = passkey.get(&keys.begin_passkey_sign_in(context).await?)?;
+        let (_, signed_in) = keys.sign_in_with_passkey(context, &response).await?;
+        Ok(signed_in)
+    }
+
+    async fn sign_in_with_codes(
+        &self,
+        context: &SessionContext,
+        address: &EmailAddress,
+        has_typo: bool,
+    ) -> Result<SignedIn> {
+        let code = self.simulation.request_code(context, address).await?;
+        if has_typo {
+            let UseCases { sign_in, upkeep, .. } = &self.simulation.use_cases;
+            match sign_in.verify_email_code(context, &mistyped(&code)?).await {
+                Ok(_) | Err(postern_core::engine::UseCaseError::Refused(Refusal::Wrong { .. })) => {}
+                Err(error) => return Err(error.into()),
+            }
+            // Otherwise the failures of different days would become one summary.
+            upkeep.record_failures().await?;
+            self.clock.advance(STEP);
+        }
+        Ok(self.simulation.sign_in_with_codes(context, &code, false).await?)
+    }
+
+    async fn enrol(&mut self, context: &SessionContext, address: &EmailAddress) -> Result<()> {
+        self.clock.advance(STEP);
+        let UseCases { totp, hotp, .. } = &self.simulation.use_cases;
+        match self.person.method {
+            Method::Email => {}
+            Method::App => {
+                let enrolment = totp.begin_enrolment(context, totp::Setting::default(), None).await?;
+                totp.verify(context, &self.first_code(context, enrolment.id).await?).await?;
+            }
+            Method::Token => {
+                let enrolment = hotp.begin_enrolment(context, hotp::Setting::default(), None).await?;
+                hotp.verify(context, &self.first_code(context, enrolment.id).await?).await?;
+            }
+            Method::Passkey => self.passkey = Some(self.add_passkey(context, address).await?),
+        }
+        Ok(())
+    }
+
+    async fn first_code(&self, context: &SessionContext, factor: FactorId) -> Result<Code> {
+        let state = self.simulation.use_cases.users.load_session_state(context).await?;
+        Ok(self.simulation.current_code(state.user().factor(factor).ok_or(Refusal::NotEnrolled)?)?)
+    }
+
+    /// Adds a passkey, and gives the person their role, which works only with it.
+    async fn add_passkey(&self, context: &SessionContext, address: &EmailAddress) -> Result<Passkey> {
+        let UseCases { security_keys, users, admin, .. } = &self.simulation.use_cases;
+        let backend = &self.simulation.backend;
+        let options = security_keys.begin_registration(context, None).await?;
+        let (passkey, response) =
+            Passkey::create(&options, &backend.settings.origin, backend.entropy.id(), self.passkey_provider)?;
+        let added = security_keys.finish_registration(context, &response, None).await?;
+        if let Some(role) = self.person.role {
+            self.clock.advance(STEP);
+            let state = users.load_session_state(context).await?;
+            let fingerprint = state.user().factor(added.id).and_then(security_key::fingerprint);
+            admin.accounts().grant_role(address, role, fingerprint.as_deref()).await?;
+        }
+        Ok(passkey)
+    }
+
+    /// Sends an authorization request. If it is refused, that is part of the history too.
+    async fn open(&self, context: &SessionContext, application: &Application) -> Result<()> {
+        self.clock.advance(STEP);
+        let UseCases { users, provider, .. } = &self.simulation.use_cases;
+        let id = self.registrations.applications.get(application.slug).ok_or(ApplicationRefusal::NotFound)?;
+        // The code is never redeemed, so the verifier does not matter.
+        let client = Client::new(provider.issuer(), application.slug, id, String::new());
+        let parameters = Parameters::from_iter(client.authorization_parameters());
+        let as_missing = |error: oidc::UseCaseError| error.map_refusal(|_| ApplicationRefusal::NotFound);
+        let (registered, callback) = provider.find_callback(&parameters, context.network).await.map_err(as_missing)?;
+        let request = provider.read_request(&parameters, &registered, &callback).await.map_err(as_missing)?;
+        let state = users.load_session_state(context).await?;
+        match provider.authorize(context, &state, &registered, &request, state.now).await {
+            Ok(_) | Err(gate::UseCaseError::Refused(_)) => Ok(()),
+            Err(gate::UseCaseError::InternalError(error)) => Err(AdminError::InternalError(error)),
+        }
+    }
+}
+
+/// Returns a code with another first digit.
+fn mistyped(code: &Code) -> Result<Code, Refusal> {
+    let (first, rest) = code.digits().split_at(1);
+    let other = if first == "0" { "1" } else { "0" };
+    format!("{other}{rest}").parse().map_err(|_| Refusal::NotACode)
+}

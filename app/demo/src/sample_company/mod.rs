@@ -1,0 +1,41 @@
+//! The demo's sample company: its people, groups and applications, and a month of history. It is created on first use,
+//! by the portal's own use cases. See `docs/decisions/sample-company.md`.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `company` | who works there, and what it protects |
+//! | `service` | creating and resetting it, one request at a time |
+//! | `creation`, `removal` | the steps of creating and of resetting it |
+//! | `names` | other names for those that visitors have taken |
+//! | `schedule`, `history` | when each person signed in, and simulating these sign-ins |
+//! | `employee` | signing a visitor in as an employee |
+//! | `simulation`, `passkey`, `client` | use cases on another clock, with a person's mailbox, passkey and applications |
+//! | `offline_store`, `recording_store` | what a simulation keeps out of the store, and what it adds |
+//! | `pages` | the entry forms, the reset, and the sample applications |
+//! | `tables` | what is stored |
+
+mod client;
+mod company;
+mod creation;
+mod employee;
+mod error;
+mod history;
+mod names;
+mod offline_store;
+mod pages;
+mod passkey;
+mod recording_store;
+mod removal;
+mod schedule;
+mod service;
+mod simulation;
+mod tables;
+
+pub use company::NAME;
+pub use employee::Employee;
+pub use error::{CompanyRefusal, Result, UseCaseError};
+#[cfg(debug_assertions)]
+pub use pages::samples::samples;
+pub use pages::{EntryCards, routes};
+pub use service::SampleCompany;
+pub use simulation::UseCases;

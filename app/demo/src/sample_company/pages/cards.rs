@@ -1,0 +1,29 @@
+//! The two ways into the sample company.
+
+use postern_identity::i18n::Message;
+use postern_web::ui::prelude::*;
+
+use super::entry::{OpenConsole, SignInAsEmployee};
+use crate::sample_company::company::PEOPLE;
+
+/// Two cards side by side, each of which submits a form.
+#[component]
+pub fn EntryCards() -> impl IntoView {
+    let employee = card(SignInAsEmployee::PATH, IconName::User, message!("sample-company-employee"));
+    let console = card(OpenConsole::PATH, IconName::Sliders, message!("sample-company-console", count = PEOPLE.len()));
+    view! { <div class="entry-cards">{employee}{console}</div> }.into_any()
+}
+
+/// The first submission takes a few seconds, so people click again. `once` answers a repeat like the first.
+fn card(action: &'static str, icon: IconName, Message { title, text }: Message) -> AnyView {
+    view! {
+        <PostForm action once=true>
+            <button type="submit" class="entry-card">
+                <Emblem icon />
+                <span class="entry-words"><strong>{title}</strong>" "<span>{text}</span></span>
+                <Icon name=IconName::ArrowRight />
+            </button>
+        </PostForm>
+    }
+    .into_any()
+}

@@ -1,0 +1,108 @@
+//! The forms that lead into the sample company, and the confirmation before a walkthrough or a session ends.
+
+use postern_admin::Authorizer;
+use postern_identity::users::Users;
+use postern_sign_in::factors::oath::demo::{DemoAuthenticator, browser_id, with_browser_id};
+use postern_web::ui::prelude::*;
+
+use crate::paths;
+use crate::sample_company::SampleCompany;
+use crate::sample_company::company::EMPLOYEE;
+
+/// The page that shows the refusals of these forms.
+const COMPANY_PAGE: Page = Page::SAMPLE_COMPANY;
+
+/// What a browser gives up by signing in as the employee.
+pub enum Loss {
+    /// The factors of the walkthrough.
+    Walkthrough,
+    /// Its session in the account with this address.
+    Session(String),
+}
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(paths::SAMPLE_EMPLOYEE, load_confirmation)
+        .form::<SignInAsEmployee>(COMPANY_PAGE, &[])
+        .form::<OpenConsole>(COMPANY_PAGE, &[])
+        .without_expiry()
+}
+
+/// Makes the session the demo's administrator. It keeps its walkthrough or its account.
+#[server(prefix = "/forms", endpoint = "sample-company/console", protocol = HtmlForm)]
+pub async fn open_console() -> UiResult {
+    let (request, company) = context::<SampleCompany>()?;
+    let authorizer = expect_context::<Authorizer>();
+    company.create().await?;
+    authorizer.admit_as_demo_administrator(&request.context).await?;
+    Ok(Reply::redirect(Page::ADMIN))
+}
+
+#[server(prefix = "/forms", endpoint = "sample-company/employee", protocol = HtmlForm)]
+pub async fn sign_in_as_employee(confirmed: Option<String>) -> UiResult {
+    let (mut request, company) = context::<SampleCompany>()?;
+    let users = expect_context::<Users>();
+    let authenticator = expect_context::<DemoAuthenticator>();
+    let employee = company.employee().await?;
+    let mut reply = Reply::redirect(Page::ACCOUNT);
+    let mut context = request.context.clone();
+    if context.session.user != employee.id {
+        if confirmed.is_none() && loss(&request).await?.is_some() {
+            return Ok(Reply::redirect(paths::SAMPLE_EMPLOYEE));
+        }
+        if context.is_signed_in() {
+            users.switch_account(&context).await?;
+            request = request.replace_with_visitor_session().await?;
+            reply = reply.signed_out();
+        }
+        let signed_in = company.sign_in(&request.context, &employee).await?;
+        context.session = signed_in.session.clone();
+        request.session.sign_in(signed_in).await?;
+    }
+    let browser = authenticator.add(&context, browser_id(), employee.token).await?;
+    Ok(with_browser_id(reply, browser))
+}
+
+async fn loss(request: &RequestContext) -> UiResult<Option<Loss>> {
+    let state = request.state().await?;
+    if request.context.is_signed_in() {
+        return Ok(Some(Loss::Session(state.account_address()?.to_string())));
+    }
+    Ok(state.enrolled().next().map(|_| Loss::Walkthrough))
+}
+
+async fn load_confirmation() -> UiResult {
+    let (request, company) = context::<SampleCompany>()?;
+    if company.load().await?.is_some_and(|company| company.employee == request.context.session.user) {
+        return Ok(Reply::redirect(Page::ACCOUNT));
+    }
+    Ok(match loss(&request).await? {
+        Some(loss) => Reply::page(t!("sample-company-employee"), &[], confirmation_view(loss)),
+        None => Reply::redirect(COMPANY_PAGE),
+    })
+}
+
+pub fn confirmation_view(loss: Loss) -> AnyView {
+    let (lede, save) = match loss {
+        Loss::Walkthrough => {
+            let label = t!("sample-company-switch", "save");
+            let save = view! { <ButtonLink label href=Page::SAVE_SESSION.path() kind=Kind::Outlined /> };
+            (t!("sample-company-switch", "walkthrough"), Some(save))
+        }
+        Loss::Session(address) => (t!("sample-company-switch", "account", address = address), None),
+    };
+    let label = t!("sample-company-switch", "button", name = EMPLOYEE);
+    let hidden = vec![(field!(SignInAsEmployee.confirmed), "yes".to_owned())];
+    view! {
+        <CardPage>
+            <Avatar name=EMPLOYEE />
+            <Heading title=t!("sample-company-switch", name = EMPLOYEE) lede />
+            <div class="actions">
+                <ButtonForm once=true action=SignInAsEmployee::PATH label hidden />
+                {save}
+                <ButtonLink label=t!("console-cancel") href=COMPANY_PAGE.path() kind=Kind::Quiet />
+            </div>
+        </CardPage>
+    }
+    .into_any()
+}

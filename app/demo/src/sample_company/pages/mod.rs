@@ -1,0 +1,35 @@
+//! The pages of the sample company, which exist only in the demo.
+
+mod application;
+mod cards;
+mod company;
+mod entry;
+mod reset;
+#[cfg(debug_assertions)]
+pub mod samples;
+
+use postern_admin::{Administration, Authorizer};
+use postern_identity::users::Users;
+use postern_sso::oidc::Provider;
+use postern_web::session::Notes;
+use postern_web::ui::Routes;
+
+use super::service::SampleCompany;
+
+pub use cards::EntryCards;
+
+/// Returns the routes. They need the demo's authenticator as context.
+pub fn routes(
+    company: SampleCompany,
+    admin: &Administration,
+    users: Users,
+    provider: Provider,
+    notes: Notes,
+) -> Routes {
+    Routes::from_iter([company::routes(), entry::routes(), reset::routes(), application::routes()])
+        .provide(company)
+        .provide(Authorizer::new(admin))
+        .provide(users)
+        .provide(provider)
+        .provide(notes)
+}

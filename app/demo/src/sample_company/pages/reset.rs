@@ -1,0 +1,47 @@
+//! `/sample-company/reset`: says what a reset removes, and does it.
+
+use postern_core::engine::UseCaseError;
+use postern_identity::users::Users;
+use postern_web::ui::prelude::*;
+
+use super::company::{PAGE, WasReset};
+use crate::sample_company::SampleCompany;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(Page::SAMPLE_RESET, || async { Ok(Reply::page(t!("sample-company-reset"), &[], view())) })
+        .form::<ResetCompany>(PAGE, &[])
+        .without_expiry()
+}
+
+#[server(prefix = "/forms", endpoint = "sample-company/reset", protocol = HtmlForm)]
+async fn reset_company() -> UiResult {
+    let (request, company) = context::<SampleCompany>()?;
+    let users = expect_context::<Users>();
+    company.reset().await?;
+    match users.load_session_state(&request.context).await {
+        Ok(_) => {}
+        // The reset has deleted the account of this session, and the flash message needs a session.
+        Err(UseCaseError::Refused(_)) => _ = request.replace_with_visitor_session().await?,
+        Err(error) => return Err(error.into()),
+    }
+    Ok(Reply::flash(FlashMessage::custom(&WasReset), PAGE))
+}
+
+pub fn view() -> AnyView {
+    view! {
+        <CardPage>
+            <Emblem icon=IconName::Users />
+            <Heading title=t!("sample-company-reset", "question") lede=t!("sample-company-reset", "text") />
+            <div class="panel">
+                <p>{t!("sample-company-reset", "removed")}</p>
+                <p>{t!("sample-company-reset", "kept")}</p>
+            </div>
+            <div class="actions">
+                <ButtonForm once=true action=ResetCompany::PATH label=t!("sample-company-reset") kind=Kind::Danger />
+                <ButtonLink label=t!("console-cancel") href=PAGE.path() kind=Kind::Quiet />
+            </div>
+        </CardPage>
+    }
+    .into_any()
+}

@@ -1,0 +1,118 @@
+//! Makes the creation of the sample company safe to interrupt, and to undo.
+
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use postern_core::engine::InternalError;
+use postern_core::model::Timestamp;
+use postern_core::port::{
+    Commit, Expect, IDENTITY, Operation, RecordChange, Revision, Store, StoreDecorator, StoreError, Write, WriteOutcome,
+};
+use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
+use postern_identity::audit::{self, AuditEvent};
+use postern_identity::backend::Backend;
+use postern_identity::users::address_of;
+use postern_identity::{applications, users};
+
+use super::tables::{self, SampleRecord};
+
+/// A store that changes each commit of identity data in three ways:
+///
+/// - It adds an [entry](tables::entry) for each account, group and application that the commit creates.
+/// - It holds the audit events back, because they are out of order and must go with the company.
+/// - It adds the condition that nobody else has begun to create the company (fencing).
+pub(super) struct RecordingStore {
+    backend: Arc<Backend>,
+    /// The revision of the company's state that this creation has written.
+    lease: Revision,
+    events: Mutex<Vec<AuditEvent>>,
+}
+
+impl RecordingStore {
+    pub fn new(backend: Arc<Backend>, lease: Revision) -> Self {
+        Self { backend, lease, events: Mutex::default() }
+    }
+
+    /// Removes and returns the audit events of the commits so far, oldest first.
+    pub fn take_events(&self) -> Vec<AuditEvent> {
+        let mut events = std::mem::take(&mut *self.events());
+        events.sort_by(|a, b| a.id.cmp(&b.id));
+        events
+    }
+
+    fn events(&self) -> MutexGuard<'_, Vec<AuditEvent>> {
+        self.events.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Changes a commit, and returns the audit events that it has removed from it.
+    fn rewrite(&self, commit: &mut Commit) -> Result<Vec<AuditEvent>, InternalError> {
+        let records = &self.backend.records;
+        let mut events = Vec::new();
+        let mut kept = Vec::new();
+        for change in std::mem::take(&mut commit.records) {
+            if let Some(event) = audit::pending_event(records, &change)? {
+                events.push(event);
+                continue;
+            }
+            if let Some(record) = self.created_by(&change)? {
+                let key = tables::entry(&record);
+                kept.push(Write::new(key.untyped(), Expect::Anything, records.seal(&key, &record)?, None).into());
+            }
+            kept.push(change);
+        }
+        let expect = Expect::Revision(self.lease);
+        kept.push(RecordChange { key: tables::state().untyped(), expect, operation: Operation::Check });
+        commit.records = kept;
+        Ok(events)
+    }
+
+    /// Returns the account, group or application that a change creates. Every write of a group or an application
+    /// counts, because a simulation changes none but its own.
+    fn created_by(&self, change: &RecordChange) -> Result<Option<SampleRecord>, InternalError> {
+        let RecordChange { key, expect, operation: Operation::Put { value, .. } } = change else { return Ok(None) };
+        let records = &self.backend.records;
+        if let Some(id) = users::tables::owner(key)
+            && *key == *users::tables::user(id)
+            && *expect == Expect::Absent
+        {
+            let user = records.open(&users::tables::user(id), value)?;
+            let names = address_of(&user)?.zip(user.account.map(|account| account.user_name));
+            return Ok(names.map(|(address, user_name)| SampleRecord::Account { id, address, user_name }));
+        }
+        let Some((_, position)) = key.index_position() else { return Ok(None) };
+        if *key == *applications::tables::application(position) {
+            return Ok(Some(SampleRecord::Application(position.to_owned())));
+        }
+        match position.parse().map(applications::tables::group) {
+            Ok(group) if *key == *group => Ok(records.open(&group, value)?.map(|group| SampleRecord::Group(group.id))),
+            _ => Ok(None),
+        }
+    }
+
+    /// Keeps the store's garbage collection from deleting a code or a challenge of the past before it is answered.
+    fn postpone_expiry(&self, commit: &mut Commit) {
+        for change in &mut commit.records {
+            if let Operation::Put { expires_at: Some(expires_at), .. } = &mut change.operation {
+                *expires_at = self.backend.now() + VISITOR_SESSION_LIFETIME;
+            }
+        }
+    }
+}
+
+impl StoreDecorator for RecordingStore {
+    fn inner(&self) -> &dyn Store {
+        &*self.backend.store
+    }
+
+    async fn commit(&self, mut commit: Commit, now: Timestamp) -> Result<WriteOutcome, StoreError> {
+        if !commit.records.iter().any(|change| change.key.placement() == IDENTITY) {
+            self.postpone_expiry(&mut commit);
+            return self.backend.store.commit(commit, now).await;
+        }
+        let events = self.rewrite(&mut commit).map_err(|error| StoreError(error.to_string()))?;
+        let outcome = self.backend.store.commit(commit, now).await?;
+        if outcome.is_done() {
+            self.events().extend(events);
+        }
+        Ok(outcome)
+    }
+}

@@ -1,0 +1,103 @@
+//! Removes the records of a sample company, by their ids. Each step can be repeated.
+
+use futures::future::try_join_all;
+use postern_admin::{AdminError, ApplicationRefusal, GroupDetails, GroupRefusal, Result};
+use postern_core::model::{EmailAddress, GroupId, UserId, UserName};
+use postern_identity::audit::Action;
+use postern_identity::deletion::DeletionReason;
+use postern_identity::users;
+
+use super::simulation::{Simulation, UseCases};
+use super::tables::{self, SampleRecord};
+
+/// Removes all sample records, except the groups that visitors' own accounts or applications use. Returns these.
+pub(super) async fn remove_all(simulation: &Simulation) -> Result<Vec<GroupId>> {
+    let backend = &simulation.backend;
+    let records = backend.records.page::<SampleRecord>(&tables::entries(), backend.now()).await?.items;
+    let mut accounts = Vec::new();
+    let mut groups = Vec::new();
+    for record in &records {
+        match record {
+            SampleRecord::Account { id, address, user_name } => {
+                accounts.push(remove_account(simulation, record, *id, address, user_name));
+            }
+            SampleRecord::Group(id) => groups.push((record, *id)),
+            SampleRecord::Application(id) => {
+                remove_application(simulation, id).await?;
+                delete_entry(simulation, record).await?;
+            }
+        }
+    }
+    try_join_all(accounts).await?;
+    let mut kept = Vec::new();
+    for (record, id) in groups {
+        if remove_group_unless_used(simulation, id).await? {
+            delete_entry(simulation, record).await?;
+        } else {
+            kept.push(id);
+        }
+    }
+    Ok(kept)
+}
+
+/// Deletes an account, if it still exists, and frees its address and its user name for the next company.
+async fn remove_account(
+    simulation: &Simulation,
+    record: &SampleRecord,
+    id: UserId,
+    address: &EmailAddress,
+    user_name: &UserName,
+) -> Result<()> {
+    let UseCases { users, deletion, admin, .. } = &simulation.use_cases;
+    let backend = &simulation.backend;
+    let address_key = users::tables::address(&backend.lookup, &address.normalized());
+    let name_key = users::tables::user_name(&backend.lookup, user_name);
+    let mut tx = backend.begin();
+    loop {
+        if let Some(edit) = users.edit(&mut tx, id).await? {
+            let reason = DeletionReason::Requested { releases_address: true };
+            deletion.stage(&mut tx, edit, reason, admin.operator().event(Action::AccountDeleted)).await?;
+        }
+        if tx.get(&address_key).await?.is_some_and(|entry| entry.user == id) {
+            tx.delete(&address_key);
+        }
+        if tx.get(&name_key).await? == Some(id) {
+            tx.delete(&name_key);
+        }
+        tx.delete(&tables::entry(record));
+        if tx.commit().await?.is_done() {
+            return Ok(());
+        }
+    }
+}
+
+async fn remove_application(simulation: &Simulation, id: &str) -> Result<()> {
+    match simulation.use_cases.admin.applications().remove(id).await {
+        Err(AdminError::Refused(ApplicationRefusal::NotFound)) => Ok(()),
+        removed => Ok(removed?),
+    }
+}
+
+/// Returns whether the group is gone.
+async fn remove_group_unless_used(simulation: &Simulation, id: GroupId) -> Result<bool> {
+    let admin = &simulation.use_cases.admin;
+    let GroupDetails { name, group, applications, is_in_file } = match admin.groups().get(&id.to_string()).await {
+        Err(AdminError::Refused(GroupRefusal::UnknownId)) => return Ok(true),
+        details => details?,
+    };
+    if group.members > 0 || !applications.is_empty() || is_in_file {
+        return Ok(false);
+    }
+    admin.groups().delete(&name).await?;
+    Ok(true)
+}
+
+async fn delete_entry(simulation: &Simulation, record: &SampleRecord) -> Result<()> {
+    let mut tx = simulation.backend.begin();
+    loop {
+        tx.delete(&tables::entry(record));
+        if tx.commit().await?.is_done() {
+            return Ok(());
+        }
+    }
+}

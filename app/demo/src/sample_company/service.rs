@@ -1,0 +1,132 @@
+//! Creates the sample company on first use, and resets it.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_admin::AdminRefusal;
+use postern_backup::stage_demo_marker;
+use postern_core::engine::InternalError;
+use postern_core::port::{Expect, Revision};
+use postern_identity::applications::Registry;
+use postern_identity::audit::{AuditEvent, AuditLog};
+use postern_identity::backend::Backend;
+use tokio::sync::Mutex;
+
+use super::creation::Creation;
+use super::error::{CompanyRefusal, Result};
+use super::simulation::{Factory, UseCases};
+use super::tables::{self, Company, State};
+
+/// For how long other instances leave the creation to the one that has begun it.
+const LEASE: Duration = Duration::from_mins(1);
+
+/// The sample company of a demo.
+#[derive(Clone)]
+pub struct SampleCompany {
+    pub(super) backend: Arc<Backend>,
+    pub(super) registry: Registry,
+    pub(super) factory: Arc<Factory>,
+    audit: AuditLog,
+    /// Held while this instance changes the company, or signs somebody in as the employee.
+    pub(super) lock: Arc<Mutex<()>>,
+}
+
+impl SampleCompany {
+    pub fn new(
+        backend: Arc<Backend>,
+        registry: Registry,
+        audit: AuditLog,
+        factory: impl Fn(Arc<Backend>) -> UseCases + Send + Sync + 'static,
+    ) -> Self {
+        Self { backend, registry, factory: Arc::new(factory), audit, lock: Arc::default() }
+    }
+
+    /// Creates the company unless it exists, which takes a few seconds. From then on, only a demo opens the store.
+    ///
+    /// # Errors
+    /// [`CompanyRefusal::Busy`] or [`CompanyRefusal::NotCreated`]. After any error, the next call starts over; with
+    /// a shared store, only once the lease of a minute has ended.
+    pub async fn create(&self) -> Result<()> {
+        self.load_or_create().await.map(drop)
+    }
+
+    /// Replaces the company, its history and all changes to it by a new one. Nothing else is changed.
+    ///
+    /// # Errors
+    /// As [`Self::create`].
+    pub async fn reset(&self) -> Result<()> {
+        let _lock = self.lock.lock().await;
+        self.replace(self.load_state().await?).await.map(drop)
+    }
+
+    /// Returns the company, unless it is incomplete or was never created.
+    pub(super) async fn load(&self) -> Result<Option<Company>, InternalError> {
+        Ok(match self.load_state().await? {
+            Some((State::Ready(company), _)) => Some(company),
+            _ => None,
+        })
+    }
+
+    pub(super) async fn load_or_create(&self) -> Result<Company> {
+        let _lock = self.lock.lock().await;
+        match self.load_state().await? {
+            Some((State::Ready(company), _)) => Ok(company),
+            state => self.replace(state).await,
+        }
+    }
+
+    async fn load_state(&self) -> Result<Option<(State, Revision)>, InternalError> {
+        self.backend.records.load(&tables::state(), self.backend.now()).await
+    }
+
+    /// The caller holds the lock, and has loaded `state` since taking it.
+    async fn replace(&self, state: Option<(State, Revision)>) -> Result<Company> {
+        let lease = self.take_lease(state).await?;
+        let created = Box::pin(Creation::new(&self.backend, &self.registry, &*self.factory, lease).run()).await;
+        let (company, events) = created.map_err(|error| error.map_refusal(|refusal| log_refusal(&refusal)))?;
+        self.write_state(Some(lease), &State::Ready(company.clone()), &events).await?;
+        Ok(company)
+    }
+
+    /// Marks the store as a demo's and the company as incomplete, and deletes its history. Returns the new revision of
+    /// its state.
+    async fn take_lease(&self, state: Option<(State, Revision)>) -> Result<Revision> {
+        let now = self.backend.now();
+        // An embedded store has no other instance, so the lease is that of a creation that has failed.
+        if let Some((State::Creating { lease_ends_at }, _)) = state
+            && self.backend.settings.is_store_shared
+            && (now..=now + LEASE).contains(&lease_ends_at)
+        {
+            return Err(CompanyRefusal::Busy.into());
+        }
+        let revision = state.map(|(_, revision)| revision);
+        self.write_state(revision, &State::Creating { lease_ends_at: now + LEASE }, &[]).await?;
+        let (_, lease) = self.load_state().await?.ok_or(CompanyRefusal::Busy)?;
+        Ok(lease)
+    }
+
+    /// Replaces the state of this revision, together with the company's history in the audit log.
+    async fn write_state(&self, revision: Option<Revision>, state: &State, history: &[AuditEvent]) -> Result<()> {
+        let mut tx = self.backend.begin();
+        loop {
+            if self.load_state().await?.map(|(_, current)| current) != revision {
+                return Err(CompanyRefusal::Busy.into());
+            }
+            tx.expect(&tables::state(), revision.map_or(Expect::Absent, Expect::Revision));
+            tx.put(&tables::state(), state, None)?;
+            if !stage_demo_marker(&mut tx).await? {
+                tracing::error!("cannot create the sample company: a real portal uses the store");
+                return Err(CompanyRefusal::NotCreated.into());
+            }
+            self.audit.stage_sample_history(&mut tx, history).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+}
+
+fn log_refusal(refusal: &AdminRefusal) -> CompanyRefusal {
+    tracing::error!(reason = refusal.message(), "failed to create the sample company");
+    CompanyRefusal::NotCreated
+}

@@ -1,0 +1,88 @@
+//! `/install`, in a demo only: the commands that lead from this checkout to a first administrator.
+
+use postern_identity::i18n::SLOT;
+use postern_web::ui::prelude::*;
+
+const IMAGE_COMMANDS: [&str; 3] = [
+    "cargo build --release --locked",
+    "deploy/image/context target/release/postern target/image",
+    "docker build --tag postern target/image",
+];
+
+pub fn routes() -> Routes {
+    Routes::new().page(Page::INSTALL, load_page)
+}
+
+async fn load_page() -> UiResult {
+    Ok(Reply::page(t!("install-title"), &[], view! { <InstallPage /> }))
+}
+
+#[component]
+fn InstallPage() -> impl IntoView {
+    let guide = with_code(&t!("install-guide", file = SLOT), "docs/getting-started/install.md");
+    view! {
+        <SingleColumn class="install">
+            <Heading title=t!("install-title") lede=t!("install-intro") />
+            {package_section()}
+            {compose_section()}
+            <p>{guide}</p>
+        </SingleColumn>
+    }
+}
+
+fn package_section() -> AnyView {
+    let build = with_code(&t!("install-package", "build", command = SLOT), "make release");
+    let run = with_code(&t!("install-package", "run", folder = SLOT), "target/package");
+    view! {
+        <section class="card" id="package">
+            <h2>{t!("install-package")}</h2>
+            <p>{build}" "{run}</p>
+            <ol class="steps">
+                {step("sudo apt install ./postern_*.deb", t!("install-step-install"))}
+                {step("sudo postern init", t!("install-step-init"))}
+                {step("sudo systemctl start postern", t!("install-step-start"))}
+                {step("sudo postern-admin setup-link", t!("install-step-link"))}
+            </ol>
+        </section>
+    }
+    .into_any()
+}
+
+fn compose_section() -> AnyView {
+    let build = IMAGE_COMMANDS.map(|command| view! { <code class="command" dir="ltr">{command}</code> }).collect_view();
+    let run = with_code(&t!("install-compose", "run", file = SLOT), "deploy/compose/single/compose.yaml");
+    view! {
+        <section class="card" id="compose">
+            <h2>{t!("install-compose")}</h2>
+            <p>{t!("install-compose", "build")}</p>
+            <div>{build}</div>
+            <p>{run}</p>
+            <ol class="steps">
+                {step("docker compose run --rm postern init", t!("install-step-init"))}
+                {step("docker compose up --detach --wait", t!("install-step-start"))}
+                {step("docker compose exec postern postern setup-link", t!("install-step-link"))}
+            </ol>
+        </section>
+    }
+    .into_any()
+}
+
+fn step(command: &'static str, explanation: String) -> AnyView {
+    view! {
+        <li>
+            <code class="command" dir="ltr">{command}</code>
+            <p class="quiet small">{explanation}</p>
+        </li>
+    }
+    .into_any()
+}
+
+/// Renders `sentence` with a command or a path in its slot.
+fn with_code(sentence: &str, code: &'static str) -> AnyView {
+    embed(sentence, view! { <code>{code}</code> })
+}
+
+#[cfg(debug_assertions)]
+pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    samples.add("install", Page::INSTALL, || view! { <InstallPage /> });
+}

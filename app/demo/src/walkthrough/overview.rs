@@ -1,0 +1,200 @@
+//! The factor walkthrough (`/try`) and the home page (`/`), which shows the walkthrough or a short introduction.
+
+use postern_core::rules::features::Availability;
+use postern_identity::users::Users;
+use postern_web::ui::prelude::*;
+use postern_web::ui::{cards, session_view};
+
+use super::comparison::Comparison;
+use crate::sample_company::{self, EntryCards};
+
+const SCRIPTS: &[&str] = &["local-time.js", "countdown.js"];
+
+pub fn routes(availability: Availability) -> Routes {
+    let front = Routes::new().page(Page::OVERVIEW, load_front_page).form::<StartOver>(Page::OVERVIEW, &[]);
+    let walkthrough = Routes::new().page(Page::WALKTHROUGH, || load_walkthrough(t!("walkthrough-title")));
+    if availability == Availability::Off {
+        front
+    } else {
+        front.merge_guarded(walkthrough.restrict(availability, Page::WALKTHROUGH))
+    }
+}
+
+async fn load_front_page() -> UiResult {
+    let request = request()?;
+    if request.app.walkthrough_is_home {
+        return load_walkthrough(t!("home-title")).await;
+    }
+    let is_signed_in = request.context.is_signed_in();
+    let has_walkthrough = request.app.features().walkthrough.check(is_signed_in).is_ok();
+    let page = view! { <FrontPage portal=request.app.name() is_signed_in has_walkthrough /> };
+    Ok(Reply::page(t!("home-title"), SCRIPTS, page))
+}
+
+async fn load_walkthrough(title: String) -> UiResult {
+    let request = request()?;
+    let state = request.state().await?;
+    let can_save = state.address()?.is_some() && state.account().is_none();
+    let cards = cards(&state, Page::WALKTHROUGH, None);
+    let session = session_view(&state)?;
+    Ok(Reply::page(title, SCRIPTS, view! { <WalkthroughPage cards session can_save is_demo=request.app.demo /> }))
+}
+
+/// Replaces the session. The new one is created first, so that hitting the per-network rate limit loses no factors.
+#[server(prefix = "/forms", endpoint = "session/start-over", protocol = HtmlForm)]
+async fn start_over() -> UiResult {
+    let (request, users) = context::<Users>()?;
+    request.session.begin().await?;
+    users.end_session(&request.context).await?;
+    Ok(Reply::redirect(request.app.walkthrough()))
+}
+
+#[component]
+fn FrontPage(#[prop(into)] portal: String, is_signed_in: bool, has_walkthrough: bool) -> impl IntoView {
+    let (label, next) =
+        if is_signed_in { (t!("home-account"), Page::ACCOUNT) } else { (t!("home-sign-in"), Page::SIGN_IN) };
+    let lede = t!("home-intro", portal = &portal);
+    let walkthrough = has_walkthrough
+        .then(|| view! { <ButtonLink label=t!("home-walkthrough") href=Page::WALKTHROUGH.path() kind=Kind::Quiet /> });
+    view! {
+        <SingleColumn class="front">
+            <Door state=FactorCardState::Next />
+            <Heading title=portal lede=lede />
+            <div class="actions">
+                <ButtonLink label=label href=next.path() />
+                {walkthrough}
+            </div>
+        </SingleColumn>
+    }
+}
+
+/// `can_save` says whether the visitor can save the factors to a new account. Only the demo describes Postern, and
+/// leads to the sample company and the installation.
+#[component]
+fn WalkthroughPage(cards: Vec<CardView>, session: SessionView, can_save: bool, is_demo: bool) -> impl IntoView {
+    let all_passed = cards.iter().all(|card| card.state.is_passed());
+    // The last step needs a passkey, so it can be skipped.
+    let is_finished = cards.iter().rev().skip(1).all(|card| card.state.is_passed());
+    let has_begun = session.has_factors || session.account.is_some();
+    let (heading, lede) = match session.account {
+        Some(_) => (t!("walkthrough-heading"), t!("walkthrough-intro-account")),
+        None if all_passed => (t!("walkthrough-heading-verified"), t!("walkthrough-intro-verified")),
+        None if is_demo => (t!("walkthrough-heading"), t!("walkthrough-intro-demo")),
+        None => (t!("walkthrough-heading"), t!("walkthrough-intro")),
+    };
+    let action = if all_passed {
+        can_save.then(|| primary_action(save_link(Kind::Filled), t!("walkthrough-keep-text")))
+    } else if has_begun {
+        continue_action(&cards)
+    } else {
+        cards.first().map(start_action)
+    };
+    let save = (can_save && !all_passed).then(save_offer);
+    let cards = cards.into_iter().zip(1..).map(|(card, step)| view! { <FactorCard card step /> }).collect_view();
+    let start_over = is_finished.then_some(StartOver::PATH);
+    view! {
+        <SingleColumn class="overview">
+            <div class="hero"><Heading title=heading lede />{action}</div>
+            <ol class="doors" aria-label=t!("factor-list")>{cards}</ol>
+            {save}
+            {is_demo.then(|| sample_company_offer(is_finished))}
+            {(is_demo && is_finished).then(install_offer)}
+            {is_finished.then(|| view! { <Comparison /> })}
+            {has_begun.then(|| view! { <SessionFooter session start_over /> })}
+        </SingleColumn>
+    }
+}
+
+/// Renders the page's only primary button above its caption.
+fn primary_action(button: AnyView, caption: String) -> AnyView {
+    view! { <div class="next-step">{button}<p class="quiet">{caption}</p></div> }.into_any()
+}
+
+fn start_action(first: &CardView) -> AnyView {
+    let href = first.path;
+    let button = view! { <ButtonLink label=t!("walkthrough-start") href icon=IconName::ArrowRight /> };
+    primary_action(button.into_any(), t!("walkthrough-start", "text"))
+}
+
+fn continue_action(cards: &[CardView]) -> Option<AnyView> {
+    let next = next_step(cards, Page::WALKTHROUGH.path(), Page::WALKTHROUGH.path())?;
+    let verified = cards.iter().filter(|card| card.state.is_passed()).count();
+    let caption = t!("walkthrough-progress", verified = verified, total = cards.len());
+    Some(primary_action(view! { <NextStepButton next /> }.into_any(), caption))
+}
+
+fn save_link(kind: Kind) -> AnyView {
+    view! { <ButtonLink label=t!("walkthrough-keep") href=Page::SAVE_SESSION.path() kind /> }.into_any()
+}
+
+fn save_offer() -> AnyView {
+    view! {
+        <p class="keep-these">
+            {save_link(Kind::Outlined)}
+            <span class="quiet">{t!("walkthrough-keep-text")}</span>
+        </p>
+    }
+    .into_any()
+}
+
+fn sample_company_offer(is_finished: bool) -> AnyView {
+    let heading = if is_finished {
+        t!("walkthrough-company-next", company = sample_company::NAME)
+    } else {
+        t!("walkthrough-company", company = sample_company::NAME)
+    };
+    view! {
+        <section class="offer">
+            <div class="offer-heading">
+                <h2>{heading}</h2>
+                <p class="quiet small">{t!("walkthrough-company-wait")}</p>
+            </div>
+            <EntryCards />
+        </section>
+    }
+    .into_any()
+}
+
+fn install_offer() -> AnyView {
+    view! {
+        <section class="offer">
+            <h2>{t!("walkthrough-install")}</h2>
+            <p class="keep-these">
+                <ButtonLink label=t!("install-title") href=Page::INSTALL.path() kind=Kind::Outlined />
+                <span class="quiet">{t!("walkthrough-install", "text")}</span>
+            </p>
+        </section>
+    }
+    .into_any()
+}
+
+#[cfg(debug_assertions)]
+pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    use FactorCardState::{Closed, Next, Passed};
+    use postern_sign_in::factors::samples::{account_session, factor_cards, session};
+
+    samples.add("front", "/", || view! { <FrontPage portal="Postern" has_walkthrough=true is_signed_in=false /> });
+    samples.add(
+        "front-signed-in",
+        "/",
+        || view! { <FrontPage portal="Postern" has_walkthrough=true is_signed_in=true /> },
+    );
+    for (name, passed, level) in [("new", 0, 0), ("one", 1, 1), ("both", 2, 2), ("three", 3, 2), ("all", 4, 3)] {
+        let mut cards = factor_cards(Closed, Closed, Closed);
+        for (index, card) in cards.iter_mut().enumerate().take(passed + 1) {
+            card.state = if index < passed { Passed(postern_web::ui::samples::at()) } else { Next };
+        }
+        cards[0].just_passed = passed == 1;
+        let can_save = level > 0;
+        let page = || view! { <WalkthroughPage cards session=session(level) can_save is_demo=true /> };
+        samples.add(format!("overview-{name}"), "/", page);
+    }
+    for (name, email, app, session) in [
+        ("organisation", Next, Closed, session(0)),
+        ("account", Passed(postern_web::ui::samples::at()), Next, account_session(1)),
+    ] {
+        let cards = factor_cards(email, app, Closed);
+        let page = || view! { <WalkthroughPage cards session can_save=false is_demo=false /> };
+        samples.add(format!("overview-{name}"), Page::WALKTHROUGH, page);
+    }
+}

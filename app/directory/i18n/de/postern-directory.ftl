@@ -1,0 +1,32 @@
+## Admin console
+
+directory-read-unreachable = Postern kann keine Verbindung zum Verzeichnis herstellen. Prüfen Sie Schema, Host und Port in ldap.url und ob der Server läuft.
+directory-read-tls = Zum Verzeichnis kam keine sichere Verbindung zustande. Prüfen Sie das Zertifikat des Servers, ldap.url und ldap.ca_file.
+directory-read-tls-required = Das Verzeichnis nimmt Passwörter nur über TLS an. Verwenden Sie ldaps:// in ldap.url.
+directory-read-credentials = Das Verzeichnis hat die Zugangsdaten von Postern abgelehnt. Prüfen Sie ldap.bind_dn und ldap.bind_password und ob dieses Konto gesperrt oder abgelaufen ist.
+directory-read-base-not-found = Die Basis der Suche wurde nicht gefunden. Prüfen Sie ldap.base_dn und ob ldap.bind_dn sie lesen darf.
+directory-read-group-not-found = Eine zugeordnete Gruppe wurde im Verzeichnis nicht gefunden. Korrigieren Sie ihren DN in ldap.groups und prüfen Sie, ob ldap.bind_dn sie lesen darf und ldap.kind stimmt.
+directory-read-primary-group = Active Directory listet die Mitglieder von Domänen-Benutzer nicht auf, weil das die primäre Gruppe aller ist. Entfernen Sie sie aus ldap.groups und ordnen Sie eine gewöhnliche Gruppe zu oder öffnen Sie die Anwendung für alle.
+directory-read-state-unreadable = Ein Eintrag zeigt nicht, ob er deaktiviert ist. Erlauben Sie ldap.bind_dn, userAccountControl zu lesen, schließen Sie den Eintrag mit ldap.user_filter aus oder korrigieren Sie ldap.kind.
+directory-read-size-limit = Das Verzeichnis hat nur einen Teil der Personen gesendet. Erhöhen Sie sein Größenlimit für ldap.bind_dn, in OpenLDAP mit size.prtotal=unlimited.
+directory-read-too-many-entries = Die Suche findet mehr Einträge, als Postern liest. Grenzen Sie ldap.base_dn oder ldap.user_filter ein.
+directory-read-timeout = Das Verzeichnis hat nicht rechtzeitig geantwortet. Prüfen Sie den Server in ldap.url oder grenzen Sie ldap.base_dn oder ldap.user_filter ein.
+directory-read-disconnected = Die Verbindung zum Verzeichnis ist abgebrochen. Wenn das wieder geschieht, prüfen Sie Schema und Port in ldap.url und das Protokoll des Servers.
+directory-read-malformed-answer = Die Antwort des Servers ist kein gültiges LDAP. Prüfen Sie Host und Port in ldap.url.
+directory-read-refused = Das Verzeichnis hat eine Anfrage abgelehnt. Prüfen Sie die Rechte von ldap.bind_dn und das Protokoll des Servers.
+directory-read-with-detail = { $message } Details: { $detail }
+directory-failure-store = Der Datenspeicher von Postern ist während des Abgleichs ausgefallen. Der Grund steht im Log. Der nächste Abgleich setzt die Arbeit fort.
+directory-conflict-has-role = Das Konto mit dieser Adresse hat eine Rolle. Verknüpfen Sie beide nur, wenn der Eintrag dieselbe Person ist.
+directory-conflict-recreated = Das Konto mit dieser Adresse gehörte zu einem Eintrag, den es nicht mehr gibt. Verknüpfen Sie beide nur, wenn der neue Eintrag dieselbe Person ist. Das Konto behält seine Anmeldemethoden.
+directory-conflict-shared-address = Mehrere Einträge haben diese Adresse. Korrigieren Sie sie im Verzeichnis oder verknüpfen Sie den Eintrag, zu dem sie gehört.
+directory-conflict-unverified-address = Das Konto mit dieser Adresse hat sie nicht bestätigt. Verknüpfen Sie beide nur, wenn der Eintrag dieselbe Person ist.
+directory-conflict-address-taken = Das Konto mit dieser Adresse ist mit einem anderen Eintrag verknüpft. Korrigieren Sie die Adresse im Verzeichnis oder heben Sie diese Verknüpfung auf.
+directory-conflict-address-reserved = Diese Adresse ist für das Konto reserviert, das sie hatte. Geben Sie die Adresse frei oder geben Sie dem Eintrag eine andere.
+directory-problem-last-administrator = Diese ausgeschiedene Person ist der letzte Administrator, deshalb bleibt das Konto aktiv. Vergeben Sie die Rolle an eine andere Person und bestätigen Sie deren Schlüssel.
+directory-problem-not-applied = Die Änderung ließ sich nicht anwenden, zum Beispiel weil sich das Konto während des Abgleichs geändert hat. Der nächste Abgleich versucht es erneut.
+directory-problem-no-id = Der Eintrag hat keine feste ID. Prüfen Sie ldap.kind und ob ldap.bind_dn entryUUID oder objectGUID lesen darf.
+directory-problem-duplicate-id = Ein anderer Eintrag hat dieselbe ID, deshalb werden beide übersprungen.
+directory-problem-too-many-groups = Ein Konto kann höchstens in 32 Gruppen sein, deshalb fehlen einige. Ordnen Sie in ldap.groups weniger Gruppen zu.
+directory-problem-no-address = Der Eintrag hat keine gültige E-Mail-Adresse. Tragen Sie eine ein, prüfen Sie, ob ldap.bind_dn mail lesen darf, oder schließen Sie den Eintrag mit ldap.user_filter aus.
+directory-problem-invalid-name = Der Name ist zu lang oder enthält unzulässige Zeichen und wird deshalb nicht verwendet.
+directory-problem-different-user-name = Der Benutzername in Postern weicht von uid oder sAMAccountName des Eintrags ab. Eine RADIUS-Anmeldung mit dem Namen des Eintrags schlägt fehl oder prüft den Code einer anderen Person. Benennen Sie den Eintrag um oder laden Sie die Person vor ihrer ersten Anmeldung erneut mit dem Benutzernamen des Eintrags ein.

@@ -1,0 +1,32 @@
+## Admin console
+
+directory-read-unreachable = Postern ne peut pas se connecter à l’annuaire. Vérifiez le schéma, l’hôte et le port dans ldap.url, et que le serveur fonctionne.
+directory-read-tls = Aucune connexion sécurisée à l’annuaire n’a pu être établie. Vérifiez le certificat du serveur, ldap.url et ldap.ca_file.
+directory-read-tls-required = L’annuaire n’accepte les mots de passe qu’avec TLS. Utilisez ldaps:// dans ldap.url.
+directory-read-credentials = L’annuaire a refusé les identifiants de Postern. Vérifiez ldap.bind_dn et ldap.bind_password, et que ce compte n’est ni verrouillé ni expiré.
+directory-read-base-not-found = La base de la recherche est introuvable. Vérifiez ldap.base_dn, et que ldap.bind_dn peut la lire.
+directory-read-group-not-found = Un groupe associé est introuvable dans l’annuaire. Corrigez son DN dans ldap.groups, et vérifiez que ldap.bind_dn peut le lire et que ldap.kind est correct.
+directory-read-primary-group = Active Directory ne liste pas les membres d’Utilisateurs du domaine, car c’est le groupe principal de tous. Retirez-le de ldap.groups, puis associez un groupe ordinaire ou ouvrez l’application à tous.
+directory-read-state-unreadable = Une entrée n’indique pas si elle est désactivée. Autorisez ldap.bind_dn à lire userAccountControl, excluez l’entrée avec ldap.user_filter ou corrigez ldap.kind.
+directory-read-size-limit = L’annuaire n’a envoyé qu’une partie des personnes. Relevez sa limite de taille pour ldap.bind_dn, dans OpenLDAP avec size.prtotal=unlimited.
+directory-read-too-many-entries = La recherche trouve plus d’entrées que Postern n’en lit. Restreignez ldap.base_dn ou ldap.user_filter.
+directory-read-timeout = L’annuaire n’a pas répondu à temps. Vérifiez le serveur indiqué dans ldap.url, ou restreignez ldap.base_dn ou ldap.user_filter.
+directory-read-disconnected = La connexion à l’annuaire a été interrompue. Si cela se reproduit, vérifiez le schéma et le port dans ldap.url, ainsi que le journal du serveur.
+directory-read-malformed-answer = La réponse du serveur n’est pas du LDAP valide. Vérifiez l’hôte et le port dans ldap.url.
+directory-read-refused = L’annuaire a refusé une requête. Vérifiez les droits de ldap.bind_dn et le journal du serveur.
+directory-read-with-detail = { $message } Détails : { $detail }
+directory-failure-store = Le stockage de Postern a échoué pendant la synchronisation. Le journal en indique la cause. La prochaine synchronisation reprendra le travail.
+directory-conflict-has-role = Le compte qui a cette adresse a un rôle. Ne les liez que si l’entrée désigne la même personne.
+directory-conflict-recreated = Le compte qui a cette adresse appartenait à une entrée qui n’existe plus. Ne les liez que si la nouvelle entrée désigne la même personne. Le compte conserve ses méthodes de connexion.
+directory-conflict-shared-address = Plusieurs entrées ont cette adresse. Corrigez-la dans l’annuaire ou liez l’entrée à laquelle elle appartient.
+directory-conflict-unverified-address = Le compte qui a cette adresse ne l’a pas vérifiée. Ne les liez que si l’entrée désigne la même personne.
+directory-conflict-address-taken = Le compte qui a cette adresse est lié à une autre entrée. Corrigez l’adresse dans l’annuaire ou dissociez ce compte.
+directory-conflict-address-reserved = Cette adresse est réservée au compte qui l’avait. Libérez l’adresse ou attribuez-en une autre à l’entrée.
+directory-problem-last-administrator = Cette personne est partie mais reste le dernier administrateur, son compte reste donc actif. Attribuez le rôle à une autre personne et confirmez sa clé.
+directory-problem-not-applied = La modification n’a pas pu être appliquée, par exemple parce que le compte a changé pendant la synchronisation. La prochaine synchronisation réessaiera.
+directory-problem-no-id = L’entrée n’a pas d’identifiant stable. Vérifiez ldap.kind, et que ldap.bind_dn peut lire entryUUID ou objectGUID.
+directory-problem-duplicate-id = Une autre entrée a le même identifiant, les deux sont donc ignorées.
+directory-problem-too-many-groups = Un compte peut appartenir à 32 groupes au plus, certains sont donc omis. Associez moins de groupes dans ldap.groups.
+directory-problem-no-address = L’entrée n’a pas d’adresse e-mail valide. Ajoutez-en une, vérifiez que ldap.bind_dn peut lire mail, ou excluez l’entrée avec ldap.user_filter.
+directory-problem-invalid-name = Le nom est trop long ou contient des caractères non autorisés, il n’est donc pas utilisé.
+directory-problem-different-user-name = Le nom d’utilisateur dans Postern diffère de l’uid ou du sAMAccountName de l’entrée. Une connexion RADIUS sous le nom de l’entrée échoue, ou vérifie le code d’une autre personne. Renommez l’entrée ou, avant sa première connexion, invitez de nouveau la personne avec le nom d’utilisateur de l’entrée.

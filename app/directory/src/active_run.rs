@@ -1,0 +1,170 @@
+//! A run in progress. Its lease keeps other runs out, in all processes.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::engine::{InternalError, Transaction};
+use postern_core::model::Timestamp;
+use postern_identity::backend::Backend;
+use tokio::sync::watch;
+
+use super::connection::{Connection, DirectorySettings};
+use super::read_error::ReadError;
+use super::reader::Entry;
+use super::records::{History, Lease};
+use super::report::Report;
+use super::runs::{Progress, ReadSummary, Run, RunKind};
+use super::tables;
+
+/// How long a run that has crashed keeps others out.
+const LEASE_DURATION: Duration = Duration::from_secs(30);
+
+/// How often a run renews its lease, which also publishes its progress.
+const RENEWAL_INTERVAL: Duration = Duration::from_secs(1);
+
+/// Leaves the store and the processor to requests. Without it, a first run more than doubles the p99 of the gate.
+const PAUSE_BETWEEN_CHANGES: Duration = Duration::from_millis(2);
+
+/// A run that has the lease. If it is dropped before [`Self::end`], the history shows it as interrupted.
+pub struct ActiveRun {
+    backend: Arc<Backend>,
+    connection: Arc<Connection>,
+    id: [u8; 16],
+    started_at: Timestamp,
+    pub progress: watch::Sender<Progress>,
+    /// The entry in the history, for the caller to complete.
+    pub run: Run,
+    /// Whether no run has been confirmed yet.
+    pub is_first: bool,
+    /// The digest of the plan that the command line has printed last.
+    pub printed_digest: Option<String>,
+}
+
+impl ActiveRun {
+    /// Takes the lease. Returns `None` if another run has it, or a scheduled run is not due.
+    pub(super) async fn begin(
+        backend: &Arc<Backend>,
+        connection: &Arc<Connection>,
+        kind: RunKind,
+        started_by: Option<String>,
+    ) -> Result<Option<Self>, InternalError> {
+        let id = backend.entropy.id();
+        let mut tx = backend.begin();
+        let started_at = tx.now;
+        let progress = Progress { kind, started_at: started_at.rfc3339(), done: 0, total: None };
+        let run = Run::begun(kind, started_by, started_at);
+        loop {
+            let mut history = load_history(&mut tx).await?;
+            let is_early = started_at < history.next_run_at(connection.settings.every, started_at);
+            if (kind == RunKind::Scheduled && is_early) || tx.get(&tables::lease()).await?.is_some() {
+                return Ok(None);
+            }
+            history.begin(run.clone(), started_at);
+            tx.put(&tables::history(), &history, None)?;
+            let lease = Lease { run: id, progress: progress.clone() };
+            tx.put(&tables::lease(), &lease, Some(started_at + LEASE_DURATION))?;
+            if tx.commit().await?.is_done() {
+                return Ok(Some(Self {
+                    backend: Arc::clone(backend),
+                    connection: Arc::clone(connection),
+                    id,
+                    started_at,
+                    progress: watch::Sender::new(progress),
+                    run,
+                    is_first: !history.is_confirmed,
+                    printed_digest: history.printed_digest,
+                }));
+            }
+        }
+    }
+
+    pub fn settings(&self) -> &DirectorySettings {
+        &self.connection.settings
+    }
+
+    /// Reads the directory. Only a test counts the members of the mapped groups.
+    pub async fn read(&self) -> Result<(Vec<Entry>, ReadSummary), ReadError> {
+        let entries = self.connection.reader.read().await?;
+        let mut summary = ReadSummary::of(&entries, self.backend.now());
+        if self.run.kind == RunKind::Test {
+            summary.members.extend(self.settings().groups.iter().map(|mapping| (mapping.name.to_string(), 0)));
+            for group in entries.iter().flat_map(|entry| &entry.groups) {
+                *summary.members.entry(group.to_string()).or_default() += 1;
+            }
+        }
+        Ok((entries, summary))
+    }
+
+    /// Counts a change as done, and pauses before the next.
+    pub async fn finish_change(&self) {
+        self.progress.send_modify(|progress| progress.done += 1);
+        tokio::time::sleep(PAUSE_BETWEEN_CHANGES).await;
+    }
+
+    /// Renews the lease until that fails. The run must stop then, because another one may begin.
+    pub async fn keep_lease(&self) -> InternalError {
+        loop {
+            tokio::time::sleep(RENEWAL_INTERVAL).await;
+            if let Err(error) = self.renew_lease().await {
+                return error;
+            }
+        }
+    }
+
+    async fn renew_lease(&self) -> Result<(), InternalError> {
+        let mut tx = self.backend.begin();
+        loop {
+            self.check_lease(&mut tx).await?;
+            let lease = Lease { run: self.id, progress: self.progress.borrow().clone() };
+            tx.put(&tables::lease(), &lease, Some(tx.now + LEASE_DURATION))?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    async fn check_lease(&self, tx: &mut Transaction<'_>) -> Result<(), InternalError> {
+        let lease = tx.get(&tables::lease()).await?;
+        if lease.is_some_and(|lease| lease.run == self.id) { Ok(()) } else { Err(InternalError::Contended) }
+    }
+
+    /// Records in `tx` that an administrator has confirmed a plan, so that later runs need not be previewed.
+    pub async fn stage_confirmation(&self, tx: &mut Transaction<'_>) -> Result<(), InternalError> {
+        let mut history = load_history(tx).await?;
+        history.is_confirmed = true;
+        history.hold = None;
+        history.printed_digest = None;
+        tx.put(&tables::history(), &history, None)
+    }
+
+    /// Stores the result and releases the lease. `is_printed` says whether the command line shows the report.
+    pub async fn end(&self, mut run: Run, report: Option<&Report>, is_printed: bool) -> Result<Run, InternalError> {
+        let mut tx = self.backend.begin();
+        run.duration_ms = self.started_at.until(tx.now).as_millis().try_into().unwrap_or(u64::MAX);
+        let report = report.map(Report::shortened);
+        loop {
+            self.check_lease(&mut tx).await?;
+            let mut history = load_history(&mut tx).await?;
+            history.end(run.clone());
+            if let Some(report) = &report {
+                history.hold = report.hold;
+                if is_printed {
+                    history.printed_digest.clone_from(&report.digest);
+                }
+                if InternalError::skip_unreadable(tx.get(&tables::report()).await)?.as_ref() != Some(report) {
+                    tx.put(&tables::report(), report, None)?;
+                }
+            }
+            tx.put(&tables::history(), &history, None)?;
+            tx.delete(&tables::lease());
+            if tx.commit().await?.is_done() {
+                return Ok(run);
+            }
+        }
+    }
+}
+
+/// A history that cannot be read begins anew, so the next run is a preview again.
+pub(super) async fn load_history(tx: &mut Transaction<'_>) -> Result<History, InternalError> {
+    Ok(InternalError::skip_unreadable(tx.get(&tables::history()).await)?.unwrap_or_default())
+}

@@ -1,0 +1,46 @@
+//! Accounts that follow a directory. A directory can take access away and grant mapped groups, but never takes over an
+//! account. The use cases that apply a plan are those of `DirectoryService`.
+//!
+//! May use `postern-core` and `postern-identity`.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `reader`, `read_error` | what a directory delivers, whatever its protocol |
+//! | `plan` | a pure function from entries and accounts to changes |
+//! | `report`, `runs` | what operators see of a plan, and of the last runs |
+//! | `link` | what is shown of the entry that an account follows |
+//! | `service`, `connection` | connecting a directory, beginning runs, and their status |
+//! | `active_run` | a run in progress, and the lease that admits one at a time |
+//! | `records`, `tables` | what is stored, and under which keys |
+//! | `text` | makes text from a directory safe to print |
+
+#[macro_use]
+extern crate postern_identity;
+
+mod active_run;
+mod connection;
+mod link;
+pub mod plan;
+mod read_error;
+mod reader;
+mod records;
+mod report;
+mod runs;
+mod service;
+mod tables;
+mod text;
+
+pub use active_run::ActiveRun;
+pub use connection::{DirectorySettings, GroupMapping};
+pub use link::proposed_address;
+pub use link::{LinkStatus, LinkView};
+pub use read_error::{ReadError, ReadErrorKind};
+pub use reader::{DirectoryReader, Entry};
+pub use report::{
+    ChangeCounts, ChangeKind, Conflict, ConflictKind, Counts, EntryProblem, EntryProblemKind, Hold, Person,
+    PlannedChange, Proposal, Report,
+};
+pub use runs::{DirectoryStatus, Failure, Health, Outcome, Progress, ReadSummary, Run, RunKind};
+pub use service::DirectorySync;
+
+translations!();

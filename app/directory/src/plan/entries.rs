@@ -1,0 +1,156 @@
+//! Validates what a directory has sent. One bad entry never affects another.
+
+use std::collections::hash_map::Entry as Slot;
+use std::collections::{HashMap, HashSet};
+
+use postern_core::model::{EmailAddress, GroupName, Language, SourceEntry, Timestamp, UserName};
+use postern_identity::users::checked_display_name;
+
+use super::change::KnownAccount;
+use crate::reader::Entry;
+use crate::report::{EntryProblem, EntryProblemKind, Person};
+use crate::text::printable;
+
+/// The maximum length of a stable id, in bytes. A UUID has 36.
+const MAX_ID_BYTES: usize = 64;
+
+/// How many characters of a distinguished name or a user name are kept.
+const MAX_NAME_CHARS: usize = 255;
+
+/// An entry with a stable id, and without the values that are invalid.
+#[derive(PartialEq, Eq)]
+pub(super) struct CheckedEntry {
+    pub id: String,
+    pub dn: String,
+    pub user_name: Option<String>,
+    pub display_name: Option<String>,
+    pub has_invalid_name: bool,
+    pub addresses: Vec<EmailAddress>,
+    pub language: Option<Language>,
+    is_disabled: bool,
+    expires_at: Option<Timestamp>,
+    /// Sorted, without duplicates.
+    pub groups: Vec<GroupName>,
+}
+
+impl CheckedEntry {
+    /// The id is empty if the entry has no valid one.
+    fn new(entry: Entry) -> Self {
+        let is_valid_id = |id: &String| id.len() <= MAX_ID_BYTES && id.bytes().all(|byte| byte.is_ascii_graphic());
+        let display_name = checked_display_name(entry.display_name.as_deref().unwrap_or_default());
+        let mut groups = entry.groups;
+        groups.sort();
+        groups.dedup();
+        Self {
+            id: entry.id.filter(is_valid_id).unwrap_or_default(),
+            dn: printable(&entry.dn, MAX_NAME_CHARS),
+            user_name: entry.user_name.map(|name| printable(&name, MAX_NAME_CHARS)),
+            has_invalid_name: display_name.is_err(),
+            display_name: display_name.unwrap_or_default(),
+            addresses: entry.addresses.iter().filter_map(|address| address.parse().ok()).collect(),
+            language: entry.language,
+            is_disabled: entry.is_disabled,
+            expires_at: entry.expires_at,
+            groups,
+        }
+    }
+
+    pub fn is_enabled(&self, now: Timestamp) -> bool {
+        !self.is_disabled && self.expires_at.is_none_or(|expires_at| now < expires_at)
+    }
+
+    /// Returns the account's address if the entry has it, and otherwise the entry's first.
+    pub fn address_for(&self, account: &KnownAccount) -> Option<&EmailAddress> {
+        self.addresses.iter().find(|address| address.normalized() == account.address).or(self.addresses.first())
+    }
+
+    /// Returns whether the entry has a user name other than `name`, ignoring case.
+    pub fn has_other_user_name(&self, name: &str) -> bool {
+        self.user_name.as_ref().is_some_and(|own| !own.eq_ignore_ascii_case(name))
+    }
+
+    /// Returns whether a new account cannot get the entry's user name, because it is invalid, privileged or `taken`.
+    pub fn has_unavailable_user_name(&self, taken: &HashSet<&str>) -> bool {
+        let closest = self.user_name.as_ref().map(|name| UserName::derive_from(name, None));
+        closest.is_some_and(|name| self.has_other_user_name(name.as_str()) || taken.contains(name.as_str()))
+    }
+
+    pub fn person(&self, account: Option<&KnownAccount>) -> Person {
+        let address = account.map(|account| account.address.clone());
+        Person {
+            entry: self.id.clone(),
+            dn: self.dn.clone(),
+            name: self.display_name.clone(),
+            address: address.or_else(|| self.addresses.first().map(EmailAddress::normalized)),
+            account: account.map(|account| account.id.to_string()),
+        }
+    }
+}
+
+/// What a read says about an entry that an account follows.
+pub(super) enum Presence<'a> {
+    Found(&'a CheckedEntry),
+    /// It was returned, but cannot be told from others.
+    Unusable,
+    Missing,
+}
+
+/// The result of a complete read.
+#[derive(Default)]
+pub struct Entries {
+    by_id: HashMap<String, CheckedEntry>,
+    /// The ids that different entries have.
+    duplicate_ids: HashSet<String>,
+    /// The distinguished names of the entries without an id.
+    without_id: HashSet<String>,
+    pub(super) problems: Vec<EntryProblem>,
+}
+
+impl Entries {
+    pub fn new(entries: Vec<Entry>) -> Self {
+        let mut checked = Self::default();
+        for entry in entries {
+            checked.insert(CheckedEntry::new(entry));
+        }
+        checked.by_id.retain(|id, _| !checked.duplicate_ids.contains(id));
+        checked
+    }
+
+    fn insert(&mut self, entry: CheckedEntry) {
+        if entry.id.is_empty() {
+            self.problems.push(EntryProblem { kind: EntryProblemKind::NoId, person: entry.person(None) });
+            self.without_id.insert(entry.dn);
+            return;
+        }
+        match self.by_id.entry(entry.id.clone()) {
+            Slot::Vacant(slot) => drop(slot.insert(entry)),
+            // A paged search can return an entry twice.
+            Slot::Occupied(slot) if *slot.get() == entry => {}
+            Slot::Occupied(_) => {
+                self.problems.push(EntryProblem { kind: EntryProblemKind::DuplicateId, person: entry.person(None) });
+                self.duplicate_ids.insert(entry.id);
+            }
+        }
+    }
+
+    /// Returns whether no entry is usable.
+    pub(super) fn is_empty(&self) -> bool {
+        self.by_id.is_empty()
+    }
+
+    pub(super) fn find(&self, followed: &SourceEntry<GroupName>) -> Presence<'_> {
+        match self.by_id.get(&followed.id) {
+            Some(entry) => Presence::Found(entry),
+            None if self.duplicate_ids.contains(&followed.id) || self.without_id.contains(&followed.dn) => {
+                Presence::Unusable
+            }
+            None => Presence::Missing,
+        }
+    }
+
+    /// Returns the entries that no account follows, in no particular order.
+    pub(super) fn unlinked(&self, accounts: &[KnownAccount]) -> impl Iterator<Item = &CheckedEntry> {
+        let linked: HashSet<&str> = accounts.iter().flat_map(|it| &it.entry).map(|entry| entry.id.as_str()).collect();
+        self.by_id.values().filter(move |entry| !linked.contains(entry.id.as_str()))
+    }
+}

@@ -1,0 +1,220 @@
+//! Decides what a run changes. This is a pure function of the entries and the accounts.
+//!
+//! An account that is linked follows the entry with its stable id, whatever else that entry says. Addresses matter only
+//! for entries without an account (`matching`). What could lock many people out is held (`hold`).
+
+mod change;
+mod entries;
+mod hold;
+mod matching;
+#[cfg(test)]
+mod tests;
+
+use std::collections::HashSet;
+
+use postern_core::model::{EmailAddress, EntryStatus, GroupName, MAX_MEMBERSHIPS, SourceEntry, Timestamp, UserId};
+
+pub use change::{Change, KnownAccount, Resolution};
+pub use entries::Entries;
+
+use super::report::{Conflict, EntryProblem, EntryProblemKind, Hold, Proposal, Report};
+use super::runs::Outcome;
+use entries::{CheckedEntry, Presence};
+use hold::HoldPolicy;
+use matching::{Decision, Matcher};
+
+/// What the portal knows before a run.
+pub struct Situation<'a> {
+    pub accounts: &'a [KnownAccount],
+    /// Those of the [unclaimed addresses](unclaimed_addresses) that are reserved.
+    pub reserved: HashSet<String>,
+    /// The mapped groups that do not exist.
+    pub missing_groups: Vec<GroupName>,
+    /// Whether no run has been confirmed yet.
+    pub is_first_run: bool,
+    pub resolution: Option<Resolution>,
+    pub now: Timestamp,
+}
+
+/// What a run does.
+#[derive(Default)]
+pub struct Plan<'a> {
+    /// What needs no confirmation, in the order in which to apply it.
+    pub changes: Vec<Change<'a>>,
+    /// What an administrator must confirm, in the same order.
+    pub waiting: Vec<Change<'a>>,
+    pub hold: Option<Hold>,
+    /// The mapped groups to create.
+    pub new_groups: Vec<GroupName>,
+    pub conflicts: Vec<Conflict>,
+    pub problems: Vec<EntryProblem>,
+    pub proposals: Vec<Proposal>,
+}
+
+/// Returns the normalised addresses that could get a new account, unless they are reserved.
+pub fn unclaimed_addresses(entries: &Entries, accounts: &[KnownAccount]) -> Vec<String> {
+    let taken: HashSet<&str> = accounts.iter().map(|account| account.address.as_str()).collect();
+    let addresses = entries.unlinked(accounts).filter_map(|entry| entry.addresses.first());
+    addresses.map(EmailAddress::normalized).filter(|address| !taken.contains(address.as_str())).collect()
+}
+
+/// Returns the changes that bring the accounts in line with a complete read of the directory.
+pub fn plan<'a>(entries: &Entries, situation: &Situation<'a>) -> Plan<'a> {
+    let mut plan =
+        Plan { new_groups: situation.missing_groups.clone(), problems: entries.problems.clone(), ..Plan::default() };
+    let matcher = Matcher::new(entries, situation);
+    let user_names = situation.accounts.iter().map(|account| account.user_name.as_str()).collect();
+    for entry in entries.unlinked(situation.accounts) {
+        plan.admit(entry, &matcher, &user_names, situation.now);
+    }
+    let adopted = plan.changes.iter().filter_map(|change| change.account);
+    let adopted: HashSet<UserId> = adopted.map(|account| account.id).collect();
+    for account in situation.accounts.iter().filter(|account| !adopted.contains(&account.id)) {
+        plan.follow(account, entries, situation.now);
+    }
+    plan.sort();
+    let changes = std::mem::take(&mut plan.changes);
+    let policy = HoldPolicy::new(&changes, entries, situation);
+    plan.hold = policy.hold;
+    (plan.waiting, plan.changes) = changes.into_iter().partition(|change| policy.must_wait(change));
+    plan
+}
+
+impl<'a> Plan<'a> {
+    /// Plans for an entry that no account follows. `user_names` are those of all accounts.
+    fn admit(&mut self, entry: &CheckedEntry, matcher: &Matcher<'a, '_>, user_names: &HashSet<&str>, now: Timestamp) {
+        match matcher.decide(entry) {
+            Decision::Ignore => {}
+            Decision::NoAddress => self.add_problem(EntryProblemKind::NoAddress, entry, None),
+            Decision::Conflict { kind, address, account } => {
+                let mut person = entry.person(account);
+                person.address = Some(address.normalized());
+                self.conflicts.push(Conflict { kind, person });
+            }
+            Decision::Link { address, account, is_resolution } => {
+                if account.is_none() && entry.has_unavailable_user_name(user_names) {
+                    self.add_problem(EntryProblemKind::DifferentUserName, entry, None);
+                }
+                let after = self.source_entry(entry, Some(address), account, now);
+                let user_name = entry.user_name.clone();
+                self.changes.push(Change { account, after, user_name, language: entry.language, is_resolution });
+            }
+        }
+    }
+
+    /// Plans for an account, if it follows an entry.
+    fn follow(&mut self, account: &'a KnownAccount, entries: &Entries, now: Timestamp) {
+        let Some(before) = &account.entry else { return };
+        let after = match entries.find(before) {
+            Presence::Unusable => return,
+            Presence::Missing => SourceEntry { status: EntryStatus::Missing, ..before.clone() },
+            // A missing address must not keep the rest from being applied, or people could escape by deleting theirs.
+            Presence::Found(entry) => self.source_entry(entry, entry.address_for(account), Some(account), now),
+        };
+        let change = Change { account: Some(account), after, user_name: None, language: None, is_resolution: false };
+        if let Some(address) = change.after.proposed_address(&account.address) {
+            self.proposals.push(Proposal { person: change.person(), address: address.to_string() });
+        }
+        if change.after != *before {
+            self.changes.push(change);
+        }
+    }
+
+    /// Returns what an account is to keep of an entry, and reports what it cannot use.
+    fn source_entry(
+        &mut self,
+        entry: &CheckedEntry,
+        address: Option<&EmailAddress>,
+        account: Option<&KnownAccount>,
+        now: Timestamp,
+    ) -> SourceEntry<GroupName> {
+        let is_enabled = entry.is_enabled(now);
+        let groups = groups_within_limit(&entry.groups, account);
+        let has_other_user_name = account.is_some_and(|account| entry.has_other_user_name(&account.user_name));
+        let problems = [
+            (EntryProblemKind::NoAddress, address.is_none()),
+            (EntryProblemKind::InvalidName, entry.has_invalid_name),
+            (EntryProblemKind::TooManyGroups, groups.len() < entry.groups.len()),
+            (EntryProblemKind::DifferentUserName, has_other_user_name),
+        ];
+        for (kind, applies) in problems {
+            if applies && is_enabled {
+                self.add_problem(kind, entry, account);
+            }
+        }
+        SourceEntry {
+            id: entry.id.clone(),
+            dn: entry.dn.clone(),
+            display_name: entry.display_name.clone(),
+            address: address.cloned(),
+            status: if is_enabled { EntryStatus::Enabled } else { EntryStatus::Disabled },
+            groups,
+        }
+    }
+
+    fn add_problem(&mut self, kind: EntryProblemKind, entry: &CheckedEntry, account: Option<&KnownAccount>) {
+        self.problems.push(EntryProblem { kind, person: entry.person(account) });
+    }
+
+    /// Makes the plan independent of the order of the entries and the accounts.
+    fn sort(&mut self) {
+        self.changes.sort_by_cached_key(Change::sort_key);
+        self.conflicts.sort_by_cached_key(|it| (it.kind, it.person.address.clone(), it.person.dn.clone()));
+        self.problems.sort_by_cached_key(|it| (it.kind, it.person.dn.clone()));
+        self.proposals.sort_by_cached_key(|it| it.person.address.clone());
+    }
+
+    /// Returns a hash of the changes that are waiting, or `None` if there are none.
+    pub fn digest(&self) -> Option<String> {
+        (!self.waiting.is_empty()).then(|| change::digest(&self.waiting))
+    }
+
+    /// Returns whether resolving a conflict is all that a first run does.
+    pub fn is_first_run_with_only_a_resolution(&self) -> bool {
+        self.hold == Some(Hold::FirstRun) && self.waiting.is_empty() && !self.changes.is_empty()
+    }
+
+    /// Releases the changes that are waiting. A search that finds nobody still needs attention, so that hold stays.
+    pub fn confirm(&mut self) {
+        self.changes.append(&mut self.waiting);
+        self.changes.sort_by_cached_key(Change::sort_key);
+        self.hold = self.hold.filter(|hold| *hold == Hold::Empty);
+    }
+
+    /// Returns how a run with this plan ends, unless something goes wrong.
+    pub const fn outcome(&self) -> Outcome {
+        if self.hold.is_some() { Outcome::Held } else { Outcome::Completed }
+    }
+
+    /// Returns what operators see of the plan, with complete lists.
+    pub fn into_report(mut self, is_preview: bool) -> Report {
+        // Applying the plan may have added problems.
+        self.problems.sort_by_key(|problem| problem.kind);
+        let mut report = Report {
+            is_preview,
+            hold: self.hold,
+            digest: self.digest(),
+            new_groups: self.new_groups.iter().map(ToString::to_string).collect(),
+            changes: self.changes.iter().map(Change::describe).collect(),
+            waiting: self.waiting.iter().map(Change::describe).collect(),
+            conflicts: self.conflicts,
+            problems: self.problems,
+            proposals: self.proposals,
+            ..Report::default()
+        };
+        report.count();
+        report
+    }
+}
+
+/// Returns as many of the `wanted` groups as fit beside those that operators gave. An account keeps the ones it has.
+fn groups_within_limit(wanted: &[GroupName], account: Option<&KnownAccount>) -> Vec<GroupName> {
+    let current = account.map_or(&[][..], |account| &account.groups);
+    let from_operators = account.into_iter().flat_map(KnownAccount::groups_from_operators);
+    let room = MAX_MEMBERSHIPS.saturating_sub(from_operators.filter(|group| !wanted.contains(group)).count());
+    let mut groups = wanted.to_vec();
+    groups.sort_by_key(|group| !current.contains(group));
+    groups.truncate(room);
+    groups.sort();
+    groups
+}

@@ -1,0 +1,121 @@
+//! What is stored about directory runs.
+
+use std::time::Duration;
+
+use postern_core::model::Timestamp;
+use serde::{Deserialize, Serialize};
+
+use super::report::Hold;
+use super::runs::{Outcome, Progress, Run, RunKind};
+
+/// How many runs the history keeps.
+const MAX_RUNS: usize = 20;
+
+/// Admits one run at a time. The run renews it, so it expires soon after a crash.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Lease {
+    /// Random bytes that identify the run.
+    pub run: [u8; 16],
+    pub progress: Progress,
+}
+
+/// The last runs, and what follows from them.
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct History {
+    /// Whether an administrator has confirmed a first run. Until then, all changes are held.
+    pub is_confirmed: bool,
+    /// When the last run began that was neither a test nor a preview.
+    pub last_attempt_at: Option<Timestamp>,
+    /// When the last such run began that did not fail.
+    pub last_success_at: Option<Timestamp>,
+    /// How many have begun since then.
+    pub attempts_since_success: u32,
+    /// Why the latest plan is held.
+    pub hold: Option<Hold>,
+    /// The digest of the plan that the command line has printed last.
+    pub printed_digest: Option<String>,
+    /// The latest first.
+    pub runs: Vec<Run>,
+}
+
+impl History {
+    /// Adds a run that has yet to end. It counts as failed until then, so that a run that crashes its process is
+    /// not repeated at every start.
+    pub fn begin(&mut self, run: Run, now: Timestamp) {
+        if run.kind.applies_changes() {
+            self.last_attempt_at = Some(now);
+            self.attempts_since_success = self.attempts_since_success.saturating_add(1);
+        }
+        self.runs.insert(0, run);
+        self.runs.truncate(MAX_RUNS);
+    }
+
+    /// Replaces the run that has begun last with its result.
+    pub fn end(&mut self, mut run: Run) {
+        // Only the latest test keeps its counts of members, because there may be thousands of groups.
+        if run.kind == RunKind::Test {
+            self.runs.iter_mut().flat_map(|earlier| &mut earlier.read).for_each(|read| read.members.clear());
+        }
+        if run.kind.applies_changes() && run.outcome != Outcome::Failed {
+            self.last_success_at = self.last_attempt_at;
+            self.attempts_since_success = 0;
+        }
+        let mut earlier = std::mem::take(&mut self.runs).into_iter().skip(1).peekable();
+        if let Some(previous) = earlier.next_if(|previous| is_repetition(&run, previous)) {
+            run.repetitions = previous.repetitions.saturating_add(1);
+        }
+        self.runs = [run].into_iter().chain(earlier).collect();
+    }
+
+    /// Returns when the next scheduled run is due, which is `now` at the earliest.
+    pub fn next_run_at(&self, every: Duration, now: Timestamp) -> Timestamp {
+        // An attempt that is far in the future was made with a wrong clock, and must not put off the next one.
+        let last_attempt = self.last_attempt_at.filter(|at| *at <= now + every);
+        last_attempt.map_or(now, |at| now.max(at + every))
+    }
+}
+
+/// Scheduled runs in which nothing happens share one entry. Otherwise they would push all others out within hours.
+fn is_repetition(run: &Run, previous: &Run) -> bool {
+    let is_uneventful = |it: &Run| it.kind == RunKind::Scheduled && it.counts.changes.total() == 0;
+    is_uneventful(run)
+        && is_uneventful(previous)
+        && run.outcome == previous.outcome
+        && run.counts == previous.counts
+        && run.failure == previous.failure
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::report::ChangeCounts;
+
+    fn add(history: &mut History, kind: RunKind, disabled: usize) {
+        let now = Timestamp::from_secs(0);
+        let mut run = Run::begun(kind, None, now);
+        history.begin(run.clone(), now);
+        run.outcome = Outcome::Completed;
+        run.counts.changes = ChangeCounts { disable: disabled, ..ChangeCounts::default() };
+        history.end(run);
+    }
+
+    #[test]
+    fn month_of_uneventful_runs_does_not_push_out_the_last_change() {
+        let mut history = History::default();
+        add(&mut history, RunKind::Scheduled, 1);
+        for _ in 0..3_000 {
+            add(&mut history, RunKind::Scheduled, 0);
+        }
+        let runs: Vec<_> = history.runs.iter().map(|run| (run.counts.changes.disable, run.repetitions)).collect();
+        assert_eq!(runs, [(0, 2_999), (1, 0)]);
+    }
+
+    #[test]
+    fn history_is_bounded() {
+        let mut history = History::default();
+        for _ in 0..=MAX_RUNS {
+            add(&mut history, RunKind::Manual, 0);
+        }
+        assert_eq!(history.runs.len(), MAX_RUNS);
+    }
+}

@@ -1,0 +1,199 @@
+//! What operators see of the last runs.
+
+use std::collections::BTreeMap;
+
+use postern_core::model::Timestamp;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::read_error::ReadError;
+use super::reader::Entry;
+use super::report::{Counts, Hold};
+
+/// How the portal follows its directory.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct DirectoryStatus {
+    /// The directory's URL.
+    pub url: String,
+    /// The time between scheduled runs, in seconds.
+    pub interval_secs: u64,
+    /// Whether joiners are emailed an invitation.
+    pub invites: bool,
+    /// Whether an operator has to act.
+    pub health: Health,
+    /// Why the latest plan is held.
+    pub hold: Option<Hold>,
+    /// How many runs in a row have failed or were interrupted, not counting tests and previews.
+    pub consecutive_failures: u32,
+    /// When the last run began that was neither a test nor a preview and did not fail (RFC 3339).
+    pub last_success_at: Option<String>,
+    /// When the next scheduled run is due (RFC 3339).
+    pub next_run_at: String,
+    /// The run that is in progress.
+    pub running: Option<Progress>,
+    /// The last 20 runs that have ended, the latest first.
+    pub runs: Vec<Run>,
+}
+
+/// Whether an operator has to act. Unless it is `ok`, leavers may still have access.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "kebab-case")]
+#[schema(as = DirectoryHealth)]
+pub enum Health {
+    Ok,
+    /// No run has been confirmed yet.
+    NotConfirmed,
+    /// A mass change waits for an administrator, or the search finds nobody.
+    Held,
+    /// Three or more runs in a row have failed.
+    Failing,
+    /// No run has begun for three intervals, so no server with these settings is running.
+    Overdue,
+}
+
+/// A run that is in progress.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[schema(as = DirectoryProgress)]
+pub struct Progress {
+    pub kind: RunKind,
+    /// RFC 3339.
+    pub started_at: String,
+    /// How many changes it has applied.
+    pub done: usize,
+    /// How many it will apply. Null while it reads the directory.
+    pub total: Option<usize>,
+}
+
+/// Why a run was started.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "kebab-case")]
+#[schema(as = DirectoryRunKind)]
+pub enum RunKind {
+    /// It only reads the directory.
+    Test,
+    /// It makes a plan, and applies nothing.
+    Preview,
+    /// `ldap.every` has passed.
+    Scheduled,
+    /// An operator has asked for an ordinary run.
+    Manual,
+    /// An administrator has confirmed the changes that were waiting.
+    Confirmation,
+    /// An administrator has resolved a conflict.
+    Link,
+}
+
+impl RunKind {
+    /// Returns whether such a run may change accounts.
+    pub const fn applies_changes(self) -> bool {
+        !matches!(self, Self::Test | Self::Preview)
+    }
+}
+
+/// A run that has ended.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[schema(as = DirectoryRun)]
+pub struct Run {
+    pub kind: RunKind,
+    /// The user name of the operator who has started it, or the Unix user of the command.
+    pub started_by: Option<String>,
+    /// RFC 3339.
+    pub started_at: String,
+    pub duration_ms: u64,
+    pub outcome: Outcome,
+    /// Why it has failed.
+    pub failure: Option<Failure>,
+    /// What it has read. Null if reading has failed.
+    pub read: Option<ReadSummary>,
+    /// What it has changed, or as a preview would change, and what it has left.
+    pub counts: Counts,
+    /// How many scheduled runs just before this one had the same result, and are not listed.
+    pub repetitions: u32,
+}
+
+impl Run {
+    /// Returns what is recorded of a run until it ends.
+    pub(super) fn begun(kind: RunKind, started_by: Option<String>, now: Timestamp) -> Self {
+        Self {
+            kind,
+            started_by,
+            started_at: now.rfc3339(),
+            duration_ms: 0,
+            outcome: Outcome::Interrupted,
+            failure: None,
+            read: None,
+            counts: Counts::default(),
+            repetitions: 0,
+        }
+    }
+
+    pub fn fail(&mut self, failure: Failure) {
+        self.outcome = Outcome::Failed;
+        self.failure = Some(failure);
+    }
+}
+
+/// How a run has ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "kebab-case")]
+#[schema(as = DirectoryRunOutcome)]
+pub enum Outcome {
+    Completed,
+    /// Some or all of its changes wait for an administrator. A preview would be held.
+    Held,
+    /// What the administrator has confirmed or resolved is no longer what the directory says, and was not applied.
+    ChangedSincePreview,
+    Failed,
+    /// Its process has stopped. The next run completes it.
+    Interrupted,
+}
+
+/// Why a run has failed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "kebab-case")]
+#[schema(as = DirectoryFailure)]
+pub enum Failure {
+    /// The directory could not be read completely. Nothing was changed.
+    Read(ReadError),
+    /// Postern's own store has failed, and the log says how. The next run completes this one.
+    Store,
+}
+
+impl Failure {
+    /// Returns what has happened and what helps, in the current language.
+    pub fn message(&self) -> String {
+        match self {
+            Self::Read(error) => error.message(),
+            Self::Store => t!("directory-failure-store"),
+        }
+    }
+}
+
+/// What a search has returned.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[schema(as = DirectoryReadSummary)]
+pub struct ReadSummary {
+    pub entries: usize,
+    /// How many of them have a stable id.
+    pub with_id: usize,
+    /// How many have an email address.
+    pub with_address: usize,
+    /// How many are disabled or have expired.
+    pub disabled: usize,
+    /// The number of members of each mapped group. Only the latest test keeps them.
+    pub members: BTreeMap<String, usize>,
+}
+
+impl ReadSummary {
+    /// Counts entries, but not the members of groups.
+    pub fn of(entries: &[Entry], now: Timestamp) -> Self {
+        let count = |is_counted: &dyn Fn(&Entry) -> bool| entries.iter().filter(|entry| is_counted(entry)).count();
+        Self {
+            entries: entries.len(),
+            with_id: count(&|entry| entry.id.is_some()),
+            with_address: count(&|entry| !entry.addresses.is_empty()),
+            disabled: count(&|entry| !entry.is_enabled(now)),
+            members: BTreeMap::new(),
+        }
+    }
+}

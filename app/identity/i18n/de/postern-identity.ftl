@@ -1,0 +1,329 @@
+## Error pages
+
+default-contact = den Betreiber dieses Portals
+
+## Dates
+
+date-month =
+    { $month ->
+        [1] Januar
+        [2] Februar
+        [3] März
+        [4] April
+        [5] Mai
+        [6] Juni
+        [7] Juli
+        [8] August
+        [9] September
+        [10] Oktober
+        [11] November
+       *[12] Dezember
+    }
+date-month-short =
+    { $month ->
+        [1] Jan.
+        [2] Feb.
+        [3] März
+        [4] Apr.
+        [5] Mai
+        [6] Juni
+        [7] Juli
+        [8] Aug.
+        [9] Sep.
+        [10] Okt.
+        [11] Nov.
+       *[12] Dez.
+    }
+date-format = { $day }. { $month } { $year }
+date-without-year = { $day }. { $month }
+date-just-now = gerade eben
+date-minutes-ago =
+    { $count ->
+        [one] vor { $count } Minute
+       *[other] vor { $count } Minuten
+    }
+date-hours-ago =
+    { $count ->
+        [one] vor { $count } Stunde
+       *[other] vor { $count } Stunden
+    }
+
+## Durations
+
+duration-seconds =
+    { $count ->
+        [one] { $count } Sekunde
+       *[other] { $count } Sekunden
+    }
+duration-minutes =
+    { $count ->
+        [one] { $count } Minute
+       *[other] { $count } Minuten
+    }
+duration-seconds-short = { $count } s
+duration-minutes-short = { $count } min
+duration-hours =
+    { $count ->
+        [one] { $count } Stunde
+       *[other] { $count } Stunden
+    }
+duration-timeout-days = { $count } Tagen
+duration-period-days = { $count } Tage
+
+## Session
+
+session-browser = { $browser } unter { $system }
+
+## Account recovery
+
+recovery-ask-for-link = Ihr Konto hat keinen nutzbaren zweiten Faktor, und ein E-Mail-Code allein genügt nicht zum Anmelden. Wenden Sie sich an { $contact } und bitten Sie um einen Link zur Wiederherstellung.
+
+## “This wasn’t me” reports
+
+report-sessions-ended =
+    { $count ->
+        [0] Niemand war angemeldet. Alle begonnenen Anmeldungen wurden beendet.
+        [one] Eine Sitzung und alle begonnenen Anmeldungen wurden beendet.
+       *[other] { $count } Sitzungen und alle begonnenen Anmeldungen wurden beendet.
+    }
+report-app-passwords-removed =
+    { $count ->
+        [one] Ihr App-Passwort wurde entfernt.
+       *[other] Ihre { $count } App-Passwörter wurden entfernt.
+    }
+report-admin-tokens-revoked =
+    { $count ->
+        [one] Ihr Token für die Verwaltungs-API wurde widerrufen.
+       *[other] Ihre { $count } Tokens für die Verwaltungs-API wurden widerrufen.
+    }
+report-secure-mailbox = Sichern Sie zuerst Ihr Postfach und ändern Sie sein Passwort. Wer es lesen kann, kann Ihre Codes verwenden.
+report-ask-support = Wird bei der Anmeldung ein zweiter Faktor verlangt, der nicht Ihnen gehört, oder können Sie sich etwas nicht erklären, wenden Sie sich an { $contact }.
+report-factor-suspended = „{ $name }“ wurde ausgesetzt.
+report-check-account = Melden Sie sich an und prüfen Sie Ihre Faktoren und die letzten Aktivitäten.
+
+## Emails
+
+mail-sender = Diese E-Mail wurde automatisch gesendet von { $portal } ({ $origin }).
+mail-code-confirm-address = E-Mail-Adresse bestätigen
+    .text = Geben Sie diesen Code ein, um Ihre E-Mail-Adresse zu bestätigen.
+mail-code-sign-in = Anmelden
+    .text = Geben Sie diesen Code ein, um sich anzumelden.
+mail-code-step-up = Änderung an Ihrem Konto bestätigen
+    .text = Geben Sie diesen Code ein, um zu bestätigen, dass Sie selbst Ihr Konto ändern.
+mail-code-change-address = E-Mail-Adresse ändern
+    .text = Geben Sie diesen Code ein, um diese E-Mail-Adresse für Ihr Konto zu verwenden.
+mail-code-api-keys = API-Schlüssel verwalten
+    .text = Geben Sie diesen Code auf der Seite für API-Schlüssel ein, um Schlüssel für diese E-Mail-Adresse anzufordern und zu verwalten.
+mail-code-disable-api-key = API-Schlüssel deaktivieren
+    .text = Geben Sie diesen Code ein, um zu bestätigen, dass Sie einen API-Schlüssel deaktivieren möchten.
+mail-code-subject = { $code } ist Ihr Code
+mail-code-button = Code eingeben
+mail-code-validity =
+    { $count ->
+        [one] Der Code gilt { $count } Minute lang, für eine einzige Eingabe und nur in dem Browser, in dem Sie ihn angefordert haben.
+       *[other] Der Code gilt { $count } Minuten lang, für eine einzige Eingabe und nur in dem Browser, in dem Sie ihn angefordert haben.
+    }
+mail-code-unexpected = Haben Sie ihn nicht angefordert, hat vielleicht jemand versehentlich Ihre E-Mail-Adresse eingegeben. Ohne diesen Code erhält niemand Zugriff. Geben Sie ihn nicht weiter.
+mail-api-key = Ihr API-Schlüssel
+    .subject = Ihr API-Schlüssel
+    .text = Dieser API-Schlüssel wurde für Ihre E-Mail-Adresse angefordert. Er ist wirkungslos, bis Sie ihn aktivieren.
+    .button = Schlüssel aktivieren
+    .note = Sie haben { $hours } Stunden Zeit, ihn zu aktivieren. Danach zeigen wir Ihnen einmalig das zugehörige API-Secret.
+    .unexpected = Hat Ihr Team ihn nicht angefordert, ignorieren Sie diese E-Mail. Der Schlüssel wird dann gelöscht.
+mail-invitation = Einladung zu { $portal }
+    .subject = Sie sind eingeladen
+    .keep-private = Leiten Sie diese E-Mail nicht weiter: Wer den Link öffnet, kann sich in Ihrem Namen anmelden.
+    .unexpected = Haben Sie keine Einladung erwartet, ignorieren Sie diese E-Mail.
+mail-reminder-factor = Zweiten Faktor hinzufügen
+    .text = Die Verwaltung bittet Sie, Ihr Konto mit einem Passkey oder einer Authenticator-App zu schützen.
+    .needed = Sie brauchen einen Passkey oder eine Authenticator-App, um { $application } zu öffnen.
+    .needed-from = Ab dem { $date } brauchen Sie einen Passkey oder eine Authenticator-App, um { $application } zu öffnen.
+mail-reminder-passkey = Passkey hinzufügen
+    .text = Die Verwaltung bittet Sie, Ihrem Konto einen Passkey hinzuzufügen. Er ist schnell und schützt vor Phishing.
+    .needed = Sie brauchen einen Passkey, um { $application } zu öffnen.
+    .needed-from = Ab dem { $date } brauchen Sie einen Passkey, um { $application } zu öffnen.
+mail-restored = Prüfen Sie Ihr Konto
+    .subject = Prüfen Sie Ihr Konto nach einer Wiederherstellung
+    .text = Dieses Portal wurde aus einer Sicherung wiederhergestellt (Stand: { $as_of }). Spätere Änderungen können verloren gegangen sein.
+    .question = Melden Sie sich an und prüfen Sie Ihre Faktoren. Entfernen Sie nicht mehr verwendete und fügen Sie fehlende hinzu.
+    .button = Anmelden
+    .note = Fehlen auf der Seite „Sicherheit“ Wiederherstellungscodes oder App-Passwörter, erstellen Sie neue.
+mail-test = Test-E-Mail
+    .subject = Test-E-Mail
+    .text = E-Mails dieses Portals werden zugestellt. Sie müssen nichts tun.
+    .button = Zum Portal
+
+## Notification emails
+
+notification-enrolled = Ihrem Konto wurde eine Anmeldemethode hinzugefügt
+    .text = Sie können „{ $name }“ ab jetzt beim Anmelden verwenden.
+    .with-codes = Sie können „{ $name }“ ab jetzt beim Anmelden verwenden. Haben Sie dazu Wiederherstellungscodes erhalten, bewahren Sie sie sicher auf: Jeder ersetzt diese Methode einmal.
+notification-renamed = Eine Anmeldemethode Ihres Kontos wurde umbenannt
+    .text = Sie heißt jetzt „{ $name }“.
+notification-removed = Eine Anmeldemethode wurde aus Ihrem Konto entfernt
+    .text = „{ $name }“ kann nicht mehr zum Anmelden verwendet werden. Sitzungen in anderen Browsern, die damit begonnen wurden, sind beendet.
+notification-cloned = Ein Sicherheitsschlüssel Ihres Kontos wurde möglicherweise kopiert
+    .text = Wir haben „{ $name }“ abgelehnt, weil der Signaturzähler nicht gestiegen ist. Das kann vorkommen, wenn es eine Kopie des Schlüssels gibt. Können Sie es sich nicht erklären, entfernen Sie den Schlüssel aus Ihrem Konto.
+notification-became-synced = Ein Sicherheitsschlüssel Ihres Kontos kann jetzt synchronisiert werden
+    .text = Der Schlüssel „{ $name }“ war an ein Gerät gebunden. Ihr Passwortmanager kann ihn jetzt auf Ihre anderen Geräte übertragen.
+notification-account-created = Ihr Konto wurde angelegt
+    .text = Sie melden sich mit dieser E-Mail-Adresse an. Solange das Konto keinen zweiten Faktor hat, genügt der Zugriff auf Ihre E-Mails zum Anmelden.
+notification-signed-in = Jemand hat sich in einem neuen Browser angemeldet
+    .text = Dieser Browser wurde bisher nicht mit Ihrem Konto verwendet.
+notification-codes-renewed = Sie haben neue Wiederherstellungscodes
+    .text = Ältere Codes funktionieren nicht mehr.
+notification-recovery-used = Ein Wiederherstellungscode wurde verwendet
+    .text =
+        { $count ->
+            [0] Es war der letzte. Erstellen Sie auf der Seite „Sicherheit“ neue Codes.
+            [one] Sie haben noch { $count } Code. Erstellen Sie auf der Seite „Sicherheit“ neue Codes.
+           *[other] Sie haben noch { $count } Codes.
+        }
+notification-address-changed = Die E-Mail-Adresse Ihres Kontos wurde geändert
+    .text = Die neue Adresse ist { $address }. Alle anderen Sitzungen sind beendet.
+notification-address-replaced = Die E-Mail-Adresse Ihres Kontos wurde geändert
+    .text = Die neue Adresse ist { $address }. Mit der Adresse, an die diese E-Mail geht, können Sie sich nicht mehr anmelden.
+notification-address-restored = Die Änderung der E-Mail-Adresse Ihres Kontos wurde rückgängig gemacht
+    .text = Die Adresse ist wieder { $address }, denn jemand hat den Link „Das war ich nicht“ in einer E-Mail an diese Adresse verwendet. Mit der Adresse, an die diese E-Mail geht, können Sie sich nicht mehr anmelden, und alle Sitzungen sind beendet.
+notification-wrong-answers = Fünf fehlgeschlagene Versuche, sich bei Ihrem Konto anzumelden
+    .text = Jemand hat fünfmal in Folge eine falsche Antwort für „{ $name }“ gegeben. Waren Sie das nicht, kann jemand anderes Ihre E-Mails lesen oder eine Ihrer Sitzungen verwenden: Ändern Sie das Passwort Ihres Postfachs und sichern Sie Ihr Konto.
+notification-factor-locked = Ein zweiter Faktor Ihres Kontos ist gesperrt
+    .text = Für „{ $name }“ gab es zu viele falsche Antworten in Folge. Um ihn zu entsperren, melden Sie sich mit einem anderen Faktor oder einem Wiederherstellungscode an. Waren Sie das nicht, kann jemand anderes Ihre E-Mails lesen oder eine Ihrer Sitzungen verwenden: Ändern Sie das Passwort Ihres Postfachs.
+notification-application-locked = Eine Anwendung ist für Ihr Konto gesperrt
+    .text = Für „{ $name }“ wurden in Ihrem Namen zu viele falsche Codes eingegeben. Die Anwendung lehnt deshalb alle Ihre Codes ab. Sonst ist nichts gesperrt. Um sie zu entsperren, melden Sie sich an und wählen Sie sie unter „Ihre Anwendungen“.
+    .button = Ihre Anwendungen anzeigen
+    .note = Waren Sie das nicht, versucht vielleicht jemand, Ihre Codes zu erraten. Wenden Sie sich vor dem Entsperren an { $contact }.
+notification-sessions-ended = Sitzungen Ihres Kontos wurden beendet
+    .text = In den betroffenen Browsern ist eine neue Anmeldung nötig.
+notification-exported = Die Daten Ihres Kontos wurden exportiert
+    .text = Die Datei enthält die Namen Ihrer Faktoren und Ihre Aktivität, aber keine Geheimnisse.
+notification-deleted = Ihr Konto wurde gelöscht
+    .text = Auch alle seine Daten wurden gelöscht.
+notification-reported = Alle wurden von Ihrem Konto abgemeldet
+    .text = Jemand hat den Link „Das war ich nicht“ in einer unserer E-Mails verwendet.
+notification-key-approved = Ein Sicherheitsschlüssel Ihres Kontos wurde freigegeben
+    .text = „{ $name }“ erreicht jetzt Stufe 3.
+    .confirmed = Ein Betreiber hat bestätigt, dass „{ $name }“ Ihnen gehört. Falls Sie eine Rolle haben, funktioniert sie jetzt mit diesem Schlüssel.
+notification-recovery-link-issued = Ein Betreiber hat einen Link zur Wiederherstellung erstellt
+    .text = Sie erhalten ihn vom Betreiber. Wir senden ihn nie per E-Mail. Er funktioniert einmal, 24 Stunden lang.
+notification-recovery-link-redeemed = Jemand hat einen Link zur Wiederherstellung verwendet
+    .text = Alle anderen Sitzungen sind beendet. App-Passwörter und ausgesetzte Faktoren wurden entfernt.
+notification-address-released = Eine frühere E-Mail-Adresse Ihres Kontos wurde freigegeben
+    .text = { $name } kann jetzt für ein neues Konto verwendet werden.
+notification-reset = Ein Betreiber hat die zweiten Faktoren Ihres Kontos entfernt
+    .text = Alle Sitzungen sind beendet. Hatten Sie einen zweiten Faktor, bitten Sie { $contact } um einen Link zur Wiederherstellung. Öffnen Sie ihn, geben Sie den Code aus unserer E-Mail ein und fügen Sie einen neuen Faktor hinzu.
+notification-unblocked = Ein Betreiber hat Ihr Konto entsperrt
+    .text = Frühere Fehlversuche zählen nicht mehr.
+notification-app-password-created = Für Ihr Konto wurde ein App-Passwort erstellt
+    .text = Programme können mit „{ $name }“ jetzt Anwendungen in Ihrem Namen öffnen.
+notification-admin-token-created = Für Ihr Konto wurde ein Token für die Verwaltungs-API erstellt
+    .text = Programme können mit „{ $name }“ jetzt Ihre Rolle verwenden.
+notification-app-password-removed = Ein App-Passwort Ihres Kontos wurde entfernt
+    .text = Programme, die „{ $name }“ verwenden, brauchen ein neues.
+notification-used = Ihr Konto wurde verwendet
+notification-digest = Weitere Änderungen an Ihrem Konto
+    .text = Seit unseren letzten E-Mails zu Ihrem Konto ist außerdem Folgendes geschehen:
+notification-occurrences = { $title }: { $count }-mal
+notification-when = Wann
+notification-period = { $since } bis { $until }
+notification-from = Von
+notification-provider = Passkey-Anbieter (nicht geprüft)
+notification-operator = einem Betreiber des Portals
+notification-and-others = { $networks } und weiteren
+notification-was-it-you = Waren Sie das, müssen Sie nichts tun. Wenn nicht, schützen Sie Ihr Konto:
+notification-not-me = Das war ich nicht
+notification-sign-in = Anmelden
+notification-not-me-effect = Die Schaltfläche auf der nächsten Seite beendet alle Sitzungen und setzt Anmeldemethoden und Wiederherstellungscodes aus, die mit dieser Änderung oder später hinzugefügt wurden. Der Link funktioniert einmal, { $days } Tage lang.
+notification-can-restore = Dort können Sie auch diese E-Mail-Adresse wiederherstellen.
+notification-contact-support = Haben Sie das nicht erwartet oder brauchen Sie Hilfe, wenden Sie sich an { $contact }.
+
+## Organisations: what people see
+
+role-administrator = Administrator
+role-help-desk = Helpdesk
+role-auditor = Auditor
+invitation-intro = Sie sind als { $address } zu { $portal } eingeladen.
+    .inviter = { $inviter } hat Sie als { $address } zu { $portal } eingeladen.
+invitation-accept = Einladung annehmen
+invitation-valid-until = Dieser Link gilt einmal, bis { $time }.
+notification-role-changed = Ihre Verwaltungsrolle wurde geändert
+    .granted = Ihr Konto hat jetzt diese Rolle: { $role }.
+    .revoked = Ihr Konto hat keine Verwaltungsrolle mehr.
+notification-token-assigned = Ihnen wurde ein Hardware-Token zugewiesen
+    .text = Das Token hat die Seriennummer { $serial }. Um es zu verwenden, melden Sie sich an und bestätigen Sie es unter „Sicherheit“.
+    .button = Token bestätigen
+hardware-token-name = Token { $serial }
+
+## Access to applications, as operators see it
+
+access-public = Erlaubt: Die URL ist öffentlich.
+access-allowed = Erlaubt auf Stufe { $level }.
+access-no-rule = Abgelehnt: Keine Regel gilt für die URL.
+access-disabled = Abgelehnt: Das Konto ist deaktiviert.
+access-not-listed = Abgelehnt: Die Regel nennt das Konto nicht.
+access-not-in-group = Abgelehnt: Das Konto muss zu einer dieser Gruppen gehören: { $groups }.
+access-level-too-low = Abgelehnt: Nötig ist Stufe { $level }, und die Faktoren des Kontos erreichen Stufe { $reachable }.
+access-no-authenticator = Abgelehnt: Nötig ist eine Authenticator-App oder ein Hardware-Token.
+access-locked = Abgelehnt: Zu viele falsche Codes haben die Anwendung für dieses Konto gesperrt.
+access-mailbox = Abgelehnt, bis die Person einen E-Mail-Code bestätigt. Das ist für eine vom Betreiber eingetragene Adresse einmal nötig, für den Zugang über die E-Mail-Domain alle 90 Tage.
+
+## Imported files. Names of columns and fields are not translated.
+
+import-line = Zeile { $line }
+import-column = Spalte { $number }
+import-invalid-value = Der Wert von „{ $field }“ fehlt oder ist ungültig.
+import-empty = Die Datei hat keine Einträge.
+import-too-many = Die Datei hat mehr als { $count } Einträge. Teilen Sie sie auf.
+import-too-many-cells = Die Zeile hat mehr Werte, als die Datei Spalten hat.
+import-unknown-column = Die Spalte „{ $name }“ ist unbekannt.
+import-too-many-columns = Die Zeile hat mehr als { $count } Werte. Löschen Sie die Spalten, die nicht gebraucht werden.
+import-not-utf-8 = Der Text ist nicht in UTF-8 codiert, sodass Zeichen verloren gingen. Speichern Sie die Datei als UTF-8. Wählen Sie in Excel den Dateityp „CSV UTF-8“.
+import-open-quote = Ein Anführungszeichen wird geöffnet und nie geschlossen.
+import-not-xml = Das XML ist fehlerhaft oder hat eine Dokumenttypdeklaration (Zeile { $line }).
+import-unsupported = „{ $name }“ wird nicht unterstützt.
+import-password-needed = Die Datei ist verschlüsselt. Geben Sie ihr Passwort oder ihren Transportschlüssel ein.
+import-wrong-password = Das Passwort oder der Transportschlüssel ist falsch, oder die Datei wurde verändert.
+import-token-expired = Das Token ist abgelaufen.
+import-too-many-attributes = Das XML hat zu viele oder zu lange Attribute. Erlaubt sind { $count } Attribute je Element, { $count } Namensraumpräfixe und { $bytes } Bytes je Wert.
+import-not-a-token = Der Schlüssel liefert keine reinen TOTP- oder HOTP-Codes.
+import-serial-rounded = Eine Tabellenkalkulation hat die Seriennummer auf „{ $serial }“ gerundet. Importieren Sie die Originaldatei, ohne sie in einer Tabellenkalkulation zu speichern.
+
+## OpenID Connect: what operators see
+
+application-expects-name = Erlaubt sind bis zu 40 Zeichen.
+application-expects-redirect-uris = Erlaubt sind bis zu 10 vollständige URIs ohne Platzhalter oder Fragment: https, http auf localhost oder das Schema einer nativen App. Für http in einem privaten Netzwerk setzen Sie allow_http (--allow-http).
+application-expects-url = Erlaubt ist eine vollständige URL mit http oder https.
+application-expects-level = Erlaubt ist 1, 2 oder 3.
+application-expects-fresh = Erlaubt ist eine Dauer von 30s bis 30d, zum Beispiel 10m.
+application-expects-who = Erlaubt sind bis zu 50 Einträge, jeweils eine E-Mail-Adresse, @domain, group:name oder everyone.
+application-expects-algorithm = Erlaubt ist RS256 oder ES256.
+application-expects-description = Erlaubt sind bis zu 200 Zeichen in einer Zeile.
+application-expects-level-from = Erlaubt ist ein künftiger Tag wie 2027-03-22, zusammen mit einer strengeren Stufe als der aktuellen.
+application-expects-radius-clients = Erlaubt sind 1 bis 50 IP-Adressen oder Bereiche wie 192.0.2.7 oder 10.0.0.0/24.
+application-expects-radius-level = RADIUS hat immer Stufe 2: Es überträgt einen Code, aber keinen Passkey.
+application-expects-radius-secret = Nötig sind mindestens 32 Zeichen.
+application-expects-hosts = Erlaubt sind 1 bis 10 Hosts wie wiki.example.org, ohne Schema, Port oder Platzhalter.
+application-expects-paths = Erlaubt sind bis zu 20 Regeln.
+application-expects-path-rule = Die Regel für { $path } braucht ein wörtliches Präfix wie /admin, Methoden in Großbuchstaben und entweder public oder gültige Werte für who, level und fresh.
+application-expects-path-order = Eine frühere Regel nimmt der Regel für { $path } Anfragen weg. Nennen Sie speziellere Pfade zuerst.
+application-expects-path-below-root = Eine Regel für / würde die Einstellungen der Anwendung selbst ersetzen. Sie darf nur öffentlich sein, nach den Pfaden, die geschützt bleiben.
+application-expects-public = Das lässt sich nicht ändern. Fügen Sie stattdessen eine weitere Anwendung hinzu.
+application-expects-scopes = Erlaubt sind profile, email, groups und offline_access.
+application-expects-refresh-lifetime = Erlaubt ist eine Dauer von 1h bis 365d, zum Beispiel 90d.
+application-expects-other-connection = Das gehört zu einer anderen Art der Anbindung. Eine Anwendung hat entweder Hosts, Weiterleitungs-URIs oder RADIUS-Clients.
+application-host-outside-cookie-domains = Der Host { $host } liegt außerhalb von gate.cookie_domains. Ergänzen Sie dort seine Domain.
+application-host-of-portal = { $host } ist der Host von Postern selbst.
+application-host-in-rules-file = Der Host { $host } wird von gate.rules_file abgedeckt. Ein Host steht entweder in dieser Datei oder in einer gespeicherten Anwendung.
+application-radius-client-taken = Die Quelladresse { $client } gehört zur Anwendung { $name }.
+application-warning-radius-client = Ihre Anfragen bleiben unbeantwortet.
+application-warning-radius-off = Postern nimmt keine RADIUS-Anfragen an. Dazu sind radius.address und ein Neustart nötig.
+application-warning-message-authenticator = Anfragen ohne Message-Authenticator werden beantwortet. Sie gehören in ein privates Netz.
+application-host-taken = Der Host { $host } gehört zur Anwendung { $name }.
+application-warning-host = Bis das behoben ist, hat darüber niemand Zugang.
+application-warning-strangers = Alle mit Konto haben Zugang, und jeder kann ein Konto erstellen (sign_up).
+application-warning-nobody = Niemand hat Zugang.
+application-warning-level-3 = Wer ein Postfach hat, das sign_up erlaubt, kann ein Konto erstellen und einen Schlüssel hinzufügen. Geben Sie auf Stufe 3 nur Gruppen Zugang.
+application-warning-http = Weiterleitungs-URIs dürfen http in einem privaten Netzwerk verwenden, wo Codes unverschlüsselt übertragen werden (allow_http).
+application-warning-unknown-group = Die Gruppe { $group } gibt es nicht, über sie hat also niemand Zugang.
+application-warning-previous-secret = Das bisherige Secret funktioniert noch. Entfernen Sie es, sobald die Anwendung das neue verwendet.
+application-warning-opened-path = Eine frühere Regel macht { $path } für einige Methoden öffentlich. Nennen Sie speziellere Pfade zuerst.

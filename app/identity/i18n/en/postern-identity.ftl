@@ -1,0 +1,336 @@
+## Error pages
+
+# The value of `$contact` if the operator has configured none. Always the object of “contact”.
+default-contact = the operator of this portal
+
+## Dates
+
+date-month =
+    { $month ->
+        [1] January
+        [2] February
+        [3] March
+        [4] April
+        [5] May
+        [6] June
+        [7] July
+        [8] August
+        [9] September
+        [10] October
+        [11] November
+       *[12] December
+    }
+date-month-short =
+    { $month ->
+        [1] Jan
+        [2] Feb
+        [3] Mar
+        [4] Apr
+        [5] May
+        [6] Jun
+        [7] Jul
+        [8] Aug
+        [9] Sep
+        [10] Oct
+        [11] Nov
+       *[12] Dec
+    }
+date-format = { $day } { $month } { $year }
+date-without-year = { $day } { $month }
+date-just-now = just now
+date-minutes-ago =
+    { $count ->
+        [one] { $count } minute ago
+       *[other] { $count } minutes ago
+    }
+date-hours-ago =
+    { $count ->
+        [one] { $count } hour ago
+       *[other] { $count } hours ago
+    }
+
+## Durations
+
+# Scripts that count down use the form for 1 and the default form of seconds and minutes.
+duration-seconds =
+    { $count ->
+        [one] { $count } second
+       *[other] { $count } seconds
+    }
+duration-minutes =
+    { $count ->
+        [one] { $count } minute
+       *[other] { $count } minutes
+    }
+duration-seconds-short = { $count } s
+duration-minutes-short = { $count } min
+duration-hours =
+    { $count ->
+        [one] { $count } hour
+       *[other] { $count } hours
+    }
+# Two days or more. Follows the word "after".
+duration-timeout-days = { $count } days
+duration-period-days = { $count } days
+
+## Session
+
+session-browser = { $browser } on { $system }
+
+## Account recovery
+
+recovery-ask-for-link = Your account has no usable second factor, and an email code alone is not enough to sign in. Contact { $contact } and ask for a recovery link.
+
+## “This wasn’t me” reports
+
+report-sessions-ended =
+    { $count ->
+        [0] Nobody was signed in. All sign-ins in progress were ended.
+        [one] One session and all sign-ins in progress were ended.
+       *[other] { $count } sessions and all sign-ins in progress were ended.
+    }
+report-app-passwords-removed =
+    { $count ->
+        [one] Your app password was removed.
+       *[other] Your { $count } app passwords were removed.
+    }
+report-admin-tokens-revoked =
+    { $count ->
+        [one] Your admin API token was revoked.
+       *[other] Your { $count } admin API tokens were revoked.
+    }
+report-secure-mailbox = Secure your mailbox first: change its password. Anyone who can read it can use your codes.
+report-ask-support = If signing in asks for a second factor that isn’t yours, or you find something that you can’t explain, contact { $contact }.
+report-factor-suspended = “{ $name }” was suspended.
+report-check-account = Sign in, then review your factors and recent activity.
+
+## Emails
+
+mail-sender = This is an automatic email from { $portal } ({ $origin }).
+mail-code-confirm-address = Confirm your email address
+    .text = Enter this code to confirm your email address.
+mail-code-sign-in = Sign in
+    .text = Enter this code to sign in.
+mail-code-step-up = Confirm a change to your account
+    .text = Enter this code to confirm that it is you who is changing your account.
+mail-code-change-address = Change your email address
+    .text = Enter this code to use this email address for your account.
+mail-code-api-keys = Manage your API keys
+    .text = Enter this code on the API keys page to request and manage API keys for this email address.
+mail-code-disable-api-key = Disable an API key
+    .text = Enter this code to confirm that you want to disable an API key.
+mail-code-subject = { $code } is your code
+mail-code-button = Enter the code
+mail-code-validity =
+    { $count ->
+        [one] The code works once, for { $count } minute, and only in the browser where you requested it.
+       *[other] The code works once, for { $count } minutes, and only in the browser where you requested it.
+    }
+mail-code-unexpected = If you didn’t request it, someone may have entered your email address by mistake. Nobody can get in without this code. Don’t share it with anyone.
+mail-api-key = Your API key
+    .subject = Your API key
+    .text = This API key was requested for your email address. It does nothing until you activate it.
+    .button = Activate the key
+    .note = You have { $hours } hours to activate it. We then show you its API secret, once.
+    .unexpected = If your team didn’t request it, ignore this email. The key will be deleted.
+mail-invitation = You are invited to { $portal }
+    .subject = You are invited to join
+    .keep-private = Do not forward this email: whoever opens the link can sign in as you.
+    .unexpected = If you didn’t expect this invitation, ignore it.
+mail-reminder-factor = Add a second factor
+    .text = An administrator asks you to protect your account with a passkey or an authenticator app.
+    .needed = You need a passkey or an authenticator app to open { $application }.
+    .needed-from = From { $date }, you need a passkey or an authenticator app to open { $application }.
+mail-reminder-passkey = Add a passkey
+    .text = An administrator asks you to add a passkey to your account. It is quick to use, and cannot be phished.
+    .needed = You need a passkey to open { $application }.
+    .needed-from = From { $date }, you need a passkey to open { $application }.
+mail-restored = Check your account
+    .subject = Check your account after a restore
+    .text = An operator restored this portal from a backup. Changes that you made after { $as_of } may have been undone.
+    .question = Sign in and check your factors. Remove those that you no longer use, and add any that are missing.
+    .button = Sign in
+    .note = If the Security page shows no recovery codes or app passwords, create new ones.
+mail-test = Test email
+    .subject = Test email
+    .text = Emails from this portal are delivered. You don’t need to do anything.
+    .button = Go to the portal
+
+## Notification emails
+
+notification-enrolled = A sign-in method was added to your account
+    .text = You can now use “{ $name }” when you sign in.
+    .with-codes = You can now use “{ $name }” when you sign in. If you got recovery codes with it, keep them safe: each one signs you in once without it.
+notification-renamed = A sign-in method of your account was renamed
+    .text = It is now called “{ $name }”.
+notification-removed = A sign-in method was removed from your account
+    .text = “{ $name }” can no longer be used to sign in. Sessions in other browsers that began with it have ended.
+notification-cloned = A security key of your account may have been copied
+    .text = We refused “{ $name }” because its signature counter did not increase. This can happen when there is a copy of the key. Unless you can explain it, remove the key from your account.
+notification-became-synced = A security key of your account can now be synced
+    .text = “{ $name }” was tied to one device. Your password manager can now copy it to your other devices.
+notification-account-created = Your account was created
+    .text = You sign in with this email address. Until the account has a second factor, access to your email is enough to sign in.
+notification-signed-in = Someone signed in from a new browser
+    .text = This browser has not been used with your account before.
+notification-codes-renewed = You have new recovery codes
+    .text = Any older codes no longer work.
+notification-recovery-used = A recovery code was used
+    .text =
+        { $count ->
+            [0] It was the last one. Create new codes on the Security page.
+            [one] You have { $count } code left. Create new codes on the Security page.
+           *[other] You have { $count } codes left.
+        }
+notification-address-changed = The email address of your account was changed
+    .text = The new address is { $address }. All other sessions have ended.
+notification-address-replaced = The email address of your account was changed
+    .text = The new address is { $address }. You can no longer sign in with the address that receives this email.
+notification-address-restored = The email address of your account was changed back
+    .text = It is { $address } again, because someone used the “This wasn’t me” link in an email to that address. You can no longer sign in with the address that receives this email, and all sessions have ended.
+notification-wrong-answers = Five failed attempts to sign in to your account
+    .text = Someone gave five wrong answers in a row for “{ $name }”. If this wasn’t you, someone else can read your email or use one of your sessions: change the password of your mailbox, and secure your account.
+notification-factor-locked = A second factor of your account is locked
+    .text = There were too many wrong answers in a row for “{ $name }”. To unlock it, sign in with another factor or a recovery code. If this wasn’t you, someone else can read your email or use one of your sessions: change the password of your mailbox.
+notification-application-locked = An application is locked for your account
+    .text = Too many wrong codes were entered in your name for “{ $name }”, so it now refuses all your codes. Nothing else is locked. To unlock it, sign in and choose it under “Your applications”.
+    .button = Show your applications
+    .note = If this wasn’t you, someone may be guessing your codes. Before you unlock it, tell { $contact }.
+notification-sessions-ended = Sessions of your account were ended
+    .text = Browsers that were signed in have to sign in again.
+notification-exported = The data of your account was exported
+    .text = The file contains the names of your factors and your activity, but no secrets.
+notification-deleted = Your account was deleted
+    .text = All its data has been deleted, too.
+notification-reported = Everyone was signed out of your account
+    .text = Someone used the “This wasn’t me” link in one of our emails.
+notification-key-approved = A security key of your account was approved
+    .text = “{ $name }” now gives level 3.
+    .confirmed = An operator confirmed that “{ $name }” is yours. If you have a role, it now works with this key.
+notification-recovery-link-issued = An operator created a recovery link for your account
+    .text = The operator will give it to you. We never send it by email. It works once, for 24 hours.
+notification-recovery-link-redeemed = Someone signed in with a recovery link
+    .text = All other sessions have ended. App passwords and suspended factors were removed.
+notification-address-released = A former email address of your account was released
+    .text = { $name } can now be used for a new account.
+notification-reset = An operator removed the second factors of your account
+    .text = All sessions have ended. If you had a second factor, ask { $contact } for a recovery link. Open it, enter the code that we email you, and add a new factor.
+notification-unblocked = An operator unlocked your account
+    .text = Earlier failed attempts no longer count.
+notification-app-password-created = An app password was created for your account
+    .text = Programs can now open applications in your name with “{ $name }”.
+notification-admin-token-created = An admin API token was created for your account
+    .text = Programs can now use your role with “{ $name }”.
+notification-app-password-removed = An app password of your account was removed
+    .text = Programs that use “{ $name }” need a new one.
+notification-used = Your account was used
+notification-digest = More changes to your account
+    .text = Since our last emails about your account, this also happened:
+notification-occurrences =
+    { $count ->
+        [one] { $title }: once
+       *[other] { $title }: { $count } times
+    }
+notification-when = When
+notification-period = { $since } to { $until }
+notification-from = From
+notification-provider = Passkey provider (not verified)
+notification-operator = an operator of the portal
+notification-and-others = { $networks }, and others
+notification-was-it-you = If this was you, you don’t need to do anything. If not, secure your account:
+notification-not-me = This wasn’t me
+notification-sign-in = Sign in
+notification-not-me-effect = The button on the next page ends all sessions, and suspends sign-in methods and recovery codes that were added by this change or later. The link works once, for { $days } days.
+notification-can-restore = You can also restore this email address there.
+notification-contact-support = If you did not expect this or need help, contact { $contact }.
+
+## Organisations: what people see
+
+role-administrator = Administrator
+role-help-desk = Help desk
+role-auditor = Auditor
+invitation-intro = You are invited to join { $portal } as { $address }.
+    .inviter = { $inviter } has invited you to join { $portal } as { $address }.
+invitation-accept = Accept invitation
+invitation-valid-until = This link works once, until { $time }.
+notification-role-changed = Your administrative role has changed
+    .granted = Your account now has this role: { $role }.
+    .revoked = Your account no longer has an administrative role.
+notification-token-assigned = A hardware token was assigned to you
+    .text = The token has the serial number { $serial }. To use it, sign in and confirm it under Security.
+    .button = Confirm your token
+hardware-token-name = Token { $serial }
+
+## Access to applications, as operators see it
+
+access-public = Allowed: the URL is public.
+access-allowed = Allowed at level { $level }.
+access-no-rule = Denied: no rule covers the URL.
+access-disabled = Denied: the account is disabled.
+access-not-listed = Denied: the rule does not list the account.
+access-not-in-group = Denied: the account needs one of these groups: { $groups }.
+access-level-too-low = Denied: this needs level { $level }, and the account’s factors reach level { $reachable }.
+access-no-authenticator = Denied: this needs an authenticator app or a hardware token.
+access-locked = Denied: too many wrong codes have locked the application for this account.
+access-mailbox = Denied until the person verifies an email code. An address that an operator entered needs one, and access by email domain needs one every 90 days.
+
+## Imported files. Names of columns and fields are not translated.
+
+import-line = Line { $line }
+import-column = Column { $number }
+import-invalid-value = The value of “{ $field }” is missing or invalid.
+import-empty = The file has no entries.
+import-too-many = The file has more than { $count } entries. Split it.
+import-too-many-cells = The row has more values than the file has columns.
+import-unknown-column = The column “{ $name }” is unknown.
+import-too-many-columns = The row has more than { $count } values. Delete the columns that are not needed.
+import-not-utf-8 = The text is not UTF-8, so characters would be lost. Save the file as UTF-8. In Excel, choose the file type “CSV UTF-8”.
+import-open-quote = A quotation mark is opened and never closed.
+import-not-xml = The XML is malformed or has a document type declaration (line { $line }).
+import-unsupported = “{ $name }” is not supported.
+import-password-needed = The file is encrypted. Enter its password or transport key.
+import-wrong-password = The password or transport key is wrong, or the file was changed.
+import-token-expired = The token has expired.
+import-too-many-attributes = The XML has too many or too long attributes. The limits are { $count } attributes for an element, { $count } namespace prefixes and { $bytes } bytes for a value.
+import-not-a-token = The key does not give plain TOTP or HOTP codes.
+import-serial-rounded = A spreadsheet has rounded the serial number to “{ $serial }”. Import the original file without saving it in a spreadsheet.
+
+## OpenID Connect: what operators see
+
+application-expects-name = It takes up to 40 characters.
+application-expects-redirect-uris = It takes up to 10 full URIs without wildcard or fragment: https, http on localhost, or the scheme of a native app. For http on a private network, set allow_http (--allow-http).
+application-expects-url = It takes a full http or https URL.
+application-expects-level = It takes 1, 2 or 3.
+application-expects-fresh = It takes a duration from 30s to 30d, such as 10m.
+application-expects-who = It takes up to 50 entries, each an email address, @domain, group:name or everyone.
+application-expects-algorithm = It takes RS256 or ES256.
+application-expects-description = It takes up to 200 characters on one line.
+application-expects-level-from = It takes a future day such as 2027-03-22, and a level that is stricter than the current one.
+application-expects-radius-clients = It takes 1 to 50 IP addresses or ranges, such as 192.0.2.7 or 10.0.0.0/24.
+application-expects-radius-level = RADIUS is always level 2: it carries a code, and cannot carry a passkey.
+application-expects-radius-secret = It takes at least 32 characters.
+application-expects-hosts = It takes 1 to 10 hosts such as wiki.example.org, without scheme, port or wildcard.
+application-expects-paths = It takes up to 20 rules.
+application-expects-path-rule = The rule for { $path } needs a literal prefix such as /admin, methods in upper case, and either public or valid values for who, level and fresh.
+application-expects-path-order = An earlier rule takes requests from the rule for { $path }. Put specific paths first.
+application-expects-path-below-root = A rule for / would replace the settings of the application itself. It can only be public, after the paths that stay protected.
+application-expects-public = It cannot be changed. Add another application instead.
+application-expects-scopes = It takes profile, email, groups and offline_access.
+application-expects-refresh-lifetime = It takes a duration from 1h to 365d, such as 90d.
+application-expects-other-connection = It belongs to another kind of connection. An application has either hosts, redirect URIs or RADIUS clients.
+application-host-outside-cookie-domains = The host { $host } is outside gate.cookie_domains. Add its domain to that setting.
+application-host-of-portal = The host { $host } is that of Postern itself.
+application-host-in-rules-file = The host { $host } is covered by gate.rules_file. A host is either in that file or in a stored application.
+application-radius-client-taken = The source address { $client } belongs to the application { $name }.
+application-warning-radius-client = Its requests get no answer.
+application-warning-radius-off = Postern does not listen for RADIUS. Set radius.address and restart it.
+application-warning-message-authenticator = Requests without a Message-Authenticator are answered. Keep them on a private network.
+application-host-taken = The host { $host } belongs to the application { $name }.
+application-warning-host = It allows nobody until that is resolved.
+application-warning-strangers = Everyone with an account is allowed, and anyone can create one (sign_up).
+application-warning-nobody = Nobody is allowed.
+application-warning-level-3 = Anyone whose mailbox sign_up allows can create an account and add a key. For level 3, allow only groups.
+application-warning-http = Redirect URIs may use http on a private network, where codes travel unencrypted (allow_http).
+application-warning-unknown-group = The group { $group } does not exist, so it allows nobody.
+application-warning-previous-secret = The previous secret still works. Remove it once the application uses the new one.
+application-warning-opened-path = An earlier rule makes { $path } public for some methods. Put specific paths first.

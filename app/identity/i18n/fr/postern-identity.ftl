@@ -1,0 +1,341 @@
+## Error pages
+
+default-contact = l’administrateur de ce portail
+
+## Dates
+
+date-month =
+    { $month ->
+        [1] janvier
+        [2] février
+        [3] mars
+        [4] avril
+        [5] mai
+        [6] juin
+        [7] juillet
+        [8] août
+        [9] septembre
+        [10] octobre
+        [11] novembre
+       *[12] décembre
+    }
+date-month-short =
+    { $month ->
+        [1] janv.
+        [2] févr.
+        [3] mars
+        [4] avr.
+        [5] mai
+        [6] juin
+        [7] juil.
+        [8] août
+        [9] sept.
+        [10] oct.
+        [11] nov.
+       *[12] déc.
+    }
+date-format =
+    { $day ->
+        [1] 1er { $month } { $year }
+       *[other] { $day } { $month } { $year }
+    }
+date-without-year =
+    { $day ->
+        [1] 1er { $month }
+       *[other] { $day } { $month }
+    }
+date-just-now = à l’instant
+date-minutes-ago =
+    { $count ->
+        [one] il y a { $count } minute
+       *[other] il y a { $count } minutes
+    }
+date-hours-ago =
+    { $count ->
+        [one] il y a { $count } heure
+       *[other] il y a { $count } heures
+    }
+
+## Durations
+
+duration-seconds =
+    { $count ->
+        [one] { $count } seconde
+       *[other] { $count } secondes
+    }
+duration-minutes =
+    { $count ->
+        [one] { $count } minute
+       *[other] { $count } minutes
+    }
+duration-seconds-short = { $count } s
+duration-minutes-short = { $count } min
+duration-hours =
+    { $count ->
+        [one] { $count } heure
+       *[other] { $count } heures
+    }
+duration-timeout-days = { $count } jours
+duration-period-days = { $count } jours
+
+## Session
+
+session-browser = { $browser } sur { $system }
+
+## Account recovery
+
+recovery-ask-for-link = Votre compte n’a aucun second facteur utilisable, et un code par e-mail ne suffit pas pour vous connecter. Contactez { $contact } pour obtenir un lien de récupération.
+
+## “This wasn’t me” reports
+
+report-sessions-ended =
+    { $count ->
+        [0] Aucune session n’était ouverte. Toutes les connexions en cours ont été interrompues.
+        [one] Une session et toutes les connexions en cours ont été interrompues.
+       *[other] { $count } sessions et toutes les connexions en cours ont été interrompues.
+    }
+report-app-passwords-removed =
+    { $count ->
+        [one] Votre mot de passe d’application a été supprimé.
+       *[other] Vos { $count } mots de passe d’application ont été supprimés.
+    }
+report-admin-tokens-revoked =
+    { $count ->
+        [one] Votre jeton d’API d’administration a été révoqué.
+       *[other] Vos { $count } jetons d’API d’administration ont été révoqués.
+    }
+report-secure-mailbox = Sécurisez d’abord votre messagerie en changeant son mot de passe. Quiconque y a accès peut utiliser vos codes.
+report-ask-support = Si un second facteur qui n’est pas le vôtre vous est demandé à la connexion, ou si quelque chose vous semble anormal, contactez { $contact }.
+report-factor-suspended = Le facteur « { $name } » a été suspendu.
+report-check-account = Connectez-vous, puis vérifiez vos facteurs et votre activité récente.
+
+## Emails
+
+mail-sender = Ceci est un e-mail automatique de { $portal } ({ $origin }).
+mail-code-confirm-address = Confirmer votre adresse e-mail
+    .text = Saisissez ce code pour confirmer votre adresse e-mail.
+mail-code-sign-in = Se connecter
+    .text = Saisissez ce code pour vous connecter.
+mail-code-step-up = Confirmer une modification de votre compte
+    .text = Saisissez ce code pour confirmer que c’est bien vous qui modifiez votre compte.
+mail-code-change-address = Modifier votre adresse e-mail
+    .text = Saisissez ce code pour associer cette adresse e-mail à votre compte.
+mail-code-api-keys = Gérer vos clés d’API
+    .text = Saisissez ce code sur la page des clés d’API pour demander et gérer les clés de cette adresse e-mail.
+mail-code-disable-api-key = Désactiver une clé d’API
+    .text = Saisissez ce code pour confirmer la désactivation d’une clé d’API.
+mail-code-subject = { $code } est votre code
+mail-code-button = Saisir le code
+mail-code-validity =
+    { $count ->
+        [one] Ce code à usage unique est valable { $count } minute, uniquement dans le navigateur où vous l’avez demandé.
+       *[other] Ce code à usage unique est valable { $count } minutes, uniquement dans le navigateur où vous l’avez demandé.
+    }
+mail-code-unexpected = Si vous ne l’avez pas demandé, quelqu’un a peut-être saisi votre adresse e-mail par erreur. Aucun accès n’est possible sans ce code. Ne le communiquez à personne.
+mail-api-key = Votre clé d’API
+    .subject = Votre clé d’API
+    .text = Cette clé d’API a été demandée pour votre adresse e-mail. Elle est inutilisable tant que vous ne l’avez pas activée.
+    .button = Activer la clé
+    .note = Vous avez { $hours } heures pour l’activer. Son secret d’API s’affichera alors, une seule fois.
+    .unexpected = Si votre équipe ne l’a pas demandée, ignorez cet e-mail. La clé sera supprimée.
+mail-invitation = Invitation à rejoindre { $portal }
+    .subject = Vous avez reçu une invitation
+    .keep-private = Ne transférez pas cet e-mail : quiconque ouvre le lien peut se connecter en votre nom.
+    .unexpected = Si vous n’attendiez pas cette invitation, ignorez-la.
+mail-reminder-factor = Ajouter un second facteur
+    .text = Un administrateur vous demande de protéger votre compte avec une clé d’accès ou une application d’authentification.
+    .needed = Il vous faut une clé d’accès ou une application d’authentification pour ouvrir { $application }.
+    .needed-from = À partir du { $date }, il vous faudra une clé d’accès ou une application d’authentification pour ouvrir { $application }.
+mail-reminder-passkey = Ajouter une clé d’accès
+    .text = Un administrateur vous demande d’ajouter une clé d’accès à votre compte. Elle est rapide à utiliser et résiste à l’hameçonnage.
+    .needed = Il vous faut une clé d’accès pour ouvrir { $application }.
+    .needed-from = À partir du { $date }, il vous faudra une clé d’accès pour ouvrir { $application }.
+mail-restored = Vérifiez votre compte
+    .subject = Vérifiez votre compte après une restauration
+    .text = Un administrateur a restauré ce portail à partir d’une sauvegarde. Vos modifications postérieures au { $as_of } ont peut-être été annulées.
+    .question = Connectez-vous et vérifiez vos facteurs. Supprimez ceux que vous n’utilisez plus et ajoutez ceux qui manquent.
+    .button = Se connecter
+    .note = Si vos codes de récupération ou vos mots de passe d’application ne figurent plus sur la page Sécurité, créez-en de nouveaux.
+mail-test = E-mail de test
+    .subject = E-mail de test
+    .text = Les e-mails de ce portail sont bien distribués. Vous n’avez rien à faire.
+    .button = Accéder au portail
+
+## Notification emails
+
+notification-enrolled = Une méthode de connexion a été ajoutée à votre compte
+    .text = Vous pouvez désormais utiliser « { $name } » pour vous connecter.
+    .with-codes = Vous pouvez désormais utiliser « { $name } » pour vous connecter. Si vous avez aussi reçu des codes de récupération, gardez-les en lieu sûr : chacun remplace cette méthode une fois.
+notification-renamed = Une méthode de connexion de votre compte a été renommée
+    .text = Elle s’appelle désormais « { $name } ».
+notification-removed = Une méthode de connexion a été supprimée de votre compte
+    .text = « { $name } » ne permet plus de se connecter. Les sessions ouvertes avec cette méthode dans d’autres navigateurs ont été fermées.
+notification-cloned = Une clé de sécurité de votre compte a peut-être été copiée
+    .text = Nous avons refusé « { $name } », car son compteur de signatures n’a pas augmenté. Cela peut indiquer qu’il existe une copie de la clé. Si vous en ignorez la raison, supprimez cette clé de votre compte.
+notification-became-synced = Une clé de sécurité de votre compte est désormais synchronisable
+    .text = La clé « { $name } » était liée à un seul appareil. Votre gestionnaire de mots de passe peut désormais la copier sur vos autres appareils.
+notification-account-created = Votre compte a été créé
+    .text = Vous vous connectez avec cette adresse e-mail. Tant que le compte n’a pas de second facteur, l’accès à votre messagerie suffit pour se connecter.
+notification-signed-in = Connexion depuis un nouveau navigateur
+    .text = Ce navigateur n’avait encore jamais été utilisé avec votre compte.
+notification-codes-renewed = Vous avez de nouveaux codes de récupération
+    .text = Les anciens codes ne sont plus valables.
+notification-recovery-used = Un code de récupération a été utilisé
+    .text =
+        { $count ->
+            [0] C’était le dernier. Générez de nouveaux codes sur la page Sécurité.
+            [one] Il vous reste { $count } code. Générez-en de nouveaux sur la page Sécurité.
+           *[other] Il vous reste { $count } codes.
+        }
+notification-address-changed = L’adresse e-mail de votre compte a été modifiée
+    .text = La nouvelle adresse est { $address }. Toutes les autres sessions ont été fermées.
+notification-address-replaced = L’adresse e-mail de votre compte a été modifiée
+    .text = La nouvelle adresse est { $address }. Celle qui reçoit cet e-mail ne permet plus de vous connecter.
+notification-address-restored = L’ancienne adresse e-mail de votre compte a été rétablie
+    .text = Il s’agit à nouveau de { $address }, car quelqu’un a utilisé le lien « Ce n’était pas moi » d’un e-mail envoyé à cette adresse. Celle qui reçoit le présent e-mail ne permet plus de vous connecter, et toutes les sessions ont été fermées.
+notification-wrong-answers = Cinq échecs de connexion à votre compte
+    .text = Quelqu’un a échoué cinq fois de suite avec « { $name } ». Si ce n’était pas vous, une autre personne peut lire vos e-mails ou utiliser l’une de vos sessions : changez le mot de passe de votre messagerie et sécurisez votre compte.
+notification-factor-locked = Un second facteur de votre compte est bloqué
+    .text = Il y a eu trop d’échecs consécutifs avec « { $name } ». Pour débloquer ce facteur, connectez-vous avec un autre ou avec un code de récupération. Si ce n’était pas vous, une autre personne peut lire vos e-mails ou utiliser l’une de vos sessions : changez le mot de passe de votre messagerie.
+notification-application-locked = Une application est bloquée pour votre compte
+    .text = Trop de codes erronés ont été saisis en votre nom pour « { $name } », qui refuse désormais tous vos codes. Rien d’autre n’est bloqué. Pour débloquer cette application, connectez-vous et choisissez-la dans « Vos applications ».
+    .button = Afficher vos applications
+    .note = Si ce n’était pas vous, quelqu’un essaie peut-être de deviner vos codes. Avant de la débloquer, contactez { $contact }.
+notification-sessions-ended = Des sessions de votre compte ont été fermées
+    .text = Il faudra se reconnecter dans les navigateurs concernés.
+notification-exported = Les données de votre compte ont été exportées
+    .text = Le fichier contient les noms de vos facteurs et votre activité, mais aucun secret.
+notification-deleted = Votre compte a été supprimé
+    .text = Toutes ses données ont également été supprimées.
+notification-reported = Toutes les sessions de votre compte ont été fermées
+    .text = Quelqu’un a utilisé le lien « Ce n’était pas moi » de l’un de nos e-mails.
+notification-key-approved = Une clé de sécurité de votre compte a été approuvée
+    .text = « { $name } » donne désormais le niveau 3.
+    .confirmed = Un administrateur a confirmé que « { $name } » vous appartient. Si vous avez un rôle, il fonctionne désormais avec cette clé.
+notification-recovery-link-issued = Un administrateur a créé un lien de récupération pour votre compte
+    .text = L’administrateur vous le remettra. Nous ne l’envoyons jamais par e-mail. Il ne sert qu’une fois et reste valable 24 heures.
+notification-recovery-link-redeemed = Quelqu’un s’est connecté avec un lien de récupération
+    .text = Toutes les autres sessions ont été fermées. Les mots de passe d’application et les facteurs suspendus ont été supprimés.
+notification-address-released = Une ancienne adresse e-mail de votre compte a été libérée
+    .text = { $name } peut désormais servir à créer un compte.
+notification-reset = Un administrateur a supprimé les seconds facteurs de votre compte
+    .text = Toutes les sessions ont été fermées. Si vous aviez un second facteur, contactez { $contact } pour obtenir un lien de récupération. Ouvrez-le, saisissez le code reçu par e-mail, puis ajoutez un nouveau facteur.
+notification-unblocked = Un administrateur a débloqué votre compte
+    .text = Les échecs précédents ne comptent plus.
+notification-app-password-created = Un mot de passe d’application a été créé pour votre compte
+    .text = Des programmes peuvent désormais ouvrir des applications en votre nom avec « { $name } ».
+notification-admin-token-created = Un jeton d’API d’administration a été créé pour votre compte
+    .text = Des programmes peuvent désormais utiliser votre rôle avec « { $name } ».
+notification-app-password-removed = Un mot de passe d’application de votre compte a été supprimé
+    .text = Il en faudra un nouveau aux programmes qui utilisaient « { $name } ».
+notification-used = Votre compte a été utilisé
+notification-digest = Autres modifications de votre compte
+    .text = Voici ce qui s’est également passé depuis nos derniers e-mails concernant votre compte :
+notification-occurrences =
+    { $count ->
+        [one] { $title } : une fois
+       *[other] { $title } : { $count } fois
+    }
+notification-when = Date
+notification-period = du { $since } au { $until }
+notification-from = Origine
+notification-provider = Fournisseur de la clé d’accès (non vérifié)
+notification-operator = un administrateur du portail
+notification-and-others = { $networks }, entre autres
+notification-was-it-you = Si c’était vous, vous n’avez rien à faire. Sinon, sécurisez votre compte :
+notification-not-me = Ce n’était pas moi
+notification-sign-in = Se connecter
+notification-not-me-effect = Le bouton de la page suivante ferme toutes les sessions et suspend les méthodes de connexion et codes de récupération ajoutés lors de cette modification ou depuis. Le lien ne sert qu’une fois et reste valable { $days } jours.
+notification-can-restore = Vous pourrez aussi y rétablir cette adresse e-mail.
+notification-contact-support = Si cela vous surprend ou si vous avez besoin d’aide, contactez { $contact }.
+
+## Organisations: what people see
+
+role-administrator = Administrateur
+role-help-desk = Assistance
+role-auditor = Auditeur
+invitation-intro = Nous vous invitons à rejoindre { $portal } avec l’adresse { $address }.
+    .inviter = { $inviter } vous invite à rejoindre { $portal } avec l’adresse { $address }.
+invitation-accept = Accepter l’invitation
+invitation-valid-until = Ce lien fonctionne une fois, jusqu’au { $time }.
+notification-role-changed = Votre rôle d’administration a changé
+    .granted = Votre compte a désormais ce rôle : { $role }.
+    .revoked = Votre compte n’a plus de rôle d’administration.
+notification-token-assigned = Un jeton matériel vous a été attribué
+    .text = Le jeton porte le numéro de série { $serial }. Pour l’utiliser, connectez-vous et confirmez-le dans « Sécurité ».
+    .button = Confirmer le jeton
+hardware-token-name = Jeton { $serial }
+
+## Access to applications, as operators see it
+
+access-public = Autorisé : l’URL est publique.
+access-allowed = Autorisé au niveau { $level }.
+access-no-rule = Refusé : aucune règle ne couvre l’URL.
+access-disabled = Refusé : le compte est désactivé.
+access-not-listed = Refusé : la règle ne mentionne pas le compte.
+access-not-in-group = Refusé : le compte doit appartenir à l’un de ces groupes : { $groups }.
+access-level-too-low = Refusé : le niveau { $level } est requis, et les facteurs du compte donnent le niveau { $reachable }.
+access-no-authenticator = Refusé : une application d’authentification ou un jeton matériel est nécessaire.
+access-locked = Refusé : trop de codes erronés ont verrouillé l’application pour ce compte.
+access-mailbox = Refusé tant que la personne n’a pas confirmé un code par e-mail. Une adresse saisie par un administrateur en exige un, et l’accès par domaine de messagerie un tous les 90 jours.
+
+## Imported files. Names of columns and fields are not translated.
+
+import-line = Ligne { $line }
+import-column = Colonne { $number }
+import-invalid-value = La valeur de « { $field } » est manquante ou n’est pas valide.
+import-empty = Le fichier ne contient aucune entrée.
+import-too-many = Le fichier contient plus de { $count } entrées. Divisez-le.
+import-too-many-cells = La ligne a plus de valeurs que le fichier n’a de colonnes.
+import-unknown-column = La colonne « { $name } » est inconnue.
+import-too-many-columns = La ligne a plus de { $count } valeurs. Supprimez les colonnes inutiles.
+import-not-utf-8 = Le texte n’est pas en UTF-8, des caractères seraient donc perdus. Enregistrez le fichier en UTF-8. Dans Excel, choisissez le type de fichier « CSV UTF-8 ».
+import-open-quote = Un guillemet est ouvert et jamais fermé.
+import-not-xml = Le XML est mal formé ou contient une déclaration de type de document (ligne { $line }).
+import-unsupported = « { $name } » n’est pas pris en charge.
+import-password-needed = Le fichier est chiffré. Saisissez son mot de passe ou sa clé de transport.
+import-wrong-password = Le mot de passe ou la clé de transport est incorrect, ou le fichier a été modifié.
+import-token-expired = Le jeton a expiré.
+import-too-many-attributes = Le XML a des attributs trop nombreux ou trop longs. Les limites sont de { $count } attributs par élément, { $count } préfixes d’espace de noms et { $bytes } octets par valeur.
+import-not-a-token = La clé ne produit pas de simples codes TOTP ou HOTP.
+import-serial-rounded = Un tableur a arrondi le numéro de série à « { $serial } ». Importez le fichier d’origine sans l’enregistrer dans un tableur.
+
+## OpenID Connect: what operators see
+
+application-expects-name = Ce champ accepte jusqu’à 40 caractères.
+application-expects-redirect-uris = Ce champ accepte jusqu’à 10 URI complètes, sans caractère générique ni fragment : https, http sur localhost ou le schéma d’une application native. Pour http sur un réseau privé, activez allow_http (--allow-http).
+application-expects-url = Ce champ accepte une URL http ou https complète.
+application-expects-level = Ce champ accepte 1, 2 ou 3.
+application-expects-fresh = Ce champ accepte une durée de 30s à 30d, par exemple 10m.
+application-expects-who = Ce champ accepte jusqu’à 50 entrées, chacune étant une adresse e-mail, @domain, group:name ou everyone.
+application-expects-algorithm = Ce champ accepte RS256 ou ES256.
+application-expects-description = Ce champ accepte jusqu’à 200 caractères sur une ligne.
+application-expects-level-from = Ce champ accepte une date future, par exemple 2027-03-22, avec un niveau plus strict que le niveau actuel.
+application-expects-radius-clients = Ce champ accepte 1 à 50 adresses IP ou plages, par exemple 192.0.2.7 ou 10.0.0.0/24.
+application-expects-radius-level = RADIUS est toujours de niveau 2 : il transmet un code, mais pas une clé d’accès.
+application-expects-radius-secret = Ce champ exige au moins 32 caractères.
+application-expects-hosts = Ce champ accepte 1 à 10 hôtes, par exemple wiki.example.org, sans schéma, port ni caractère générique.
+application-expects-paths = Ce champ accepte jusqu’à 20 règles.
+application-expects-path-rule = La règle pour { $path } exige un préfixe littéral tel que /admin, des méthodes en majuscules, et soit public, soit des valeurs valides pour who, level et fresh.
+application-expects-path-order = Une règle précédente prend des requêtes à la règle pour { $path }. Placez les chemins précis en premier.
+application-expects-path-below-root = Une règle pour / remplacerait les paramètres de l’application elle-même. Elle ne peut être que publique, après les chemins qui restent protégés.
+application-expects-public = Ce champ ne peut pas être modifié. Ajoutez plutôt une autre application.
+application-expects-scopes = Ce champ accepte profile, email, groups et offline_access.
+application-expects-refresh-lifetime = Ce champ accepte une durée de 1h à 365d, par exemple 90d.
+application-expects-other-connection = Ce champ relève d’un autre type d’intégration. Une application a soit des hôtes, soit des URI de redirection, soit des clients RADIUS.
+application-host-outside-cookie-domains = L’hôte { $host } n’est pas couvert par gate.cookie_domains. Ajoutez son domaine à ce paramètre.
+application-host-of-portal = L’hôte { $host } est celui de Postern lui-même.
+application-host-in-rules-file = L’hôte { $host } est couvert par gate.rules_file. Un hôte figure soit dans ce fichier, soit dans une application enregistrée.
+application-radius-client-taken = L’adresse source { $client } appartient à l’application { $name }.
+application-warning-radius-client = Ses requêtes restent sans réponse.
+application-warning-radius-off = Postern n’écoute pas les requêtes RADIUS. Définissez radius.address et redémarrez-le.
+application-warning-message-authenticator = Les requêtes sans Message-Authenticator reçoivent une réponse. Gardez-les sur un réseau privé.
+application-host-taken = L’hôte { $host } appartient à l’application { $name }.
+application-warning-host = Personne n’y est autorisé tant que ce problème n’est pas résolu.
+application-warning-strangers = Tous les comptes sont autorisés, et n’importe qui peut en créer un (sign_up).
+application-warning-nobody = Personne n’est autorisé.
+application-warning-level-3 = Toute personne dont sign_up autorise l’adresse peut créer un compte et ajouter une clé. Pour le niveau 3, n’autorisez que des groupes.
+application-warning-http = Les URI de redirection peuvent utiliser http sur un réseau privé, où les codes circulent en clair (allow_http).
+application-warning-unknown-group = Le groupe { $group } n’existe pas, et n’autorise donc personne.
+application-warning-previous-secret = L’ancien secret fonctionne encore. Supprimez-le dès que l’application utilise le nouveau.
+application-warning-opened-path = Une règle précédente rend { $path } public pour certaines méthodes. Placez les chemins précis en premier.

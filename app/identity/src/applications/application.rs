@@ -1,0 +1,180 @@
+//! An application: something that Postern protects.
+
+use postern_core::model::{FactorStrength, GroupName, Timestamp};
+use postern_core::rules::gate::{Member, Requirement, Rules};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::openid::OpenIdConnection;
+use super::proxy::ProxyConnection;
+use super::radius::RadiusConnection;
+use crate::audit::AuditedApplication;
+
+/// An application. `G` identifies a group: by name, and in the store by id. `C` is the connection.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Application<G = GroupName, C = Connection<G>> {
+    /// Never changes. For OpenID Connect, this is the client id.
+    pub id: String,
+    pub source: Source,
+    pub name: String,
+    pub description: Option<String>,
+    /// Where people open the application, if that does not follow from its connection.
+    pub url: Option<String>,
+    /// Who is admitted, at which level and with how fresh a proof. Path rules can differ.
+    pub requirement: Requirement<G>,
+    pub upcoming_level: Option<UpcomingLevel>,
+    pub connection: C,
+}
+
+/// An application that signs people in with OpenID Connect.
+pub type OpenIdApplication = Application<GroupName, OpenIdConnection>;
+
+/// How an application asks Postern about a person.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Connection<G = GroupName> {
+    OpenId(OpenIdConnection),
+    ReverseProxy(ProxyConnection<G>),
+    Radius(RadiusConnection),
+}
+
+impl<G> Connection<G> {
+    /// Returns whether the application authenticates with a secret.
+    pub const fn has_secret(&self) -> bool {
+        match self {
+            Self::OpenId(openid) => !openid.is_public(),
+            Self::ReverseProxy(_) => false,
+            Self::Radius(_) => true,
+        }
+    }
+}
+
+/// Where an application is defined. Only those in the store can be changed while Postern runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "kebab-case")]
+#[schema(as = ApplicationSource)]
+pub enum Source {
+    /// In the store, by the console, the admin API or a command.
+    Store,
+    /// By `[[apps]]` in the configuration file.
+    ConfigFile,
+    /// By the rules that `gate.rules_file` has for one host.
+    RulesFile,
+}
+
+/// A stricter level that replaces an application's level at a certain time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UpcomingLevel {
+    pub level: u8,
+    pub from: Timestamp,
+}
+
+impl UpcomingLevel {
+    /// Returns whether only a passkey or a security key reaches the level.
+    pub const fn needs_key(self) -> bool {
+        self.level >= FactorStrength::Key.level()
+    }
+}
+
+impl<G, C> Application<G, C> {
+    /// Returns the name under which the audit log lists the application. No two stored applications share it.
+    pub fn audit_name(&self) -> String {
+        self.name.to_lowercase()
+    }
+
+    /// Returns what an audit event records of the application.
+    pub fn audited(&self) -> AuditedApplication {
+        AuditedApplication { id: Some(self.id.clone()), name: self.audit_name() }
+    }
+
+    /// Makes the upcoming level the application's level, if it has started by `now`.
+    pub(crate) fn start_upcoming_level(&mut self, now: Timestamp) {
+        if let Some(upcoming) = self.upcoming_level.take_if(|upcoming| upcoming.from <= now) {
+            self.requirement.level = upcoming.level;
+        }
+    }
+
+    fn with<H, D>(&self, requirement: Requirement<H>, connection: D) -> Application<H, D> {
+        Application {
+            id: self.id.clone(),
+            source: self.source,
+            name: self.name.clone(),
+            description: self.description.clone(),
+            url: self.url.clone(),
+            requirement,
+            upcoming_level: self.upcoming_level,
+            connection,
+        }
+    }
+}
+
+impl<G> Application<G> {
+    /// Identifies the groups in another way. Those for which `convert` returns `None` admit nobody any more.
+    pub fn map_groups<H>(&self, convert: &impl Fn(&G) -> Option<H>) -> Application<H> {
+        let connection = match &self.connection {
+            Connection::OpenId(openid) => Connection::OpenId(openid.clone()),
+            Connection::ReverseProxy(proxy) => Connection::ReverseProxy(proxy.map_groups(convert)),
+            Connection::Radius(radius) => Connection::Radius(radius.clone()),
+        };
+        self.with(self.requirement.map_groups(convert), connection)
+    }
+
+    pub const fn openid(&self) -> Option<&OpenIdConnection> {
+        if let Connection::OpenId(openid) = &self.connection { Some(openid) } else { None }
+    }
+
+    pub const fn proxy(&self) -> Option<&ProxyConnection<G>> {
+        if let Connection::ReverseProxy(proxy) = &self.connection { Some(proxy) } else { None }
+    }
+
+    pub const fn radius(&self) -> Option<&RadiusConnection> {
+        if let Connection::Radius(radius) = &self.connection { Some(radius) } else { None }
+    }
+}
+
+impl Application {
+    /// Returns whether a text can be a client id: up to 64 letters, digits, dots, dashes and underscores.
+    pub fn is_client_id(text: &str) -> bool {
+        (1..=64).contains(&text.len())
+            && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte))
+    }
+
+    /// Returns the page at which people open the application. A native application and a wildcard host have none.
+    pub fn start_page(&self) -> Option<String> {
+        self.url.clone().or_else(|| match &self.connection {
+            Connection::OpenId(openid) => openid.origin(),
+            Connection::ReverseProxy(proxy) => proxy.urls().first().map(ToString::to_string),
+            Connection::Radius(_) => None,
+        })
+    }
+
+    pub(super) fn to_openid(&self) -> Option<OpenIdApplication> {
+        Some(self.with(self.requirement.clone(), self.openid()?.clone()))
+    }
+
+    /// Returns the rules for the gate, unless the application has another connection.
+    pub fn rules(&self) -> Option<Rules> {
+        Some(self.proxy()?.rules(&self.requirement))
+    }
+
+    /// Returns what the path rules require, followed by what the application requires otherwise.
+    pub fn requirements(&self) -> Vec<Requirement> {
+        let paths = self.proxy().into_iter().flat_map(|proxy| &proxy.paths);
+        paths.filter_map(|rule| rule.requirement(&self.requirement)).chain([self.requirement.clone()]).collect()
+    }
+
+    /// Returns the groups that the application or one of its path rules admits, sorted.
+    pub fn groups(&self) -> Vec<GroupName> {
+        let members = self.requirements().into_iter().flat_map(|requirement| requirement.members);
+        let mut groups: Vec<GroupName> = members.filter_map(|member| Member::group(&member).cloned()).collect();
+        groups.sort();
+        groups.dedup();
+        groups
+    }
+}
+
+impl OpenIdApplication {
+    /// Returns the page at which people open the application. A native application has none.
+    pub fn start_url(&self) -> Option<String> {
+        self.url.clone().or_else(|| self.connection.origin())
+    }
+}

@@ -1,0 +1,264 @@
+//! All applications and groups at one moment, arranged for the lookups that requests make.
+
+use std::collections::{BTreeMap, HashMap};
+use std::net::IpAddr;
+use std::sync::Arc;
+
+use ipnet::IpNet;
+use postern_core::engine::InternalError;
+use postern_core::model::{GroupId, RadiusFailures, Timestamp};
+use postern_core::port::Revision;
+use postern_core::rules::gate::{HostPattern, Method, Requirement, Rules, Target, Unmatched};
+use serde::{Deserialize, Serialize};
+
+use super::application::{Application, OpenIdApplication, Source};
+use super::declarations::{Declarations, GateSettings, host_id};
+use super::groups::Groups;
+use super::radius::RadiusConnection;
+use crate::backend::Settings;
+
+/// What the store has.
+#[derive(Default)]
+pub(super) struct StoredRecords {
+    /// The revision of the marker, which was read before the rest.
+    pub revision: Option<Revision>,
+    pub groups: Arc<Groups>,
+    pub applications: Vec<Application<GroupId>>,
+    /// The ids of corrupt applications, each with what is wrong.
+    pub unreadable: BTreeMap<String, String>,
+}
+
+/// The applications of the store and the configuration files, and the groups.
+pub struct Catalog {
+    pub(super) declarations: Arc<Declarations>,
+    pub(super) stored: Arc<StoredRecords>,
+    portal_host: String,
+    /// Ordered by name, and then with stored ones first.
+    applications: Vec<Arc<Application>>,
+    by_id: HashMap<String, Arc<Application>>,
+    clients: HashMap<String, Arc<OpenIdApplication>>,
+    stored_hosts: HashMap<String, StoredHost>,
+    /// The source ranges of all RADIUS clients, narrowest first.
+    radius_clients: Vec<(IpNet, Arc<Application>)>,
+    /// When the next upcoming level starts, which outdates this catalog.
+    pub(super) valid_until: Option<Timestamp>,
+}
+
+struct StoredHost {
+    application: Arc<Application>,
+    /// Empty if a file or another application claims the host too.
+    rules: Arc<Rules>,
+}
+
+/// Why a stored application cannot have a host.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum HostProblem {
+    OutsideCookieDomains,
+    /// If the portal were behind its own gate, nobody could sign in.
+    OfPortal,
+    InRulesFile,
+    /// The stored application of this name has it.
+    Taken(String),
+}
+
+impl HostProblem {
+    /// Explains the problem in the current language.
+    pub fn describe(&self, host: &str) -> String {
+        match self {
+            Self::OutsideCookieDomains => t!("application-host-outside-cookie-domains", host = host),
+            Self::OfPortal => t!("application-host-of-portal", host = host),
+            Self::InRulesFile => t!("application-host-in-rules-file", host = host),
+            Self::Taken(name) => t!("application-host-taken", host = host, name = name),
+        }
+    }
+}
+
+impl Catalog {
+    /// Returns the catalog that the configuration gives with an empty store.
+    pub fn of_declarations(declarations: Declarations, settings: &Settings, now: Timestamp) -> Self {
+        Self::new(Arc::new(declarations), Arc::default(), settings, now)
+    }
+
+    pub(super) fn new(
+        declarations: Arc<Declarations>,
+        stored: Arc<StoredRecords>,
+        settings: &Settings,
+        now: Timestamp,
+    ) -> Self {
+        let mut by_id = HashMap::new();
+        let by_name =
+            |application: &Application<GroupId>| application.map_groups(&|id| stored.groups.name(*id).cloned());
+        // A declared application replaces a stored one with its client id.
+        for mut application in stored.applications.iter().map(by_name).chain(declarations.to_applications()) {
+            application.start_upcoming_level(now);
+            by_id.insert(application.id.clone(), Arc::new(application));
+        }
+        let mut applications: Vec<Arc<Application>> = by_id.values().cloned().collect();
+        applications.sort_by_cached_key(|it| (it.audit_name(), it.source, it.id.clone()));
+        let clients = applications.iter().filter_map(|it| Some((it.id.clone(), Arc::new(it.to_openid()?)))).collect();
+        let origin = format!("{}/", settings.origin).parse::<Target>();
+        Self {
+            portal_host: origin.map(|origin| origin.host().to_owned()).unwrap_or_default(),
+            stored_hosts: stored_hosts(&applications, &declarations.gate.rules),
+            radius_clients: radius_clients(&applications),
+            valid_until: applications.iter().filter_map(|it| Some(it.upcoming_level?.from)).min(),
+            declarations,
+            stored,
+            applications,
+            by_id,
+            clients,
+        }
+    }
+
+    pub fn declarations(&self) -> &Declarations {
+        &self.declarations
+    }
+
+    pub fn gate(&self) -> &GateSettings {
+        &self.declarations.gate
+    }
+
+    pub fn groups(&self) -> &Arc<Groups> {
+        &self.stored.groups
+    }
+
+    /// Returns the host of the public origin.
+    pub fn portal_host(&self) -> &str {
+        &self.portal_host
+    }
+
+    /// Returns all applications, ordered by name.
+    pub fn applications(&self) -> impl Iterator<Item = &Application> {
+        self.applications.iter().map(Arc::as_ref)
+    }
+
+    /// Returns the application that has this id, or else this name in any case.
+    pub fn find(&self, text: &str) -> Option<&Application> {
+        let name = text.to_lowercase();
+        self.by_id.get(text).map(Arc::as_ref).or_else(|| self.applications().find(|it| it.audit_name() == name))
+    }
+
+    /// Returns the application with this client id, which is untrusted input.
+    ///
+    /// # Errors
+    /// Fails if its record is corrupt.
+    pub fn client(&self, client_id: &str) -> Result<Option<Arc<OpenIdApplication>>, InternalError> {
+        match (self.clients.get(client_id), self.stored.unreadable.get(client_id)) {
+            (None, Some(reason)) => {
+                Err(InternalError::Unreadable { name: "application".into(), reason: reason.clone() })
+            }
+            (client, _) => Ok(client.cloned()),
+        }
+    }
+
+    /// Returns whether any application uses OpenID Connect.
+    pub fn has_clients(&self) -> bool {
+        !self.clients.is_empty() || !self.stored.unreadable.is_empty()
+    }
+
+    /// Returns the application behind the gate that has a host, given in lower case.
+    pub fn application_at(&self, host: &str) -> Option<&Application> {
+        if let Some(stored) = self.stored_hosts.get(host) {
+            return Some(&stored.application);
+        }
+        let patterns = self.gate().rules.iter().flat_map(|rule| &rule.hosts).filter(|pattern| pattern.covers(host));
+        let closest = patterns.max_by_key(|pattern| pattern.name().len())?;
+        self.by_id.get(&host_id(closest)).map(Arc::as_ref)
+    }
+
+    /// Returns the application with the narrowest range of RADIUS clients that contains a source address. A range that
+    /// two applications claim, as after a restore, belongs to neither.
+    pub fn radius_application(&self, source: IpAddr) -> Option<(&Application, &RadiusConnection)> {
+        let mut matches = self.radius_clients.iter().filter(|(range, _)| range.contains(&source));
+        let (range, application) = matches.next()?;
+        let is_contested = matches.next().is_some_and(|(next, _)| next == range);
+        (!is_contested).then_some((application, application.radius()?))
+    }
+
+    /// Returns a range of RADIUS clients that another application has too, with the name of that application.
+    pub fn contested_radius_client(&self, application: &Application) -> Option<(String, String)> {
+        let clients = &application.radius()?.clients;
+        let mut others = self.radius_clients.iter().filter(|(_, other)| other.id != application.id);
+        let (range, other) = others.find(|(range, _)| clients.contains(range))?;
+        Some((range.to_string(), other.name.clone()))
+    }
+
+    /// Returns the names of the applications that an account's failures have locked.
+    pub fn locked_names(&self, failures: &RadiusFailures) -> Vec<String> {
+        let locked = self.applications().filter(|application| failures.is_locked(&application.id));
+        locked.map(|application| application.name.clone()).collect()
+    }
+
+    /// Returns the rules of the rules file, and those of each stored application.
+    pub fn all_rules(&self) -> Vec<Rules> {
+        let stored = self.applications().filter(|it| it.source == Source::Store).filter_map(Application::rules);
+        std::iter::once(self.gate().rules.clone()).chain(stored).collect()
+    }
+
+    /// Returns what a request through the gate must meet, the highest level first, and the domain of the gate cookie.
+    /// Returns `None` if the request is public.
+    pub fn requirements(
+        &self,
+        target: &Target,
+        method: &Method,
+    ) -> Result<Option<(Vec<&Requirement>, &str)>, Unmatched> {
+        let host = target.host();
+        let rules = self.stored_hosts.get(host).map_or(&self.gate().rules, |stored| &stored.rules);
+        let mut requirements = rules.requirements(target, method)?;
+        if requirements.is_empty() {
+            return Ok(None);
+        }
+        // One step-up then satisfies all requirements.
+        requirements.sort_by_key(|requirement| std::cmp::Reverse(requirement.level));
+        let domain = self.gate().cookie_domain(host).filter(|_| host != self.portal_host);
+        Ok(Some((requirements, domain.ok_or(Unmatched::NoRule)?)))
+    }
+
+    /// Returns why the configuration lets no stored application have a host, given in lower case.
+    pub fn configuration_problem(&self, host: &str) -> Option<HostProblem> {
+        if host == self.portal_host {
+            Some(HostProblem::OfPortal)
+        } else if self.gate().cookie_domain(host).is_none() {
+            Some(HostProblem::OutsideCookieDomains)
+        } else {
+            self.gate().rules.covers(host).then_some(HostProblem::InRulesFile)
+        }
+    }
+
+    /// Returns the hosts that a stored application cannot have, with the reason for each.
+    pub fn host_problems(&self, application: &Application) -> Vec<(String, HostProblem)> {
+        let problem = |host: &str| {
+            let owner = self.stored_hosts.get(host).filter(|stored| stored.application.id != application.id);
+            self.configuration_problem(host).or_else(|| Some(HostProblem::Taken(owner?.application.name.clone())))
+        };
+        let proxy = application.proxy().filter(|_| application.source == Source::Store);
+        let hosts = proxy.into_iter().flat_map(|proxy| &proxy.hosts).map(HostPattern::name);
+        hosts.filter_map(|host| Some((host.to_owned(), problem(host)?))).collect()
+    }
+}
+
+fn radius_clients(applications: &[Arc<Application>]) -> Vec<(IpNet, Arc<Application>)> {
+    let mut clients = Vec::new();
+    for application in applications {
+        let ranges = application.radius().into_iter().flat_map(|radius| &radius.clients);
+        clients.extend(ranges.map(|range| (*range, Arc::clone(application))));
+    }
+    clients.sort_unstable_by_key(|(range, _)| std::cmp::Reverse(range.prefix_len()));
+    clients
+}
+
+fn stored_hosts(applications: &[Arc<Application>], file: &Rules) -> HashMap<String, StoredHost> {
+    let mut hosts = HashMap::new();
+    for application in applications.iter().filter(|it| it.source == Source::Store) {
+        let (Some(proxy), Some(rules)) = (application.proxy(), application.rules()) else { continue };
+        let rules = Arc::new(rules);
+        for host in proxy.hosts.iter().map(HostPattern::name) {
+            // A restore can leave two applications with one host.
+            let is_contested = file.covers(host) || hosts.contains_key(host);
+            let rules = if is_contested { Arc::default() } else { Arc::clone(&rules) };
+            hosts.insert(host.to_owned(), StoredHost { application: Arc::clone(application), rules });
+        }
+    }
+    hosts
+}

@@ -1,0 +1,106 @@
+//! What the configuration files declare. It can be reloaded while Postern runs.
+
+use std::collections::BTreeSet;
+
+use postern_core::rules::gate::{HostPattern, PathPrefix, Requirement, Rule, Rules, is_within};
+
+use super::application::{Application, Connection, Source};
+use super::proxy::{PathAccess, PathRule, ProxyConnection};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Declarations {
+    pub gate: GateSettings,
+    /// The `[[apps]]` of the configuration file.
+    pub applications: Vec<Application>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct GateSettings {
+    /// The rules of `gate.rules_file`.
+    pub rules: Rules,
+    /// Lower-case domains for which the gate cookie is set.
+    pub cookie_domains: Vec<String>,
+    pub remote_user: RemoteUser,
+}
+
+/// The value of the `Remote-User` header.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum RemoteUser {
+    /// The immutable account ID.
+    #[default]
+    Id,
+    /// The account's email address.
+    Email,
+}
+
+impl GateSettings {
+    /// Returns the most specific configured cookie domain that covers `host`.
+    pub fn cookie_domain(&self, host: &str) -> Option<&str> {
+        let domains = self.cookie_domains.iter().map(String::as_str);
+        domains.filter(|domain| is_within(host, domain)).max_by_key(|domain| domain.len())
+    }
+}
+
+impl Declarations {
+    /// Returns the `[[apps]]`, and an application for each host or wildcard of the rules file.
+    pub(super) fn to_applications(&self) -> Vec<Application> {
+        let hosts: BTreeSet<&HostPattern> = self.gate.rules.iter().flat_map(|rule| &rule.hosts).collect();
+        let of_rules = hosts.into_iter().map(|host| describe_host(&self.gate.rules, host));
+        self.applications.iter().cloned().chain(of_rules).collect()
+    }
+}
+
+/// Returns the id of the application that stands for a host of the rules file. No client id has a colon.
+pub(super) fn host_id(host: &HostPattern) -> String {
+    format!("host:{host}")
+}
+
+/// Presents the rules for a host as an application, for lists. Requests are decided by the rules themselves.
+fn describe_host(rules: &Rules, host: &HostPattern) -> Application {
+    let mut paths = Vec::new();
+    let mut requirement = Requirement::NOBODY;
+    for rule in rules.iter().filter(|rule| rule.hosts.iter().any(|pattern| pattern.covers_all_of(host))) {
+        let matches_all =
+            rule.methods.is_empty() && (rule.paths.is_empty() || rule.paths.iter().any(PathPrefix::is_root));
+        if !matches_all {
+            paths.extend(path_rules(rule, &rule.paths));
+            continue;
+        }
+        paths.extend(path_rules(rule, &[]));
+        // The last alternative is the application's own requirement.
+        if let Some(last) = rule.requirement().and_then(|first| first.alternatives().last()) {
+            paths.pop();
+            requirement = last.clone();
+        }
+        break;
+    }
+    Application {
+        id: host_id(host),
+        source: Source::RulesFile,
+        name: host.to_string(),
+        description: None,
+        url: None,
+        requirement,
+        upcoming_level: None,
+        connection: Connection::ReverseProxy(ProxyConnection { hosts: vec![host.clone()], paths }),
+    }
+}
+
+/// Returns a path rule for each of `paths`, or else for the root, and for each alternative of the rule.
+fn path_rules(rule: &Rule, paths: &[PathPrefix]) -> Vec<PathRule> {
+    let restricted = |requirement: &Requirement| PathAccess::Restricted {
+        members: Some(requirement.members.clone()),
+        level: Some(requirement.level),
+        max_age: requirement.max_age,
+    };
+    let alternatives = rule.requirement().map(|first| first.alternatives().map(restricted).collect());
+    let alternatives: Vec<PathAccess> = alternatives.unwrap_or_else(|| vec![PathAccess::Public]);
+    let mut path_rules = Vec::new();
+    let root = [PathPrefix::ROOT];
+    for path in if paths.is_empty() { &root } else { paths } {
+        for access in &alternatives {
+            path_rules.push(PathRule { path: path.clone(), methods: rule.methods.clone(), access: access.clone() });
+        }
+    }
+    path_rules
+}

@@ -1,0 +1,539 @@
+//! An application as the console, the admin API, the command line and the configuration file write it.
+
+use std::ops::RangeInclusive;
+use std::time::Duration;
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::model::typed_text::display_name;
+use postern_core::model::{Secret, Timestamp};
+use postern_core::rules::gate::{HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules};
+use serde::{Deserialize, Serialize};
+use sha2::{Digest as _, Sha256};
+use utoipa::ToSchema;
+
+use super::algorithm::Algorithm;
+use super::application::{Application, Connection, Source, UpcomingLevel};
+use super::openid::{DEFAULT_REFRESH_LIFETIME, OpenIdConnection, SecretHash, is_redirect_uri, is_web_url};
+use super::proxy::{PathAccess, PathRule, ProxyConnection};
+use super::radius::{RADIUS_LEVEL, RadiusConnection, parse_client};
+use super::scope::Scope;
+use crate::import::{non_blank, quoted};
+use crate::users::checked_name;
+
+pub const DEFAULT_LEVEL: u8 = 2;
+const MAX_DESCRIPTION_CHARS: usize = 200;
+pub const MAX_MEMBERS: usize = 50;
+/// The maximum number of hosts, of URIs of each kind, and of the methods of a path rule.
+const MAX_ENTRIES: usize = 10;
+const MAX_RADIUS_CLIENTS: usize = 50;
+const MIN_RADIUS_SECRET_BYTES: usize = 32;
+const MAX_PATH_RULES: usize = 20;
+const MAX_PATH_BYTES: usize = 256;
+const FRESHNESS: RangeInclusive<Duration> = Duration::from_secs(30)..=Duration::from_hours(30 * 24);
+const REFRESH_LIFETIMES: RangeInclusive<Duration> = Duration::from_hours(1)..=Duration::from_hours(365 * 24);
+
+/// The settings of an application. It has one of `hosts`, `redirect_uris` and `radius_clients`. A member that is missing
+/// or null gets its default, or in a change stays as it is; an empty text or list removes a setting. Unknown members are
+/// refused.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = ApplicationSettings, example = json!({
+    "name": "Wiki",
+    "redirect_uris": ["https://wiki.example.org/callback"],
+    "who": ["@example.org"],
+}))]
+pub struct ApplicationFields {
+    /// The name that people see, up to 40 characters.
+    pub name: Option<String>,
+    /// What the application is for, up to 200 characters.
+    pub description: Option<String>,
+    /// Where people open the application. Default: the root of its first host or redirect URI.
+    pub url: Option<String>,
+    /// Who is admitted: `group:name`, addresses, `@domain` or `everyone`. Default: nobody.
+    pub who: Option<Vec<String>>,
+    /// The minimum level, 1 to 3. Default: 2.
+    pub level: Option<u8>,
+    /// The day (UTC) or time at which a stricter `level` starts. Without it, `level` applies at once. An empty text
+    /// without a `level` cancels the stricter level.
+    pub level_from: Option<String>,
+    /// Within how many seconds a factor must have been verified. Default: 0, which sets no limit.
+    pub fresh: Option<u64>,
+    /// Reverse proxy: the hosts, without wildcards and within `gate.cookie_domains`.
+    pub hosts: Option<Vec<String>>,
+    /// Reverse proxy: the paths that differ from the rest. The first rule that matches applies.
+    pub paths: Option<Vec<PathRuleFields>>,
+    /// OpenID Connect: whether the client has no secret. This cannot be changed.
+    pub public: Option<bool>,
+    /// OpenID Connect: where people return after signing in.
+    pub redirect_uris: Option<Vec<String>>,
+    /// OpenID Connect: where people may return after signing out.
+    pub post_logout_redirect_uris: Option<Vec<String>>,
+    /// OpenID Connect: where the application is told that a session has ended.
+    pub backchannel_logout_uri: Option<String>,
+    /// OpenID Connect: the signature of ID tokens, `RS256` (the default) or `ES256`.
+    pub algorithm: Option<String>,
+    /// OpenID Connect: the scopes that are granted without being requested.
+    pub scopes: Option<Vec<String>>,
+    /// OpenID Connect: for how many seconds a refresh token works after its last use. Default: 30 days.
+    pub refresh_lifetime: Option<u64>,
+    /// OpenID Connect: whether redirect URIs may use http on a private network.
+    pub allow_http: Option<bool>,
+    /// RADIUS: up to 50 source addresses of its clients, each an IP address or a CIDR range. The level is always 2.
+    pub radius_clients: Option<Vec<String>>,
+    /// RADIUS: whether requests without a Message-Authenticator are dropped. Default: true.
+    pub require_message_authenticator: Option<bool>,
+}
+
+/// A rule for one path of an application. `who`, `level` and `fresh` follow the application unless they are given.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = PathRule)]
+pub struct PathRuleFields {
+    /// A prefix of whole segments.
+    #[schema(example = "/admin")]
+    pub path: String,
+    /// The HTTP methods that the rule matches. Default: all.
+    #[serde(default)]
+    pub methods: Vec<String>,
+    /// Whether the path needs no sign-in. This excludes `who`, `level` and `fresh`.
+    #[serde(default)]
+    pub public: bool,
+    /// Who is admitted to the path, instead of those whom the application admits.
+    pub who: Option<Vec<String>>,
+    /// The minimum level, 1 to 3.
+    pub level: Option<u8>,
+    /// Within how many seconds a factor must have been verified.
+    pub fresh: Option<u64>,
+}
+
+/// A setting of an application that is missing or invalid.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum InvalidField {
+    Name,
+    Description,
+    Url,
+    Who,
+    Level,
+    LevelFrom,
+    Fresh,
+    Hosts,
+    Paths,
+    /// The rule for this path is invalid.
+    PathRule(String),
+    /// An earlier rule covers all of the rule for this path, or makes a part of it public.
+    ShadowedPath(String),
+    /// A rule for `/` leaves the settings of the application itself without effect.
+    RuleForAllPaths,
+    Public,
+    RedirectUris,
+    PostLogoutRedirectUris,
+    BackchannelLogoutUri,
+    Algorithm,
+    Scopes,
+    RefreshLifetime,
+    RadiusClients,
+    /// RADIUS has one level.
+    RadiusLevel,
+    /// A RADIUS application has no shared secret.
+    RadiusSecret,
+    /// The setting of this name belongs to another kind of connection.
+    OfOtherConnection(String),
+}
+
+impl InvalidField {
+    /// Returns the name in the admin API and the configuration file.
+    pub fn name(&self) -> &str {
+        match self {
+            Self::Name => "name",
+            Self::Description => "description",
+            Self::Url => "url",
+            Self::Who => "who",
+            Self::Level | Self::RadiusLevel => "level",
+            Self::LevelFrom => "level_from",
+            Self::Fresh => "fresh",
+            Self::Hosts => "hosts",
+            Self::Paths | Self::PathRule(_) | Self::ShadowedPath(_) | Self::RuleForAllPaths => "paths",
+            Self::Public => "public",
+            Self::RedirectUris => "redirect_uris",
+            Self::PostLogoutRedirectUris => "post_logout_redirect_uris",
+            Self::BackchannelLogoutUri => "backchannel_logout_uri",
+            Self::Algorithm => "algorithm",
+            Self::Scopes => "scopes",
+            Self::RefreshLifetime => "refresh_lifetime",
+            Self::RadiusClients => "radius_clients",
+            Self::RadiusSecret => "secret",
+            Self::OfOtherConnection(name) => name,
+        }
+    }
+
+    /// Says what the field takes, in the current language.
+    pub fn expectation(&self) -> String {
+        match self {
+            Self::Name => t!("application-expects-name"),
+            Self::Description => t!("application-expects-description"),
+            Self::BackchannelLogoutUri | Self::Url => t!("application-expects-url"),
+            Self::Who => t!("application-expects-who"),
+            Self::Level => t!("application-expects-level"),
+            Self::LevelFrom => t!("application-expects-level-from"),
+            Self::Fresh => t!("application-expects-fresh"),
+            Self::Hosts => t!("application-expects-hosts"),
+            Self::Paths => t!("application-expects-paths"),
+            Self::PathRule(path) => t!("application-expects-path-rule", path = path),
+            Self::ShadowedPath(path) => t!("application-expects-path-order", path = path),
+            Self::RuleForAllPaths => t!("application-expects-path-below-root"),
+            Self::Public => t!("application-expects-public"),
+            Self::RedirectUris | Self::PostLogoutRedirectUris => t!("application-expects-redirect-uris"),
+            Self::Algorithm => t!("application-expects-algorithm"),
+            Self::Scopes => t!("application-expects-scopes"),
+            Self::RefreshLifetime => t!("application-expects-refresh-lifetime"),
+            Self::RadiusClients => t!("application-expects-radius-clients"),
+            Self::RadiusLevel => t!("application-expects-radius-level"),
+            Self::RadiusSecret => t!("application-expects-radius-secret"),
+            Self::OfOtherConnection(_) => t!("application-expects-other-connection"),
+        }
+    }
+}
+
+impl ApplicationFields {
+    /// Returns a hash of the settings, by which a form says which ones it has shown.
+    pub fn version(&self) -> String {
+        BASE64URL_NOPAD.encode(&Sha256::digest(serde_json::json!(self).to_string())[..12])
+    }
+
+    /// Returns a new application. `secret` is that of a confidential client, or the shared secret of RADIUS.
+    ///
+    /// # Errors
+    /// Names the first invalid field.
+    pub fn create(&self, id: String, source: Source, secret: Option<&str>) -> Result<Application, InvalidField> {
+        if non_blank(self.level_from.as_ref()).is_some() {
+            return Err(InvalidField::LevelFrom);
+        }
+        let connection = if self.hosts.is_some() {
+            Connection::ReverseProxy(self.proxy()?)
+        } else if self.radius_clients.is_some() {
+            let secret = secret.filter(|it| it.len() >= MIN_RADIUS_SECRET_BYTES).ok_or(InvalidField::RadiusSecret)?;
+            Connection::Radius(self.radius(Secret::new(secret.to_owned()), None)?)
+        } else {
+            Connection::OpenId(self.openid(secret.map(SecretHash::of), None)?)
+        };
+        self.application(id, source, connection)
+    }
+
+    /// Returns `current` with the settings that these fields give.
+    ///
+    /// # Errors
+    /// Names the first invalid field. The kind of connection cannot be changed.
+    pub fn change(&self, current: &Application, now: Timestamp) -> Result<Application, InvalidField> {
+        let (level, upcoming_level) = self.levels(current, now)?;
+        let fields = Self { level: Some(level), ..self.clone() }.or(current.into());
+        let connection = match &current.connection {
+            Connection::OpenId(openid) => Connection::OpenId(fields.openid(openid.secret, openid.previous_secret)?),
+            Connection::ReverseProxy(_) => Connection::ReverseProxy(fields.proxy()?),
+            Connection::Radius(_) if upcoming_level.is_some() => return Err(InvalidField::RadiusLevel),
+            Connection::Radius(radius) => {
+                Connection::Radius(fields.radius(radius.secret.clone(), radius.previous_secret.clone())?)
+            }
+        };
+        Ok(Application { upcoming_level, ..fields.application(current.id.clone(), current.source, connection)? })
+    }
+
+    /// Returns the level that applies right after a change, and the one that follows it.
+    fn levels(&self, current: &Application, now: Timestamp) -> Result<(u8, Option<UpcomingLevel>), InvalidField> {
+        let present = current.requirement.level;
+        let given = optional(self.level, level, InvalidField::Level)?;
+        match (given, self.level_from.as_deref().map(str::trim)) {
+            (None, None) => Ok((present, current.upcoming_level)),
+            (given, None | Some("")) => Ok((given.unwrap_or(present), None)),
+            (given, Some(from)) => {
+                let level = given.or(current.upcoming_level.map(|upcoming| upcoming.level));
+                let level = level.filter(|level| *level > present).ok_or(InvalidField::LevelFrom)?;
+                let from = Timestamp::parse_day_or_time(from).ok().filter(|from| now < *from);
+                Ok((present, Some(UpcomingLevel { level, from: from.ok_or(InvalidField::LevelFrom)? })))
+            }
+        }
+    }
+
+    /// Fills in what is not given.
+    fn or(self, other: Self) -> Self {
+        Self {
+            name: self.name.or(other.name),
+            description: self.description.or(other.description),
+            url: self.url.or(other.url),
+            who: self.who.or(other.who),
+            level: self.level.or(other.level),
+            level_from: self.level_from.or(other.level_from),
+            fresh: self.fresh.or(other.fresh),
+            hosts: self.hosts.or(other.hosts),
+            paths: self.paths.or(other.paths),
+            public: self.public.or(other.public),
+            redirect_uris: self.redirect_uris.or(other.redirect_uris),
+            post_logout_redirect_uris: self.post_logout_redirect_uris.or(other.post_logout_redirect_uris),
+            backchannel_logout_uri: self.backchannel_logout_uri.or(other.backchannel_logout_uri),
+            algorithm: self.algorithm.or(other.algorithm),
+            scopes: self.scopes.or(other.scopes),
+            refresh_lifetime: self.refresh_lifetime.or(other.refresh_lifetime),
+            allow_http: self.allow_http.or(other.allow_http),
+            radius_clients: self.radius_clients.or(other.radius_clients),
+            require_message_authenticator: self.require_message_authenticator.or(other.require_message_authenticator),
+        }
+    }
+
+    fn application(&self, id: String, source: Source, connection: Connection) -> Result<Application, InvalidField> {
+        let fresh = self.fresh.filter(|secs| *secs > 0);
+        let application = Application {
+            id,
+            source,
+            name: checked_name(self.name.as_deref().unwrap_or_default()).map_err(|_| InvalidField::Name)?,
+            description: optional(
+                non_blank(self.description.as_ref()),
+                checked_description,
+                InvalidField::Description,
+            )?,
+            url: optional(non_blank(self.url.as_ref()), web_url, InvalidField::Url)?,
+            requirement: Requirement {
+                level: optional(self.level, level, InvalidField::Level)?.unwrap_or(DEFAULT_LEVEL),
+                max_age: optional(fresh, max_age, InvalidField::Fresh)?,
+                members: optional(self.who.as_deref(), members, InvalidField::Who)?.unwrap_or_default(),
+                otherwise: None,
+            },
+            upcoming_level: None,
+            connection,
+        };
+        check_reachable(&application.rules().unwrap_or_default())?;
+        if let Some(path) = application.proxy().and_then(ProxyConnection::opened_path) {
+            return Err(InvalidField::ShadowedPath(path.to_string()));
+        }
+        Ok(application)
+    }
+
+    fn proxy(&self) -> Result<ProxyConnection, InvalidField> {
+        self.refuse_openid_settings()?;
+        self.refuse_radius_settings()?;
+        let exact = |text: &str| HostPattern::parse(text).ok().filter(|host| matches!(host, HostPattern::Exact(_)));
+        let hosts = list(self.hosts.as_deref().unwrap_or_default(), MAX_ENTRIES, exact);
+        let paths = self.paths.as_deref().unwrap_or_default();
+        if paths.len() > MAX_PATH_RULES {
+            return Err(InvalidField::Paths);
+        }
+        let parse = |rule: &PathRuleFields| rule.parse().ok_or_else(|| InvalidField::PathRule(quoted(&rule.path)));
+        Ok(ProxyConnection {
+            hosts: hosts.filter(|hosts| !hosts.is_empty()).ok_or(InvalidField::Hosts)?,
+            paths: paths.iter().map(parse).collect::<Result<_, _>>()?,
+        })
+    }
+
+    fn openid(
+        &self,
+        secret: Option<SecretHash>,
+        previous_secret: Option<SecretHash>,
+    ) -> Result<OpenIdConnection, InvalidField> {
+        self.refuse_proxy_settings()?;
+        self.refuse_radius_settings()?;
+        if self.public.unwrap_or_default() != secret.is_none() {
+            return Err(InvalidField::Public);
+        }
+        let allows_http = self.allow_http.unwrap_or_default();
+        let redirect_uris = |uris: &Option<Vec<String>>| {
+            let parse = |uri: &str| is_redirect_uri(uri, allows_http).then(|| uri.to_owned());
+            list(uris.as_deref().unwrap_or_default(), MAX_ENTRIES, parse)
+        };
+        let scopes = list(self.scopes.as_deref().unwrap_or_default(), MAX_ENTRIES, Scope::from_name);
+        let lifetime = |secs| Some(Duration::from_secs(secs)).filter(|it| REFRESH_LIFETIMES.contains(it));
+        Ok(OpenIdConnection {
+            secret,
+            previous_secret,
+            redirect_uris: redirect_uris(&self.redirect_uris)
+                .filter(|uris| !uris.is_empty())
+                .ok_or(InvalidField::RedirectUris)?,
+            post_logout_redirect_uris: redirect_uris(&self.post_logout_redirect_uris)
+                .ok_or(InvalidField::PostLogoutRedirectUris)?,
+            backchannel_logout_uri: optional(
+                non_blank(self.backchannel_logout_uri.as_ref()),
+                web_url,
+                InvalidField::BackchannelLogoutUri,
+            )?,
+            algorithm: optional(non_blank(self.algorithm.as_ref()), Algorithm::from_name, InvalidField::Algorithm)?
+                .unwrap_or_default(),
+            scopes: scopes.ok_or(InvalidField::Scopes)?.into_iter().collect(),
+            refresh_lifetime: optional(self.refresh_lifetime, lifetime, InvalidField::RefreshLifetime)?
+                .unwrap_or(DEFAULT_REFRESH_LIFETIME),
+            allows_http,
+        })
+    }
+
+    fn radius(
+        &self,
+        secret: Secret<String>,
+        previous_secret: Option<Secret<String>>,
+    ) -> Result<RadiusConnection, InvalidField> {
+        self.refuse_openid_settings()?;
+        self.refuse_proxy_settings()?;
+        // Every login verifies a code.
+        refuse_given(&[("fresh", self.fresh.is_some_and(|secs| secs > 0))])?;
+        if self.level.is_some_and(|level| level != RADIUS_LEVEL) {
+            return Err(InvalidField::RadiusLevel);
+        }
+        let clients = list(self.radius_clients.as_deref().unwrap_or_default(), MAX_RADIUS_CLIENTS, parse_client);
+        Ok(RadiusConnection {
+            clients: clients.filter(|clients| !clients.is_empty()).ok_or(InvalidField::RadiusClients)?,
+            secret,
+            previous_secret,
+            requires_message_authenticator: self.require_message_authenticator.unwrap_or(true),
+        })
+    }
+
+    fn refuse_openid_settings(&self) -> Result<(), InvalidField> {
+        refuse_given(&[
+            ("redirect_uris", self.redirect_uris.is_some()),
+            ("public", self.public.is_some()),
+            ("post_logout_redirect_uris", self.post_logout_redirect_uris.is_some()),
+            ("backchannel_logout_uri", self.backchannel_logout_uri.is_some()),
+            ("algorithm", self.algorithm.is_some()),
+            ("scopes", self.scopes.is_some()),
+            ("refresh_lifetime", self.refresh_lifetime.is_some()),
+            ("allow_http", self.allow_http.is_some()),
+        ])
+    }
+
+    fn refuse_proxy_settings(&self) -> Result<(), InvalidField> {
+        refuse_given(&[("hosts", self.hosts.is_some()), ("paths", self.paths.is_some())])
+    }
+
+    fn refuse_radius_settings(&self) -> Result<(), InvalidField> {
+        refuse_given(&[
+            ("radius_clients", self.radius_clients.is_some()),
+            ("require_message_authenticator", self.require_message_authenticator.is_some()),
+        ])
+    }
+}
+
+impl PathRuleFields {
+    fn parse(&self) -> Option<PathRule> {
+        let is_restricted = self.who.is_some() || self.level.is_some() || self.fresh.is_some();
+        let access = match (self.public, is_restricted) {
+            (true, true) => return None,
+            (true, false) => PathAccess::Public,
+            (false, _) => PathAccess::Restricted {
+                members: optional(self.who.as_deref(), members, ()).ok()?,
+                level: optional(self.level, level, ()).ok()?,
+                max_age: optional(self.fresh, max_age, ()).ok()?,
+            },
+        };
+        Some(PathRule {
+            path: PathPrefix::parse(&self.path).ok().filter(|_| self.path.len() <= MAX_PATH_BYTES)?,
+            methods: list(&self.methods, MAX_ENTRIES, |method| Method::parse(method).ok())?,
+            access,
+        })
+    }
+}
+
+impl From<&Application> for ApplicationFields {
+    fn from(application: &Application) -> Self {
+        let Application { requirement, upcoming_level, .. } = application;
+        let openid = application.openid();
+        let proxy = application.proxy();
+        let radius = application.radius();
+        Self {
+            name: Some(application.name.clone()),
+            description: application.description.clone(),
+            url: application.url.clone(),
+            who: Some(texts(&requirement.members)),
+            level: Some(upcoming_level.map_or(requirement.level, |upcoming| upcoming.level)),
+            level_from: upcoming_level.map(|upcoming| upcoming.from.rfc3339()),
+            fresh: requirement.max_age.map(|age| age.as_secs()),
+            hosts: proxy.map(|proxy| texts(&proxy.hosts)),
+            paths: proxy.map(|proxy| proxy.paths.iter().map(Into::into).collect()),
+            public: openid.map(OpenIdConnection::is_public),
+            redirect_uris: openid.map(|openid| openid.redirect_uris.clone()),
+            post_logout_redirect_uris: openid.map(|openid| openid.post_logout_redirect_uris.clone()),
+            backchannel_logout_uri: openid.and_then(|openid| openid.backchannel_logout_uri.clone()),
+            algorithm: openid.map(|openid| openid.algorithm.name().to_owned()),
+            scopes: openid.map(|openid| openid.scopes.iter().map(|scope| scope.name().to_owned()).collect()),
+            refresh_lifetime: openid.map(|openid| openid.refresh_lifetime.as_secs()),
+            allow_http: openid.map(|openid| openid.allows_http),
+            radius_clients: radius.map(|radius| texts(&radius.clients)),
+            require_message_authenticator: radius.map(|radius| radius.requires_message_authenticator),
+        }
+    }
+}
+
+impl From<&PathRule> for PathRuleFields {
+    fn from(rule: &PathRule) -> Self {
+        let fields = Self { path: rule.path.to_string(), methods: texts(&rule.methods), ..Self::default() };
+        match &rule.access {
+            PathAccess::Public => Self { public: true, ..fields },
+            PathAccess::Restricted { members, level, max_age } => Self {
+                who: members.as_deref().map(texts),
+                level: *level,
+                fresh: max_age.map(|age| age.as_secs()),
+                ..fields
+            },
+        }
+    }
+}
+
+/// Validates and normalises the description of an application or a group: up to 200 characters on one line.
+pub fn checked_description(text: &str) -> Option<String> {
+    display_name(text, MAX_DESCRIPTION_CHARS).ok()
+}
+
+/// Refuses a path rule that never applies, and one that leaves the application's own settings without effect.
+fn check_reachable(rules: &Rules) -> Result<(), InvalidField> {
+    let list: Vec<&Rule> = rules.iter().collect();
+    let is_restricted = |rule: &&Rule| rule.requirement().is_some();
+    for (shadowed, earlier) in rules.unreachable() {
+        match list[shadowed].paths.first() {
+            Some(path) => return Err(InvalidField::ShadowedPath(path.to_string())),
+            // A last rule that makes `/` public protects only the paths before it.
+            None if !is_restricted(&list[earlier]) && list[..earlier].iter().any(is_restricted) => {}
+            None => return Err(InvalidField::RuleForAllPaths),
+        }
+    }
+    Ok(())
+}
+
+fn web_url(text: &str) -> Option<String> {
+    is_web_url(text).then(|| text.to_owned())
+}
+
+fn level(level: u8) -> Option<u8> {
+    (1..=3).contains(&level).then_some(level)
+}
+
+fn max_age(secs: u64) -> Option<Duration> {
+    Some(Duration::from_secs(secs)).filter(|age| FRESHNESS.contains(age))
+}
+
+fn members(texts: &[String]) -> Option<Vec<Member>> {
+    list(texts, MAX_MEMBERS, |text| text.parse().ok())
+}
+
+/// Parses up to `max` entries, and drops repetitions.
+fn list<T: PartialEq>(texts: &[String], max: usize, parse: impl Fn(&str) -> Option<T>) -> Option<Vec<T>> {
+    if texts.len() > max {
+        return None;
+    }
+    let mut entries = Vec::new();
+    for text in texts {
+        let entry = parse(text)?;
+        if !entries.contains(&entry) {
+            entries.push(entry);
+        }
+    }
+    Some(entries)
+}
+
+/// Parses a value, if there is one.
+fn optional<V, T, E>(value: Option<V>, parse: impl Fn(V) -> Option<T>, error: E) -> Result<Option<T>, E> {
+    value.map(|value| parse(value).ok_or(error)).transpose()
+}
+
+fn texts(items: &[impl ToString]) -> Vec<String> {
+    items.iter().map(ToString::to_string).collect()
+}
+
+/// Refuses the first of these settings that is given.
+fn refuse_given(settings: &[(&str, bool)]) -> Result<(), InvalidField> {
+    let given = settings.iter().find(|(_, is_given)| *is_given);
+    given.map_or(Ok(()), |(name, _)| Err(InvalidField::OfOtherConnection((*name).to_owned())))
+}

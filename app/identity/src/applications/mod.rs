@@ -1,0 +1,49 @@
+//! The applications that Postern protects, and the groups by which they admit people.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `application` | what all applications have |
+//! | `openid`, `scope`, `algorithm`, `proxy`, `radius` | their connections: OpenID Connect, a reverse proxy or RADIUS |
+//! | `fields` | an application as operators write it, and its validation |
+//! | `declarations` | those of the configuration files |
+//! | `groups` | the groups, by id and by name |
+//! | `catalog`, `registry` | all of that at one moment, and keeping it current on every instance |
+//! | `access` | whether an account can open an application, and why |
+//! | `warnings` | settings that work, but may not be meant |
+//! | `monitor` | each application's last request and last refusals |
+//! | `tables` | what is stored |
+
+mod access;
+mod algorithm;
+mod application;
+mod catalog;
+mod declarations;
+mod fields;
+mod groups;
+mod monitor;
+mod openid;
+mod proxy;
+mod radius;
+mod registry;
+mod scope;
+pub(crate) mod tables;
+mod warnings;
+
+pub use access::code_kinds;
+pub use access::{AccessVerdict, ApplicationAccess, ApplicationVerdict, Principal};
+pub use algorithm::Algorithm;
+pub use application::{Application, Connection, OpenIdApplication, Source, UpcomingLevel};
+pub use catalog::{Catalog, HostProblem};
+pub use declarations::{Declarations, GateSettings, RemoteUser};
+pub use fields::{ApplicationFields, InvalidField, PathRuleFields};
+pub use fields::{DEFAULT_LEVEL, MAX_MEMBERS, checked_description};
+pub use groups::Groups;
+pub use monitor::Monitor;
+pub use openid::OpenIdConnection;
+pub use openid::SecretHash;
+pub use proxy::{PathAccess, PathRule, ProxyConnection};
+pub use radius::{RADIUS_LEVEL, RadiusConnection};
+pub use registry::{Registry, ReloadError};
+pub use scope::{Scope, Scopes};
+pub use tables::RefusedRequest;
+pub use warnings::Warning;

@@ -1,0 +1,158 @@
+//! Remembers when each application last reached the portal, and why its last requests were refused.
+
+use std::cmp::Reverse;
+use std::collections::HashMap;
+use std::hash::{BuildHasher as _, RandomState};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use postern_core::engine::InternalError;
+use postern_core::metrics;
+use postern_core::model::{Network, Timestamp};
+use postern_core::port::{Count, LogEntry, MAX_COMMIT_SIZE, Window};
+
+use super::tables::{self, RefusedRequest};
+use crate::backend::Backend;
+
+/// The capacity of each of an application's two logs.
+const MAX_REFUSALS: usize = 20;
+const MAX_VALUE_CHARS: usize = 300;
+const REFUSAL_RETENTION: Duration = Duration::from_hours(30 * 24);
+/// How many refusals of one network are stored.
+const REFUSALS_PER_NETWORK: Window = Window { limit: 60, span: Duration::from_mins(10) };
+/// For how long an instance leaves out repetitions of a refusal. A refused page sends many requests.
+const REPETITION_PERIOD: Duration = Duration::from_mins(10);
+/// How many refusals an instance remembers for that.
+const MAX_REMEMBERED: usize = 4_096;
+/// For how long the last request is kept, also of an application that is no longer in a file.
+const REQUEST_RETENTION: Duration = Duration::from_hours(400 * 24);
+
+/// Records what applications ask. Clones share their state.
+#[derive(Clone)]
+pub struct Monitor {
+    backend: Arc<Backend>,
+    state: Arc<Mutex<State>>,
+}
+
+#[derive(Default)]
+struct State {
+    /// The last requests that are not stored yet, by application.
+    requests: HashMap<String, Timestamp>,
+    /// When each refusal was stored, by its hash.
+    refusals: HashMap<u64, Timestamp>,
+    hasher: RandomState,
+}
+
+impl Monitor {
+    pub fn new(backend: Arc<Backend>) -> Self {
+        Self { backend, state: Arc::default() }
+    }
+
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub fn now(&self) -> Timestamp {
+        self.backend.now()
+    }
+
+    /// Notes a request of an application in memory.
+    pub fn note_request(&self, id: &str) {
+        let now = self.backend.now();
+        let requests = &mut self.state().requests;
+        match requests.get_mut(id) {
+            Some(at) => *at = now,
+            None => _ = requests.insert(id.to_owned(), now),
+        }
+    }
+
+    /// Stores the requests that were noted, so that other instances see them.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable. They are then kept for the next call.
+    pub async fn store_requests(&self) -> Result<(), InternalError> {
+        let noted: Vec<(String, Timestamp)> = self.state().requests.clone().into_iter().collect();
+        for batch in noted.chunks(MAX_COMMIT_SIZE) {
+            let mut tx = self.backend.begin();
+            for (id, at) in batch {
+                tx.put(&tables::last_request(id), at, Some(*at + REQUEST_RETENTION))?;
+            }
+            tx.commit_once().await?;
+        }
+        let requests = &mut self.state().requests;
+        for (id, at) in noted {
+            if requests.get(&id) == Some(&at) {
+                requests.remove(&id);
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns when each of these applications last reached the portal.
+    pub async fn last_requests(&self, ids: &[&str]) -> Result<Vec<Option<Timestamp>>, InternalError> {
+        let keys: Vec<_> = ids.iter().map(|id| tables::last_request(id).untyped()).collect();
+        let records = self.backend.store.load_each(&keys, self.backend.now()).await?;
+        let mut times = Vec::new();
+        for (id, record) in ids.iter().zip(records) {
+            let stored = record.map(|record| self.backend.records.open(&tables::last_request(id), &record.value));
+            let stored = InternalError::skip_unreadable(stored.transpose())?;
+            times.push(stored.max(self.state().requests.get(*id).copied()));
+        }
+        Ok(times)
+    }
+
+    /// Stores a refusal, unless it repeats a recent one or its network has caused too many. Failures are only logged.
+    pub async fn record_refusal(&self, id: &str, refusal: RefusedRequest, network: Network) {
+        let value = refusal.value.as_ref().map(|value| value.chars().take(MAX_VALUE_CHARS).collect());
+        let refusal = RefusedRequest { value, ..refusal };
+        if !self.is_repetition(id, &refusal) {
+            metrics::best_effort("refused request", self.store_refusal(id, &refusal, network).await);
+        }
+    }
+
+    fn is_repetition(&self, id: &str, refusal: &RefusedRequest) -> bool {
+        let RefusedRequest { at, account, description, value, .. } = refusal;
+        let mut state = self.state();
+        // One entry is enough for an account, however many paths it asks for.
+        let hash = state.hasher.hash_one((id, account, description, value.as_ref().filter(|_| account.is_none())));
+        if state.refusals.get(&hash).is_some_and(|first| (*first..*first + REPETITION_PERIOD).contains(at)) {
+            return true;
+        }
+        if state.refusals.len() >= MAX_REMEMBERED {
+            state.refusals.clear();
+        }
+        state.refusals.insert(hash, *at);
+        false
+    }
+
+    async fn store_refusal(&self, id: &str, refusal: &RefusedRequest, network: Network) -> Result<(), InternalError> {
+        let (log, counter) = match refusal.account {
+            Some(_) => (tables::refused_accounts(id), "refused-accounts"),
+            None => (tables::refused_requests(id), "refused-requests"),
+        };
+        let now = refusal.at;
+        if let Count::Within(_) = self.backend.count_by_network(network, counter, &REFUSALS_PER_NETWORK, now).await? {
+            let value = self.backend.records.seal(&log, refusal)?;
+            let expires_at = Some(now + REFUSAL_RETENTION);
+            self.backend
+                .store
+                .append(LogEntry { log: log.untyped(), value, capacity: MAX_REFUSALS, expires_at }, now)
+                .await?;
+        }
+        Ok(())
+    }
+
+    /// Returns an application's last refusals within 30 days, newest first.
+    pub async fn refusals(&self, id: &str) -> Result<Vec<RefusedRequest>, InternalError> {
+        let now = self.backend.now();
+        let mut refusals = Vec::new();
+        for log in [tables::refused_accounts(id), tables::refused_requests(id)] {
+            for entry in self.backend.store.recent(&log, MAX_REFUSALS, now).await? {
+                refusals.extend(InternalError::skip_unreadable(self.backend.records.open(&log, &entry).map(Some))?);
+            }
+        }
+        refusals.retain(|refusal| now < refusal.at + REFUSAL_RETENTION);
+        refusals.sort_by_key(|refusal| Reverse(refusal.at));
+        Ok(refusals)
+    }
+}

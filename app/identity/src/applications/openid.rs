@@ -1,0 +1,246 @@
+//! The connection of an application that signs people in with OpenID Connect, and the rules for its URIs.
+
+use std::net::{Ipv4Addr, Ipv6Addr};
+use std::time::Duration;
+
+use postern_core::rules::gate::is_within;
+use serde::{Deserialize, Serialize};
+use sha2::{Digest as _, Sha256};
+use subtle::ConstantTimeEq as _;
+use url::{Host, Url};
+
+use super::algorithm::Algorithm;
+use super::scope::Scopes;
+
+pub(super) const DEFAULT_REFRESH_LIFETIME: Duration = Duration::from_hours(30 * 24);
+
+/// The maximum length of a URI, in bytes.
+const MAX_URI_LEN: usize = 512;
+
+/// Schemes that browsers handle themselves, so that they cannot belong to a native application.
+const BROWSER_SCHEMES: [&str; 11] =
+    ["about", "blob", "data", "file", "filesystem", "ftp", "javascript", "vbscript", "view-source", "ws", "wss"];
+
+/// The domains that are reserved for private networks (ICANN resolution 2024.07.29.06, RFC 8375, RFC 6762).
+const PRIVATE_DOMAINS: [&str; 3] = ["internal", "home.arpa", "local"];
+
+/// The settings of an OAuth client.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OpenIdConnection {
+    /// `None` for a public client.
+    pub secret: Option<SecretHash>,
+    /// The secret that `secret` has replaced. It works until it is removed.
+    pub previous_secret: Option<SecretHash>,
+    pub redirect_uris: Vec<String>,
+    pub post_logout_redirect_uris: Vec<String>,
+    pub backchannel_logout_uri: Option<String>,
+    /// Signs ID tokens and logout tokens.
+    pub algorithm: Algorithm,
+    /// The scopes that are granted without being requested.
+    pub scopes: Scopes,
+    /// How long a refresh token works after its last use.
+    pub refresh_lifetime: Duration,
+    /// Whether redirect URIs may use http on a private network.
+    pub allows_http: bool,
+}
+
+/// The SHA-256 hash of a client secret, which must therefore be too long to guess.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SecretHash(#[serde(with = "serde_bytes")] [u8; 32]);
+
+impl SecretHash {
+    pub fn of(secret: &str) -> Self {
+        Self(Sha256::digest(secret).into())
+    }
+}
+
+impl OpenIdConnection {
+    pub const fn is_public(&self) -> bool {
+        self.secret.is_none()
+    }
+
+    /// Returns whether this is the current or the previous secret. Compares in constant time.
+    pub fn has_secret(&self, secret: &str) -> bool {
+        let presented = SecretHash::of(secret);
+        self.secret.iter().chain(&self.previous_secret).any(|hash| hash.0.ct_eq(&presented.0).into())
+    }
+
+    /// Returns the root page of the first redirect URI that leads to a web application.
+    pub(super) fn origin(&self) -> Option<String> {
+        // A program that listens on any loopback port does so only during a sign-in (RFC 8252 §7.3).
+        let has_fixed_port = |uri: &&String| split_loopback(uri).is_none_or(|loopback| loopback.has_port);
+        let first = self.redirect_uris.iter().filter(has_fixed_port).filter_map(|uri| parse_uri(uri)).find(is_web)?;
+        Some(format!("{}/", first.origin().ascii_serialization()))
+    }
+
+    /// Returns whether `uri` is among `registered`, compared as text (RFC 9700 §4.1.3). Only the port of a loopback
+    /// address may differ (RFC 8252 §7.3), and only for a public client or a URI that was registered without one.
+    pub fn allows(&self, registered: &[String], uri: &str) -> bool {
+        let is_other_port = |registered: &str| {
+            let requested = split_loopback(uri)?;
+            let registered = split_loopback(registered)?;
+            let is_same = (requested.host, requested.rest) == (registered.host, registered.rest);
+            Some(is_same && (self.is_public() || !registered.has_port))
+        };
+        registered.iter().any(|registered| registered == uri || is_other_port(registered) == Some(true))
+    }
+}
+
+struct LoopbackUri<'a> {
+    host: &'a str,
+    has_port: bool,
+    /// The path and the query.
+    rest: &'a str,
+}
+
+fn split_loopback(uri: &str) -> Option<LoopbackUri<'_>> {
+    let uri = uri.strip_prefix("http://")?;
+    let (authority, rest) = uri.split_at(uri.find(['/', '?']).unwrap_or(uri.len()));
+    let host = ["127.0.0.1", "[::1]", "localhost"].into_iter().find(|host| authority.starts_with(host))?;
+    let is_port = |port: &str| port.len() <= 5 && !port.starts_with('+') && port.parse::<u16>().is_ok();
+    let has_port = authority[host.len()..].strip_prefix(':').is_some_and(is_port);
+    (has_port || authority == host).then_some(LoopbackUri { host, has_port, rest })
+}
+
+/// Parses an absolute URI without credentials, fragment or wildcard, which browsers and this parser read alike.
+fn parse_uri(text: &str) -> Option<Url> {
+    let is_plain = |byte: u8| byte.is_ascii_graphic() && !b"#*\\\"<>".contains(&byte);
+    let url = Url::parse(text).ok().filter(|_| text.len() <= MAX_URI_LEN && text.bytes().all(is_plain))?;
+    // A browser would resolve `https:path` against the portal.
+    let has_authority = text.strip_prefix(url.scheme()).is_some_and(|rest| rest.starts_with("://"));
+    (url.username().is_empty() && url.password().is_none() && (has_authority || !is_web(&url))).then_some(url)
+}
+
+fn is_web(url: &Url) -> bool {
+    matches!(url.scheme(), "http" | "https")
+}
+
+/// Accepts an absolute http or https URL.
+pub(super) fn is_web_url(text: &str) -> bool {
+    parse_uri(text).is_some_and(|url| is_web(&url))
+}
+
+/// Accepts https, http on loopback (RFC 9700 §2.6), and the scheme of a native application (RFC 8252 §7.1). With
+/// `allows_http`, also accepts http on a private network.
+pub(super) fn is_redirect_uri(text: &str, allows_http: bool) -> bool {
+    parse_uri(text).is_some_and(|url| match (url.scheme(), url.host()) {
+        ("http", Some(host)) => is_loopback(&host) || (allows_http && is_private(&host)),
+        // Without the slash, `wiki.example.org:8443/callback` would pass as a scheme.
+        (scheme, _) => !BROWSER_SCHEMES.contains(&scheme) && text[scheme.len()..].starts_with(":/"),
+    })
+}
+
+fn is_loopback(host: &Host<&str>) -> bool {
+    match host {
+        Host::Domain(name) => is_within(name, "localhost"),
+        Host::Ipv4(address) => address.is_loopback(),
+        Host::Ipv6(address) => address.is_loopback(),
+    }
+}
+
+fn is_private(host: &Host<&str>) -> bool {
+    // Tailscale and other overlay networks use the shared address space, 100.64.0.0/10 (RFC 6598).
+    let is_shared = |address: &Ipv4Addr| matches!(address.octets(), [100, 64..128, ..]);
+    match host {
+        Host::Domain(name) => PRIVATE_DOMAINS.iter().any(|domain| is_within(name, domain)),
+        Host::Ipv4(address) => address.is_private() || is_shared(address),
+        Host::Ipv6(address) => Ipv6Addr::is_unique_local(address),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn allows(secret: Option<&str>, registered: &str, uri: &str) -> bool {
+        assert!(is_redirect_uri(registered, false), "{registered}");
+        let connection = OpenIdConnection {
+            secret: secret.map(SecretHash::of),
+            previous_secret: None,
+            redirect_uris: vec![registered.to_owned()],
+            post_logout_redirect_uris: Vec::new(),
+            backchannel_logout_uri: None,
+            algorithm: Algorithm::Rs256,
+            scopes: Scopes::new(),
+            refresh_lifetime: DEFAULT_REFRESH_LIFETIME,
+            allows_http: false,
+        };
+        connection.allows(&connection.redirect_uris, uri)
+    }
+
+    #[test]
+    fn http_is_accepted_only_on_a_private_network_and_only_if_allowed() {
+        for host in ["192.168.1.50:2283", "10.0.0.1", "172.31.0.1", "100.100.1.1", "[fd12::1]", "photos.home.arpa"] {
+            let uri = format!("http://{host}/auth/login");
+            assert_eq!([false, true].map(|allows_http| is_redirect_uri(&uri, allows_http)), [false, true], "{uri}");
+        }
+        for host in ["192.0.2.7", "172.32.0.1", "100.128.0.1", "[2001:db8::1]", "photos.example.org", "local.example"] {
+            assert!(!is_redirect_uri(&format!("http://{host}/auth/login"), true), "{host}");
+        }
+    }
+
+    #[test]
+    fn redirect_uris_of_real_clients_are_accepted() {
+        for uri in [
+            "https://wiki.example.org/callback?provider=postern",
+            "https://pve.example.org:8006",
+            "https://[2001:db8::1]/callback",
+            "http://[::1]:8080/callback",
+            "http://wiki.localhost/callback",
+            "app.immich:///oauth-callback",
+        ] {
+            assert!(allows(Some("secret"), uri, uri), "{uri}");
+        }
+    }
+
+    #[test]
+    fn unsafe_redirect_uris_cannot_be_registered() {
+        for uri in [
+            "javascript:alert(1)",
+            "JavaScript://example.org/%0Aalert(1)",
+            "data:text/html,x",
+            "file:///etc/passwd",
+            "http://wiki.example.org/callback",
+            "https://good.example@evil.example/",
+            "https://*.example.org/callback",
+            "https://wiki.example.org/#fragment",
+            "https:/callback",
+            "https://wiki.example.org/a b",
+            "wiki.example.org:8443/callback",
+            "/callback",
+            "",
+        ] {
+            assert!(!is_redirect_uri(uri, true), "{uri}");
+        }
+    }
+
+    #[test]
+    fn redirect_uri_is_compared_as_text() {
+        for uri in [
+            "https://good.example/callback/",
+            "https://good.example/callback?x",
+            "https://good.example/callback/../callback",
+            "https://good.example:443/callback",
+            "https://GOOD.example/callback",
+            "https://good.example@evil.example/callback",
+        ] {
+            assert!(!allows(None, "https://good.example/callback", uri), "{uri}");
+        }
+    }
+
+    #[test]
+    fn only_the_port_of_a_loopback_uri_may_differ() {
+        assert!(allows(None, "http://127.0.0.1:80/cb", "http://127.0.0.1:51004/cb"));
+        assert!(allows(Some("secret"), "http://[::1]/cb", "http://[::1]:51004/cb"));
+        assert!(!allows(Some("secret"), "http://127.0.0.1:80/cb", "http://127.0.0.1:51004/cb"));
+        for uri in [
+            "http://localhost:1@evil.example/cb",
+            "http://localhost.evil.example/cb",
+            "http://localhost:65536/cb",
+            "http://localhost:1/other",
+            "http://127.0.0.1:1/cb",
+        ] {
+            assert!(!allows(None, "http://localhost/cb", uri), "{uri}");
+        }
+    }
+}

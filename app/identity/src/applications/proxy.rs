@@ -1,0 +1,111 @@
+//! The connection of an application behind a reverse proxy. It is turned into the rules that a rules file would have.
+
+use std::time::Duration;
+
+use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
+use postern_core::model::GroupName;
+use postern_core::rules::gate::{Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Target};
+use serde::{Deserialize, Serialize};
+
+/// What browsers encode of the characters that a path prefix can have.
+const PATH: &AsciiSet = &CONTROLS.add(b' ').add(b'"').add(b'`');
+
+/// The hosts of an application, and the paths that differ from the rest of it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ProxyConnection<G = GroupName> {
+    /// Never empty. Only a rules file has wildcards.
+    pub hosts: Vec<HostPattern>,
+    /// The first rule that matches a request applies.
+    pub paths: Vec<PathRule<G>>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PathRule<G = GroupName> {
+    pub path: PathPrefix,
+    /// Empty matches every method.
+    pub methods: Vec<Method>,
+    pub access: PathAccess<G>,
+}
+
+/// Who may open a path.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PathAccess<G = GroupName> {
+    /// Anybody, without signing in.
+    Public,
+    /// What is `None` follows the application, also when that changes.
+    Restricted { members: Option<Vec<Member<G>>>, level: Option<u8>, max_age: Option<Duration> },
+}
+
+impl<G> ProxyConnection<G> {
+    pub(super) fn map_groups<H>(&self, convert: &impl Fn(&G) -> Option<H>) -> ProxyConnection<H> {
+        let map = |rule: &PathRule<G>| {
+            let access = match &rule.access {
+                PathAccess::Public => PathAccess::Public,
+                PathAccess::Restricted { members, level, max_age } => PathAccess::Restricted {
+                    members: members.as_ref().map(|members| Member::map_groups(members, convert)),
+                    level: *level,
+                    max_age: *max_age,
+                },
+            };
+            PathRule { path: rule.path.clone(), methods: rule.methods.clone(), access }
+        };
+        ProxyConnection { hosts: self.hosts.clone(), paths: self.paths.iter().map(map).collect() }
+    }
+}
+
+impl ProxyConnection {
+    /// Returns the rules for the gate. `otherwise` applies to the requests that no path rule matches.
+    pub(super) fn rules(&self, otherwise: &Requirement) -> Rules {
+        let mut rules = Vec::<Rule>::new();
+        for path_rule in &self.paths {
+            let rule = Rule {
+                hosts: self.hosts.clone(),
+                paths: vec![path_rule.path.clone()],
+                methods: path_rule.methods.clone(),
+                access: path_rule.requirement(otherwise).map_or(Access::Public, Access::Restricted),
+            };
+            if !rules.last_mut().is_some_and(|previous| previous.absorb(&rule)) {
+                rules.push(rule);
+            }
+        }
+        let access = Access::Restricted(otherwise.clone());
+        rules.push(Rule { hosts: self.hosts.clone(), paths: Vec::new(), methods: Vec::new(), access });
+        Rules::new(rules)
+    }
+
+    /// Returns a restricted path that an earlier rule for a wider one makes public for some methods. `OPTIONS` is exempt,
+    /// because a CORS preflight never has cookies.
+    pub(super) fn opened_path(&self) -> Option<&PathPrefix> {
+        let opens = |earlier: &PathRule, later: &PathRule| {
+            let is_wider = earlier.path != later.path && earlier.path.covers_all_of(&later.path);
+            let is_preflight = matches!(&earlier.methods[..], [method] if method.to_string() == "OPTIONS");
+            earlier.access == PathAccess::Public && is_wider && !is_preflight
+        };
+        let restricted = |rule: &PathRule| rule.access != PathAccess::Public && rule.methods.is_empty();
+        let mut rules = self.paths.iter().enumerate().filter(|(_, rule)| restricted(rule));
+        let (_, opened) =
+            rules.find(|(index, rule)| self.paths[..*index].iter().any(|earlier| opens(earlier, rule)))?;
+        Some(&opened.path)
+    }
+
+    /// Returns the URL of the root and of each path rule, for every host without a wildcard.
+    pub fn urls(&self) -> Vec<Target> {
+        let prefixes = self.paths.iter().map(|rule| utf8_percent_encode(&rule.path.to_string(), PATH).to_string());
+        let paths: Vec<String> = std::iter::once("/".to_owned()).chain(prefixes).collect();
+        let hosts = self.hosts.iter().filter(|host| matches!(host, HostPattern::Exact(_)));
+        hosts.flat_map(|host| paths.iter().filter_map(|path| Target::new("https", host.name(), path).ok())).collect()
+    }
+}
+
+impl PathRule {
+    /// Returns what the rule requires within an application, or `None` if it is public.
+    pub(super) fn requirement(&self, application: &Requirement) -> Option<Requirement> {
+        let PathAccess::Restricted { members, level, max_age } = &self.access else { return None };
+        Some(Requirement {
+            level: level.unwrap_or(application.level),
+            max_age: max_age.or(application.max_age),
+            members: members.as_ref().unwrap_or(&application.members).clone(),
+            otherwise: None,
+        })
+    }
+}

@@ -1,0 +1,53 @@
+//! The connection of an application that verifies codes over RADIUS, such as an SSH server or a VPN.
+
+use std::net::IpAddr;
+
+use ipnet::IpNet;
+use postern_core::model::{FactorStrength, Secret};
+use serde::{Deserialize, Serialize};
+
+/// The level of every such application: RADIUS carries a code, and cannot carry the response of a security key.
+pub const RADIUS_LEVEL: u8 = FactorStrength::Code.level();
+
+/// The RADIUS clients of an application (RFC 2865 §1.1), which share one secret.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RadiusConnection {
+    /// The source addresses of the clients. Never empty.
+    pub clients: Vec<IpNet>,
+    /// Unlike a client secret, it cannot be stored as a hash, because it signs the responses.
+    pub secret: Secret<String>,
+    /// The secret that `secret` has replaced. It works until it is removed.
+    pub previous_secret: Option<Secret<String>>,
+    /// Whether requests without a Message-Authenticator are dropped (CVE-2024-3596).
+    pub requires_message_authenticator: bool,
+}
+
+impl RadiusConnection {
+    /// Returns the current secret, followed by the previous one.
+    pub fn secrets(&self) -> impl Iterator<Item = &Secret<String>> {
+        std::iter::once(&self.secret).chain(&self.previous_secret)
+    }
+}
+
+/// Parses an IP address, or a range in CIDR notation. Bits beyond the prefix are refused, because `10.0.0.5/8` may be
+/// meant as one host. So is an IPv4-mapped address, which no packet has as its source.
+pub(super) fn parse_client(text: &str) -> Option<IpNet> {
+    let text = text.trim();
+    let range = text.parse().or_else(|_| text.parse::<IpAddr>().map(IpNet::from)).ok()?;
+    (range == range.trunc() && range.addr() == range.addr().to_canonical()).then_some(range)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn client_is_an_address_or_a_range_without_host_bits() {
+        let parsed = |text| parse_client(text).map(|range| range.to_string());
+        assert_eq!(parsed(" 192.0.2.7 ").as_deref(), Some("192.0.2.7/32"));
+        assert_eq!(parsed("2001:DB8::/64").as_deref(), Some("2001:db8::/64"));
+        for invalid in ["", "vpn.example.org", "10.0.0.5/8", "10.0.0.0/33", "192.0.2.7:1812", "::ffff:192.0.2.7"] {
+            assert_eq!(parsed(invalid), None, "{invalid}");
+        }
+    }
+}

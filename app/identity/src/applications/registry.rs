@@ -1,0 +1,285 @@
+//! Keeps the [`Catalog`] of this instance current, and changes what is stored.
+//!
+//! Every change to an application or a group overwrites one marker, on the condition that it has not changed since the
+//! catalog was read. Changes are therefore checked one after the other, and an instance notices them with one read.
+
+use std::collections::BTreeSet;
+use std::sync::{Arc, PoisonError, RwLock};
+use std::time::Duration;
+
+use postern_core::engine::{InternalError, Transaction};
+use postern_core::metrics;
+use postern_core::model::{Group, GroupId, Timestamp};
+use postern_core::port::{Expect, Revision};
+
+use super::application::{Application, OpenIdApplication, Source};
+use super::catalog::{Catalog, StoredRecords};
+use super::declarations::Declarations;
+use super::groups::Groups;
+use super::tables::{self, DeclaredApplication, DeclaredApplications};
+use crate::audit::{Action, Actor, AuditLog, AuditedApplication};
+use crate::backend::Backend;
+use crate::users::tables::DELETIONS_LIMITS;
+
+/// How long a catalog is used without asking the store. The server refreshes it more often, so that no request has to.
+const MAX_AGE: Duration = Duration::from_secs(2);
+
+/// For how long a restore knows that a group was deleted. It is the same for accounts.
+const TOMBSTONE_RETENTION: Duration = DELETIONS_LIMITS.0;
+
+/// How many changes to the configuration files are audited in one commit.
+const EVENTS_PER_COMMIT: usize = 200;
+
+/// Hands out the catalog. Clones share it.
+#[derive(Clone)]
+pub struct Registry {
+    backend: Arc<Backend>,
+    audit: AuditLog,
+    state: Arc<RwLock<State>>,
+    /// Held while the records are loaded, so that a slow load cannot replace a newer one.
+    loading: Arc<tokio::sync::Mutex<()>>,
+}
+
+struct State {
+    catalog: Arc<Catalog>,
+    /// When the store last had nothing newer. `None` if it is known to have.
+    checked_at: Option<Timestamp>,
+    /// Whether the configuration files have changed while that could not be audited.
+    is_audit_due: bool,
+}
+
+/// Why reloaded files are not applied.
+#[derive(Debug, thiserror::Error)]
+#[error("the application {application} is stored with a host that these files rule out. {problem}")]
+pub struct ReloadError {
+    pub application: String,
+    pub problem: String,
+}
+
+impl Registry {
+    /// Loads the stored applications and groups. Nothing is declared yet.
+    pub async fn open(backend: Arc<Backend>, audit: AuditLog) -> Result<Self, InternalError> {
+        let catalog = Catalog::new(Arc::default(), Arc::new(load(&backend).await?), &backend.settings, backend.now());
+        let state = State { catalog: Arc::new(catalog), checked_at: Some(backend.now()), is_audit_due: false };
+        Ok(Self { backend, audit, state: Arc::new(RwLock::new(state)), loading: Arc::default() })
+    }
+
+    /// Returns the catalog that was loaded last, without calling the store.
+    pub fn last_known(&self) -> Arc<Catalog> {
+        Arc::clone(&self.state.read().unwrap_or_else(PoisonError::into_inner).catalog)
+    }
+
+    /// Returns a catalog with all changes that are at least 2 seconds old, and with all that this instance has made.
+    ///
+    /// # Errors
+    /// Fails if the catalog is older than that and the store is unavailable.
+    pub async fn current(&self) -> Result<Arc<Catalog>, InternalError> {
+        let now = self.backend.now();
+        {
+            let State { catalog, checked_at, .. } = &*self.state.read().unwrap_or_else(PoisonError::into_inner);
+            if checked_at.is_some_and(|at| (at..at + MAX_AGE).contains(&now)) && !is_outdated(catalog, now) {
+                return Ok(Arc::clone(catalog));
+            }
+        }
+        Box::pin(self.refresh()).await
+    }
+
+    /// Returns a catalog with all changes that were complete when this was called. Takes one read if there are none.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn refresh(&self) -> Result<Arc<Catalog>, InternalError> {
+        let now = self.backend.now();
+        let revision = load_revision(&self.backend).await?;
+        if self.last_known().stored.revision != revision {
+            let _loading = self.loading.lock().await;
+            if self.last_known().stored.revision != revision {
+                let stored = Arc::new(load(&self.backend).await?);
+                self.rebuild(|catalog| (Arc::clone(&catalog.declarations), stored));
+            }
+        }
+        if is_outdated(&self.last_known(), now) {
+            self.rebuild(|catalog| (Arc::clone(&catalog.declarations), Arc::clone(&catalog.stored)));
+        }
+        let mut state = self.state.write().unwrap_or_else(PoisonError::into_inner);
+        state.checked_at = Some(now);
+        Ok(Arc::clone(&state.catalog))
+    }
+
+    /// Returns the application with this client id, which is untrusted input. One that was just registered on another
+    /// instance is found too.
+    pub async fn find_client(&self, client_id: &str) -> Result<Option<Arc<OpenIdApplication>>, InternalError> {
+        match self.current().await?.client(client_id)? {
+            None if Application::is_client_id(client_id) => self.refresh().await?.client(client_id),
+            found => Ok(found),
+        }
+    }
+
+    fn rebuild(&self, parts: impl FnOnce(&Catalog) -> (Arc<Declarations>, Arc<StoredRecords>)) {
+        let mut state = self.state.write().unwrap_or_else(PoisonError::into_inner);
+        let (declarations, stored) = parts(&state.catalog);
+        state.catalog = Arc::new(Catalog::new(declarations, stored, &self.backend.settings, self.backend.now()));
+    }
+
+    /// Sets what the configuration files declare, without checking it against the store. A stored host that they rule
+    /// out admits nobody.
+    pub fn declare(&self, declarations: Declarations) {
+        self.rebuild(|catalog| (Arc::new(declarations), Arc::clone(&catalog.stored)));
+    }
+
+    /// Applies and audits changed configuration files. They may close something, so they apply during an outage too.
+    ///
+    /// # Errors
+    /// Fails, and changes nothing, if they would close a stored host that is open.
+    pub async fn reload(&self, declarations: Declarations) -> Result<(), ReloadError> {
+        if *self.last_known().declarations == declarations {
+            return Ok(());
+        }
+        let current = self.refresh().await.unwrap_or_else(|_| self.last_known());
+        let stored = Arc::clone(&current.stored);
+        let changed = Catalog::new(Arc::new(declarations.clone()), stored, &self.backend.settings, self.backend.now());
+        for application in changed.applications() {
+            let known = current.host_problems(application);
+            if let Some((host, problem)) = changed.host_problems(application).iter().find(|it| !known.contains(it)) {
+                return Err(ReloadError { application: application.name.clone(), problem: problem.describe(host) });
+            }
+        }
+        self.declare(declarations);
+        self.audit_declarations().await;
+        Ok(())
+    }
+
+    /// Audits how the declared applications differ from those that were audited last, by any instance. A failure is
+    /// logged, and left to [`Self::retry_audit`].
+    pub async fn audit_declarations(&self) {
+        let result = self.write_audit_events(&self.last_known()).await;
+        self.state.write().unwrap_or_else(PoisonError::into_inner).is_audit_due = result.is_err();
+        metrics::best_effort("audit event", result);
+    }
+
+    /// Audits the declared applications if the last attempt has failed.
+    pub async fn retry_audit(&self) {
+        if self.state.read().unwrap_or_else(PoisonError::into_inner).is_audit_due {
+            self.audit_declarations().await;
+        }
+    }
+
+    async fn write_audit_events(&self, catalog: &Catalog) -> Result<(), InternalError> {
+        let in_files = catalog.applications().filter(|it| matches!(it.source, Source::ConfigFile | Source::RulesFile));
+        let declared: DeclaredApplications = in_files.map(|it| (it.id.clone(), self.summarize(it))).collect();
+        let key = tables::declared_applications();
+        let mut tx = self.backend.begin();
+        loop {
+            let mut audited = tx.get(&key).await?.unwrap_or_default();
+            let ids: BTreeSet<String> = audited.keys().chain(declared.keys()).cloned().collect();
+            let changed: Vec<String> = ids.into_iter().filter(|id| audited.get(id) != declared.get(id)).collect();
+            if changed.is_empty() {
+                return Ok(());
+            }
+            for id in changed.into_iter().take(EVENTS_PER_COMMIT) {
+                let (action, name) = match (audited.remove(&id), declared.get(&id)) {
+                    (None, Some(new)) => (Action::ApplicationRegistered, new.name.clone()),
+                    (Some(_), Some(new)) => (Action::ApplicationChanged, new.name.clone()),
+                    (old, None) => (Action::ApplicationRemoved, old.map(|old| old.name).unwrap_or_default()),
+                };
+                audited.extend(declared.get(&id).map(|new| (id.clone(), new.clone())));
+                let event = self.audit.event(action, Actor::SYSTEM, None).detail("configuration file");
+                self.audit.stage(&mut tx, event.application(AuditedApplication { id: Some(id), name }))?;
+            }
+            tx.put(&key, &audited, None)?;
+            // Either way, the next round reads what is left to audit.
+            tx.commit().await?.ignore_conflict();
+        }
+    }
+
+    fn summarize(&self, application: &Application) -> DeclaredApplication {
+        let settings = serde_json::json!(application).to_string();
+        DeclaredApplication { name: application.audit_name(), hash: self.backend.lookup.name("application", &settings) }
+    }
+
+    /// Returns the catalog for a transaction, whose commit then fails if an application or a group changes meanwhile.
+    pub async fn read(&self, tx: &mut Transaction<'_>) -> Result<Arc<Catalog>, InternalError> {
+        let catalog = self.refresh().await?;
+        tx.expect(&tables::marker(), catalog.stored.revision.map_or(Expect::Absent, Expect::Revision));
+        Ok(catalog)
+    }
+
+    /// Creates or replaces an application. Here and below, the transaction must have [read](Self::read) the catalog.
+    pub fn put_application(
+        &self,
+        tx: &mut Transaction<'_>,
+        application: &Application<GroupId>,
+    ) -> Result<(), InternalError> {
+        tx.put(&tables::application(&application.id), application, None)?;
+        self.mark_changed(tx)
+    }
+
+    /// Deletes an application, with what is known about its requests.
+    pub fn delete_application(&self, tx: &mut Transaction<'_>, id: &str) -> Result<(), InternalError> {
+        tx.delete(&tables::application(id));
+        tx.delete(&tables::last_request(id));
+        tx.clear_log(tables::refused_accounts(id).untyped());
+        tx.clear_log(tables::refused_requests(id).untyped());
+        self.mark_changed(tx)
+    }
+
+    pub fn put_group(&self, tx: &mut Transaction<'_>, group: &Group) -> Result<(), InternalError> {
+        tx.put(&tables::group(group.id), &Some(group.clone()), None)?;
+        self.mark_changed(tx)
+    }
+
+    /// Deletes a group. Its id stays in the accounts of its members, where it no longer means anything. The
+    /// tombstone keeps a restore from giving it a meaning again.
+    pub fn delete_group(&self, tx: &mut Transaction<'_>, id: GroupId) -> Result<(), InternalError> {
+        tx.put(&tables::group(id), &None, Some(tx.now + TOMBSTONE_RETENTION))?;
+        self.mark_changed(tx)
+    }
+
+    fn mark_changed(&self, tx: &mut Transaction<'_>) -> Result<(), InternalError> {
+        let registry = self.clone();
+        tx.after_commit(async move {
+            // The change is made even if this fails. The next request then tries again.
+            if registry.refresh().await.is_err() {
+                registry.state.write().unwrap_or_else(PoisonError::into_inner).checked_at = None;
+            }
+        });
+        tx.put(&tables::marker(), &(), None)
+    }
+}
+
+fn is_outdated(catalog: &Catalog, now: Timestamp) -> bool {
+    catalog.valid_until.is_some_and(|until| until <= now)
+}
+
+async fn load_revision(backend: &Backend) -> Result<Option<Revision>, InternalError> {
+    Ok(backend.store.load(&tables::marker(), backend.now()).await?.map(|marker| marker.revision))
+}
+
+/// Loads all records. Corrupt ones are logged and left out, so they admit nobody.
+async fn load(backend: &Backend) -> Result<StoredRecords, InternalError> {
+    let now = backend.now();
+    let mut stored = StoredRecords { revision: load_revision(backend).await?, ..StoredRecords::default() };
+    let mut groups = Groups::default();
+    for (position, record) in backend.store.range_all(tables::groups(), now).await? {
+        let Ok(id) = position.parse() else { continue };
+        match backend.records.open(&tables::group(id), &record.value) {
+            Ok(Some(group)) => groups.insert(group),
+            Ok(None) => {}
+            Err(error) => {
+                tracing::error!(%error, group = %id, "skipped an unreadable group");
+                groups.insert_unreadable(id);
+            }
+        }
+    }
+    stored.groups = Arc::new(groups);
+    for (id, record) in backend.store.range_all(tables::applications(), now).await? {
+        match backend.records.open(&tables::application(&id), &record.value) {
+            Ok(application) => stored.applications.push(application),
+            Err(error) => {
+                tracing::error!(%error, application = id, "skipped an unreadable application");
+                stored.unreadable.insert(id, error.to_string());
+            }
+        }
+    }
+    Ok(stored)
+}

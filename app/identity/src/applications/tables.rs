@@ -1,0 +1,98 @@
+//! The store keys of applications and groups. They are identity data, so that a change is committed together with its
+//! audit event, and a group together with its first member.
+
+use std::collections::BTreeMap;
+
+use postern_core::engine::{KIB, RecordKey};
+use postern_core::model::{Group, GroupId, Timestamp};
+use postern_core::port::{IndexRange, Key, Order};
+use serde::{Deserialize, Serialize};
+
+use super::application::Application;
+
+const APPLICATIONS: &str = "application";
+const GROUPS: &str = "group";
+
+/// A refused request or a failed back-channel logout, as operators see it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RefusedRequest {
+    pub at: Timestamp,
+    /// The user name of the account that was refused. `None` if the request itself was at fault.
+    #[serde(default)]
+    pub account: Option<String>,
+    /// The code of the reason, or OAuth's error code.
+    pub error: String,
+    /// The reason, in English.
+    pub description: String,
+    /// The level that the account did not reach, if that is the reason.
+    #[serde(default)]
+    pub level: Option<u8>,
+    /// What was refused, such as a path or a redirect URI. Anybody may have sent it.
+    pub value: Option<String>,
+}
+
+/// The applications of the configuration files, by id.
+pub(super) type DeclaredApplications = BTreeMap<String, DeclaredApplication>;
+
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct DeclaredApplication {
+    /// The name in the audit log.
+    pub name: String,
+    /// A keyed hash of all settings.
+    pub hash: String,
+}
+
+fn slot() -> String {
+    Key::identity_slot("applications")
+}
+
+fn first_page(index: &str) -> IndexRange {
+    IndexRange { slot: slot(), index: index.to_owned(), order: Order::Ascending, after: None, limit: 500 }
+}
+
+/// A stored application.
+pub fn application(id: &str) -> RecordKey<Application<GroupId>> {
+    // Room for 50 members of 254 bytes, and 20 path rules with as many each.
+    RecordKey::ordered(slot(), APPLICATIONS, id, 320 * KIB)
+}
+
+/// The first page of the stored applications.
+pub(super) fn applications() -> IndexRange {
+    first_page(APPLICATIONS)
+}
+
+/// A group, or `None` as the tombstone of a deleted one.
+pub fn group(id: GroupId) -> RecordKey<Option<Group>> {
+    // Room for a name, and a description of 200 characters.
+    RecordKey::ordered(slot(), GROUPS, id, 2 * KIB)
+}
+
+/// The first page of the groups.
+pub(super) fn groups() -> IndexRange {
+    first_page(GROUPS)
+}
+
+/// A record that is overwritten with every change to an application or a group. Only its revision matters.
+pub(super) fn marker() -> RecordKey<()> {
+    RecordKey::new(slot(), "catalog-changed", KIB)
+}
+
+/// What the configuration files declared when they were last audited.
+pub(super) fn declared_applications() -> RecordKey<DeclaredApplications> {
+    RecordKey::new(slot(), "declared-applications", 1024 * KIB)
+}
+
+/// When an application last reached the portal.
+pub(super) fn last_request(id: &str) -> RecordKey<Timestamp> {
+    RecordKey::new(slot(), format_args!("application-used/{id}"), KIB)
+}
+
+/// The log of the accounts that an application has last refused.
+pub(super) fn refused_accounts(id: &str) -> RecordKey<RefusedRequest> {
+    RecordKey::new(slot(), format_args!("application-refusal/account/{id}"), 2 * KIB)
+}
+
+/// The log of an application's other refusals. Strangers can cause these, and must not push out the former.
+pub(crate) fn refused_requests(id: &str) -> RecordKey<RefusedRequest> {
+    RecordKey::new(slot(), format_args!("application-refusal/request/{id}"), 2 * KIB)
+}

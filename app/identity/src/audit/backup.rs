@@ -1,0 +1,139 @@
+//! Keeps the chains whole, and each event single, where records of different times come together: in a scan of Redis,
+//! which is no snapshot, and in a restore over a newer store.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, records};
+use postern_core::port::{Content, Entropy, Key, LoadedRecord, Order, StoredValue};
+use postern_core::seal::Sealer;
+
+use super::chain::{Head, SAMPLE_CHAIN, Segment};
+use super::tables;
+use crate::backend::Backend;
+
+/// How many pending events a snapshot holds. The scan finds the others, unless they are chained before it gets to them.
+const MAX_PENDING: usize = 1_000;
+
+/// The log at the start of a backup.
+pub struct AuditSnapshot {
+    backend: Arc<Backend>,
+    head: Head,
+    /// The record that `head` was read from.
+    record: LoadedRecord,
+    pending: Vec<StoredValue>,
+}
+
+impl AuditSnapshot {
+    /// Returns `None` if the head is missing or unreadable. The backup then holds the log as it finds it.
+    pub async fn take(backend: &Arc<Backend>) -> Result<Option<Self>, InternalError> {
+        let key = tables::head();
+        let range = tables::pending_range(Order::Ascending, None, MAX_PENDING);
+        let now = backend.now();
+        for _ in 0..MAX_WRITE_ATTEMPTS {
+            let Some(record) = backend.store.load(&key, now).await? else { return Ok(None) };
+            let Ok(head) = backend.records.open(&key, &record.value) else { return Ok(None) };
+            let pending = backend.store.range(&range, now).await?;
+            // If the head is unchanged, no event has moved to a chain between the two reads.
+            if backend.store.load(&key, now).await?.is_some_and(|again| again.revision == record.revision) {
+                let pending = pending.into_iter().map(|(id, record)| stored(range.key(&id), record)).collect();
+                return Ok(Some(Self { backend: Arc::clone(backend), head, record, pending }));
+            }
+        }
+        Err(InternalError::Contended)
+    }
+
+    /// Makes a scanned value what it was at the time of the snapshot. Returns `false` if the backup must leave it out.
+    /// An event that is pending now was in no chain then, so it stays.
+    pub fn roll_back(&self, StoredValue { key, content }: &mut StoredValue) -> bool {
+        if !tables::is_audit_key(key) {
+            return true;
+        }
+        let Some((name, first_id)) = tables::parse_segment(key) else {
+            return *key != *tables::head() && !self.pending.iter().any(|value| value.key == *key);
+        };
+        let Some(chain) = self.head.chain(name).filter(|chain| first_id <= chain.newest_segment.as_str()) else {
+            return false;
+        };
+        let key = tables::segment(name, first_id);
+        let records = &self.backend.records;
+        if first_id == chain.newest_segment
+            && let Content::Record(record, _) = content
+            && let Ok(mut segment) = records.open(&key, &record.value)
+            && let Some(added @ 1..) = segment.end.sequence.checked_sub(chain.end.sequence)
+        {
+            segment.events.truncate(segment.events.len().saturating_sub(usize::try_from(added).unwrap_or(usize::MAX)));
+            segment.end = chain.end.clone();
+            // The segment has only shrunk, so it cannot be too large.
+            if let Ok(value) = records.seal(&key, &segment) {
+                record.value = value;
+            }
+        }
+        true
+    }
+
+    /// Returns the values that complete the backup after its scan: the head and the pending events.
+    pub async fn finish(self) -> Result<Vec<StoredValue>, InternalError> {
+        let Self { backend, mut head, record, pending: mut values } = self;
+        let key = tables::head();
+        // The scan may have missed the segments that were dropped while it ran.
+        if let Some((current, _)) = backend.records.load(&key, backend.now()).await? {
+            for chain in &mut head.chains {
+                if let Some(current) = current.chain(&chain.name) {
+                    chain.drop_before(&current.start);
+                }
+            }
+        }
+        let value = backend.records.seal(&key, &head)?;
+        values.push(stored(key.untyped(), LoadedRecord { value, ..record }));
+        Ok(values)
+    }
+}
+
+fn stored(key: Key, record: LoadedRecord) -> StoredValue {
+    StoredValue { key, content: Content::Record(record, None) }
+}
+
+/// Returns what a restore takes from the log of a backup, in addition to the readable records of a `newer` store.
+///
+/// These are the segments that the newer store has lost, but not dropped. If it has lost the head, the backup's is
+/// brought up to date. Pending events are left out: the newer store still has them, or has chained them.
+pub fn merge_after_restore<'a>(
+    backup: Vec<StoredValue>,
+    newer: impl Iterator<Item = (&'a Key, &'a Content)>,
+    sealer: &Sealer,
+    entropy: &dyn Entropy,
+) -> Vec<StoredValue> {
+    let key = tables::head().untyped();
+    let newer: BTreeMap<&Key, &Content> = newer.filter(|(key, _)| tables::is_audit_key(key)).collect();
+    let (mut segments, others): (Vec<_>, Vec<_>) =
+        backup.into_iter().partition(|value| tables::parse_segment(&value.key).is_some());
+    if let Some(head) = newer.get(&key).and_then(|content| open::<Head>(sealer, &key, content)) {
+        // The sample history of the newer store may have replaced that of the backup.
+        let is_kept = |(name, first_id): (&str, &str)| {
+            name != SAMPLE_CHAIN && head.chain(name).is_some_and(|chain| first_id > chain.start.last_id.as_str())
+        };
+        segments.retain(|value| tables::parse_segment(&value.key).is_some_and(is_kept));
+        return segments;
+    }
+    let Some(mut value) = others.into_iter().find(|value| value.key == key) else { return segments };
+    if let Some(mut head) = open::<Head>(sealer, &key, &value.content) {
+        for (key, content) in newer.into_iter().filter(|(key, _)| tables::parse_segment(key).is_some()) {
+            if let Some(segment) = open::<Segment>(sealer, key, content) {
+                head.include(segment);
+            }
+        }
+        if let (Content::Record(record, _), Ok(sealed)) =
+            (&mut value.content, records::seal(sealer, &tables::head(), &head, entropy))
+        {
+            record.value = sealed;
+        }
+    }
+    segments.push(value);
+    segments
+}
+
+fn open<T: serde::de::DeserializeOwned>(sealer: &Sealer, key: &Key, content: &Content) -> Option<T> {
+    let Content::Record(record, _) = content else { return None };
+    records::open(sealer, key, &record.value).ok()
+}

@@ -1,0 +1,335 @@
+//! The records of the audit log: hash chains, their segments, and the head that says where each chain begins and ends.
+//!
+//! The ids in a chain ascend, so its segments do not overlap and a reader can seek to any time. An event that arrives
+//! after a newer one, such as a summary of failures, therefore joins another chain.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use postern_core::model::Timestamp;
+use serde::{Deserialize, Serialize};
+use sha2::{Digest as _, Sha256};
+use strum::IntoStaticStr;
+
+use super::event::{Action, ActorKind, AuditEvent, first_id_at};
+use super::packed::PackedEvent;
+
+/// The maximum number of chains of one class.
+pub(super) const MAX_CHAINS: usize = 16;
+
+/// The chain of the demo's sample history, which no other event joins.
+pub(super) const SAMPLE_CHAIN: &str = "sample";
+
+/// The maximum size of a segment, as [`Position::bytes`] counts it. Its record then fits an allocation of 8 KiB.
+const MAX_SEGMENT_BYTES: u64 = 8_000;
+
+/// An event's share of what a segment costs besides its events, in bytes: framing, encryption, key and index entry.
+const EVENT_OVERHEAD: u64 = 16;
+
+/// The maximum time that a segment covers, and so how long an expired event waits for the rest of its segment.
+const MAX_SEGMENT_SPAN: Duration = Duration::from_hours(24);
+
+/// For how many days the head counts sign-ins and failures.
+pub(super) const COUNTED_DAYS: i64 = 30;
+
+/// A part of the log that has its own share of the space.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub(super) enum Class {
+    /// Changes to accounts, and what operators do.
+    Changes,
+    /// What everyday use, reading and strangers add.
+    Activity,
+}
+
+impl Class {
+    pub const ALL: [Self; 2] = [Self::Changes, Self::Activity];
+
+    pub fn of(event: &AuditEvent) -> Self {
+        match event.action {
+            Action::ApplicationOpened
+            | Action::AuditExported
+            | Action::FactorAnomaly
+            | Action::FactorThrottled
+            | Action::FactorVerified
+            | Action::OperatorRefused
+            | Action::RefreshTokenReused
+            | Action::SignInFailed
+            | Action::SignedIn
+            | Action::SignedOut => Self::Activity,
+            action if action.category() == "quorum" => Self::Activity,
+            action if action.category() == "api_key" && event.actor.kind == ActorKind::Anonymous => Self::Activity,
+            _ => Self::Changes,
+        }
+    }
+
+    pub fn name(self) -> &'static str {
+        self.into()
+    }
+
+    /// Returns the names that the chains of this class can have, in the order in which they are used.
+    pub fn chain_names(self) -> impl Iterator<Item = String> {
+        (0..MAX_CHAINS).map(move |number| format!("{}-{number}", self.name()))
+    }
+}
+
+/// A place between two events of a chain. It describes all events before it, including dropped ones.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Position {
+    /// The number of events.
+    pub sequence: u64,
+    /// The space that they take in the store.
+    pub bytes: u64,
+    /// The SHA-256 hash of the previous hash and the last event.
+    #[serde(with = "serde_bytes")]
+    pub hash: [u8; 32],
+    /// The id of the last event. At the beginning of a chain, a text that sorts just before the first id.
+    pub last_id: String,
+}
+
+impl Position {
+    /// Returns the position after one more event.
+    pub fn after(&self, id: &str, event: &PackedEvent) -> Self {
+        Self {
+            sequence: self.sequence + 1,
+            bytes: self.bytes + event.as_bytes().len() as u64 + EVENT_OVERHEAD,
+            hash: Sha256::new_with_prefix(self.hash).chain_update(event.as_bytes()).finalize().into(),
+            last_id: id.to_owned(),
+        }
+    }
+}
+
+/// Consecutive events of a chain, in one record. Only the newest segment of a chain ever changes, by growing.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(super) struct Segment {
+    pub class: Class,
+    /// The name of the chain.
+    pub chain: String,
+    /// The id of the first event.
+    pub first_id: String,
+    pub start: Position,
+    pub end: Position,
+    pub events: Vec<PackedEvent>,
+}
+
+impl Segment {
+    /// Returns an empty segment at the end of a chain, for the event with this id.
+    pub fn new(chain: &Chain, first_id: &str) -> Self {
+        Self {
+            class: chain.class,
+            chain: chain.name.clone(),
+            first_id: first_id.to_owned(),
+            start: chain.end.clone(),
+            end: chain.end.clone(),
+            events: Vec::new(),
+        }
+    }
+
+    /// Returns whether an event fits. `end` is the position after it.
+    pub fn has_room(&self, at: Timestamp, end: &Position) -> bool {
+        end.bytes - self.start.bytes <= MAX_SEGMENT_BYTES && first_id_at(at - MAX_SEGMENT_SPAN) < self.first_id
+    }
+
+    pub fn push(&mut self, event: PackedEvent, end: Position) {
+        self.events.push(event);
+        self.end = end;
+    }
+
+    /// Returns each event with the position after it, which is computed again. Ends at an event that cannot be decoded.
+    pub fn replay(&self) -> impl Iterator<Item = (AuditEvent, Position)> {
+        self.events.iter().scan(self.start.clone(), |position, packed| {
+            let event = packed.unpack()?;
+            *position = position.after(&event.id, packed);
+            Some((event, position.clone()))
+        })
+    }
+}
+
+/// Where a hash chain begins and ends.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(super) struct Chain {
+    pub class: Class,
+    pub name: String,
+    /// The events before this position were dropped.
+    pub start: Position,
+    pub end: Position,
+    /// The first id of the newest segment.
+    pub newest_segment: String,
+}
+
+impl Chain {
+    /// Returns an empty chain that begins just before the event with this id.
+    pub fn new(class: Class, name: String, first_id: &str) -> Self {
+        let last_id = first_id.chars().take(first_id.len().saturating_sub(1)).collect();
+        let start = Position { last_id, ..Position::default() };
+        Self { class, name, end: start.clone(), start, newest_segment: first_id.to_owned() }
+    }
+
+    /// Appends an event to the last of the chain's `segments`, or to a new one if that has no room.
+    pub fn push(&mut self, segments: &mut Vec<Segment>, event: &AuditEvent, packed: PackedEvent) {
+        let end = self.end.after(&event.id, &packed);
+        let open = segments.pop_if(|segment| segment.has_room(event.at, &end));
+        let mut segment = open.unwrap_or_else(|| Segment::new(self, &event.id));
+        segment.push(packed, end.clone());
+        self.end = end;
+        self.newest_segment.clone_from(&segment.first_id);
+        segments.push(segment);
+    }
+
+    pub const fn is_empty(&self) -> bool {
+        self.start.sequence >= self.end.sequence
+    }
+
+    /// Moves the start forward to `position`, but not beyond the end.
+    pub fn drop_before(&mut self, position: &Position) {
+        if position.sequence >= self.end.sequence {
+            self.start = self.end.clone();
+        } else if position.sequence > self.start.sequence {
+            self.start = position.clone();
+        }
+    }
+}
+
+/// The sign-ins and failed attempts of one day (UTC).
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DailyCounts {
+    pub sign_ins: u64,
+    pub failures: u64,
+}
+
+impl DailyCounts {
+    /// The actions that count as a sign-in.
+    pub const SIGN_IN_ACTIONS: [Action; 3] = [Action::SignedIn, Action::AccountCreated, Action::RecoveryLinkRedeemed];
+
+    pub(super) fn count(&mut self, event: &AuditEvent) {
+        let count = u64::from(event.count);
+        if Self::SIGN_IN_ACTIONS.contains(&event.action) {
+            self.sign_ins += count;
+        } else if event.action == Action::SignInFailed {
+            self.failures += count;
+        }
+    }
+}
+
+/// The root of the log. Every commit that changes a chain is conditional on it.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(super) struct Head {
+    pub chains: Vec<Chain>,
+    /// Keyed by [`epoch_day`].
+    pub days: BTreeMap<i64, DailyCounts>,
+    /// The same for the events in [`SAMPLE_CHAIN`].
+    #[serde(default)]
+    pub sample_days: BTreeMap<i64, DailyCounts>,
+    /// When the head was found missing, and was derived from the segments that were left.
+    pub lost_at: Option<Timestamp>,
+}
+
+impl Head {
+    pub fn chain(&self, name: &str) -> Option<&Chain> {
+        self.chains.iter().find(|chain| chain.name == name)
+    }
+
+    pub fn chains_of(&self, class: Class) -> impl Iterator<Item = &Chain> {
+        self.chains.iter().filter(move |chain| chain.class == class)
+    }
+
+    /// Returns the space that the events of a class take.
+    pub fn bytes(&self, class: Class) -> u64 {
+        self.chains_of(class).map(|chain| chain.end.bytes.saturating_sub(chain.start.bytes)).sum()
+    }
+
+    /// Returns the index of the chain for an event: the one that ends closest before it, or else a new one.
+    ///
+    /// Only clocks that keep going back can use up all chains. The event then gets a later id, and keeps its time.
+    pub fn choose_chain(&mut self, event: &mut AuditEvent) -> usize {
+        let class = Class::of(event);
+        let chains = self.chains.iter().enumerate().filter(|(_, it)| it.class == class && it.name != SAMPLE_CHAIN);
+        let mut ends: Vec<(&str, usize)> = chains.map(|(index, chain)| (chain.end.last_id.as_str(), index)).collect();
+        ends.sort_unstable();
+        if let Some((_, index)) = ends.iter().rfind(|(last_id, _)| *last_id < event.id.as_str()) {
+            return *index;
+        }
+        let Some(name) = class.chain_names().find(|name| self.chain(name).is_none()) else {
+            let (last_id, index) = ends[0];
+            event.id = format!("{:032x}", u128::from_str_radix(last_id, 16).unwrap_or_default().saturating_add(1));
+            return index;
+        };
+        self.chains.push(Chain::new(class, name, &event.id));
+        self.chains.len() - 1
+    }
+
+    /// Extends or adds the chain of a segment, so that it includes the segment.
+    pub fn include(&mut self, segment: Segment) {
+        let Segment { class, chain: name, first_id, start, end, .. } = segment;
+        let Some(chain) = self.chains.iter_mut().find(|chain| chain.name == name) else {
+            self.chains.push(Chain { class, name, start, end, newest_segment: first_id });
+            return;
+        };
+        if end.sequence > chain.end.sequence {
+            chain.end = end;
+            chain.newest_segment = first_id;
+        }
+    }
+
+    /// Adds an event to the daily counts.
+    pub fn count(&mut self, event: &AuditEvent) {
+        self.days.entry(epoch_day(event.at)).or_default().count(event);
+    }
+
+    /// Returns the counts of an [`epoch_day`].
+    pub fn counts_of(&self, day: i64) -> DailyCounts {
+        let [real, sample] = [&self.days, &self.sample_days].map(|days| days.get(&day).copied().unwrap_or_default());
+        DailyCounts { sign_ins: real.sign_ins + sample.sign_ins, failures: real.failures + sample.failures }
+    }
+}
+
+/// Events that are in their chains, but may not be in the process log yet.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Unlogged {
+    pub chained_at: Timestamp,
+    /// The new part of each chain.
+    pub additions: Vec<Segment>,
+}
+
+/// Returns the number of days since the Unix epoch.
+pub const fn epoch_day(at: Timestamp) -> i64 {
+    at.as_millis().div_euclid(86_400_000)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Adds an event of this second, and returns the index of its chain and its id.
+    fn add(head: &mut Head, action: Action, secs: i64) -> (usize, String) {
+        let mut event = AuditEvent::sample(action, secs);
+        let index = head.choose_chain(&mut event);
+        let chain = &mut head.chains[index];
+        assert!(chain.end.last_id < event.id);
+        chain.end.last_id.clone_from(&event.id);
+        (index, event.id)
+    }
+
+    #[test]
+    fn late_events_share_a_second_chain_and_classes_never_share_one() {
+        let mut head = Head::default();
+        let chains = [10, 20, 15, 30, 25].map(|secs| add(&mut head, Action::SignedIn, secs).0);
+        assert_eq!(chains, [0, 0, 1, 0, 1]);
+        assert_eq!(add(&mut head, Action::AccountDisabled, 40).0, 2);
+    }
+
+    #[test]
+    fn exports_cannot_displace_changes() {
+        let mut head = Head::default();
+        let (index, _) = add(&mut head, Action::AuditExported, 10);
+        assert_eq!(head.chains[index].class, Class::Activity);
+    }
+
+    #[test]
+    fn clock_that_keeps_going_back_cannot_add_chains_without_limit() {
+        let mut head = Head::default();
+        let ids: std::collections::BTreeSet<_> =
+            (0..100).rev().map(|secs| add(&mut head, Action::SignedIn, secs).1).collect();
+        assert_eq!((head.chains.len(), ids.len()), (MAX_CHAINS, 100));
+    }
+}

@@ -1,0 +1,43 @@
+//! The audit log: who did what to which account, and who opened which application.
+//!
+//! The commit that makes a change also stores its event as *pending*. About a second later, a serving process moves the
+//! event to a hash chain and writes it to the process log. See `docs/decisions/audit-log.md`.
+//!
+//! | Module | Contents |
+//! |---|---|
+//! | `event`, `packed`, `detail` | events, their exported form and their stored form |
+//! | `chain`, `tables` | the records and their keys |
+//! | `log`, `failures` | recording events, and summarising failures |
+//! | `append`, `retention` | the background steps: chaining new events, and dropping old ones |
+//! | `filter`, `query`, `verify` | selecting, reading and checking |
+//! | `backup` | keeping the chains whole in backups and restores |
+//! | `sample` | the history of the demo's sample company |
+
+mod append;
+mod backup;
+mod chain;
+pub mod detail;
+mod event;
+mod failures;
+mod filter;
+mod log;
+mod packed;
+mod query;
+mod retention;
+mod sample;
+mod tables;
+mod verify;
+
+pub use backup::{AuditSnapshot, merge_after_restore};
+pub use chain::DailyCounts;
+pub use chain::epoch_day;
+pub use event::{
+    Action, Actor, ActorKind, ActorToken, AuditEvent, AuditRecord, AuditedApplication, Subject, time_of_id,
+    with_request_id,
+};
+pub use filter::{ApplicationFilter, AuditFilter, TextSearch};
+pub use log::AuditLog;
+pub use retention::{Limit, Usage};
+pub use sample::pending_event;
+pub use tables::{initial_key, is_audit_key};
+pub use verify::{ChainHead, Verification};

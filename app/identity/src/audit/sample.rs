@@ -1,0 +1,72 @@
+//! The invented history of the demo's sample company. It has a chain and daily counts of its own, so that it can be
+//! older than the events before it, and can be replaced without touching them. It is not written to the process log.
+
+use postern_core::engine::{InternalError, Records, Transaction};
+use postern_core::model::Timestamp;
+use postern_core::port::{Operation, Order, RecordChange};
+
+use super::chain::{Chain, Class, Head, SAMPLE_CHAIN, Segment, epoch_day};
+use super::detail::SAMPLE_RESET;
+use super::event::{Action, Actor, AuditEvent};
+use super::log::AuditLog;
+use super::packed::PackedEvent;
+use super::tables;
+
+/// An upper bound on the segments of a sample history, which needs far fewer.
+const MAX_SEGMENTS: usize = 400;
+
+impl AuditLog {
+    /// Replaces the sample history by `events`, which are ordered by id. Records the deletion of an earlier history.
+    pub async fn stage_sample_history(
+        &self,
+        tx: &mut Transaction<'_>,
+        events: &[AuditEvent],
+    ) -> Result<(), InternalError> {
+        let mut head = match tx.get(&tables::head()).await? {
+            Some(head) => head,
+            None => self.derive_head().await?,
+        };
+        for stored in self.segments(SAMPLE_CHAIN, Order::Ascending, None, MAX_SEGMENTS).await? {
+            tx.delete(&tables::segment(SAMPLE_CHAIN, &stored.first_id));
+        }
+        if head.chain(SAMPLE_CHAIN).is_some() {
+            self.stage(tx, self.event(Action::EventsDropped, Actor::SYSTEM, None).detail(SAMPLE_RESET))?;
+        }
+        head.chains.retain(|chain| chain.name != SAMPLE_CHAIN);
+        head.sample_days.clear();
+        for segment in add_chain(&mut head, events)? {
+            tx.put(&tables::segment(SAMPLE_CHAIN, &segment.first_id), &segment, None)?;
+        }
+        tx.put(&tables::head(), &head, None)
+    }
+
+    /// Returns the start (UTC) of the last day of the sample history, or `None` if there is no such history.
+    pub async fn last_sample_day(&self) -> Result<Option<Timestamp>, InternalError> {
+        let head = self.backend.begin().get(&tables::head()).await?;
+        let day = head.and_then(|head| head.sample_days.into_keys().next_back());
+        Ok(day.map(|day| Timestamp::from_secs(day * 86_400)))
+    }
+}
+
+/// Adds the chain of these events and their counts to a head, and returns its segments.
+fn add_chain(head: &mut Head, events: &[AuditEvent]) -> Result<Vec<Segment>, InternalError> {
+    let Some(first) = events.first() else { return Ok(Vec::new()) };
+    let mut chain = Chain::new(Class::Activity, SAMPLE_CHAIN.to_owned(), &first.id);
+    let mut segments = Vec::new();
+    for event in events {
+        head.sample_days.entry(epoch_day(event.at)).or_default().count(event);
+        // The request that has created the history is no part of it.
+        chain.push(&mut segments, event, PackedEvent::new(AuditEvent { request_id: None, ..event.clone() })?);
+    }
+    head.chains.push(chain);
+    Ok(segments)
+}
+
+/// Returns the event that a change stores, if it is a pending one.
+pub fn pending_event(records: &Records, change: &RecordChange) -> Result<Option<AuditEvent>, InternalError> {
+    let key = change.key.index_position().map(|(_, id)| tables::pending(id)).filter(|key| **key == change.key);
+    match (key, &change.operation) {
+        (Some(key), Operation::Put { value, .. }) => Ok(records.open(&key, value)?.unpack()),
+        _ => Ok(None),
+    }
+}

@@ -1,0 +1,70 @@
+//! What the audit log stores. All of it is identity data, so that an event can join the commit of its change.
+
+use postern_core::engine::{KIB, RecordKey};
+use postern_core::port::{IndexRange, Key, Order};
+
+use super::chain::{Head, Segment, Unlogged};
+use super::packed::PackedEvent;
+
+const OWNER: &str = "audit";
+const PENDING: &str = "audit-pending";
+const SEGMENT: &str = "audit-segment";
+const UNLOGGED: &str = "audit-unlogged";
+
+fn slot() -> String {
+    Key::identity_slot(OWNER)
+}
+
+/// Returns whether a key belongs to the audit log.
+pub fn is_audit_key(key: &Key) -> bool {
+    key.identity_owner() == Some(OWNER)
+}
+
+/// Returns the key of the only record that the log of a new store has.
+pub fn initial_key() -> Key {
+    head().untyped()
+}
+
+/// Where each chain begins and ends.
+pub(super) fn head() -> RecordKey<Head> {
+    // Room for the ends of 33 hash chains, and the sign-ins of 92 days.
+    RecordKey::new(slot(), "audit-chains", 32 * KIB)
+}
+
+/// An event that is not in a chain yet.
+pub(super) fn pending(id: &str) -> RecordKey<PackedEvent> {
+    RecordKey::ordered(slot(), PENDING, id, 4 * KIB)
+}
+
+/// A page of the pending events, by id.
+pub(super) fn pending_range(order: Order, after: Option<String>, limit: usize) -> IndexRange {
+    IndexRange { slot: slot(), index: PENDING.to_owned(), order, after, limit }
+}
+
+/// The segment of a chain that begins with this event.
+pub(super) fn segment(chain: &str, first_id: &str) -> RecordKey<Segment> {
+    // Room for 8,000 bytes of audit events, and their place in a chain.
+    RecordKey::ordered(slot(), format_args!("{SEGMENT}/{chain}"), first_id, 16 * KIB)
+}
+
+/// A page of the segments of a chain, by the id of their first event.
+pub(super) fn segment_range(chain: &str, order: Order, after: Option<String>, limit: usize) -> IndexRange {
+    IndexRange { slot: slot(), index: format!("{SEGMENT}/{chain}"), order, after, limit }
+}
+
+/// Returns the chain and the first id if this is the key of a [`segment`].
+pub(super) fn parse_segment(key: &Key) -> Option<(&str, &str)> {
+    let (index, first_id) = key.index_position().filter(|_| is_audit_key(key))?;
+    Some((index.strip_prefix(SEGMENT)?.strip_prefix('/')?, first_id))
+}
+
+/// The events that one commit has chained, until they are in the process log. `id` is that of one of them.
+pub(super) fn unlogged(id: &str) -> RecordKey<Unlogged> {
+    // Room for 250 events.
+    RecordKey::ordered(slot(), UNLOGGED, id, 1024 * KIB)
+}
+
+/// The oldest [`unlogged`] records.
+pub(super) fn unlogged_range(limit: usize) -> IndexRange {
+    IndexRange { slot: slot(), index: UNLOGGED.to_owned(), order: Order::Ascending, after: None, limit }
+}

@@ -1,0 +1,193 @@
+//! Shared infrastructure: settings, the encrypted store, clock, randomness and per-network rate limits.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::engine::{InternalError, RecordKey, Records, Transaction};
+use postern_core::metrics;
+use postern_core::model::{Network, Timestamp};
+use postern_core::port::{BlockingPool, Clock, Count, Entropy, Key, PORTAL_SLOT, Store, StoreError, Window};
+use postern_core::seal::LookupKey;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+pub use crate::settings::Settings;
+
+/// Maximum concurrent writes during a full scan. The embedded store batches them into one commit.
+pub const MAX_CONCURRENT_WRITES: usize = 128;
+
+/// The maximum length of the ticket in a link, in characters. Typical ones have about 350.
+const MAX_TICKET_LEN: usize = 800;
+
+/// Multiplier from the per-network rate limit to the limit of an IPv6 /48.
+const IPV6_SITE_MULTIPLIER: u32 = 10;
+
+/// Rate limit on failed authentications per network.
+const FAILURES_PER_NETWORK: Window = Window { limit: 200, span: Duration::from_mins(10) };
+
+/// Rate limit on failed authentications per network and credential.
+const FAILURES_PER_CREDENTIAL: Window = Window { limit: 20, span: Duration::from_mins(10) };
+
+/// How long a TOTP code used just before a restore could be replayed: three time steps of the longest period.
+pub const CODE_REPLAY_WINDOW: Duration = Duration::from_mins(3);
+
+/// Dependencies injected by the server at startup.
+#[derive(Clone)]
+pub struct Adapters {
+    pub store: Arc<dyn Store>,
+    pub clock: Arc<dyn Clock>,
+    pub entropy: Arc<dyn Entropy>,
+    pub blocking_pool: Arc<dyn BlockingPool>,
+    /// Called after an email was queued, so that the worker does not wait for its next poll.
+    pub on_email_queued: Arc<dyn Fn() + Send + Sync>,
+}
+
+/// Infrastructure shared by all services.
+pub struct Backend {
+    pub settings: Settings,
+    pub store: Arc<dyn Store>,
+    pub clock: Arc<dyn Clock>,
+    pub entropy: Arc<dyn Entropy>,
+    pub blocking_pool: Arc<dyn BlockingPool>,
+    pub records: Records,
+    pub lookup: LookupKey,
+    /// Set if the store was restored from a backup shortly before startup.
+    pub restored_at: Option<Timestamp>,
+}
+
+impl Backend {
+    /// Handles the result of writing when a session, key or vault was last used.
+    ///
+    /// The embedded store is still current when its disk is full, so the request goes on. A Redis primary that refuses
+    /// the write may have been replaced and miss later revocations, so the request fails.
+    pub fn check_last_use_write(&self, written: Result<(), InternalError>) -> Result<(), InternalError> {
+        if self.settings.is_store_shared {
+            return written;
+        }
+        metrics::best_effort("last use", written);
+        Ok(())
+    }
+
+    /// Counts a request against the per-network rate limit named `counter` and, for IPv6, a ten times higher limit for
+    /// the /48. Returns [`Count::Over`] if either is exceeded.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn count_by_network(
+        &self,
+        network: Network,
+        counter: &str,
+        window: &Window,
+        now: Timestamp,
+    ) -> Result<Count, InternalError> {
+        let mut count = Count::Within(0);
+        for (key, window) in self.network_windows(network, counter, *window) {
+            count = self.store.count(&key, &window, now).await?;
+            if let Count::Over(_) = count {
+                break;
+            }
+        }
+        Ok(count)
+    }
+
+    /// Counts a failed authentication with a high-entropy credential. Returns [`Count::Over`] if rate limited.
+    /// `counter` names the rate limit bucket, and `credential` is the id that the request presented.
+    ///
+    /// Valid requests are never counted or throttled, so knowing a credential's id is not enough to lock its owner out.
+    /// The limits only protect against load.
+    pub async fn count_auth_failure(
+        &self,
+        network: Network,
+        counter: &str,
+        credential: &str,
+        now: Timestamp,
+    ) -> Result<Count, InternalError> {
+        // Check the per-network limit first: it also bounds the number of counters that bogus IDs can create.
+        let count = self.count_by_network(network, counter, &FAILURES_PER_NETWORK, now).await?;
+        if let Count::Over(_) = count {
+            return Ok(count);
+        }
+        let slot = self.lookup.name("credential and network", &format!("{credential} {network}"));
+        Ok(self.store.count(&Key::new(slot, counter), &FAILURES_PER_CREDENTIAL, now).await?)
+    }
+
+    /// Returns when a rate-limited network may retry, without counting a request; `None` if it is not limited.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn network_limited_until(
+        &self,
+        network: Network,
+        counter: &str,
+        window: &Window,
+        now: Timestamp,
+    ) -> Result<Option<Timestamp>, InternalError> {
+        let mut full_until = None;
+        for (key, window) in self.network_windows(network, counter, *window) {
+            full_until = full_until.max(self.store.full_until(&key, &window, now).await?);
+        }
+        Ok(full_until)
+    }
+
+    /// Returns the rate limit buckets for a network and, for IPv6, its /48.
+    pub(crate) fn network_windows(
+        &self,
+        network: Network,
+        counter: &str,
+        window: Window,
+    ) -> impl Iterator<Item = (Key, Window)> {
+        let key = |text: &str| Key::new(self.lookup.name("network", text), counter);
+        let per_network = (key(&network.to_string()), window);
+        let limit = window.limit.saturating_mul(IPV6_SITE_MULTIPLIER);
+        let per_site = network.site().map(|site| (key(&site), Window { limit, ..window }));
+        std::iter::once(per_network).chain(per_site)
+    }
+
+    /// Begins a transaction at the current time.
+    pub fn begin(&self) -> Transaction<'_> {
+        Transaction::new(&self.records, self.now())
+    }
+
+    /// Builds the URL of a page of the portal, with an encrypted ticket.
+    pub fn seal_link<T: Serialize>(
+        &self,
+        path: &str,
+        purpose: &RecordKey<T>,
+        ticket: &T,
+    ) -> Result<String, InternalError> {
+        let ticket = BASE64URL_NOPAD.encode(&self.records.seal(purpose, ticket)?);
+        Ok(format!("{}{path}?ticket={ticket}", self.settings.origin))
+    }
+
+    /// Decrypts the ticket of a URL from [`Self::seal_link`].
+    pub fn open_link<T: DeserializeOwned>(&self, purpose: &RecordKey<T>, ticket: &str) -> Option<T> {
+        if ticket.len() > MAX_TICKET_LEN {
+            return None;
+        }
+        self.records.open(purpose, &BASE64URL_NOPAD.decode(ticket.as_bytes()).ok()?).ok()
+    }
+
+    pub fn now(&self) -> Timestamp {
+        self.clock.now()
+    }
+
+    pub fn name(&self) -> &str {
+        &self.settings.name
+    }
+
+    /// Fails during the replay window after a restore. TOTP records owned by API clients are encrypted with the
+    /// client's secret, so the restore cannot mark recent codes as used.
+    pub fn check_restore_replay_window(&self, now: Timestamp) -> Result<(), InternalError> {
+        match self.restored_at {
+            Some(at) if at <= now && now < at + CODE_REPLAY_WINDOW => {
+                Err(StoreError("it was just restored; verification is paused to prevent code replay".to_owned()).into())
+            }
+            _ => Ok(()),
+        }
+    }
+}
+
+pub fn portal_key(name: &str) -> Key {
+    Key::new(PORTAL_SLOT, name)
+}

@@ -1,0 +1,47 @@
+//! Deletes an account, whether its owner or an operator asks for it, or it is no longer used.
+
+use std::sync::Arc;
+
+use postern_core::engine::{Result, Transaction};
+
+use crate::audit::AuditEvent;
+use crate::hardware_tokens::{HardwareTokens, assigned_serials};
+use crate::users::{ApiKeys, Suspension, UserEdit, Users, address_of};
+
+/// Why an account is deleted.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum DeletionReason {
+    /// Its owner or an operator has asked for it. The address stays reserved as usual, unless the owner releases it.
+    Requested { releases_address: bool },
+    /// Nobody has used it for `unused_days`. The services that have its API keys may well be in use.
+    Unused,
+}
+
+/// Deletes accounts.
+#[derive(Clone)]
+pub struct AccountDeletion {
+    pub users: Users,
+    pub api_keys: Arc<dyn ApiKeys>,
+}
+
+impl AccountDeletion {
+    /// Adds the deletion to a transaction: the account goes, its hardware tokens return to the inventory, and its API
+    /// keys are suspended.
+    pub async fn stage(
+        &self,
+        tx: &mut Transaction<'_>,
+        mut edit: UserEdit<'_>,
+        reason: DeletionReason,
+        event: AuditEvent,
+    ) -> Result<()> {
+        if reason != DeletionReason::Unused {
+            self.api_keys.suspend_keys(tx, edit.id, &edit.user, Suspension::Deleted).await?;
+        }
+        edit.effects.copy_to_former_addresses(&edit.user)?;
+        edit.effects.audit.push(AuditEvent { address: address_of(&edit.user)?, ..event.about(edit.id, &edit.user) });
+        for serial in assigned_serials(&edit.user) {
+            HardwareTokens::take_back(tx, &mut edit.user, &serial).await?;
+        }
+        self.users.delete(tx, edit, reason == DeletionReason::Requested { releases_address: true }).await
+    }
+}

@@ -1,0 +1,23 @@
+//! Outgoing email. `template` renders emails, `notification` those about account changes, and `queue` limits and queues
+//! them for the server's mail worker. In the demo, `outbox` stores them instead.
+
+pub(crate) mod job;
+mod notification;
+mod outbox;
+mod queue;
+pub mod report_link;
+mod report_ticket;
+pub(crate) mod tables;
+mod template;
+#[cfg(test)]
+mod tests;
+
+pub use notification::AccountChange;
+pub use notification::ReportEffects;
+pub(crate) use notification::{ChangeOrigin, Notification};
+pub use outbox::DemoOutbox;
+pub use queue::EmailQueue;
+pub(crate) use queue::Limit;
+pub use report_ticket::ReportTicket;
+pub use template::{CodeForm, Sender, test};
+pub use template::{Envelope, api_key, email_code, invitation, reminder};

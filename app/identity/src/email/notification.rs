@@ -1,0 +1,396 @@
+//! Notifications: what happened to an account, when, from where, and how to report it. They contain nothing that can be
+//! used to sign in.
+
+use postern_core::factor::recovery_codes;
+use postern_core::model::{
+    BrowserName, Email, EmailAddress, EventKind, EventSource, Language, Role, SessionHandle, Timestamp, User,
+};
+use postern_core::rules::limits::{NOTIFICATION_LIFETIME, REPORT_LINK_LIFETIME};
+use serde::{Deserialize, Serialize};
+
+use super::template::{Content, Envelope, Sender};
+use crate::i18n::{self, Message, support_contact, time};
+
+/// Maximum number of source networks listed in a digest email.
+const MAX_SOURCES: usize = 5;
+
+/// An account event that triggers a notification. Strings hold a factor or app password name, or a masked email.
+pub enum AccountChange {
+    FactorAdded {
+        name: String,
+        /// The provider that a passkey claims.
+        provider: Option<&'static str>,
+        /// Whether the account has no recovery codes yet. The notification then covers those that come with the factor.
+        is_before_codes: bool,
+    },
+    FactorRenamed(String),
+    FactorRemoved(String),
+    KeyCloned(String),
+    KeySynced(String),
+    Created,
+    SignedIn,
+    CodesRenewed,
+    /// Holds the number of remaining recovery codes.
+    RecoveryCodeUsed(usize),
+    AddressChanged(String),
+    /// Like `AddressChanged`, but sent to the old email address.
+    AddressReplaced(String),
+    AddressRestored(String),
+    FactorThrottled(String),
+    FactorLocked(String),
+    SessionsEnded,
+    Exported,
+    Deleted,
+    Reported(ReportEffects),
+    KeyApproved(String),
+    /// An operator confirmed a key that was approved already, so there is nothing to report.
+    KeyConfirmed(String),
+    RecoveryLinkIssued,
+    RecoveryLinkRedeemed,
+    AddressReleased(String),
+    FactorsReset,
+    Unblocked,
+    AppPasswordCreated(String),
+    AppPasswordRemoved(String),
+    /// Holds the new role, or `None` if it was revoked.
+    RoleChanged(Option<Role>),
+    /// Holds the serial number.
+    TokenAssigned(String),
+    AdminTokenCreated(String),
+    /// Holds the name of the application.
+    ApplicationLocked(String),
+}
+
+impl AccountChange {
+    /// Returns the change for a factor that was just enrolled.
+    pub fn enrolment(user: &User, name: String, provider: Option<&'static str>) -> Self {
+        Self::FactorAdded { name, provider, is_before_codes: user.find_by_kind(&recovery_codes::KIND).is_none() }
+    }
+
+    pub const fn kind(&self) -> EventKind {
+        match self {
+            Self::FactorAdded { .. } => EventKind::Enrolled,
+            Self::FactorRenamed(_) => EventKind::Renamed,
+            Self::FactorRemoved(_) => EventKind::Removed,
+            Self::KeyCloned(_) => EventKind::Cloned,
+            Self::KeySynced(_) => EventKind::BecameSynced,
+            Self::Created => EventKind::AccountMade,
+            Self::SignedIn => EventKind::SignedIn,
+            Self::CodesRenewed => EventKind::CodesRenewed,
+            Self::RecoveryCodeUsed(_) => EventKind::RecoveryUsed,
+            Self::AddressChanged(_) => EventKind::AddressChanged,
+            Self::AddressReplaced(_) => EventKind::AddressReplaced,
+            Self::AddressRestored(_) => EventKind::AddressRestored,
+            Self::FactorThrottled(_) => EventKind::WrongAnswers,
+            Self::FactorLocked(_) => EventKind::FactorLocked,
+            Self::SessionsEnded => EventKind::SessionsEnded,
+            Self::Exported => EventKind::Exported,
+            Self::Deleted => EventKind::Deleted,
+            Self::Reported(_) => EventKind::Disowned,
+            Self::KeyApproved(_) | Self::KeyConfirmed(_) => EventKind::KeyApproved,
+            Self::RecoveryLinkIssued => EventKind::RecoveryLinkIssued,
+            Self::RecoveryLinkRedeemed => EventKind::RecoveryLinkRedeemed,
+            Self::AddressReleased(_) => EventKind::AddressReleased,
+            Self::FactorsReset => EventKind::Reset,
+            Self::Unblocked => EventKind::Unblocked,
+            Self::AppPasswordCreated(_) => EventKind::AppPasswordCreated,
+            Self::AppPasswordRemoved(_) => EventKind::AppPasswordRemoved,
+            Self::RoleChanged(_) => EventKind::RoleChanged,
+            Self::TokenAssigned(_) => EventKind::TokenAssigned,
+            Self::AdminTokenCreated(_) => EventKind::AdminTokenCreated,
+            Self::ApplicationLocked(_) => EventKind::ApplicationLocked,
+        }
+    }
+
+    /// Returns the name of the factor, app password, role or token that was changed.
+    pub fn name(&self) -> Option<&str> {
+        match self {
+            Self::FactorAdded { name, .. }
+            | Self::FactorRenamed(name)
+            | Self::FactorRemoved(name)
+            | Self::KeyCloned(name)
+            | Self::KeySynced(name)
+            | Self::KeyApproved(name)
+            | Self::KeyConfirmed(name)
+            | Self::AddressReleased(name)
+            | Self::AppPasswordCreated(name)
+            | Self::AppPasswordRemoved(name)
+            | Self::AdminTokenCreated(name)
+            | Self::TokenAssigned(name) => Some(name),
+            Self::RoleChanged(role) => role.map(Role::name),
+            _ => None,
+        }
+    }
+
+    fn text(&self, support: Option<&str>) -> String {
+        match self {
+            Self::FactorAdded { name, is_before_codes: false, .. } => t!("notification-enrolled", "text", name = name),
+            Self::FactorAdded { name, .. } => t!("notification-enrolled", "with-codes", name = name),
+            Self::FactorRenamed(name) => t!("notification-renamed", "text", name = name),
+            Self::FactorRemoved(name) => t!("notification-removed", "text", name = name),
+            Self::KeyCloned(name) => t!("notification-cloned", "text", name = name),
+            Self::KeySynced(name) => t!("notification-became-synced", "text", name = name),
+            Self::Created => t!("notification-account-created", "text"),
+            Self::SignedIn => t!("notification-signed-in", "text"),
+            Self::CodesRenewed => t!("notification-codes-renewed", "text"),
+            Self::RecoveryCodeUsed(count) => t!("notification-recovery-used", "text", count = count),
+            Self::AddressChanged(address) => t!("notification-address-changed", "text", address = address),
+            Self::AddressReplaced(address) => t!("notification-address-replaced", "text", address = address),
+            Self::AddressRestored(address) => t!("notification-address-restored", "text", address = address),
+            Self::FactorThrottled(name) => t!("notification-wrong-answers", "text", name = name),
+            Self::FactorLocked(name) => t!("notification-factor-locked", "text", name = name),
+            Self::SessionsEnded => t!("notification-sessions-ended", "text"),
+            Self::Exported => t!("notification-exported", "text"),
+            Self::Deleted => t!("notification-deleted", "text"),
+            Self::Reported(effects) => {
+                [vec![t!("notification-reported", "text")], effects.summary(), effects.next_steps(support)]
+                    .concat()
+                    .join(" ")
+            }
+            Self::KeyApproved(name) => t!("notification-key-approved", "text", name = name),
+            Self::KeyConfirmed(name) => t!("notification-key-approved", "confirmed", name = name),
+            Self::RecoveryLinkIssued => t!("notification-recovery-link-issued", "text"),
+            Self::RecoveryLinkRedeemed => t!("notification-recovery-link-redeemed", "text"),
+            Self::AddressReleased(name) => t!("notification-address-released", "text", name = name),
+            Self::FactorsReset => t!("notification-reset", "text", contact = support_contact(support)),
+            Self::Unblocked => t!("notification-unblocked", "text"),
+            Self::AppPasswordCreated(name) => t!("notification-app-password-created", "text", name = name),
+            Self::AppPasswordRemoved(name) => t!("notification-app-password-removed", "text", name = name),
+            Self::RoleChanged(Some(role)) => t!("notification-role-changed", "granted", role = i18n::role(*role)),
+            Self::RoleChanged(None) => t!("notification-role-changed", "revoked"),
+            Self::AdminTokenCreated(name) => t!("notification-admin-token-created", "text", name = name),
+            Self::ApplicationLocked(name) => t!("notification-application-locked", "text", name = name),
+            Self::TokenAssigned(serial) => t!("notification-token-assigned", "text", serial = serial),
+        }
+    }
+}
+
+fn title(kind: EventKind) -> String {
+    match kind {
+        EventKind::Enrolled => t!("notification-enrolled"),
+        EventKind::Renamed => t!("notification-renamed"),
+        EventKind::Removed => t!("notification-removed"),
+        EventKind::Cloned => t!("notification-cloned"),
+        EventKind::BecameSynced => t!("notification-became-synced"),
+        EventKind::AccountMade => t!("notification-account-created"),
+        EventKind::SignedIn => t!("notification-signed-in"),
+        EventKind::CodesRenewed => t!("notification-codes-renewed"),
+        EventKind::RecoveryUsed => t!("notification-recovery-used"),
+        EventKind::AddressChanged => t!("notification-address-changed"),
+        EventKind::AddressReplaced => t!("notification-address-replaced"),
+        EventKind::AddressRestored => t!("notification-address-restored"),
+        EventKind::WrongAnswers => t!("notification-wrong-answers"),
+        EventKind::FactorLocked => t!("notification-factor-locked"),
+        EventKind::SessionsEnded => t!("notification-sessions-ended"),
+        EventKind::Exported => t!("notification-exported"),
+        EventKind::Deleted => t!("notification-deleted"),
+        EventKind::Disowned => t!("notification-reported"),
+        EventKind::KeyApproved => t!("notification-key-approved"),
+        EventKind::RecoveryLinkIssued => t!("notification-recovery-link-issued"),
+        EventKind::RecoveryLinkRedeemed => t!("notification-recovery-link-redeemed"),
+        EventKind::AddressReleased => t!("notification-address-released"),
+        EventKind::Reset => t!("notification-reset"),
+        EventKind::Unblocked => t!("notification-unblocked"),
+        EventKind::AppPasswordCreated => t!("notification-app-password-created"),
+        EventKind::AppPasswordRemoved => t!("notification-app-password-removed"),
+        EventKind::RoleChanged => t!("notification-role-changed"),
+        EventKind::TokenAssigned => t!("notification-token-assigned"),
+        EventKind::AdminTokenCreated => t!("notification-admin-token-created"),
+        EventKind::ApplicationLocked => t!("notification-application-locked"),
+        EventKind::RadiusAccepted
+        | EventKind::RadiusRefused
+        | EventKind::ApplicationUnlocked
+        | EventKind::Passed
+        | EventKind::SignedOut
+        | EventKind::CountNotRisen => t!("notification-used"),
+    }
+}
+
+/// What a "This wasn't me" report does to an account.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReportEffects {
+    /// Number of active sessions revoked.
+    pub sessions_ended: usize,
+    /// The names of the factors that are suspended, including recovery codes.
+    pub suspended: Vec<String>,
+    /// The number of app passwords that are revoked.
+    pub app_passwords: usize,
+    /// The number of admin tokens that are revoked.
+    #[serde(default)]
+    pub admin_tokens: usize,
+    /// Whether no usable second factor is left, so that signing in needs a recovery link.
+    pub needs_recovery: bool,
+}
+
+impl ReportEffects {
+    /// Returns one localised line per effect.
+    pub fn summary(&self) -> Vec<String> {
+        let mut lines = vec![t!("report-sessions-ended", count = self.sessions_ended)];
+        lines.extend(self.suspended.iter().map(|name| t!("report-factor-suspended", name = name)));
+        lines.extend((self.app_passwords > 0).then(|| t!("report-app-passwords-removed", count = self.app_passwords)));
+        lines.extend((self.admin_tokens > 0).then(|| t!("report-admin-tokens-revoked", count = self.admin_tokens)));
+        lines
+    }
+
+    /// Lists what the owner should do next, in order.
+    pub fn next_steps(&self, support: Option<&str>) -> Vec<String> {
+        let contact = support_contact(support);
+        if self.needs_recovery {
+            vec![t!("report-secure-mailbox"), t!("recovery-ask-for-link", contact = contact)]
+        } else {
+            vec![t!("report-secure-mailbox"), t!("report-check-account"), t!("report-ask-support", contact = contact)]
+        }
+    }
+}
+
+/// Who made a change, and when.
+pub struct ChangeOrigin {
+    pub source: EventSource,
+    pub browser: BrowserName,
+    /// The session whose demo outbox receives the email.
+    pub session: Option<SessionHandle>,
+    pub at: Timestamp,
+}
+
+impl ChangeOrigin {
+    pub fn operator(at: Timestamp) -> Self {
+        Self { source: EventSource::Operator, browser: BrowserName::default(), session: None, at }
+    }
+}
+
+/// A notification email, with the data that is needed to merge it into a digest.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Notification {
+    pub kind: EventKind,
+    pub source: EventSource,
+    pub report_link: Option<String>,
+    pub language: Language,
+    pub email: Email,
+}
+
+impl Notification {
+    /// Renders a notification in the current language. Without a report link, it names the `support` contact.
+    pub fn new(
+        from: Sender<'_>,
+        to: EmailAddress,
+        change: &AccountChange,
+        origin: ChangeOrigin,
+        report_link: Option<String>,
+        support: Option<&str>,
+    ) -> Self {
+        let kind = change.kind();
+        let mut source = vec![i18n::browser_name(&origin.browser), i18n::event_source(&origin.source)];
+        source.retain(|part| !part.is_empty());
+        let message = Message::new(title(kind), change.text(support));
+        let mut content = content(message, time::full(origin.at), source.join(", "), report_link.clone());
+        if let AccountChange::FactorAdded { provider: Some(provider), .. } = change {
+            content.details.push((t!("notification-provider"), (*provider).to_owned()));
+        }
+        if kind == EventKind::Disowned {
+            let link = Some(format!("{}/sign-in", from.origin));
+            content = Content { question: None, button: t!("notification-sign-in"), link, ..content };
+        } else if kind == EventKind::TokenAssigned {
+            let link = Some(format!("{}/account/security", from.origin));
+            let notes = vec![t!("notification-contact-support", contact = support_contact(support))];
+            content =
+                Content { question: None, button: t!("notification-token-assigned", "button"), link, notes, ..content };
+        } else if kind == EventKind::ApplicationLocked {
+            let link = Some(format!("{}/account", from.origin));
+            let button = t!("notification-application-locked", "button");
+            let notes = vec![t!("notification-application-locked", "note", contact = support_contact(support))];
+            content = Content { question: None, button, link, notes, ..content };
+        } else if report_link.is_none() {
+            content.notes.push(t!("notification-contact-support", contact = support_contact(support)));
+        } else if kind == EventKind::AddressReplaced {
+            content.notes.push(t!("notification-can-restore"));
+        }
+        let envelope = Envelope { to, created_at: origin.at, ttl: NOTIFICATION_LIFETIME, requested_by: origin.session };
+        let email = content.render(from, envelope);
+        Self { kind, source: origin.source, report_link, language: i18n::current(), email }
+    }
+}
+
+fn content(message: Message, when: String, source: String, report_link: Option<String>) -> Content {
+    let days = REPORT_LINK_LIFETIME.as_secs() / 86_400;
+    Content {
+        subject: message.title.clone(),
+        heading: message.title,
+        text: message.text,
+        details: vec![(t!("notification-when"), when), (t!("notification-from"), source)],
+        question: Some(t!("notification-was-it-you")),
+        button: t!("notification-not-me"),
+        notes: report_link.iter().map(|_| t!("notification-not-me-effect", days = days)).collect(),
+        link: report_link,
+        ..Content::default()
+    }
+}
+
+/// Rate-limited notifications for one recipient and period, aggregated by event kind.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Digest {
+    pub to: EmailAddress,
+    pub since: Timestamp,
+    pub until: Timestamp,
+    pub counts: Vec<(EventKind, u32)>,
+    pub sources: Vec<EventSource>,
+    pub has_more_sources: bool,
+    /// A single "This wasn't me" link covering all aggregated notifications.
+    pub report_link: Option<String>,
+    /// The session that caused the newest notification.
+    pub requested_by: Option<SessionHandle>,
+    pub language: Language,
+}
+
+impl Digest {
+    pub const fn new(to: EmailAddress, now: Timestamp) -> Self {
+        Self {
+            to,
+            since: now,
+            until: now,
+            counts: Vec::new(),
+            sources: Vec::new(),
+            has_more_sources: false,
+            report_link: None,
+            requested_by: None,
+            language: Language::English,
+        }
+    }
+
+    pub fn add(&mut self, notification: &Notification, now: Timestamp) {
+        self.since = self.since.min(now);
+        self.until = self.until.max(now);
+        match self.counts.iter_mut().find(|(kind, _)| *kind == notification.kind) {
+            Some((_, count)) => *count = count.saturating_add(1),
+            None => self.counts.push((notification.kind, 1)),
+        }
+        if !self.sources.contains(&notification.source) {
+            if self.sources.len() < MAX_SOURCES {
+                self.sources.push(notification.source.clone());
+            } else {
+                self.has_more_sources = true;
+            }
+        }
+        self.requested_by = notification.email.requested_by;
+        self.language = notification.language;
+    }
+
+    /// Renders the digest in the language of the account.
+    pub fn render(self, from: Sender<'_>, created_at: Timestamp) -> Email {
+        i18n::with_language(self.language, || {
+            let since = time::full(self.since);
+            let until = time::full(self.until);
+            let when = if since == until { since } else { t!("notification-period", since = since, until = until) };
+            let mut sources = self.sources.iter().map(i18n::event_source).collect::<Vec<_>>().join(", ");
+            if self.has_more_sources {
+                sources = t!("notification-and-others", networks = sources);
+            }
+            let mut content = content(message!("notification-digest"), when, sources, self.report_link);
+            for (kind, count) in self.counts {
+                content.list.push(t!("notification-occurrences", title = title(kind), count = count));
+            }
+            let to = self.to;
+            let requested_by = self.requested_by;
+            content.render(from, Envelope { to, created_at, ttl: NOTIFICATION_LIFETIME, requested_by })
+        })
+    }
+}

@@ -1,0 +1,389 @@
+//! The queue of outgoing emails, which the server's mail worker delivers, and their rate limits.
+//!
+//! Only three notifications of one kind are sent to an address within ten minutes. Further ones are combined into
+//! a digest, so that repeated events cannot flood a mailbox.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::engine::{InternalError, Result, Transaction};
+use postern_core::factor::email_code::address_of;
+use postern_core::metrics;
+use postern_core::model::{DeviceId, Email, EmailAddress, EventKind, Network, Refusal, SendLimit, Timestamp};
+use postern_core::port::{Count, Key, Lane, LeasedJob, NewJob, Window};
+use postern_core::rules::limits::NOTIFICATION_LIFETIME;
+
+use super::job::EmailJob;
+use super::notification::{Digest, Notification};
+use super::outbox::DemoOutbox;
+use super::template::{self, Sender};
+use super::{report_link, tables};
+use crate::backend::Backend;
+use crate::i18n;
+
+/// How long an email stays in the queue after it has expired, so that the worker still finds, counts and drops it.
+const EXPIRY_GRACE: Duration = Duration::from_hours(24);
+
+/// Limit on notifications of one kind to one address. Further ones go into a digest.
+const LIMIT_PER_KIND: Window = Window { limit: 3, span: DIGEST_PERIOD };
+
+/// The first deferred notification opens a digest period. Each period produces one digest.
+const DIGEST_WINDOW: Window = Window { limit: 1, span: DIGEST_PERIOD };
+
+const DIGEST_PERIOD: Duration = Duration::from_mins(10);
+
+/// How exact the time of the last email is. This bounds the writes for it.
+const LAST_SENT_PRECISION: Duration = Duration::from_mins(1);
+
+/// How long that time is kept, which is too short to be backed up.
+const LAST_SENT_LIFETIME: Duration = Duration::from_hours(24);
+
+const HOUR: Duration = Duration::from_hours(1);
+const PER_ADDRESS_AND_NETWORK: Window = Window { limit: 5, span: HOUR };
+const PER_ADDRESS_AND_DEVICE: Window = Window { limit: 5, span: HOUR };
+const LIMIT_PER_ADDRESS: Window = Window { limit: 20, span: HOUR };
+
+/// How many more codes a network may request for accounts and invited addresses, once it has reached its ordinary
+/// limit.
+const KNOWN_ADDRESSES_PER_NETWORK: Window = Window { limit: 1_000, span: HOUR };
+
+/// Limit on the invitations and reminders to one mailbox.
+const MASS_EMAILS_PER_MAILBOX: Window = Window { limit: 10, span: Duration::from_hours(24) };
+
+/// A rate limit's kind, counter key and window.
+pub(crate) type Limit = (SendLimit, Key, Window);
+
+/// Queues outgoing emails and enforces their rate limits.
+#[derive(Clone)]
+pub struct EmailQueue {
+    backend: Arc<Backend>,
+    on_email_queued: Arc<dyn Fn() + Send + Sync>,
+}
+
+impl EmailQueue {
+    pub fn new(backend: Arc<Backend>, on_email_queued: Arc<dyn Fn() + Send + Sync>) -> Self {
+        Self { backend, on_email_queued }
+    }
+
+    /// Queues an email. Does not depend on the mail server.
+    pub async fn enqueue(&self, lane: Lane, email: &Email) -> Result<(), InternalError> {
+        // The demo bypasses the queue, so that the page after the form already shows the email.
+        if let Some(session) = email.requested_by.filter(|_| self.backend.settings.is_demo) {
+            return DemoOutbox::new(Arc::clone(&self.backend)).deliver(session, email).await;
+        }
+        let job = self.job(lane, &EmailJob::Email(email.clone()), email.created_at, email.expires_at)?;
+        self.backend.store.enqueue(job, email.created_at).await?;
+        (self.on_email_queued)();
+        Ok(())
+    }
+
+    /// Queues an invitation or a reminder with a change to identity data. See also [`Self::count_mass_email`].
+    pub fn stage(&self, tx: &mut Transaction<'_>, email: Email) -> Result<(), InternalError> {
+        let expires_at = email.expires_at;
+        self.stage_job(tx, Lane::Mass, &EmailJob::Email(email), expires_at)
+    }
+
+    /// Queues a notification with the change that it describes.
+    pub(crate) fn stage_notification(
+        &self,
+        tx: &mut Transaction<'_>,
+        notification: Notification,
+    ) -> Result<(), InternalError> {
+        if self.backend.settings.is_demo && notification.email.requested_by.is_some() {
+            let queue = self.clone();
+            tx.after_commit(async move {
+                metrics::best_effort("demo outbox", queue.show_in_demo(notification).await);
+            });
+            return Ok(());
+        }
+        let expires_at = notification.email.expires_at;
+        self.stage_job(tx, Lane::Bulk, &EmailJob::Notification(notification), expires_at)
+    }
+
+    async fn show_in_demo(&self, notification: Notification) -> Result<(), InternalError> {
+        match self.send_now_or_add_to_digest(notification).await? {
+            Some(email) => self.enqueue(Lane::Bulk, &email).await,
+            None => Ok(()),
+        }
+    }
+
+    fn stage_job(
+        &self,
+        tx: &mut Transaction<'_>,
+        lane: Lane,
+        job: &EmailJob,
+        expires_at: Timestamp,
+    ) -> Result<(), InternalError> {
+        tx.enqueue(self.job(lane, job, tx.now, expires_at)?);
+        let on_email_queued = Arc::clone(&self.on_email_queued);
+        tx.after_commit(async move { on_email_queued() });
+        Ok(())
+    }
+
+    fn job(&self, lane: Lane, job: &EmailJob, due: Timestamp, expires_at: Timestamp) -> Result<NewJob, InternalError> {
+        let value = self.backend.records.seal(&tables::job(), job)?;
+        Ok(NewJob { lane, value, due, expires_at: expires_at + EXPIRY_GRACE })
+    }
+
+    /// Decrypts a queued job and returns its email, or `None` if the job is obsolete or has become part of a digest.
+    /// Call it at every lease: the first one decides about the digest.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable or the job cannot be decrypted.
+    pub async fn open_job(&self, job: &LeasedJob) -> Result<Option<Email>, InternalError> {
+        match self.backend.records.open(&tables::job(), &job.value)? {
+            EmailJob::Notification(notification) if job.lease_count == 1 => {
+                self.send_now_or_add_to_digest(notification).await
+            }
+            EmailJob::Email(email) | EmailJob::Notification(Notification { email, .. }) => Ok(Some(email)),
+            EmailJob::Digest { to, period_end } => {
+                let key = tables::digest(&self.backend.lookup, &to, period_end);
+                let digest = self.backend.records.load(&key, self.backend.now()).await?;
+                Ok(digest.map(|(digest, _)| digest.render(self.sender(), period_end)))
+            }
+            EmailJob::RestoreNotice { account, as_of, restored_at } => {
+                self.render_restore_notice(account, as_of, restored_at).await
+            }
+        }
+    }
+
+    /// Queues an email about a restore for the account with this key. `as_of` is the time of the backup.
+    ///
+    /// The recipient is looked up at delivery. A restore undoes later changes, and the operator repeats them before
+    /// starting the server: somebody who has left must not be invited to sign in again.
+    pub async fn enqueue_restore_notice(
+        &self,
+        account: Key,
+        as_of: Timestamp,
+        now: Timestamp,
+    ) -> Result<(), InternalError> {
+        let notice = EmailJob::RestoreNotice { account, as_of, restored_at: now };
+        let job = self.job(Lane::Bulk, &notice, now, now + NOTIFICATION_LIFETIME)?;
+        Ok(self.backend.store.enqueue(job, now).await?)
+    }
+
+    /// Renders the email about a restore, or returns `None` if its account is disabled or deleted.
+    async fn render_restore_notice(
+        &self,
+        account: Key,
+        as_of: Timestamp,
+        restored_at: Timestamp,
+    ) -> Result<Option<Email>, InternalError> {
+        let Some((user, _)) = self.backend.records.load(&tables::account(account), self.backend.now()).await? else {
+            return Ok(None);
+        };
+        let Some(account) = user.account.as_ref().filter(|_| !user.is_disabled()) else { return Ok(None) };
+        let render =
+            |to| i18n::with_language(account.language, || template::restored(self.sender(), to, as_of, restored_at));
+        Ok(address_of(&user)?.map(render))
+    }
+
+    /// Returns the email of a notification, unless its recipient has had too many of its kind.
+    async fn send_now_or_add_to_digest(&self, notification: Notification) -> Result<Option<Email>, InternalError> {
+        let now = self.backend.now();
+        if !bypasses_digest(notification.kind) {
+            let key = tables::notifications(&self.backend.lookup, &notification.email.to, notification.kind);
+            if let Count::Over(_) = self.backend.store.count(&key, &LIMIT_PER_KIND, now).await? {
+                self.add_to_digest(&notification, now).await?;
+                return Ok(None);
+            }
+        }
+        Ok(Some(notification.email))
+    }
+
+    async fn add_to_digest(&self, notification: &Notification, now: Timestamp) -> Result<(), InternalError> {
+        let to = &notification.email.to;
+        let window = tables::digest_period(&self.backend.lookup, to);
+        // The end of the window identifies the period, so that all instances write to the same digest.
+        let period_end = match self.backend.store.count(&window, &DIGEST_WINDOW, now).await? {
+            Count::Within(_) => now + DIGEST_PERIOD,
+            Count::Over(until) => until,
+        };
+        let key = tables::digest(&self.backend.lookup, to, period_end);
+        let expires_at = period_end + NOTIFICATION_LIFETIME;
+        let created_at = notification.email.created_at;
+        let mut tx = Transaction::new(&self.backend.records, now);
+        loop {
+            let stored = tx.get(&key).await?;
+            if stored.is_none() {
+                let job = EmailJob::Digest { to: to.clone(), period_end };
+                tx.enqueue(self.job(Lane::Bulk, &job, period_end, expires_at)?);
+            }
+            let mut digest = stored.unwrap_or_else(|| Digest::new(to.clone(), created_at));
+            digest.add(notification, created_at);
+            digest.report_link = match (digest.report_link.take(), &notification.report_link) {
+                (Some(earlier), Some(later)) => Some(report_link::merge(&self.backend, &earlier, later)?),
+                (earlier, later) => earlier.or_else(|| later.clone()),
+            };
+            tx.put(&key, &digest, Some(expires_at))?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    pub fn sender(&self) -> Sender<'_> {
+        let settings = &self.backend.settings;
+        Sender { portal: &settings.name, origin: &settings.origin, branding: &settings.branding }
+    }
+
+    /// Counts an email against all applicable rate limits. Fails with [`Refusal::TooManySends`] if any is exceeded.
+    pub async fn count_send(&self, to: &EmailAddress, network: Network, now: Timestamp) -> Result<()> {
+        self.count_against_limits(self.send_limits(to, Some(network)), now).await
+    }
+
+    /// Counts a request from a network that is over its limit, and whose email is sent only if the address is known.
+    /// All addresses are counted alike, so that the limits do not reveal which ones are.
+    pub async fn count_known_address_send(&self, to: &EmailAddress, network: Network, now: Timestamp) -> Result<()> {
+        self.count_against_limits(self.known_address_limits(to, network), now).await
+    }
+
+    /// Returns the rate limits of [`Self::count_known_address_send`]. The global limit has a separate counter here,
+    /// because a few networks could otherwise use up everybody's emails.
+    pub(crate) fn known_address_limits(&self, to: &EmailAddress, network: Network) -> Vec<Limit> {
+        let windows = self.backend.network_windows(network, "known-address-sends", KNOWN_ADDRESSES_PER_NETWORK);
+        let mut limits: Vec<Limit> = windows.map(|(key, window)| (SendLimit::Network, key, window)).collect();
+        let is_per_address = |(limit, ..): &Limit| matches!(limit, SendLimit::AddressAndNetwork | SendLimit::Address);
+        limits.extend(self.send_limits(to, Some(network)).into_iter().filter(is_per_address));
+        if let Some((_, window)) = self.global_limit() {
+            limits.push((SendLimit::Portal, tables::all_known_address_sends(), window));
+        }
+        limits
+    }
+
+    /// Returns whether a network, or its IPv6 /48, has reached its ordinary limit.
+    pub(crate) async fn is_network_over_limit(&self, network: Network, now: Timestamp) -> Result<bool, InternalError> {
+        Ok(self.backend.network_limited_until(network, "sends", &self.network_window(), now).await?.is_some())
+    }
+
+    fn network_window(&self) -> Window {
+        Window { limit: self.backend.settings.emails_per_network, span: HOUR }
+    }
+
+    /// Counts an email against the per-device rate limit only. Known devices bypass the shared limits so that an
+    /// attacker cannot lock the owner out by exhausting them.
+    pub async fn count_device_send(&self, to: &EmailAddress, device: DeviceId, now: Timestamp) -> Result<()> {
+        self.count_against_limits(vec![self.device_limit(to, device)], now).await
+    }
+
+    /// Returns the rate limit of a browser that the recipient's account knows.
+    pub fn device_limit(&self, to: &EmailAddress, device: DeviceId) -> Limit {
+        let key = tables::sends_from_device(&self.backend.lookup, to, device);
+        (SendLimit::AddressAndDevice, key, PER_ADDRESS_AND_DEVICE)
+    }
+
+    async fn count_against_limits(&self, limits: Vec<Limit>, now: Timestamp) -> Result<()> {
+        for (limit, key, window) in limits {
+            if let Count::Over(until) = self.backend.store.count(&key, &window, now).await? {
+                return Err(Refusal::TooManySends { until, limit }.into());
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the rate limits that apply to this recipient and requesting network.
+    pub(crate) fn send_limits(&self, to: &EmailAddress, network: Option<Network>) -> Vec<Limit> {
+        let mut limits = Vec::new();
+        if let Some(network) = network {
+            let limit_kinds = [SendLimit::Network, SendLimit::Site].into_iter();
+            let windows = limit_kinds.zip(self.backend.network_windows(network, "sends", self.network_window()));
+            limits.extend(windows.map(|(limit, (key, window))| (limit, key, window)));
+            let key = tables::sends_from_network(&self.backend.lookup, to, network);
+            limits.push((SendLimit::AddressAndNetwork, key, PER_ADDRESS_AND_NETWORK));
+        }
+        limits.push((SendLimit::Address, tables::sends_to_address(&self.backend.lookup, to), LIMIT_PER_ADDRESS));
+        limits.extend(self.global_limit().map(|(key, window)| (SendLimit::Portal, key, window)));
+        limits
+    }
+
+    /// Returns the key and window of the global email rate limit, if one is configured.
+    fn global_limit(&self) -> Option<(Key, Window)> {
+        let limit = self.backend.settings.emails_per_hour?;
+        Some((tables::all_sends(), Window { limit, span: HOUR }))
+    }
+
+    /// Returns the global rate limit that applies when the emails of a lane are delivered. Urgent emails are limited at
+    /// request time instead. Mass emails wait while half of the limit is used, because an import could otherwise use up
+    /// everybody's codes and notifications.
+    fn delivery_limit(&self, lane: Lane) -> Option<(Key, Window)> {
+        let (key, window) = self.global_limit()?;
+        match lane {
+            Lane::Bulk => Some((key, window)),
+            Lane::Mass => Some((key, Window { limit: window.limit.div_ceil(2), ..window })),
+            Lane::Urgent | Lane::Logout | Lane::FollowUp => None,
+        }
+    }
+
+    /// Counts an invitation or a reminder against the limit of its recipient's mailbox.
+    pub async fn count_mass_email(&self, to: &EmailAddress) -> Result<Count, InternalError> {
+        let key = tables::mass_emails(&self.backend.lookup, to);
+        Ok(self.backend.store.count(&key, &MASS_EMAILS_PER_MAILBOX, self.backend.now()).await?)
+    }
+
+    /// Returns when a mailbox can get an invitation or a reminder beyond `planned` others, or `None` if it can now.
+    pub async fn next_mass_email_at(
+        &self,
+        to: &EmailAddress,
+        planned: u32,
+    ) -> Result<Option<Timestamp>, InternalError> {
+        let key = tables::mass_emails(&self.backend.lookup, to);
+        let window = Window { limit: MASS_EMAILS_PER_MAILBOX.limit.saturating_sub(planned), ..MASS_EMAILS_PER_MAILBOX };
+        Ok(self.backend.store.full_until(&key, &window, self.backend.now()).await?)
+    }
+
+    /// Returns when the global rate limit next allows the delivery of an email of this lane, or `None` if it does now.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn next_delivery_at(&self, lane: Lane) -> Result<Option<Timestamp>, InternalError> {
+        let Some((key, window)) = self.delivery_limit(lane) else { return Ok(None) };
+        Ok(self.backend.store.full_until(&key, &window, self.backend.now()).await?)
+    }
+
+    /// Returns when the mail server last accepted an email, to the minute, if it did in the last 24 hours.
+    pub async fn last_sent_at(&self) -> Result<Option<Timestamp>, InternalError> {
+        let stored = self.backend.records.load(&tables::last_sent(), self.backend.now()).await;
+        Ok(InternalError::skip_unreadable(stored)?.map(|(at, _)| at))
+    }
+
+    /// Notes that the mail server has accepted an email.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn record_sent(&self) -> Result<(), InternalError> {
+        let last_sent_at = self.last_sent_at().await?;
+        let now = self.backend.now();
+        if last_sent_at.is_none_or(|at| now < at || at + LAST_SENT_PRECISION <= now) {
+            let expires_at = Some(now + LAST_SENT_LIFETIME);
+            self.backend.records.put(&tables::last_sent(), &now, expires_at, now).await?;
+        }
+        Ok(())
+    }
+
+    /// Counts an email of this lane that was delivered.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn count_delivery(&self, lane: Lane) -> Result<(), InternalError> {
+        if let Some((key, window)) = self.delivery_limit(lane) {
+            self.backend.store.count(&key, &window, self.backend.now()).await?;
+        }
+        Ok(())
+    }
+}
+
+/// Returns whether this event kind is always emailed immediately rather than batched into a digest.
+const fn bypasses_digest(kind: EventKind) -> bool {
+    matches!(
+        kind,
+        EventKind::AccountMade
+            | EventKind::AddressChanged
+            | EventKind::AddressReplaced
+            | EventKind::AddressRestored
+            | EventKind::Deleted
+    )
+}

@@ -1,0 +1,63 @@
+//! The contents of a "This wasn't me" link.
+
+use postern_core::assurance;
+use postern_core::model::{
+    ChangeNumber, EventKind, EventSource, FactorRecord, FactorStrength, FormerAddress, Refusal, ReportScope, Timestamp,
+    User, UserId,
+};
+use postern_core::rules::session_timeouts::SessionTimeouts;
+use serde::{Deserialize, Serialize};
+
+use super::notification::ReportEffects;
+
+/// Token payload of a "This wasn't me" link.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct ReportTicket {
+    /// Keeps the name that it has in the links that version 0.1.0 has sent.
+    #[serde(rename = "holder")]
+    pub user: UserId,
+    pub kind: EventKind,
+    pub at: Timestamp,
+    pub source: EventSource,
+    pub scope: ReportScope,
+    pub expires_at: Timestamp,
+}
+
+impl ReportTicket {
+    /// Returns the address that received the link, if it was replaced and can be restored.
+    pub fn former_address<'h>(&self, user: &'h User, now: Timestamp) -> Option<&'h FormerAddress> {
+        user.account
+            .as_ref()
+            .filter(|account| !account.changes.is_void(self.scope))?
+            .former_address(self.scope.address, now)
+    }
+
+    pub fn first_reportable_change(&self, user: &User) -> ChangeNumber {
+        user.account.as_ref().map_or(self.scope.since, |account| account.changes.first_reportable(self.scope))
+    }
+
+    /// Previews the effects of the "This wasn't me" link. Fails if the link is used or invalidated.
+    pub fn effects(&self, user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Result<ReportEffects, Refusal> {
+        let account = user.account.as_ref().ok_or(Refusal::LinkExpired)?;
+        let is_address_gone = user.factor(self.scope.address).is_none() && self.former_address(user, now).is_none();
+        if is_address_gone || account.changes.is_void(self.scope) {
+            return Err(Refusal::LinkExpired);
+        }
+        if account.changes.is_reported(self.scope) {
+            return Err(Refusal::LinkUsed);
+        }
+        let (suspect, older): (Vec<&FactorRecord>, _) =
+            user.factors.iter().partition(|factor| assurance::is_suspect(factor, self.first_reportable_change(user)));
+        let has_older_factor = older
+            .iter()
+            .any(|factor| factor.confirmed_at.is_some() && assurance::strength(factor) > FactorStrength::Mail);
+        let sessions = user.sessions.iter().filter_map(|session| session.origin.as_ref());
+        Ok(ReportEffects {
+            sessions_ended: sessions.filter(|origin| timeouts.is_live(origin, now)).count(),
+            suspended: suspect.into_iter().map(|factor| factor.name.clone()).collect(),
+            app_passwords: account.app_passwords.len(),
+            admin_tokens: assurance::valid_admin_tokens(user, now).count(),
+            needs_recovery: assurance::requires_second_factor(user) && !has_older_factor,
+        })
+    }
+}

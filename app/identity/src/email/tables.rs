@@ -1,0 +1,90 @@
+//! The store keys of emails and their rate limits.
+
+use postern_core::engine::{KIB, RecordKey};
+use postern_core::model::{DeviceId, Email, EmailAddress, EventKind, Network, SessionHandle, Timestamp, User};
+use postern_core::port::Key;
+use postern_core::seal::LookupKey;
+
+use super::job::EmailJob;
+use super::notification::Digest;
+use super::report_ticket::ReportTicket;
+
+const SLOT: &str = "emails";
+
+/// The associated data of a queued job.
+pub(crate) fn job() -> RecordKey<EmailJob> {
+    RecordKey::new(SLOT, "email", 32 * KIB)
+}
+
+/// The associated data of a "This wasn't me" link. It is that of version 0.1.0, whose links are still in mailboxes.
+pub(super) fn report_ticket() -> RecordKey<ReportTicket> {
+    RecordKey::new("letters", "this-was-not-me", KIB)
+}
+
+/// The account that a job names.
+pub(super) const fn account(key: Key) -> RecordKey<User> {
+    RecordKey::of(key, User::MAX_BYTES)
+}
+
+/// The log of the emails that a session of the demo has requested.
+pub(super) fn outbox(session: SessionHandle) -> RecordKey<Email> {
+    RecordKey::new(session, "outbox", 32 * KIB)
+}
+
+/// The notifications to an address that are sent as one email at `period_end`.
+pub(super) fn digest(lookup: &LookupKey, to: &EmailAddress, period_end: Timestamp) -> RecordKey<Digest> {
+    RecordKey::new(
+        Key::identity_slot(recipient(lookup, to)),
+        format_args!("digest/{}", period_end.as_millis()),
+        64 * KIB,
+    )
+}
+
+/// The window whose end is the end of an address's digest period.
+pub(super) fn digest_period(lookup: &LookupKey, to: &EmailAddress) -> Key {
+    Key::new(recipient(lookup, to), "digests")
+}
+
+/// The window of the notifications of one kind to an address.
+pub(super) fn notifications(lookup: &LookupKey, to: &EmailAddress, kind: EventKind) -> Key {
+    Key::new(recipient(lookup, to), format_args!("news/{kind}"))
+}
+
+/// The window of the emails that were requested for a mailbox.
+pub(super) fn sends_to_address(lookup: &LookupKey, to: &EmailAddress) -> Key {
+    Key::new(lookup.name("address", &to.without_subaddress()), "sends")
+}
+
+/// The window of the emails that one network has requested for a mailbox.
+pub(super) fn sends_from_network(lookup: &LookupKey, to: &EmailAddress, network: Network) -> Key {
+    Key::new(lookup.name("address and network", &format!("{} {network}", to.without_subaddress())), "sends")
+}
+
+/// The window of the emails that a known browser has requested for a mailbox.
+pub(super) fn sends_from_device(lookup: &LookupKey, to: &EmailAddress, device: DeviceId) -> Key {
+    Key::new(lookup.name("address and device", &format!("{} {device}", to.without_subaddress())), "sends")
+}
+
+/// The window of the invitations and reminders to a mailbox.
+pub(super) fn mass_emails(lookup: &LookupKey, to: &EmailAddress) -> Key {
+    Key::new(lookup.name("address", &to.without_subaddress()), "mass-emails")
+}
+
+/// When the mail server last accepted an email.
+pub(super) fn last_sent() -> RecordKey<Timestamp> {
+    RecordKey::new(SLOT, "email-sent", KIB)
+}
+
+/// The window of all emails of the portal.
+pub(super) fn all_sends() -> Key {
+    Key::new(SLOT, "sends")
+}
+
+/// The window of all requests that are served only for known addresses.
+pub(super) fn all_known_address_sends() -> Key {
+    Key::new(SLOT, "known-address-sends")
+}
+
+fn recipient(lookup: &LookupKey, to: &EmailAddress) -> String {
+    lookup.name("address", &to.normalized())
+}

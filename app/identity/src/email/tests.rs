@@ -1,0 +1,292 @@
+//! Tests of every kind of email in every language.
+
+use std::time::Duration;
+
+use postern_core::model::{ApiKey, BrowserName, Email, EmailAddress, EventKind, EventSource, Language, Timestamp};
+
+use super::notification::Digest;
+use super::*;
+use crate::i18n::{self, with_language};
+
+const ORIGIN: &str = "https://door.example.org";
+const REPORT_LINK: &str = "https://door.example.org/not-me?ticket=abc";
+
+/// An email, with the link and the code that it must contain.
+struct Sample {
+    name: String,
+    email: Email,
+    link: Option<String>,
+    code: Option<String>,
+}
+
+fn sender() -> Sender<'static> {
+    static BRANDING: crate::branding::Branding =
+        crate::branding::Branding { logo: None, logo_dark: None, accent: None };
+    Sender { portal: "<b>Wall</b>", origin: ORIGIN, branding: &BRANDING }
+}
+
+fn ada() -> EmailAddress {
+    "ada@example.org".parse().expect("valid address")
+}
+
+fn at() -> Timestamp {
+    Timestamp::from_secs(1_800_000_000)
+}
+
+fn envelope(ttl: Duration) -> Envelope {
+    Envelope { to: ada(), created_at: at(), ttl, requested_by: None }
+}
+
+fn changes() -> [AccountChange; 28] {
+    let name = || "<i>Old phone</i>".to_owned();
+    let address = || "b\u{2026}@example.org".to_owned();
+    let effects = ReportEffects {
+        sessions_ended: 2,
+        suspended: vec![name()],
+        app_passwords: 1,
+        admin_tokens: 1,
+        needs_recovery: false,
+    };
+    [
+        AccountChange::FactorAdded { name: name(), provider: Some("1Password"), is_before_codes: false },
+        AccountChange::FactorRenamed(name()),
+        AccountChange::FactorRemoved(name()),
+        AccountChange::KeyCloned(name()),
+        AccountChange::KeySynced(name()),
+        AccountChange::Created,
+        AccountChange::SignedIn,
+        AccountChange::CodesRenewed,
+        AccountChange::RecoveryCodeUsed(1),
+        AccountChange::AddressChanged(address()),
+        AccountChange::AddressReplaced(address()),
+        AccountChange::AddressRestored(address()),
+        AccountChange::FactorThrottled(name()),
+        AccountChange::FactorLocked(name()),
+        AccountChange::SessionsEnded,
+        AccountChange::Exported,
+        AccountChange::Deleted,
+        AccountChange::Reported(effects),
+        AccountChange::KeyApproved(name()),
+        AccountChange::RecoveryLinkIssued,
+        AccountChange::RecoveryLinkRedeemed,
+        AccountChange::AddressReleased(name()),
+        AccountChange::FactorsReset,
+        AccountChange::Unblocked,
+        AccountChange::AppPasswordCreated(name()),
+        AccountChange::AppPasswordRemoved(name()),
+        AccountChange::AdminTokenCreated(name()),
+        AccountChange::ApplicationLocked("VPN".to_owned()),
+    ]
+}
+
+/// Renders a sample notification for an event kind.
+fn notification(kind: EventKind) -> Sample {
+    let change = changes().into_iter().find(|change| change.kind() == kind).expect("a change of this kind");
+    let (link, expected_link) = match kind {
+        EventKind::Deleted | EventKind::AddressRestored => (None, None),
+        EventKind::Disowned => (None, Some(format!("{ORIGIN}/sign-in"))),
+        EventKind::ApplicationLocked => (None, Some(format!("{ORIGIN}/account"))),
+        _ => (Some(REPORT_LINK), Some(REPORT_LINK.to_owned())),
+    };
+    let origin = match kind {
+        EventKind::Reset | EventKind::Unblocked => ChangeOrigin::operator(at()),
+        EventKind::ApplicationLocked => ChangeOrigin {
+            source: EventSource::Network("192.0.2.7".to_owned()),
+            browser: BrowserName::default(),
+            session: None,
+            at: at(),
+        },
+        _ => ChangeOrigin {
+            source: EventSource::Network("192.0.2.7".to_owned()),
+            browser: BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) },
+            session: None,
+            at: at(),
+        },
+    };
+    let email = Notification::new(sender(), ada(), &change, origin, link.map(str::to_owned), None).email;
+    Sample { name: format!("{kind:?}"), email, link: expected_link, code: None }
+}
+
+fn digest_sample() -> Sample {
+    let digest = Digest {
+        counts: vec![(EventKind::Renamed, 4_797), (EventKind::Exported, 1)],
+        until: at() + Duration::from_mins(2),
+        sources: vec![EventSource::Network("192.0.2.7".to_owned()), EventSource::Operator],
+        has_more_sources: true,
+        report_link: Some(REPORT_LINK.to_owned()),
+        language: i18n::current(),
+        ..Digest::new(ada(), at())
+    };
+    let email = digest.render(sender(), at());
+    Sample { name: "Digest".to_owned(), email, link: Some(REPORT_LINK.to_owned()), code: None }
+}
+
+/// Returns all kinds of emails, in the current language.
+fn samples() -> Vec<Sample> {
+    let codes = CodeForm::ALL.into_iter().map(|form| Sample {
+        name: format!("Code{form:?}"),
+        email: email_code(sender(), envelope(Duration::from_mins(5)), form, "042917"),
+        link: Some(format!("{ORIGIN}{}", form.link())),
+        code: Some("042917".to_owned()),
+    });
+    let key = ApiKey::from([0xab; 20]);
+    let link = format!("{ORIGIN}/invitation?ticket=abc");
+    let wiki = Some(("Wiki", Some(at())));
+    let others = [
+        ("ApiKey", api_key(sender(), envelope(Duration::from_hours(24)), &key), "/clients", Some(key.to_string())),
+        ("Invitation", invitation(sender(), ada(), Some("<i>Grace</i>"), link, at()), "/invitation?ticket=abc", None),
+        ("Restored", super::template::restored(sender(), ada(), at(), at()), "/sign-in", None),
+        ("Reminder", super::reminder(sender(), ada(), false, None, at()), "/account/add", None),
+        ("ReminderOfPasskey", super::reminder(sender(), ada(), true, wiki, at()), "/account/add/passkey", None),
+        ("Test", test(sender(), ada(), at()), "/", None),
+    ];
+    let others = others.into_iter().map(|(name, email, path, code)| {
+        let link = Some(format!("{ORIGIN}{path}"));
+        Sample { name: name.to_owned(), email, link, code }
+    });
+    codes.chain(others).chain(changes().map(|change| notification(change.kind()))).chain([digest_sample()]).collect()
+}
+
+fn in_each_language(check: impl Fn(Language, &Sample)) {
+    for language in Language::ALL {
+        with_language(language, || samples().iter().for_each(|sample| check(language, sample)));
+    }
+}
+
+/// Returns the visible text of an HTML document, one line for each block.
+fn visible_lines(html: &str) -> Vec<String> {
+    let (_, body) = html.split_once("<body").expect("a body");
+    let mut text = String::new();
+    for part in body.split('<') {
+        let (tag, content) = part.split_once('>').expect("a tag");
+        let ends_line = !["a ", "/a", "strong", "/strong"].iter().any(|inline| tag.starts_with(inline));
+        if ends_line {
+            text.push('\n');
+        }
+        text.push_str(content);
+    }
+    for (escaped, character) in
+        [("&nbsp;", " "), ("&#60;", "<"), ("&#62;", ">"), ("&#34;", "\""), ("&#39;", "'"), ("&#38;", "&")]
+    {
+        text = text.replace(escaped, character);
+    }
+    text.lines().map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned).collect()
+}
+
+/// Returns the values of all attributes with this name.
+fn attributes<'a>(html: &'a str, name: &str) -> Vec<&'a str> {
+    let start = format!(" {name}=\"");
+    html.split(&start).skip(1).filter_map(|rest| rest.split('"').next()).collect()
+}
+
+#[test]
+fn text_and_html_parts_have_same_content() {
+    in_each_language(|language, Sample { name, email, link, .. }| {
+        let mut html = visible_lines(email.html.expose());
+        assert_eq!(html.remove(0), sender().portal, "{name}");
+        let text = email.text.expose().lines().filter(|line| !line.is_empty() && Some(*line) != link.as_deref());
+        // In the text version, the link is below its label and list items begin with a dash.
+        let button = format!("{}:", button_label(email.html.expose()).unwrap_or_default());
+        let text: Vec<String> = text
+            .map(|line| if line == button { line.trim_end_matches(':') } else { line.trim_start_matches("- ") })
+            .map(str::to_owned)
+            .collect();
+        assert_eq!(text, html, "{name} in {language:?}");
+    });
+}
+
+fn button_label(html: &str) -> Option<&str> {
+    html.split_once("<a ")?.1.split_once('>')?.1.split('<').next()
+}
+
+#[test]
+fn subject_has_portal_prefix_and_omits_api_key_and_factor_name() {
+    in_each_language(|language, Sample { name, email, code, .. }| {
+        let subject = email.subject.expose();
+        let topic = subject.strip_prefix("<b>Wall</b>: ").expect("the portal");
+        let is_key = code.as_ref().is_some_and(|code| code.len() == 40);
+        assert!(!is_key || !subject.contains("abab"), "a subject is shown on lock screens");
+        assert!(!topic.is_empty() && !topic.contains("phone"), "{name} in {language:?}: {subject}");
+        let title = email.html.expose().split_once("<title>").expect("a title").1;
+        assert!(title.starts_with("&#60;b&#62;Wall&#60;/b&#62;: "), "{title}");
+    });
+}
+
+#[test]
+fn emails_have_only_expected_link_and_no_remote_content() {
+    in_each_language(|language, Sample { name, email, link, .. }| {
+        let html = email.html.expose();
+        assert_eq!(attributes(html, "href"), link.iter().collect::<Vec<_>>(), "{name} in {language:?}");
+        for pattern in ["src=", "url(", "@import", "<link", "<img", "background=", "<script"] {
+            assert!(!html.contains(pattern), "{name}: {pattern}");
+        }
+        let is_on_own_line = |link: &String| email.text.expose().lines().any(|line| line == link);
+        assert!(link.as_ref().is_none_or(is_on_own_line), "{name} in {language:?}");
+    });
+}
+
+#[test]
+fn codes_appear_on_own_line_and_never_in_notifications() {
+    in_each_language(|language, Sample { name, email, code, .. }| {
+        let text = email.text.expose();
+        let codes: Vec<_> = text.lines().filter(|line| line.parse::<postern_core::model::Code>().is_ok()).collect();
+        match code {
+            Some(code) => assert_eq!(text.lines().filter(|line| line == code).count(), 1, "{name} in {language:?}"),
+            None => assert!(codes.is_empty(), "{name} in {language:?}: {codes:?}"),
+        }
+    });
+}
+
+#[test]
+fn user_text_is_escaped_in_html() {
+    in_each_language(|_, Sample { name, email, .. }| {
+        let html = email.html.expose();
+        assert!(!html.contains("<b>") && !html.contains("<i>"), "{name}");
+    });
+}
+
+#[test]
+fn emails_are_fully_translated() {
+    for language in Language::ALL.into_iter().filter(|language| *language != Language::English) {
+        for (english, translated) in samples().iter().zip(with_language(language, samples)) {
+            let html = translated.email.html.expose();
+            assert!(html.contains(&format!("lang=\"{}\"", language.tag())));
+            let english_lines = visible_lines(english.email.html.expose());
+            let lines = visible_lines(html);
+            // Only the name of the portal and the code may be the same in both languages.
+            let untranslated = english_lines
+                .iter()
+                .skip(1)
+                .filter(|line| Some(*line) != english.code.as_ref() && lines.contains(line));
+            assert_eq!(untranslated.count(), 0, "{} in {language:?}", english.name);
+        }
+    }
+}
+
+#[test]
+fn notification_includes_time_source_and_report_instructions() {
+    let removed = notification(EventKind::Removed).email;
+    for part in ["Old phone", "Firefox on Linux, 192.0.2.7", "15 January 2027, 08:00 UTC", "suspends", "for 7 days"] {
+        assert!(removed.text.expose().contains(part), "{part}");
+    }
+    let replaced = notification(EventKind::AddressReplaced).email;
+    assert!(replaced.text.expose().contains("for 7 days"), "{}", replaced.text.expose());
+    let repeated = digest_sample().email;
+    for part in [": 4797 times", ": once", "08:00 UTC to 15 January 2027, 08:02 UTC", "and others"] {
+        assert!(repeated.text.expose().contains(part), "{part}");
+    }
+}
+
+#[test]
+fn emails_match_snapshots() {
+    let directory = concat!(env!("CARGO_MANIFEST_DIR"), "/src/email/snapshots");
+    let print = |Sample { name, email, .. }| {
+        format!("=== {name}\nSubject: {}\n\n{}", email.subject.expose(), email.text.expose())
+    };
+    insta::with_settings!({ snapshot_path => directory, prepend_module_to_snapshot => false, omit_expression => true }, {
+        for (name, language) in [("en", Language::English), ("de", Language::German)] {
+            let emails: Vec<_> = with_language(language, samples).into_iter().map(print).collect();
+            insta::assert_snapshot!(name, emails.join("\n"));
+        }
+    });
+}

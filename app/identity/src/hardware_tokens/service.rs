@@ -1,0 +1,165 @@
+//! The inventory of hardware tokens, and their confirmation by the user.
+
+use std::sync::Arc;
+
+use postern_core::assurance::{self, AccountAction};
+use postern_core::engine::{InternalError, Paged, Result, Transaction};
+use postern_core::factor::hotp;
+use postern_core::model::{
+    AssignedToken, Code, FactorId, FactorKind, FactorRecord, NextAttempt, Proof, Refusal, SessionContext, User, UserId,
+};
+use postern_core::rules::limits;
+use postern_core::rules::throttle::{Attempt, Policy};
+
+use super::tables::{self, InventoryRecord};
+use crate::backend::Backend;
+use crate::email::AccountChange;
+use crate::users::{self, AuthEvent, Users, last_written, log_result};
+
+/// The name under which attempts to confirm a token are counted.
+const CONFIRMATION: FactorKind = FactorKind::new("hardware-token");
+
+/// Stores hardware tokens, and lets users confirm them.
+#[derive(Clone)]
+pub struct HardwareTokens {
+    backend: Arc<Backend>,
+    pub users: Users,
+}
+
+impl HardwareTokens {
+    pub const fn new(backend: Arc<Backend>, users: Users) -> Self {
+        Self { backend, users }
+    }
+
+    pub async fn load(&self, serial: &str) -> Result<Option<InventoryRecord>, InternalError> {
+        Ok(self.backend.records.load(&tables::token(serial), self.backend.now()).await?.map(|(record, _)| record))
+    }
+
+    /// Returns a page of the inventory, ordered by serial number.
+    pub async fn page(&self, after: Option<String>, limit: usize) -> Result<Paged<InventoryRecord>, InternalError> {
+        self.backend.records.page(&tables::tokens(after, limit), self.backend.now()).await
+    }
+
+    /// Takes a token from an account, with its factor, and returns that factor's name if it was confirmed. The
+    /// inventory gets the token's state, so that used codes stay used.
+    pub async fn take_back(
+        tx: &mut Transaction<'_>,
+        user: &mut User,
+        serial: &str,
+    ) -> Result<Option<String>, InternalError> {
+        let Some(account) = &mut user.account else { return Ok(None) };
+        let Some(token) = account.hardware_tokens.extract_if(.., |token| token.serial == serial).next() else {
+            return Ok(None);
+        };
+        let key = tables::token(serial);
+        if let Some(record) = tx.get(&key).await? {
+            let was_used = record.was_used || !token.last_state.expose().is_empty();
+            let state = record.state.merge(&token.last_state)?;
+            tx.put(&key, &InventoryRecord { serial: record.serial, state, was_used, user: None }, None)?;
+        }
+        let name = user.any_factor(token.factor).map(|factor| factor.name.clone());
+        if name.is_some() {
+            assurance::revoke_factors(user, None, |factor| factor.id == token.factor);
+        }
+        Ok(name)
+    }
+
+    /// Makes the inventory agree with a restored account. If two accounts have one token, the one that was written last
+    /// keeps it.
+    pub async fn rebuild(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<()> {
+        let Some(mut edit) = self.users.edit(tx, id).await? else { return Ok(()) };
+        let mut has_lost_token = false;
+        for serial in assigned_serials(&edit.user) {
+            let key = tables::token(&serial);
+            let Some(record) = tx.get(&key).await?.filter(|record| record.user != Some(id)) else { continue };
+            let mut winner = id;
+            if let Some(other_id) = record.user
+                && let Some(mut other) = self.users.edit(tx, other_id).await?
+                && assigned_serials(&other.user).contains(&serial)
+            {
+                if last_written(&edit.user) > last_written(&other.user) {
+                    Self::take_back(tx, &mut other.user, &serial).await?;
+                    self.users.save(tx, other).await?;
+                } else {
+                    Self::take_back(tx, &mut edit.user, &serial).await?;
+                    has_lost_token = true;
+                    winner = other_id;
+                }
+            }
+            let record = tx.get(&key).await?.unwrap_or(record);
+            tx.put(&key, &InventoryRecord { user: Some(winner), ..record }, None)?;
+        }
+        if has_lost_token { self.users.save(tx, edit).await } else { Ok(()) }
+    }
+
+    /// Returns the tokens that are assigned to an account and wait for its confirmation.
+    pub fn unconfirmed(user: &User) -> impl Iterator<Item = &AssignedToken> {
+        let tokens = user.account.iter().flat_map(|account| &account.hardware_tokens);
+        tokens.filter(|token| user.any_factor(token.factor).is_none())
+    }
+
+    /// Makes an assigned token a factor of the account, and returns its id. Two consecutive codes show that the
+    /// user has the token, and where its counter or clock stands.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the token is not assigned to the account, the codes are wrong, or a step-up is needed.
+    pub async fn confirm(
+        &self,
+        context: &SessionContext,
+        serial: &str,
+        first: &Code,
+        second: &Code,
+    ) -> Result<FactorId> {
+        log_result(context, &CONFIRMATION, AuthEvent::Enrolled, self.try_confirm(context, serial, first, second).await)
+    }
+
+    async fn try_confirm(
+        &self,
+        context: &SessionContext,
+        serial: &str,
+        first: &Code,
+        second: &Code,
+    ) -> Result<FactorId> {
+        let id = context.session.user;
+        let handle = context.session.handle;
+        let state = self.users.load_session_state(context).await?;
+        // The assignment is checked before the inventory and again in the write, so a reassignment cannot overtake this.
+        let factor = Self::unconfirmed(state.user()).find(|token| token.serial == serial).map(|token| token.factor);
+        let factor = factor.ok_or(Refusal::NotEnrolled)?;
+        self.users.check_may_add(context, &state)?;
+        let record = self.load(serial).await?.filter(|it| it.user == Some(id));
+        let token = record.ok_or(Refusal::NotEnrolled)?.state;
+        let attempts = users::tables::attempts(id, &CONFIRMATION);
+        let policy = Policy { blocked_at: u32::MAX, ..limits::FACTOR };
+        if let (Attempt::Wait(until), _) = self.backend.store.attempt(&attempts, &policy, &attempts, state.now).await? {
+            return Err(Refusal::Throttled { until }.into());
+        }
+        let kind = token.kind();
+        let name = t!("hardware-token-name", serial = serial);
+        let confirmed = self.users.update(context, |user, effects| {
+            let authorized_by = self.users.authorize(AccountAction::AddFactor, context, user, effects.now)?;
+            let assigned = Self::unconfirmed(user).find(|token| token.factor == factor).ok_or(Refusal::NotEnrolled)?;
+            let limit = if kind == hotp::KIND { 1 } else { limits::MAX_APPS };
+            if user.all_factors().filter(|it| it.kind == kind && it.confirmed_at.is_some()).count() >= limit {
+                return Err(Refusal::AlreadyEnrolled.into());
+            }
+            let state = token.clone().merge(&assigned.last_state)?.synchronise(first, second, effects.now);
+            let state = state.ok_or(Refusal::Wrong { next: NextAttempt::Left(1), hint: None })?;
+            user.factors.retain(|other| other.kind != kind || other.confirmed_at.is_some());
+            let record = FactorRecord::confirmed(factor, kind.clone(), name.clone(), state, effects.now);
+            let strength = assurance::add_factor(user, record, authorized_by, handle, effects.now);
+            user.record_proof(handle, Proof::new(factor, strength, effects.now));
+            user.save_token_state(factor);
+            effects.resets.push(attempts.clone());
+            effects.record(user, context, &kind, &AccountChange::enrolment(user, name.clone(), None))
+        });
+        confirmed.await?;
+        Ok(factor)
+    }
+}
+
+/// Returns the serial numbers of the tokens that are assigned to an account.
+pub fn assigned_serials(user: &User) -> Vec<String> {
+    user.account.iter().flat_map(|account| &account.hardware_tokens).map(|token| token.serial.clone()).collect()
+}

@@ -1,0 +1,44 @@
+//! The inventory of hardware tokens, and its store keys.
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::engine::{KIB, RecordKey};
+use postern_core::model::UserId;
+use postern_core::port::{IndexRange, Key, Order};
+use postern_core::seal::LookupKey;
+use serde::{Deserialize, Serialize};
+
+use super::seed::TokenState;
+
+const OWNER: &str = "hardware-tokens";
+const INDEX: &str = "hardware-token";
+
+/// Takes the place of the serial number in the [`seed`] record of a token that was used and then deleted.
+pub const RETIRED_SEED: &str = "";
+
+/// A token in the inventory.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct InventoryRecord {
+    pub serial: String,
+    /// The state when the token was imported or last taken back.
+    pub state: TokenState,
+    /// Whether anybody has ever confirmed the token. Until then, an import may correct its seed.
+    pub was_used: bool,
+    /// The account that the token is assigned to.
+    pub user: Option<UserId>,
+}
+
+/// A token. Serial numbers are printed on tokens, so they need no hashing.
+pub fn token(serial: &str) -> RecordKey<InventoryRecord> {
+    RecordKey::ordered(Key::identity_slot(OWNER), INDEX, serial, 2 * KIB)
+}
+
+/// A page of the inventory, ordered by serial number.
+pub(super) fn tokens(after: Option<String>, limit: usize) -> IndexRange {
+    IndexRange { slot: Key::identity_slot(OWNER), index: INDEX.to_owned(), order: Order::Ascending, after, limit }
+}
+
+/// The serial number of the token that has a seed. Two tokens with one seed would accept codes twice.
+pub fn seed(lookup: &LookupKey, state: &TokenState) -> RecordKey<String> {
+    let hash = lookup.hash("token seed", &[state.key().secret.expose()]);
+    RecordKey::new(Key::identity_slot(BASE64URL_NOPAD.encode(&hash)), "hardware-token-seed", KIB)
+}

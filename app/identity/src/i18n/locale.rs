@@ -1,0 +1,86 @@
+//! The current locale, scoped to a request or to rendering an email.
+
+use std::cell::RefCell;
+use std::future::{Future, poll_fn};
+use std::mem;
+use std::pin::pin;
+
+use postern_core::model::Language;
+
+thread_local! {
+    static CURRENT: RefCell<Locale> = RefCell::default();
+}
+
+/// A request's language and page URL.
+#[derive(Clone, Debug, Default)]
+pub struct Locale {
+    pub language: Language,
+    /// Path and query of the page, if it can be opened again in another language.
+    pub page: Option<String>,
+}
+
+/// Returns the current language; English outside of a request.
+pub fn current() -> Language {
+    CURRENT.with_borrow(|locale| locale.language)
+}
+
+/// Returns the path and query of the current page, if it can be reloaded in another language.
+pub fn page() -> Option<String> {
+    CURRENT.with_borrow(|locale| locale.page.clone())
+}
+
+/// Changes the language for the rest of the current [`scope`].
+pub fn set_language(language: Language) {
+    CURRENT.with_borrow_mut(|locale| locale.language = language);
+}
+
+/// Runs a future with `locale` set for the duration of each poll.
+pub async fn scope<F: Future>(mut locale: Locale, future: F) -> F::Output {
+    let mut future = pin!(future);
+    poll_fn(|context| {
+        let _current = LocaleGuard::new(&mut locale);
+        future.as_mut().poll(context)
+    })
+    .await
+}
+
+/// Runs `run` with the language overridden, e.g. to render an email in the recipient's language.
+pub fn with_language<T>(language: Language, run: impl FnOnce() -> T) -> T {
+    let mut locale = Locale { language, page: None };
+    let _current = LocaleGuard::new(&mut locale);
+    run()
+}
+
+/// Overrides the current locale until dropped.
+struct LocaleGuard<'l>(&'l mut Locale);
+
+impl<'l> LocaleGuard<'l> {
+    fn new(locale: &'l mut Locale) -> Self {
+        CURRENT.with_borrow_mut(|current| mem::swap(current, locale));
+        Self(locale)
+    }
+}
+
+impl Drop for LocaleGuard<'_> {
+    fn drop(&mut self) {
+        CURRENT.with_borrow_mut(|current| mem::swap(current, self.0));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn request_language_applies_only_within_its_scope() {
+        let german = Locale { language: Language::German, page: None };
+        let inside = scope(german, async {
+            let before = current();
+            tokio::task::yield_now().await;
+            (before, with_language(Language::English, current), current())
+        });
+        let (inside, outside) = tokio::join!(inside, async { current() });
+        assert_eq!(inside, (Language::German, Language::English, Language::German));
+        assert_eq!((outside, current()), (Language::English, Language::English));
+    }
+}

@@ -1,0 +1,191 @@
+//! Translated texts. Each crate has one Fluent file for each language in its `i18n` folder.
+//!
+//! A message with `.text` is a note: the value says what happened, `.text` what to do. A message with `.elapsed` has a
+//! countdown at `$time`, which `.elapsed` replaces at zero.
+
+/// Compiles the Fluent files of a crate into the binary, for `t!`. It belongs in the crate's `lib.rs`.
+#[macro_export]
+macro_rules! translations {
+    () => {
+        #[derive(rust_embed::Embed)]
+        #[folder = "i18n"]
+        struct TranslationFiles;
+
+        static TRANSLATIONS: $crate::i18n::Translations =
+            $crate::i18n::Translations::new(env!("CARGO_PKG_NAME"), &TranslationFiles);
+    };
+}
+
+/// Returns a text in the current language: `t!("id")`, `t!("id", "attribute")`, `t!("id", count = 3)`.
+///
+/// Ids and arguments are checked against the English file at compile time.
+#[macro_export]
+#[expect(clippy::crate_in_macro_def, reason = "each crate has its own messages")]
+macro_rules! t {
+    ($($id:literal),+) => {
+        i18n_embed_fl::fl!(crate::TRANSLATIONS.loader(), $($id),+)
+    };
+    ($($id:literal,)+ $($name:ident = $value:expr),+ $(,)?) => {
+        // The match keeps temporaries in the arguments alive.
+        match ($($value,)+) {
+            ($($name,)+) => i18n_embed_fl::fl!(crate::TRANSLATIONS.loader(), $($id,)+ $($name = $name),+),
+        }
+    };
+}
+
+/// Like `t!`, for a message that selects its plural form by `$count`, and shows it as `$number`, such as `1,204`.
+#[macro_export]
+macro_rules! t_count {
+    ($($id:literal,)+ count = $count:expr $(, $name:ident = $value:expr)*) => {{
+        let value = $count;
+        t!($($id,)+ count = value, number = $crate::i18n::number(value) $(, $name = $value)*)
+    }};
+}
+
+/// Builds a [`Message`] from a Fluent message's value and `.text` attribute. Arguments are for the attribute.
+#[macro_export]
+macro_rules! message {
+    ($id:literal $(, $name:ident = $value:expr)*) => {
+        $crate::i18n::Message::new(t!($id), t!($id, "text" $(, $name = $value)*))
+    };
+}
+
+/// Returns the [`CountdownText`] of a message with a `$time` argument and an `.elapsed` attribute.
+#[macro_export]
+macro_rules! countdown {
+    ($id:literal) => {{
+        let [before, after] = $crate::i18n::split_at_slot(&t!($id, time = $crate::i18n::SLOT));
+        $crate::i18n::CountdownText { before, after, elapsed: t!($id, "elapsed") }
+    }};
+}
+
+mod locale;
+pub mod time;
+
+use std::sync::OnceLock;
+
+use i18n_embed::fluent::FluentLanguageLoader;
+use i18n_embed::{I18nAssets, LanguageLoader};
+use postern_core::model::{BrowserName, EmailAddress, EventSource, Language, Role};
+
+pub use locale::set_language;
+pub use locale::{Locale, current, page, scope, with_language};
+
+/// The messages of one crate, in all languages.
+pub struct Translations {
+    /// The name of each language's file, without `.ftl`.
+    domain: &'static str,
+    files: &'static (dyn I18nAssets + Sync),
+    loaders: [OnceLock<FluentLanguageLoader>; Language::ALL.len()],
+}
+
+impl Translations {
+    pub const fn new(domain: &'static str, files: &'static (dyn I18nAssets + Sync)) -> Self {
+        Self { domain, files, loaders: [const { OnceLock::new() }; _] }
+    }
+
+    /// Returns the messages in the current language, which are parsed on their first use.
+    pub fn loader(&self) -> &FluentLanguageLoader {
+        let language = current();
+        self.loaders[language as usize].get_or_init(|| self.load(language))
+    }
+
+    /// Loads one language. There is no fallback: a test ensures that every language has every message.
+    fn load(&self, language: Language) -> FluentLanguageLoader {
+        let loader = FluentLanguageLoader::new(self.domain, language.tag().parse().unwrap_or_default());
+        if let Err(error) = loader.load_fallback_language(self.files) {
+            tracing::error!(%error, language = language.tag(), "failed to load translations");
+        }
+        // Disable Unicode bidi isolation marks, which users would copy along with codes and email addresses.
+        loader.set_use_isolating(false);
+        loader
+    }
+}
+
+/// Formats a number with the language's separator between thousands (Unicode CLDR). It takes any unsigned type.
+pub fn number(value: impl TryInto<u64>) -> String {
+    let value = value.try_into().unwrap_or(u64::MAX);
+    let separator = match current() {
+        Language::English => ',',
+        Language::German => '.',
+        Language::French => '\u{202f}',
+    };
+    if value < 1_000 { value.to_string() } else { format!("{}{separator}{:03}", number(value / 1_000), value % 1_000) }
+}
+
+/// Returns the name of a role.
+pub fn role(role: Role) -> String {
+    match role {
+        Role::Administrator => t!("role-administrator"),
+        Role::HelpDesk => t!("role-help-desk"),
+        Role::Auditor => t!("role-auditor"),
+    }
+}
+
+/// Placeholder for markup, such as a link or countdown, in a translated sentence.
+pub const SLOT: &str = "\0";
+
+/// Returns the text before and after [`SLOT`].
+pub fn split_at_slot(sentence: &str) -> [String; 2] {
+    let (before, after) = sentence.split_once(SLOT).unwrap_or((sentence, ""));
+    [before.to_owned(), after.to_owned()]
+}
+
+/// Returns the configured support contact, or "the operator of this portal".
+pub fn support_contact(configured: Option<&str>) -> String {
+    configured.map_or_else(|| t!("default-contact"), str::to_owned)
+}
+
+/// Says who has invited an address to the portal. `inviter` is `None` for the command line.
+pub fn invitation(inviter: Option<&str>, portal: &str, address: &EmailAddress) -> String {
+    let address = address.to_string();
+    match inviter {
+        Some(inviter) => t!("invitation-intro", "inviter", inviter = inviter, portal = portal, address = &address),
+        None => t!("invitation-intro", portal = portal, address = &address),
+    }
+}
+
+/// Formats a browser name, e.g. `Firefox on Linux`. Empty if unknown.
+pub fn browser_name(name: &BrowserName) -> String {
+    match name.browser.as_deref().zip(name.system.as_deref()) {
+        Some((browser, system)) => t!("session-browser", browser = browser, system = system),
+        None => name.to_string(),
+    }
+}
+
+/// Formats an event's source for display: a network address or the operator.
+pub fn event_source(source: &EventSource) -> String {
+    match source {
+        EventSource::Network(network) => network.clone(),
+        EventSource::Operator => t!("notification-operator"),
+    }
+}
+
+/// Title and body of a user-facing message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Message {
+    pub title: String,
+    pub text: String,
+}
+
+impl Message {
+    pub fn new(title: impl Into<String>, text: impl Into<String>) -> Self {
+        Self { title: title.into(), text: text.into() }
+    }
+}
+
+/// A user-facing message with a live countdown.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CountdownMessage {
+    pub title: String,
+    pub text: CountdownText,
+    pub secs: u64,
+}
+
+/// The text before and after a countdown timer, and its replacement once the timer expires.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CountdownText {
+    pub before: String,
+    pub after: String,
+    pub elapsed: String,
+}

@@ -1,0 +1,180 @@
+//! Who gets an account: people who sign up, and people who are invited. An invited account exists from its invitation.
+
+use postern_core::assurance;
+use postern_core::engine::{InternalError, Result, Transaction};
+use postern_core::model::{
+    Account, EmailAddress, GroupName, Language, PendingInvitation, Refusal, User, UserId, UserName,
+};
+
+use super::edit::UserEdit;
+use super::records::InvitationTicket;
+use super::repository::is_upheld;
+use super::service::Users;
+use super::state::address_of;
+use super::{tables, user_names};
+
+/// The path of the link in an invitation.
+pub const INVITATION: &str = "/invitation";
+
+/// A person to invite.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Invitee {
+    pub address: EmailAddress,
+    pub display_name: Option<String>,
+    /// `None` lets the portal choose one.
+    pub user_name: Option<UserName>,
+    /// Sorted, without duplicates.
+    pub groups: Vec<GroupName>,
+    /// The language of the invitation email. With `None`, somebody who was invited before keeps theirs.
+    pub language: Option<Language>,
+    /// The language of a new account if `language` is `None`.
+    pub default_language: Language,
+}
+
+impl Invitee {
+    pub const fn new(address: EmailAddress, language: Language) -> Self {
+        Self {
+            address,
+            display_name: None,
+            user_name: None,
+            groups: Vec::new(),
+            language: Some(language),
+            default_language: language,
+        }
+    }
+
+    /// Returns whether the invitation gives something that applications trust: a user name or groups.
+    pub const fn needs_administrator(&self) -> bool {
+        self.user_name.is_some() || !self.groups.is_empty()
+    }
+}
+
+impl Users {
+    /// Returns the account for somebody who signs up. Fails with [`Refusal::SignUpClosed`] unless `sign_up` admits them.
+    pub async fn admit(
+        &self,
+        tx: &mut Transaction<'_>,
+        id: UserId,
+        address: &EmailAddress,
+        language: Language,
+    ) -> Result<Account> {
+        if !self.backend.settings.sign_up.allows(address) {
+            return Err(Refusal::SignUpClosed.into());
+        }
+        if self.is_subaddress_of_disabled_account(address).await? {
+            return Err(Refusal::AccountDisabled.into());
+        }
+        let user_name = user_names::generate(&self.backend, tx, id, address, false).await?;
+        Ok(Account::new(user_name, language, tx.now))
+    }
+
+    /// Returns whether an address such as `ada+x@example.org` reaches the mailbox of a disabled account.
+    pub async fn is_subaddress_of_disabled_account(&self, address: &EmailAddress) -> Result<bool, InternalError> {
+        match address.without_subaddress().parse() {
+            Ok(mailbox) if address.without_subaddress() != address.normalized() => {
+                self.repository.is_disabled(&mailbox, self.backend.now()).await
+            }
+            _ => Ok(false),
+        }
+    }
+
+    /// Revokes an account's invitation, with the groups and the user name that it gave. What is from the directory stays.
+    pub async fn revoke_invitation(
+        &self,
+        tx: &mut Transaction<'_>,
+        edit: &mut UserEdit<'_>,
+    ) -> Result<(), InternalError> {
+        let (Some(address), Some(account)) = (address_of(&edit.user)?, &mut edit.user.account) else { return Ok(()) };
+        let Some(invitation) = &mut account.invitation else { return Ok(()) };
+        invitation.is_revoked = true;
+        invitation.is_from_administrator = false;
+        invitation.issuer = None;
+        invitation.resent_by = None;
+        account.replace_operator_groups(&[]);
+        if account.directory.is_none() {
+            account.user_name = user_names::generate(&self.backend, tx, edit.id, &address, false).await?;
+        }
+        Ok(())
+    }
+
+    /// Revokes an account's invitation if its issuer has withdrawn it, or ends it if whoever resent it has. Returns
+    /// whether either was so.
+    pub async fn end_withdrawn_invitation(
+        &self,
+        tx: &mut Transaction<'_>,
+        edit: &mut UserEdit<'_>,
+    ) -> Result<bool, InternalError> {
+        let invitation = edit.user.account.as_mut().and_then(|account| account.invitation.as_mut());
+        let Some(invitation) = invitation else { return Ok(false) };
+        if !is_upheld(tx, invitation.issuer).await? {
+            self.revoke_invitation(tx, edit).await?;
+            return Ok(true);
+        }
+        if !is_upheld(tx, invitation.resent_by).await? {
+            invitation.expires_at = invitation.expires_at.min(tx.now);
+            invitation.resent_by = None;
+            return Ok(true);
+        }
+        Ok(false)
+    }
+}
+
+/// Returns whether an invitation admits its person now.
+pub async fn is_valid_invitation(
+    tx: &mut Transaction<'_>,
+    invitation: PendingInvitation,
+) -> Result<bool, InternalError> {
+    Ok(invitation.is_open(tx.now)
+        && is_upheld(tx, invitation.issuer).await?
+        && is_upheld(tx, invitation.resent_by).await?)
+}
+
+/// Returns the invitation of `user` if this is its latest link and it admits its person now.
+///
+/// # Errors
+/// [`Refusal::LinkUsed`] if the account is active, and [`Refusal::LinkExpired`] for any other void link.
+pub async fn check_invitation_link(
+    tx: &mut Transaction<'_>,
+    ticket: &InvitationTicket,
+    user: &User,
+) -> Result<PendingInvitation> {
+    let account = user.account.as_ref().filter(|_| !user.is_disabled()).ok_or(Refusal::LinkExpired)?;
+    let invitation = account.invitation.ok_or(Refusal::LinkUsed)?;
+    let is_latest = invitation.link_nonce == Some(ticket.nonce);
+    // The link proves only the mailbox.
+    if !is_latest || assurance::requires_second_factor(user) || !is_valid_invitation(tx, invitation).await? {
+        return Err(Refusal::LinkExpired.into());
+    }
+    Ok(invitation)
+}
+
+/// Returns the address of whoever has issued an invitation. `None` for the command line. The invited person is shown
+/// this, because a display name is free text and could pass for a message from the portal.
+pub async fn inviter_address(
+    tx: &mut Transaction<'_>,
+    invitation: PendingInvitation,
+) -> Result<Option<String>, InternalError> {
+    let Some(issuer) = invitation.issuer else { return Ok(None) };
+    let inviter = tx.get(&tables::user(issuer.account)).await?.unwrap_or_default();
+    Ok(address_of(&inviter)?.map(|address| address.to_string()))
+}
+
+/// Returns the inviter's display name, or else their address, for operators. `None` for the command line.
+pub async fn inviter_name(
+    tx: &mut Transaction<'_>,
+    invitation: PendingInvitation,
+) -> Result<Option<String>, InternalError> {
+    let Some(issuer) = invitation.issuer else { return Ok(None) };
+    let inviter = tx.get(&tables::user(issuer.account)).await?.unwrap_or_default();
+    let address = address_of(&inviter)?.map(|address| address.to_string());
+    Ok(inviter.account.and_then(|account| account.display_name).or(address))
+}
+
+/// Makes an invited account active, at its first sign-in. Returns whether it was invited.
+///
+/// # Errors
+/// [`Refusal::InvitationExpired`] unless the invitation is valid, even if `sign_up` would admit the address.
+pub async fn accept_invitation(tx: &mut Transaction<'_>, account: &mut Account) -> Result<bool> {
+    let Some(invitation) = account.invitation.take() else { return Ok(false) };
+    if is_valid_invitation(tx, invitation).await? { Ok(true) } else { Err(Refusal::InvitationExpired.into()) }
+}

@@ -1,0 +1,124 @@
+//! Cache of decrypted records. Records are always loaded from the store, so changes take effect immediately. A hit only
+//! skips decryption and decoding, which dominate the cost of a forward auth request.
+
+use std::hash::{BuildHasher as _, RandomState};
+use std::sync::{Mutex, PoisonError};
+
+use postern_core::engine::InternalError;
+use postern_core::port::Key;
+
+/// Cache capacity in records.
+const SLOTS: usize = 1024;
+
+/// Maximum size of a cached record in bytes.
+const MAX_BYTES: usize = 8192;
+
+/// A direct-mapped cache of decrypted records: keys that hash to the same slot evict each other.
+pub struct RecordCache<T> {
+    slots: Box<[Mutex<Slot<T>>]>,
+    hasher: RandomState,
+    is_kept: fn(&T) -> bool,
+}
+
+/// Boxed, so that an empty cache takes little memory.
+type Slot<T> = Option<Box<Entry<T>>>;
+
+struct Entry<T> {
+    key: Key,
+    ciphertext: Vec<u8>,
+    content: T,
+}
+
+impl<T> Default for RecordCache<T> {
+    fn default() -> Self {
+        Self::keeping(|_| true)
+    }
+}
+
+impl<T> RecordCache<T> {
+    /// Returns a cache for only the records that `is_kept` selects.
+    pub fn keeping(is_kept: fn(&T) -> bool) -> Self {
+        Self { slots: (0..SLOTS).map(|_| Mutex::default()).collect(), hasher: RandomState::new(), is_kept }
+    }
+}
+
+impl<T: Clone> RecordCache<T> {
+    /// Returns the content of a record, and calls `open` to decrypt it unless both key and ciphertext are cached.
+    ///
+    /// # Errors
+    /// Returns the error of `open`.
+    pub fn get_or_open(
+        &self,
+        key: &Key,
+        ciphertext: Vec<u8>,
+        open: impl FnOnce(&[u8]) -> Result<T, InternalError>,
+    ) -> Result<T, InternalError> {
+        if let Some(content) = self.get(key, &ciphertext) {
+            return Ok(content);
+        }
+        let content = open(&ciphertext)?;
+        if (self.is_kept)(&content) {
+            self.insert(key, ciphertext, &content);
+        }
+        Ok(content)
+    }
+
+    fn get(&self, key: &Key, ciphertext: &[u8]) -> Option<T> {
+        self.with_slot(key, |slot| {
+            let entry = slot.as_ref().filter(|entry| entry.ciphertext == ciphertext && entry.key == *key)?;
+            Some(entry.content.clone())
+        })
+    }
+
+    /// Caches a decrypted record, unless it exceeds `MAX_BYTES`.
+    fn insert(&self, key: &Key, ciphertext: Vec<u8>, content: &T) {
+        if ciphertext.len() <= MAX_BYTES {
+            let entry = Entry { key: key.clone(), ciphertext, content: content.clone() };
+            self.with_slot(key, |slot| *slot = Some(Box::new(entry)));
+        }
+    }
+
+    /// Removes a record from memory.
+    pub fn remove(&self, key: &Key) {
+        self.with_slot(key, |slot| slot.take_if(|entry| entry.key == *key).is_some());
+    }
+
+    fn with_slot<R: Default>(&self, key: &Key, access: impl FnOnce(&mut Slot<T>) -> R) -> R {
+        let index = self.hasher.hash_one(key) % SLOTS as u64;
+        let slot = usize::try_from(index).ok().and_then(|index| self.slots.get(index));
+        slot.map_or_else(R::default, |slot| access(&mut slot.lock().unwrap_or_else(PoisonError::into_inner)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn cache_hit_requires_same_key_and_latest_ciphertext() {
+        let cache = RecordCache::default();
+        let ada = Key::new("ada", "user");
+        let bob = Key::new("bob", "user");
+        cache.insert(&ada, vec![1], &"Ada");
+        assert_eq!(cache.get(&ada, &[1]), Some("Ada"));
+        // An attacker with write access to the store could copy one account's record over another's.
+        assert_eq!((cache.get(&bob, &[1]), cache.get(&ada, &[2])), (None, None));
+        cache.insert(&ada, vec![2], &"Eve");
+        assert_eq!((cache.get(&ada, &[2]), cache.get(&ada, &[1])), (Some("Eve"), None));
+        cache.remove(&ada);
+        assert_eq!(cache.get(&ada, &[2]), None);
+    }
+
+    #[test]
+    fn cache_limits_entry_count_and_size() {
+        let cache = RecordCache::default();
+        let keys: Vec<Key> = (0..2 * SLOTS).map(|number| Key::new(number, "user")).collect();
+        for key in &keys {
+            cache.insert(key, vec![0; MAX_BYTES], &());
+        }
+        assert!(cache.get(&keys[2 * SLOTS - 1], &[0; MAX_BYTES]).is_some());
+        assert!(keys.iter().filter(|key| cache.get(key, &[0; MAX_BYTES]).is_some()).count() <= SLOTS);
+        cache.insert(&keys[0], vec![0; MAX_BYTES + 1], &());
+        assert!(cache.get(&keys[0], &[0; MAX_BYTES + 1]).is_none());
+    }
+}

@@ -1,0 +1,119 @@
+//! A user record while it is being changed.
+
+use postern_core::assurance;
+use postern_core::engine::Result;
+use postern_core::factor::email_code;
+use postern_core::model::{
+    Account, ChangeNumber, FactorId, Refusal, SessionContext, SessionHandle, Timestamp, User, UserId,
+};
+
+use super::effects::Effects;
+use super::records::PersonRow;
+use super::state::add_address_to_history;
+use super::unique::UniqueKeys;
+use crate::audit::Action;
+use crate::email::AccountChange;
+
+/// A copy of a user record to change, and to pass to [`Users::save`](super::Users::save).
+pub struct UserEdit<'a> {
+    pub id: UserId,
+    pub user: User,
+    pub effects: Effects<'a>,
+    /// The session that changes its own user, and when a visitor's record expires with it.
+    pub(super) session: Option<(SessionHandle, Timestamp)>,
+    pub(super) before: Derived,
+    /// The change of address that this edit reverts.
+    pub(super) restored_since: Option<ChangeNumber>,
+}
+
+/// What other records need to know about a user record. Comparing it before and after a change tells which of them
+/// change too.
+#[derive(Default)]
+pub(crate) struct Derived {
+    pub(super) unique_keys: UniqueKeys,
+    pub(super) row: Option<PersonRow>,
+    pub(super) is_administrator: bool,
+    pub(super) has_grants: bool,
+    /// The factors that each session has proved. Only grants need them.
+    pub(super) proofs: Vec<(SessionHandle, FactorId)>,
+    pub(super) disabled_at: Option<Timestamp>,
+    pub(super) last_report: Option<ChangeNumber>,
+    pub(super) has_role: bool,
+    pub(super) last_withdrawal: Option<ChangeNumber>,
+}
+
+impl Derived {
+    pub(super) fn of(user: &User, now: Timestamp) -> Self {
+        let account = user.account.as_ref();
+        let has_grants = account.is_some_and(|account| account.has_grants);
+        let sessions = if has_grants { user.sessions.as_slice() } else { &[] };
+        let proofs = sessions.iter().flat_map(|it| it.proofs.iter().map(|proof| (it.handle, proof.factor)));
+        Self {
+            unique_keys: UniqueKeys::of(user, now),
+            row: PersonRow::of(user),
+            is_administrator: user.is_administrator(),
+            has_grants,
+            proofs: proofs.collect(),
+            disabled_at: account.and_then(Account::disabled_since),
+            last_report: account.and_then(|account| account.changes.last_report()),
+            has_role: user.role().is_some(),
+            last_withdrawal: account.and_then(|account| account.changes.last_withdrawal()),
+        }
+    }
+
+    /// Returns the proofs that were added since `before`, without those of new sessions, which have no grants yet.
+    pub(super) fn proofs_since(&self, before: &Self) -> Vec<(SessionHandle, FactorId)> {
+        let existed = |session: SessionHandle| before.proofs.iter().any(|(other, _)| *other == session);
+        self.proofs.iter().copied().filter(|proof| existed(proof.0) && !before.proofs.contains(proof)).collect()
+    }
+
+    /// Returns whether the account was disabled or reported since `before`.
+    pub(super) fn is_locked_since(&self, before: &Self) -> bool {
+        (self.disabled_at.is_some() && before.disabled_at.is_none()) || self.last_report != before.last_report
+    }
+}
+
+impl UserEdit<'_> {
+    /// Counts the audited actions against the session's rate limit.
+    pub(super) fn count_actions(&mut self) -> Result<(), Refusal> {
+        let origin = self.session.and_then(|(handle, _)| self.user.session_origin_mut(handle));
+        let Some(origin) = origin else { return Ok(()) };
+        let mut actions = self.effects.audit.iter().map(|event| event.action).filter(|action| is_limited(*action));
+        actions.try_for_each(|action| origin.actions.count(action.name(), self.effects.now))
+    }
+
+    /// Reverts a change of address as unauthorised, and notifies the address that is removed. Links that were sent to
+    /// later addresses become invalid.
+    pub fn restore_address(&mut self, id: FactorId, context: &SessionContext) -> Result<()> {
+        let Self { user, effects, .. } = self;
+        if user.is_disabled() {
+            return Err(Refusal::LinkExpired.into());
+        }
+        let former = user.account.as_mut().and_then(|account| account.take_former_address(id, effects.now));
+        let former = former.ok_or(Refusal::LinkExpired)?;
+        let masked = email_code::State::read(&former.record.state)?.address.masked();
+        effects.notify(user, context, &AccountChange::AddressRestored(masked))?;
+        assurance::report(user, id, former.replaced_by, effects.now);
+        add_address_to_history(user)?;
+        user.factors.retain(|factor| factor.kind != email_code::KIND);
+        user.factors.insert(0, former.record);
+        self.restored_since = Some(former.replaced_by);
+        Ok(())
+    }
+}
+
+/// Returns whether a session can repeat an action too often. Taking access away is never refused, and signing in and
+/// opening an application happen once for each session.
+const fn is_limited(action: Action) -> bool {
+    !matches!(
+        action,
+        Action::SignedIn
+            | Action::SignedOut
+            | Action::ApplicationOpened
+            | Action::SessionsEnded
+            | Action::TrustRevoked
+            | Action::FactorRemoved
+            | Action::AppPasswordRemoved
+            | Action::ApiKeyDisabled
+    )
+}

@@ -1,0 +1,152 @@
+//! Enrols, renames and removes factors of any kind, and checks the names that people choose.
+
+use postern_core::assurance::{self, AccountAction};
+use postern_core::engine::Result;
+use postern_core::factor::{Factor, email_code, security_key};
+use postern_core::model::typed_text::display_name;
+use postern_core::model::{EventKind, FactorId, FactorKind, FactorRecord, FactorState, Refusal, SessionContext, User};
+
+use super::activity::{AuthEvent, log};
+use super::service::Users;
+use super::tables;
+use crate::email::AccountChange;
+
+/// The request field reported when a factor name is invalid.
+pub const FACTOR_NAME_FIELD: &str = "name";
+
+/// The maximum length of a factor's name, in characters.
+const MAX_NAME_CHARS: usize = 40;
+
+/// The maximum length of a person's display name, in characters.
+const MAX_DISPLAY_NAME_CHARS: usize = 64;
+
+impl Users {
+    /// Starts an enrolment with the data from `state`, replacing any pending enrolment of this kind. Fails with
+    /// [`Refusal::AlreadyEnrolled`] if `limit` factors of this kind are already enrolled.
+    ///
+    /// # Errors
+    /// Also fails if step-up is required, or if suspended factors use up the limit.
+    pub async fn begin_enrolment(
+        &self,
+        context: &SessionContext,
+        kind: &FactorKind,
+        limit: usize,
+        name: &str,
+        state: impl Fn(&User) -> Result<FactorState>,
+    ) -> Result<FactorRecord> {
+        let id: FactorId = self.backend.entropy.id();
+        self.update(context, |user, effects| {
+            self.authorize(AccountAction::AddFactor, context, user, effects.now)?;
+            user.factors.retain(|factor| factor.kind != *kind || factor.confirmed_at.is_some());
+            if user.factors.iter().filter(|factor| factor.kind == *kind).count() >= limit {
+                return Err(Refusal::AlreadyEnrolled.into());
+            }
+            if user.all_factors().filter(|factor| factor.kind == *kind).count() >= limit {
+                return Err(Refusal::Suspended.into());
+            }
+            let mut record = FactorRecord::unconfirmed(id, kind.clone(), name.to_owned(), state(user)?, effects.now);
+            record.provenance.started_by = Some(context.session.handle);
+            user.factors.push(record.clone());
+            Ok(record)
+        })
+        .await
+    }
+
+    /// Cancels this session's pending enrolment.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSession`] if the session has ended.
+    pub async fn abandon_enrolment(&self, context: &SessionContext, kind: &FactorKind) -> Result<()> {
+        self.update(context, |user, _| {
+            let is_pending_here =
+                |factor: &FactorRecord| factor.confirmed_at.is_none() && factor.is_visible_to(context.session.handle);
+            user.factors.retain(|factor| factor.kind != *kind || !is_pending_here(factor));
+            Ok(())
+        })
+        .await
+    }
+
+    /// Returns whether users can rename factors of this kind.
+    pub fn is_renamable(&self, kind: &FactorKind) -> bool {
+        self.factors.get(kind).is_some_and(Factor::is_renamable)
+    }
+
+    /// Renames a factor and returns the normalised name.
+    ///
+    /// # Errors
+    /// Fails if the factor is unknown or not renamable, the name is invalid, or step-up is required.
+    pub async fn rename_factor(&self, context: &SessionContext, id: FactorId, name: &str) -> Result<String> {
+        let name = checked_name(name)?;
+        self.update(context, |user, effects| {
+            self.authorize(AccountAction::Manage, context, user, effects.now)?;
+            let factor = user.factors.iter_mut().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?;
+            if !self.is_renamable(&factor.kind) {
+                return Err(Refusal::FixedName.into());
+            }
+            factor.name.clone_from(&name);
+            let kind = factor.kind.clone();
+            effects.record(user, context, &kind, &AccountChange::FactorRenamed(name.clone()))?;
+            Ok(name.clone())
+        })
+        .await
+    }
+
+    /// Removes a pending, active or suspended factor and revokes all other sessions that verified it.
+    ///
+    /// # Errors
+    /// Fails if the factor is unknown, is the account's email address or last required second factor, or if step-up is
+    /// required.
+    pub async fn remove_factor(&self, context: &SessionContext, id: FactorId) -> Result<()> {
+        let handle = context.session.handle;
+        let removed = self.update(context, |user, effects| {
+            let factor = user.any_factor(id).filter(|factor| factor.is_visible_to(handle));
+            let FactorRecord { kind, name, confirmed_at, .. } = factor.ok_or(Refusal::NotEnrolled)?.clone();
+            if kind == email_code::KIND && user.account.is_some() {
+                // Accounts are looked up by email address, so it cannot be removed.
+                return Err(Refusal::AddressOfAccount.into());
+            }
+            if confirmed_at.is_some() && user.account.is_some() {
+                self.authorize(AccountAction::RemoveFactor(id), context, user, effects.now)?;
+                assurance::remove_as_owner(user, id, handle)?;
+                if self.lacks_second_factor(user) {
+                    return Err(Refusal::SecondFactorNeeded.into());
+                }
+                effects.record(user, context, &kind, &AccountChange::FactorRemoved(name))?;
+            } else {
+                user.remove(id, Some(handle));
+                effects.log(user, context, &kind, EventKind::Removed)?;
+            }
+            // The attempt counter is shared per factor kind, so reset it only when no such factor remains.
+            if user.find_by_kind(&kind).is_none() {
+                effects.resets.push(tables::attempts(context.session.user, &kind));
+            }
+            Ok(kind)
+        });
+        let kind = removed.await?;
+        log(context, &kind, AuthEvent::Removed);
+        Ok(())
+    }
+}
+
+/// Validates and normalises a factor name: 1 to 40 visible characters on one line, without a key's fingerprint.
+///
+/// # Errors
+/// [`Refusal::BadSetting`] if the name is invalid.
+pub fn checked_name(name: &str) -> Result<String, Refusal> {
+    checked_text(name, MAX_NAME_CHARS).ok_or_else(|| Refusal::BadSetting(FACTOR_NAME_FIELD.to_owned()))
+}
+
+/// Validates and normalises a person's name: up to 64 visible characters on one line. A blank name is `None`.
+///
+/// # Errors
+/// [`Refusal::BadSetting`] if the name is invalid.
+pub fn checked_display_name(name: &str) -> Result<Option<String>, Refusal> {
+    let name = Some(name).filter(|name| !name.trim().is_empty());
+    let invalid = || Refusal::BadSetting("display_name".to_owned());
+    name.map(|name| checked_text(name, MAX_DISPLAY_NAME_CHARS).ok_or_else(invalid)).transpose()
+}
+
+/// A phisher could otherwise show the owner the fingerprint of his key, which she then reads to an operator.
+fn checked_text(text: &str, max_chars: usize) -> Option<String> {
+    display_name(text, max_chars).ok().filter(|text| !security_key::resembles_fingerprint(text))
+}

@@ -1,0 +1,67 @@
+//! Logic shared by anonymous visitors and accounts. Both own factors and are stored as a `User`.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `records`, `tables` | what is stored, and under which keys |
+//! | `repository`, `cache`, `people` | reading users, and the list of people |
+//! | `service`, `edit`, `effects` | changing a user in one commit, with its events and emails |
+//! | `unique`, `user_names`, `rebuild` | the addresses, keys and names that only one account can have |
+//! | `admission`, `sessions`, `devices`, `factors`, `verification`, `delivery` | the use cases that features share |
+//! | `api_keys`, `code_limits` | what other features need to know about API keys and email codes |
+//! | `last_email` | what became of the last email to each account |
+//! | `state`, `activity` | what a session knows about its user, and what the owner sees of its past |
+//!
+//! Verifying a second factor takes two round trips to the store. One counts the attempt and loads the user; the other
+//! is a commit that consumes the code, records the proof, resets the count and appends the event.
+
+mod account_state;
+mod activity;
+mod admission;
+mod api_keys;
+mod cache;
+mod code_limits;
+mod delivery;
+mod devices;
+mod edit;
+mod effects;
+mod factors;
+mod last_email;
+mod people;
+mod rebuild;
+pub mod records;
+mod repository;
+mod service;
+mod sessions;
+mod state;
+pub mod tables;
+mod unique;
+pub mod user_names;
+mod verification;
+
+pub use account_state::AccountState;
+pub use activity::ActivityLog;
+pub use activity::{AuthEvent, log, log_result};
+pub use admission::Invitee;
+pub use admission::{
+    INVITATION, accept_invitation, check_invitation_link, inviter_address, inviter_name, is_valid_invitation,
+};
+pub use api_keys::{ApiKeys, Suspension};
+pub use cache::RecordCache;
+pub use delivery::{ChallengeSender, Delivery, Recipient, SentCode};
+pub use devices::SignInDevice;
+pub use edit::UserEdit;
+pub use effects::Effects;
+pub use factors::{FACTOR_NAME_FIELD, checked_display_name, checked_name};
+pub use last_email::stage_queued_email;
+pub use people::{AccountFilter, PeoplePage};
+pub use people::{AccountOrder, AccountSort, Coverage, People, StatusCounts, StatusFilter};
+pub use rebuild::last_written;
+pub use records::has_unverified_address;
+pub use repository::UserRepository;
+pub use repository::{FoundAccount, is_upheld};
+pub use service::Users;
+pub use sessions::SignedIn;
+pub use sessions::{ApplicationAccess, NewAccountSession, RECOVER, restored_address, session_origin};
+pub use state::SessionState;
+pub use state::{Privileges, address_factor, address_of, has_address, set_address};
+pub use verification::{Choice, FactorAnswer, FactorMethod, Passed, VerificationRequest};

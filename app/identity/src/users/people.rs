@@ -1,0 +1,439 @@
+//! The list of people, which operators search, sort and count.
+//!
+//! Encrypted records can be searched neither by a part of a name nor in order, so each instance keeps a decrypted copy
+//! of the rows in memory. They are divided into 256 buckets, and a commit that changes a row also overwrites its bucket's
+//! marker. A reader loads all markers in one call, and then the buckets that have changed. Access is never decided from
+//! this list.
+
+use std::cmp::Ordering;
+use std::collections::HashMap;
+use std::fmt;
+use std::sync::Arc;
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::engine::{InternalError, Transaction};
+use postern_core::model::{EmailAddress, FactorStrength, GroupId, Timestamp, UserId};
+use postern_core::port::{Key, Revision, StoreError};
+use strum::IntoStaticStr;
+use tokio::sync::{Mutex, MutexGuard};
+
+use super::account_state::{AccountState, Standing};
+use super::records::{PeopleCursor, PersonRow};
+use super::tables;
+use crate::backend::Backend;
+
+/// What the `status` of a list selects: the accounts in a state, or those that may need attention.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StatusFilter {
+    State(AccountState),
+    /// Active, and without a usable second factor.
+    NotEnrolled,
+    HasRole,
+    /// Invited, and the mail server has rejected the invitation.
+    Rejected,
+}
+
+impl StatusFilter {
+    pub const INVITED: Self = Self::State(AccountState::Invited);
+    pub const ACTIVE: Self = Self::State(AccountState::Active);
+    pub const DISABLED: Self = Self::State(AccountState::Disabled);
+
+    pub const ALL: [Self; 6] =
+        [Self::INVITED, Self::ACTIVE, Self::NotEnrolled, Self::DISABLED, Self::HasRole, Self::Rejected];
+
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::State(state) => state.name(),
+            Self::NotEnrolled => "not-enrolled",
+            Self::HasRole => "has-role",
+            Self::Rejected => "rejected",
+        }
+    }
+
+    fn applies_to(self, row: &PersonRow) -> bool {
+        let Standing { state, strongest } = row.standing;
+        match self {
+            Self::State(wanted) => state == wanted,
+            Self::NotEnrolled => state == AccountState::Active && strongest == FactorStrength::Mail,
+            Self::HasRole => row.has_role,
+            Self::Rejected => state == AccountState::Invited && row.is_rejected,
+        }
+    }
+}
+
+/// The order of a list of accounts.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub enum AccountOrder {
+    #[default]
+    Newest,
+    /// By the person's name, or else the user name.
+    Name,
+    Address,
+    /// By the day of the last sign-in, the latest first.
+    LastSignIn,
+    /// Active accounts, then invited ones, then disabled ones.
+    Status,
+    /// Active accounts from the lowest level to the highest, then invited ones, then disabled ones.
+    Level,
+}
+
+/// An order, or its reverse.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct AccountSort {
+    pub order: AccountOrder,
+    pub is_reversed: bool,
+}
+
+impl AccountSort {
+    /// Parses the name of an order. A `-` before it reverses the order.
+    pub fn parse(text: &str) -> Option<Self> {
+        let name = text.strip_prefix('-').unwrap_or(text);
+        let order = AccountOrder::ALL.into_iter().find(|order| order.name() == name)?;
+        Some(Self { order, is_reversed: name != text })
+    }
+
+    fn compare(self, a: &SortKey<'_>, b: &SortKey<'_>) -> Ordering {
+        if self.is_reversed { b.cmp(a) } else { a.cmp(b) }
+    }
+}
+
+impl From<AccountOrder> for AccountSort {
+    fn from(order: AccountOrder) -> Self {
+        Self { order, is_reversed: false }
+    }
+}
+
+impl fmt::Display for AccountSort {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}{}", if self.is_reversed { "-" } else { "" }, self.order.name())
+    }
+}
+
+/// Rows are sorted by a number, then a text, then their id.
+type SortKey<'a> = (i64, &'a str, UserId);
+
+impl AccountOrder {
+    pub const ALL: [Self; 6] = [Self::Newest, Self::Name, Self::Address, Self::LastSignIn, Self::Status, Self::Level];
+
+    pub fn name(self) -> &'static str {
+        self.into()
+    }
+
+    fn key(self, id: UserId, row: &PersonRow) -> SortKey<'_> {
+        let name = row.display_name.as_ref().unwrap_or(&row.user_name);
+        match self {
+            Self::Newest => (-row.created_at.as_millis(), "", id),
+            Self::Address => (0, &row.address, id),
+            Self::LastSignIn if row.standing.state == AccountState::Invited => (i64::MAX, name, id),
+            Self::LastSignIn => (-row.last_sign_in.as_millis(), name, id),
+            Self::Status | Self::Level if row.standing.state == AccountState::Disabled => (i64::MAX, name, id),
+            Self::Status | Self::Level if row.standing.state == AccountState::Invited => (i64::MAX - 1, name, id),
+            Self::Name | Self::Status => (0, name, id),
+            Self::Level => (level(row).map_or(0, i64::from), name, id),
+        }
+    }
+}
+
+/// Returns the level that an active account can reach, 1 to 3.
+fn level(row: &PersonRow) -> Option<u8> {
+    (row.standing.state == AccountState::Active).then(|| row.standing.strongest.level())
+}
+
+/// Selects accounts. All conditions must hold.
+#[derive(Clone, Debug, Default)]
+pub struct AccountFilter {
+    /// An id, or words that are each a part of the name, the user name, or a current or former address.
+    pub search: Option<String>,
+    pub group: Option<GroupId>,
+    pub status: Option<StatusFilter>,
+    /// Selects the active accounts whose best factor gives this level.
+    pub level: Option<u8>,
+    /// Whether to select only accounts with an invitation that was neither accepted nor revoked.
+    pub has_invitation: bool,
+}
+
+/// The search text of an [`AccountFilter`], prepared once for all rows.
+struct Search {
+    id: Option<UserId>,
+    words: Vec<String>,
+}
+
+impl Search {
+    fn new(text: &str) -> Self {
+        // A whole address is found however its domain is spelled.
+        let prepare =
+            |word: &str| word.parse().map_or_else(|_| word.to_lowercase(), |it: EmailAddress| it.normalized());
+        Self { id: text.trim().parse().ok(), words: text.split_whitespace().map(prepare).collect() }
+    }
+
+    fn matches(&self, id: UserId, entry: &Entry) -> bool {
+        self.id == Some(id) || self.words.iter().all(|word| entry.searchable.contains(word.as_str()))
+    }
+}
+
+/// A page of a list of accounts.
+pub struct PeoplePage {
+    pub ids: Vec<UserId>,
+    /// The cursor of the next page, or `None` at the end of the list.
+    pub next: Option<String>,
+    /// How many accounts match, on all pages.
+    pub total: usize,
+    /// How many of them are on earlier pages.
+    pub offset: usize,
+    pub counts: StatusCounts,
+}
+
+/// How many accounts a filter would select with each status, or without one.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct StatusCounts {
+    pub all: usize,
+    /// In the order of [`StatusFilter::ALL`].
+    pub by_status: [usize; StatusFilter::ALL.len()],
+}
+
+impl StatusCounts {
+    pub fn of(&self, status: StatusFilter) -> usize {
+        let mut counts = StatusFilter::ALL.into_iter().zip(self.by_status);
+        counts.find(|(other, _)| *other == status).map_or(0, |(_, count)| count)
+    }
+
+    fn add(&mut self, row: &PersonRow) {
+        self.all += 1;
+        for (count, status) in self.by_status.iter_mut().zip(StatusFilter::ALL) {
+            *count += usize::from(status.applies_to(row));
+        }
+    }
+}
+
+/// How many accounts there are, and how well they are protected.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Coverage {
+    /// Enabled accounts with an approved security key.
+    pub with_key: usize,
+    /// Other enabled accounts with a second factor.
+    pub with_code: usize,
+    pub not_enrolled: usize,
+    /// Enabled accounts that have never signed in. The other numbers leave them out.
+    pub invited: usize,
+    pub disabled: usize,
+}
+
+impl Coverage {
+    /// Returns the number of enabled accounts that have signed in.
+    pub const fn active(self) -> usize {
+        self.with_key + self.with_code + self.not_enrolled
+    }
+}
+
+#[derive(Default)]
+struct Bucket {
+    /// The revision of the marker that was read before the rows.
+    marker: Option<Revision>,
+    rows: HashMap<UserId, Entry>,
+}
+
+struct Entry {
+    revision: Revision,
+    row: PersonRow,
+    /// The names and addresses, one on each line. One text is faster to search than several.
+    searchable: Box<str>,
+}
+
+impl Entry {
+    fn new(revision: Revision, row: PersonRow) -> Self {
+        let others = row.addresses.iter().filter(|address| **address != row.address);
+        let texts = row.display_name.iter().chain([&row.user_name, &row.address]).chain(others);
+        let searchable = texts.map(String::as_str).collect::<Vec<_>>().join("\n").into();
+        Self { revision, row, searchable }
+    }
+}
+
+/// Lists, searches and counts accounts. Clones share their copy of the rows, which is loaded on first use.
+#[derive(Clone)]
+pub struct People {
+    backend: Arc<Backend>,
+    buckets: Arc<Mutex<Vec<Bucket>>>,
+}
+
+impl People {
+    pub fn new(backend: Arc<Backend>) -> Self {
+        Self { backend, buckets: Arc::default() }
+    }
+
+    /// Decrypts the `next` of a page. Returns `None` if it is anything else.
+    pub fn open_cursor(&self, text: &str) -> Option<PeopleCursor> {
+        self.backend.records.open(&tables::people_cursor(), &BASE64URL_NOPAD.decode(text.as_bytes()).ok()?).ok()
+    }
+
+    /// Returns up to `limit` matching accounts that come after the cursor. A cursor holds a position rather than a
+    /// number of rows, so changes between two pages make the list neither skip nor repeat other accounts.
+    pub async fn page(
+        &self,
+        filter: &AccountFilter,
+        sort: AccountSort,
+        after: Option<PeopleCursor>,
+        limit: usize,
+    ) -> Result<PeoplePage, InternalError> {
+        self.page_where(filter, |_| true, sort, after, limit).await
+    }
+
+    /// Like [`Self::page`], with a further condition.
+    pub async fn page_where(
+        &self,
+        filter: &AccountFilter,
+        condition: impl Fn(&PersonRow) -> bool,
+        sort: AccountSort,
+        after: Option<PeopleCursor>,
+        limit: usize,
+    ) -> Result<PeoplePage, InternalError> {
+        let buckets = self.refresh().await?;
+        let search = Search::new(filter.search.as_deref().unwrap_or_default());
+        let matching = entries(&buckets).filter(|(id, entry)| {
+            let row = &entry.row;
+            (filter.level.is_none() || filter.level == level(row))
+                && filter.group.as_ref().is_none_or(|group| row.groups.contains(group))
+                && (row.has_invitation || !filter.has_invitation)
+                && search.matches(*id, entry)
+                && condition(row)
+        });
+        let mut counts = StatusCounts::default();
+        let mut keys = Vec::new();
+        for (id, Entry { row, .. }) in matching {
+            counts.add(row);
+            if filter.status.is_none_or(|status| status.applies_to(row)) {
+                keys.push(sort.order.key(id, row));
+            }
+        }
+        let total = keys.len();
+        if let Some(after) = &after {
+            keys.retain(|key| sort.compare(key, &(after.number, after.text.as_str(), after.id)).is_gt());
+        }
+        let offset = total - keys.len();
+        let has_more = keys.len() > limit;
+        if has_more {
+            keys.select_nth_unstable_by(limit, |a, b| sort.compare(a, b));
+            keys.truncate(limit);
+        }
+        keys.sort_unstable_by(|a, b| sort.compare(a, b));
+        let next = keys.last().filter(|_| has_more).map(|key| self.seal_cursor(*key)).transpose()?;
+        Ok(PeoplePage { ids: keys.into_iter().map(|(.., id)| id).collect(), next, total, offset, counts })
+    }
+
+    /// A cursor is encrypted because it can hold a name or an address, and URLs end up in logs.
+    fn seal_cursor(&self, (number, text, id): SortKey<'_>) -> Result<String, InternalError> {
+        let cursor = PeopleCursor { number, text: text.to_owned(), id };
+        Ok(BASE64URL_NOPAD.encode(&self.backend.records.seal(&tables::people_cursor(), &cursor)?))
+    }
+
+    /// Returns the number of accounts, including invited and disabled ones.
+    pub async fn total(&self) -> Result<usize, InternalError> {
+        Ok(self.refresh().await?.iter().map(|bucket| bucket.rows.len()).sum())
+    }
+
+    /// Counts the accounts.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn coverage(&self) -> Result<Coverage, InternalError> {
+        let mut coverage = Coverage::default();
+        for (_, row) in rows(&self.refresh().await?) {
+            match (row.standing.state, row.standing.strongest) {
+                (AccountState::Active, FactorStrength::Key) => coverage.with_key += 1,
+                (AccountState::Active, FactorStrength::Code) => coverage.with_code += 1,
+                (AccountState::Active, FactorStrength::Mail) => coverage.not_enrolled += 1,
+                (AccountState::Disabled, _) => coverage.disabled += 1,
+                (AccountState::Invited, _) => coverage.invited += 1,
+            }
+        }
+        Ok(coverage)
+    }
+
+    /// Returns the accounts that have or had an address.
+    pub async fn with_address(&self, address: &EmailAddress) -> Result<Vec<UserId>, InternalError> {
+        let address = address.normalized();
+        self.select(|row| row.addresses.contains(&address)).await
+    }
+
+    /// Returns the accounts with an invitation from `inviter` that was neither accepted nor revoked.
+    pub async fn invited_by(&self, inviter: UserId) -> Result<Vec<UserId>, InternalError> {
+        self.select(|row| row.invited_by.contains(&inviter)).await
+    }
+
+    /// Returns at least those active accounts that can expire and have not signed in since `time`.
+    pub async fn absent_since(&self, time: Timestamp) -> Result<Vec<UserId>, InternalError> {
+        let can_expire = |row: &PersonRow| !row.has_role && row.entry.is_none() && StatusFilter::ACTIVE.applies_to(row);
+        self.select(|row| row.last_sign_in <= time && can_expire(row)).await
+    }
+
+    /// Fails while the rows are being rebuilt after a restore, because some may be missing.
+    pub async fn check_complete(&self) -> Result<(), InternalError> {
+        match self.backend.store.load(&tables::rebuild_marker(), self.backend.now()).await? {
+            Some(_) => Err(StoreError("the list of people is being rebuilt".to_owned()).into()),
+            None => Ok(()),
+        }
+    }
+
+    /// Calls `inspect` with the row of each account.
+    pub async fn for_each(&self, mut inspect: impl FnMut(UserId, &PersonRow)) -> Result<(), InternalError> {
+        rows(&self.refresh().await?).for_each(|(id, row)| inspect(id, row));
+        Ok(())
+    }
+
+    async fn select(&self, is_selected: impl Fn(&PersonRow) -> bool) -> Result<Vec<UserId>, InternalError> {
+        Ok(rows(&self.refresh().await?).filter(|(_, row)| is_selected(row)).map(|(id, _)| id).collect())
+    }
+
+    /// Returns the rows, with all commits that had finished when this was called.
+    async fn refresh(&self) -> Result<MutexGuard<'_, Vec<Bucket>>, InternalError> {
+        let mut buckets = self.buckets.lock().await;
+        let keys: Vec<Key> = (0..=u8::MAX).map(|number| tables::people_changed(number).untyped()).collect();
+        let markers = self.backend.store.load_each(&keys, self.backend.now()).await?;
+        buckets.resize_with(keys.len(), Bucket::default);
+        for (number, marker) in (0..=u8::MAX).zip(markers) {
+            let bucket = &mut buckets[usize::from(number)];
+            let marker = marker.map(|marker| marker.revision);
+            if bucket.marker != marker {
+                self.reload(number, bucket).await?;
+                bucket.marker = marker;
+            }
+        }
+        Ok(buckets)
+    }
+
+    /// Loads the rows of a bucket, and decrypts those that have changed. Corrupt ones are logged and skipped.
+    async fn reload(&self, number: u8, bucket: &mut Bucket) -> Result<(), InternalError> {
+        let records = self.backend.store.range_all(tables::people(number), self.backend.now()).await?;
+        let mut known = std::mem::take(&mut bucket.rows);
+        for (position, record) in records {
+            let Ok(id) = position.parse() else { continue };
+            let entry = match known.remove(&id) {
+                Some(entry) if entry.revision == record.revision => Ok(entry),
+                _ => {
+                    let row = self.backend.records.open(&tables::person(id), &record.value);
+                    row.map(|row| Entry::new(record.revision, row))
+                }
+            };
+            let entry = InternalError::skip_unreadable(entry.map(Some))?;
+            bucket.rows.extend(entry.map(|entry| (id, entry)));
+        }
+        Ok(())
+    }
+}
+
+fn entries(buckets: &[Bucket]) -> impl Iterator<Item = (UserId, &Entry)> {
+    buckets.iter().flat_map(|bucket| &bucket.rows).map(|(id, entry)| (*id, entry))
+}
+
+fn rows(buckets: &[Bucket]) -> impl Iterator<Item = (UserId, &PersonRow)> {
+    entries(buckets).map(|(id, entry)| (id, &entry.row))
+}
+
+/// Replaces an account's row, or with `None` removes it.
+pub(super) fn stage_row(tx: &mut Transaction<'_>, id: UserId, row: Option<&PersonRow>) -> Result<(), InternalError> {
+    match row {
+        Some(row) => tx.put(&tables::person(id), row, None)?,
+        None => tx.delete(&tables::person(id)),
+    }
+    tx.put(&tables::people_changed(tables::bucket_of(id)), &(), None)
+}

@@ -1,0 +1,206 @@
+//! Read access to visitors and accounts.
+
+use std::collections::HashSet;
+use std::sync::Arc;
+
+use postern_core::assurance;
+use postern_core::engine::{InternalError, RecordKey, Transaction};
+use postern_core::model::{DeviceId, EmailAddress, Issuer, Timestamp, User, UserId, UserName};
+use postern_core::port::{LoadedRecord, Revision};
+
+use super::cache::RecordCache;
+use super::records::GrantIndex;
+use super::state::has_address;
+use super::tables;
+use super::unique::credentials;
+use crate::backend::Backend;
+
+/// The id that is loaded when a lookup finds none, so that its duration does not reveal who has an account.
+const DUMMY_ID: [u8; 16] = [0; 16];
+
+/// How many addresses are looked up in one call to the store.
+const ADDRESS_BATCH: usize = 500;
+
+/// An account and its id.
+pub struct FoundAccount {
+    pub id: UserId,
+    pub user: User,
+}
+
+/// Loads users, and finds accounts by their unique keys. Clones share a cache of decrypted accounts.
+#[derive(Clone)]
+pub struct UserRepository {
+    pub(super) backend: Arc<Backend>,
+    cache: Arc<RecordCache<User>>,
+}
+
+impl UserRepository {
+    pub fn new(backend: Arc<Backend>) -> Self {
+        // Visitors are not cached, because anonymous requests could otherwise evict accounts.
+        Self { backend, cache: Arc::new(RecordCache::keeping(|user: &User| user.account.is_some())) }
+    }
+
+    pub async fn load(&self, id: UserId, now: Timestamp) -> Result<Option<(User, Revision)>, InternalError> {
+        let key = tables::user(id);
+        let Some(LoadedRecord { value, revision }) = self.backend.store.load(&key, now).await? else {
+            return Ok(None);
+        };
+        Ok(Some((self.decrypt(&key, value)?, revision)))
+    }
+
+    /// Loads a [`User`], defaulting to an empty record.
+    pub async fn load_or_default(&self, id: UserId, now: Timestamp) -> Result<User, InternalError> {
+        Ok(self.load(id, now).await?.map(|(user, _)| user).unwrap_or_default())
+    }
+
+    /// Loads accounts in one round trip. Deleted ones are left out, and so are corrupt ones, which are logged.
+    pub async fn load_accounts(&self, ids: &[UserId]) -> Result<Vec<FoundAccount>, InternalError> {
+        let keys: Vec<_> = ids.iter().map(|id| tables::user(*id).untyped()).collect();
+        let mut accounts = Vec::new();
+        for (&id, record) in ids.iter().zip(self.backend.store.load_each(&keys, self.backend.now()).await?) {
+            let user = record.map(|record| self.backend.records.open(&tables::user(id), &record.value)).transpose();
+            let user = InternalError::skip_unreadable(user)?.filter(|user| user.account.is_some());
+            accounts.extend(user.map(|user| FoundAccount { id, user }));
+        }
+        Ok(accounts)
+    }
+
+    pub async fn grant_index(&self, id: UserId) -> Result<GrantIndex, InternalError> {
+        let index = self.backend.records.load(&tables::grant_index(id), self.backend.now()).await?;
+        Ok(index.map(|(index, _)| index).unwrap_or_default())
+    }
+
+    /// Decrypts a record that the caller has loaded.
+    pub fn decrypt(&self, key: &RecordKey<User>, ciphertext: Vec<u8>) -> Result<User, InternalError> {
+        self.cache.get_or_open(key, ciphertext, |ciphertext| self.backend.records.open(key, ciphertext))
+    }
+
+    /// Removes a deleted user from memory.
+    pub(super) fn forget(&self, id: UserId) {
+        self.cache.remove(&tables::user(id));
+    }
+
+    /// Returns the account that has an address now. Hits and misses take the same number of round trips.
+    pub async fn find_by_address(
+        &self,
+        address: &EmailAddress,
+        now: Timestamp,
+    ) -> Result<Option<FoundAccount>, InternalError> {
+        let key = tables::address(&self.backend.lookup, &address.normalized());
+        let id = self.backend.records.load(&key, now).await?.map_or(UserId::from(DUMMY_ID), |(entry, _)| entry.user);
+        let user = self.load_or_default(id, now).await?;
+        Ok((user.account.is_some() && has_address(&user, address)?).then_some(FoundAccount { id, user }))
+    }
+
+    /// Returns the account that has a security key. Hits and misses take the same number of round trips.
+    pub async fn find_by_credential(
+        &self,
+        credential: &[u8],
+        now: Timestamp,
+    ) -> Result<Option<FoundAccount>, InternalError> {
+        let key = tables::credential(&self.backend.lookup, credential);
+        let id = self.backend.records.load(&key, now).await?.map_or(UserId::from(DUMMY_ID), |(entry, _)| entry.user);
+        let user = self.load_or_default(id, now).await?;
+        let has_key = user.account.is_some() && credentials(&user).any(|other| other == credential);
+        Ok(has_key.then_some(FoundAccount { id, user }))
+    }
+
+    /// Returns the account that has this user name or address now, and the revision of its record. It bypasses the
+    /// cache, because a login changes the record.
+    pub async fn find_by_login(
+        &self,
+        text: &str,
+        now: Timestamp,
+    ) -> Result<Option<(FoundAccount, Revision)>, InternalError> {
+        let name = text.parse::<UserName>().ok();
+        let address = text.parse::<EmailAddress>().ok();
+        let id = match (&name, &address) {
+            (Some(name), _) => self.find_by_name(name).await?,
+            (None, Some(address)) => {
+                let key = tables::address(&self.backend.lookup, &address.normalized());
+                self.backend.records.load(&key, now).await?.map(|(entry, _)| entry.user)
+            }
+            (None, None) => None,
+        };
+        let Some(id) = id else { return Ok(None) };
+        let Some((user, revision)) = self.backend.records.load(&tables::user(id), now).await? else { return Ok(None) };
+        let is_current = match (&user.account, &address) {
+            (Some(_), Some(address)) => has_address(&user, address)?,
+            (Some(account), None) => Some(&account.user_name) == name.as_ref(),
+            (None, _) => false,
+        };
+        Ok(is_current.then_some((FoundAccount { id, user }, revision)))
+    }
+
+    /// Returns the id of the account that has or had a user name.
+    pub async fn find_by_name(&self, name: &UserName) -> Result<Option<UserId>, InternalError> {
+        let key = tables::user_name(&self.backend.lookup, name);
+        Ok(self.backend.records.load(&key, self.backend.now()).await?.map(|(id, _)| id))
+    }
+
+    /// Returns the account that has, can restore or reserves an address. It may have been deleted.
+    pub async fn address_owner(
+        &self,
+        tx: &mut Transaction<'_>,
+        address: &EmailAddress,
+    ) -> Result<Option<UserId>, InternalError> {
+        Ok(tx.get(&tables::address(&self.backend.lookup, &address.normalized())).await?.map(|entry| entry.user))
+    }
+
+    /// Returns whether an address stays taken although its account has given it up or was deleted.
+    pub async fn is_reserved(&self, address: &EmailAddress) -> Result<bool, InternalError> {
+        let key = tables::address(&self.backend.lookup, &address.normalized());
+        Ok(self.backend.records.load(&key, self.backend.now()).await?.is_some_and(|(entry, _)| entry.is_reserved))
+    }
+
+    /// Returns those of these normalised addresses that an account has, can restore or reserves.
+    pub async fn in_use(&self, addresses: &[String]) -> Result<HashSet<String>, InternalError> {
+        let mut in_use = HashSet::new();
+        for batch in addresses.chunks(ADDRESS_BATCH) {
+            let keys: Vec<_> = batch.iter().map(|it| tables::address(&self.backend.lookup, it).untyped()).collect();
+            let entries = self.backend.store.load_each(&keys, self.backend.now()).await?;
+            in_use.extend(batch.iter().zip(entries).filter(|(_, entry)| entry.is_some()).map(|(it, _)| it.clone()));
+        }
+        Ok(in_use)
+    }
+
+    /// Returns whether an address belongs to an account, or is reserved for one.
+    pub async fn has_account(&self, address: &EmailAddress, now: Timestamp) -> Result<bool, InternalError> {
+        Ok(self.find_by_address(address, now).await?.is_some() || self.is_reserved(address).await?)
+    }
+
+    /// Returns whether an address belongs to a disabled account, or is reserved for one.
+    pub async fn is_disabled(&self, address: &EmailAddress, now: Timestamp) -> Result<bool, InternalError> {
+        let key = tables::address(&self.backend.lookup, &address.normalized());
+        let Some((entry, _)) = self.backend.records.load(&key, now).await? else { return Ok(false) };
+        Ok(self.load_or_default(entry.user, now).await?.is_disabled())
+    }
+
+    /// Returns whether the store remembers the removal of a security key.
+    pub async fn is_removed(&self, credential: &[u8], now: Timestamp) -> Result<bool, InternalError> {
+        let entry = self.backend.records.load(&tables::credential(&self.backend.lookup, credential), now).await?;
+        Ok(entry.is_some_and(|(entry, _)| entry.is_removed))
+    }
+
+    /// Returns the first id from the device cookie that is known to the account with this address.
+    pub async fn known_device(
+        &self,
+        address: &EmailAddress,
+        devices: &[DeviceId],
+        now: Timestamp,
+    ) -> Result<Option<DeviceId>, InternalError> {
+        let account = self.find_by_address(address, now).await?.and_then(|found| found.user.account);
+        Ok(account.and_then(|account| devices.iter().copied().find(|device| account.is_known_device(*device))))
+    }
+
+    /// Returns whether an invitation was sent so recently that it may still be valid.
+    pub(crate) async fn has_recent_invitations(&self) -> Result<bool, InternalError> {
+        Ok(self.backend.store.load(&tables::last_invitation(), self.backend.now()).await?.is_some())
+    }
+}
+
+/// Returns whether an invitation or a recovery link still has the backing of its issuer, if it has one.
+pub async fn is_upheld(tx: &mut Transaction<'_>, issuer: Option<Issuer>) -> Result<bool, InternalError> {
+    let Some(issuer) = issuer else { return Ok(true) };
+    Ok(assurance::upholds(tx.get(&tables::user(issuer.account)).await?.as_ref(), issuer))
+}

@@ -1,0 +1,375 @@
+//! Reads and changes user records. [`Users::save`] derives what else changes with them.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::assurance::{self, AccountAction};
+use postern_core::engine::{InternalError, Result, Transaction};
+use postern_core::factor::Factors;
+use postern_core::model::{
+    ActivityCategory, EmailAddress, Event, FactorKind, FactorStrength, Refusal, SessionContext, Timestamp, User, UserId,
+};
+use postern_core::port::{Expect, Lane, LogEntry, NewJob, Revision};
+use tokio::sync::Notify;
+
+use super::activity::ActivityLog;
+use super::edit::{Derived, UserEdit};
+use super::effects::{Effects, Recorders};
+use super::records::FollowUp;
+use super::repository::UserRepository;
+use super::state::{Privileges, SessionState, check_session};
+use super::unique::{UniqueIndex, current_address, restorable_until};
+use super::{people, tables};
+use crate::audit::{Action, AuditEvent, AuditLog};
+use crate::backend::Backend;
+use crate::email::{AccountChange, EmailQueue};
+
+/// How long a follow-up waits for a worker, which may be the next start of the server.
+const FOLLOW_UP_LIFETIME: Duration = Duration::from_hours(30 * 24);
+
+/// Loads, authorises and changes user records ([`User`]), and verifies their factors. Cheap to clone, because most
+/// routes have it in their state, which axum clones for every request.
+#[derive(Clone)]
+pub struct Users {
+    pub(super) backend: Arc<Backend>,
+    pub(super) factors: Factors,
+    pub(super) repository: UserRepository,
+    pub(super) recorders: Arc<Recorders>,
+    follow_up_queued: Arc<Notify>,
+}
+
+impl Users {
+    pub fn new(
+        backend: Arc<Backend>,
+        repository: UserRepository,
+        audit: AuditLog,
+        emails: EmailQueue,
+        factors: Factors,
+    ) -> Self {
+        let activity = ActivityLog::new(Arc::clone(&backend));
+        let recorders = Arc::new(Recorders { backend: Arc::clone(&backend), activity, audit, emails });
+        Self { backend, factors, repository, recorders, follow_up_queued: Arc::default() }
+    }
+
+    /// Returns the backend. This and the next two are for kinds of factor, which are constructed before the store is
+    /// opened and are handed only the `Users`. A feature gets what it needs from its constructor.
+    pub const fn backend(&self) -> &Arc<Backend> {
+        &self.backend
+    }
+
+    pub const fn repository(&self) -> &UserRepository {
+        &self.repository
+    }
+
+    pub fn emails(&self) -> &EmailQueue {
+        &self.recorders.emails
+    }
+
+    /// Returns the kinds of second factor that the portal offers.
+    pub const fn factors(&self) -> &Factors {
+        &self.factors
+    }
+
+    /// Loads the current user's record. Fails with [`Refusal::NoSession`] if the session is no longer valid.
+    pub async fn load(&self, context: &SessionContext, now: Timestamp) -> Result<Option<(User, Revision)>> {
+        let stored = self.repository.load(context.session.user, now).await?;
+        check_session(context, stored.as_ref().map(|(user, _)| user), self.backend.settings.session_timeouts, now)?;
+        Ok(stored)
+    }
+
+    /// Begins a change to an account. Returns `None` if there is none with this id.
+    pub async fn edit(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<Option<UserEdit<'_>>, InternalError> {
+        let user = tx.get(&tables::user(id)).await?.filter(|user| user.account.is_some());
+        Ok(user.map(|user| self.edit_of(id, user, tx.now)))
+    }
+
+    /// Begins a change that a session makes to its own user. Fails with [`Refusal::NoSession`] if it has ended.
+    pub async fn edit_own(&self, tx: &mut Transaction<'_>, context: &SessionContext) -> Result<UserEdit<'_>> {
+        let session = &context.session;
+        session.check_live(tx.now)?;
+        let stored = tx.get(&tables::user(session.user)).await?;
+        check_session(context, stored.as_ref(), self.backend.settings.session_timeouts, tx.now)?;
+        let edit = self.edit_of(session.user, stored.unwrap_or_default(), tx.now);
+        Ok(UserEdit { session: Some((session.handle, session.expires_at)), ..edit })
+    }
+
+    /// Begins the record of a new account, which the caller fills in.
+    pub fn create(&self, tx: &mut Transaction<'_>, id: UserId) -> UserEdit<'_> {
+        tx.expect(&tables::user(id), Expect::Absent);
+        self.edit_of(id, User::default(), tx.now)
+    }
+
+    /// Begins a change to a record for which the transaction has a condition already. Drops expired enrolments.
+    pub fn edit_of(&self, id: UserId, mut user: User, now: Timestamp) -> UserEdit<'_> {
+        let before = Derived::of(&user, now);
+        user.factors.retain(|factor| !factor.has_expired(now));
+        UserEdit { id, user, effects: self.effects(id, now), session: None, before, restored_since: None }
+    }
+
+    pub fn effects(&self, id: UserId, now: Timestamp) -> Effects<'_> {
+        Effects::new(&self.recorders, id, now)
+    }
+
+    /// Adds a changed user to the transaction, with its unique keys, its row in the list of people and its effects.
+    /// Drops the sessions that have timed out.
+    ///
+    /// # Errors
+    /// Refuses an address or a security key of another account, and an action that the session repeats too often.
+    pub async fn save(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>) -> Result<()> {
+        edit.count_actions()?;
+        let UserEdit { id, mut user, effects, session, before, restored_since } = edit;
+        let mut expires_at = session.map(|(_, expires_at)| expires_at);
+        if let Some(account) = &mut user.account {
+            account.last_active_at = Some(tx.now);
+            expires_at = None;
+            let timeouts = self.backend.settings.session_timeouts;
+            user.sessions.retain(|session| session.origin.as_ref().is_some_and(|it| timeouts.is_live(it, tx.now)));
+        }
+        let after = Derived::of(&user, tx.now);
+        self.stage_derived(tx, id, &before, &after).await?;
+        let only_adds = |event: &AuditEvent| matches!(event.action, Action::SignedIn | Action::ApplicationOpened);
+        let new_proofs = after.proofs_since(&before);
+        let is_locked = after.is_locked_since(&before);
+        let affects_grants = is_locked || !new_proofs.is_empty() || !effects.audit.iter().all(only_adds);
+        let follow_up = FollowUp {
+            account: id,
+            ends_grants: before.has_grants && affects_grants,
+            new_proofs,
+            logs_out_everywhere: before.has_grants && is_locked,
+            withdraws_invitations: before.has_role && before.last_withdrawal != after.last_withdrawal,
+            restored_since,
+        };
+        self.stage_follow_up(tx, &follow_up)?;
+        tx.put(&tables::user(id), &user, expires_at)?;
+        Ok(effects.stage(tx)?)
+    }
+
+    /// Adds the deletion of an account to the transaction. If `releases_address` is set, its address is free afterwards
+    /// even if it had a second factor.
+    pub async fn delete(&self, tx: &mut Transaction<'_>, edit: UserEdit<'_>, releases_address: bool) -> Result<()> {
+        let UserEdit { id, user, effects, before, .. } = edit;
+        let after = Derived { unique_keys: before.unique_keys.after_deletion(), ..Derived::default() };
+        self.stage_derived(tx, id, &before, &after).await?;
+        if let Some(address) = current_address(&user).filter(|_| releases_address) {
+            tx.delete(&tables::address(&self.backend.lookup, &address));
+        }
+        let follow_up = FollowUp {
+            account: id,
+            ends_grants: before.has_grants,
+            new_proofs: Vec::new(),
+            logs_out_everywhere: before.has_grants,
+            withdraws_invitations: before.has_role,
+            restored_since: None,
+        };
+        self.stage_follow_up(tx, &follow_up)?;
+        let (retention, capacity) = tables::DELETIONS_LIMITS;
+        let expires_at = Some(tx.now + retention);
+        tx.append(LogEntry { log: tables::deletions(), value: id.to_string().into_bytes(), capacity, expires_at });
+        effects.stage(tx)?;
+        self.purge(tx, id);
+        tx.delete(&tables::last_email(id));
+        self.purge_sessions_after(tx, user.sessions.iter().map(|session| session.handle).collect());
+        Ok(())
+    }
+
+    /// Deletes a user's record, attempt counters and activity logs.
+    pub(super) fn purge(&self, tx: &mut Transaction<'_>, id: UserId) {
+        self.repository.forget(id);
+        tx.delete(&tables::user(id));
+        for kind in self.factors.kinds() {
+            tx.reset_attempts(tables::attempts(id, &kind));
+        }
+        for category in ActivityCategory::ALL {
+            tx.clear_log(tables::activity(id, category).untyped());
+        }
+    }
+
+    async fn stage_derived(
+        &self,
+        tx: &mut Transaction<'_>,
+        id: UserId,
+        before: &Derived,
+        after: &Derived,
+    ) -> Result<()> {
+        let mut index = UniqueIndex { tx, lookup: &self.backend.lookup, id };
+        index.update(&before.unique_keys, &after.unique_keys).await?;
+        if before.row != after.row {
+            people::stage_row(tx, id, after.row.as_ref())?;
+        }
+        if before.is_administrator != after.is_administrator {
+            update_administrator_list(tx, id, after.is_administrator).await?;
+        }
+        Ok(())
+    }
+
+    fn stage_follow_up(&self, tx: &mut Transaction<'_>, follow_up: &FollowUp) -> Result<(), InternalError> {
+        if follow_up.ends_grants || follow_up.withdraws_invitations || follow_up.restored_since.is_some() {
+            let value = self.backend.records.seal(&tables::follow_up(), follow_up)?;
+            tx.enqueue(NewJob { lane: Lane::FollowUp, value, due: tx.now, expires_at: tx.now + FOLLOW_UP_LIFETIME });
+            let queued = Arc::clone(&self.follow_up_queued);
+            tx.after_commit(async move { queued.notify_one() });
+        }
+        Ok(())
+    }
+
+    /// Waits until this process has queued a follow-up.
+    pub async fn wait_for_follow_up(&self) {
+        self.follow_up_queued.notified().await;
+    }
+
+    /// Applies `change` to the current user's record, and starts over after a conflict.
+    pub async fn update<T>(
+        &self,
+        context: &SessionContext,
+        mut change: impl FnMut(&mut User, &mut Effects<'_>) -> Result<T>,
+    ) -> Result<T> {
+        let handle = context.session.handle;
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.edit_own(&mut tx, context).await?;
+            let before = Privileges::for_session(&edit.user, handle, tx.now);
+            let outcome = change(&mut edit.user, &mut edit.effects)?;
+            let is_elevated = Privileges::for_session(&edit.user, handle, tx.now).exceed(before);
+            let new_generation = is_elevated.then(|| edit.user.advance_generation(handle));
+            self.save(&mut tx, edit).await?;
+            if tx.commit().await?.is_done() {
+                if let Some(generation) = new_generation {
+                    context.rotation.request_for_generation(generation);
+                }
+                return Ok(outcome);
+            }
+        }
+    }
+
+    /// Like [`Self::update`], without a session. Fails with [`Refusal::NotEnrolled`] if the account does not exist.
+    pub async fn update_account<T>(
+        &self,
+        id: UserId,
+        mut change: impl FnMut(&mut User, &mut Effects<'_>) -> Result<T>,
+    ) -> Result<T> {
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.edit(&mut tx, id).await?.ok_or(Refusal::NotEnrolled)?;
+            let outcome = change(&mut edit.user, &mut edit.effects)?;
+            self.save(&mut tx, edit).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(outcome);
+            }
+        }
+    }
+
+    /// Logs an event and notifies the owner, without changing the user record.
+    pub(super) async fn record(
+        &self,
+        user: &User,
+        context: &SessionContext,
+        factor: &FactorKind,
+        change: &AccountChange,
+    ) -> Result<(), InternalError> {
+        let mut tx = self.backend.begin();
+        let mut effects = self.effects(context.session.user, tx.now);
+        effects.log(user, context, factor, change.kind())?;
+        effects.notify(user, context, change)?;
+        effects.stage(&mut tx)?;
+        tx.commit_once().await
+    }
+
+    /// Adds an entry to the activity log of an account, without changing the account.
+    pub async fn log_event(&self, id: UserId, event: &Event) -> Result<(), InternalError> {
+        Ok(self.backend.store.append(self.recorders.activity.external_event(id, event)?, event.at).await?)
+    }
+
+    /// Releases a former address for sign-up. `owner` is `None` for operators.
+    ///
+    /// # Errors
+    /// [`Refusal::AddressNotReserved`], or for owners [`Refusal::AddressReplaced`] while the change can be undone.
+    pub async fn release_address(
+        &self,
+        tx: &mut Transaction<'_>,
+        address: &EmailAddress,
+        owner: Option<UserId>,
+    ) -> Result<()> {
+        let address = address.normalized();
+        let key = tables::address(&self.backend.lookup, &address);
+        let entry = tx.get(&key).await?.filter(|entry| owner.is_none_or(|id| id == entry.user));
+        let user = tx.get(&tables::user(entry.ok_or(Refusal::AddressNotReserved)?.user)).await?.unwrap_or_default();
+        if current_address(&user).as_ref() == Some(&address) {
+            return Err(Refusal::AddressNotReserved.into());
+        }
+        if let Some(until) = owner.and(restorable_until(&user, &address, tx.now)) {
+            return Err(Refusal::AddressReplaced { until }.into());
+        }
+        tx.delete(&key);
+        Ok(())
+    }
+
+    /// Returns the audit event for something that a session does to its own account.
+    pub fn session_event(&self, action: Action, user: &User, context: &SessionContext) -> AuditEvent {
+        self.recorders.session_event(action, user, context)
+    }
+
+    /// Authorises an action and returns the assurance level that permits it. Where the walkthrough is open to them,
+    /// anonymous users are always authorised, because their data expires within an hour.
+    pub fn authorize(
+        &self,
+        action: AccountAction,
+        context: &SessionContext,
+        user: &User,
+        now: Timestamp,
+    ) -> Result<FactorStrength, Refusal> {
+        if user.account.is_none() {
+            return self.backend.settings.features.walkthrough.check(false).map(|()| FactorStrength::Mail);
+        }
+        if self.is_reserved_for_operators(action, user) {
+            return Err(Refusal::OperatorOnly);
+        }
+        if action != AccountAction::AddFactor && self.lacks_second_factor(user) {
+            return Err(Refusal::SecondFactorNeeded);
+        }
+        assurance::authorize(action, user, context.session.handle, now)
+    }
+
+    /// Returns whether the portal does not let the owner do this. An account cannot be deleted while it has a role or
+    /// follows the directory.
+    pub fn is_reserved_for_operators(&self, action: AccountAction, user: &User) -> bool {
+        match action {
+            AccountAction::ChangeAddress => !self.backend.settings.allow_address_change,
+            AccountAction::Delete => {
+                let is_synced = user.account.as_ref().is_some_and(|account| account.directory.is_some());
+                !self.backend.settings.allow_deletion || user.role().is_some() || is_synced
+            }
+            _ => false,
+        }
+    }
+
+    /// Returns whether the portal requires a second factor and the account has none.
+    pub fn lacks_second_factor(&self, user: &User) -> bool {
+        self.backend.settings.require_second_factor && !assurance::requires_second_factor(user)
+    }
+
+    /// Checks that the session is authorised to add a factor.
+    pub fn check_may_add(&self, context: &SessionContext, state: &SessionState) -> Result<()> {
+        Ok(self.authorize(AccountAction::AddFactor, context, state.user(), state.now).map(drop)?)
+    }
+
+    /// Checks that the session is authorised for [`AccountAction::Manage`].
+    pub fn check_may_manage(&self, context: &SessionContext, state: &SessionState) -> Result<()> {
+        Ok(self.authorize(AccountAction::Manage, context, state.user(), state.now).map(drop)?)
+    }
+}
+
+/// Adds an account to the list of administrators, or removes it. Adding one voids the set-up link for good.
+pub(super) async fn update_administrator_list(
+    tx: &mut Transaction<'_>,
+    id: UserId,
+    is_administrator: bool,
+) -> Result<(), InternalError> {
+    let key = tables::administrators();
+    let mut ids = tx.get(&key).await?.unwrap_or_default();
+    ids.retain(|other| *other != id);
+    if is_administrator {
+        ids.push(id);
+        tx.delete(&tables::setup_link());
+    }
+    tx.put(&key, &ids, None)
+}

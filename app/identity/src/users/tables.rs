@@ -1,0 +1,195 @@
+//! The store keys of visitors and accounts. They are identity data, so that one commit can change any of them. Email
+//! codes belong to a session.
+
+use std::time::Duration;
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::engine::{self, KIB, RecordKey};
+use postern_core::factor::email_code::{PendingEmailCode, Purpose};
+use postern_core::model::{ActivityCategory, Event, FactorKind, SessionHandle, Timestamp, User, UserId, UserName};
+use postern_core::port::{IndexRange, Key, Order, PORTAL_SLOT};
+use postern_core::seal::LookupKey;
+
+use super::records::{
+    AddressEntry, CredentialEntry, EmailRecord, FollowUp, GrantIndex, InvitationTicket, PeopleCursor, PersonRow,
+    RecoveryTicket, SetupLink,
+};
+
+/// The name of user records.
+pub const USER: &str = "user";
+
+/// The name of the records of [`grant_index`].
+pub const GRANT_INDEX: &str = "grant-index";
+
+/// The retention and the capacity of the log of [`deletions`].
+pub const DELETIONS_LIMITS: (Duration, usize) = (Duration::from_hours(400 * 24), 10_000);
+
+/// The owner of the slot whose records are derived from the accounts.
+const DERIVED: &str = "people";
+
+/// Returns the slot of everything that is deleted with a user.
+pub fn slot(id: UserId) -> String {
+    Key::identity_slot(id)
+}
+
+/// Returns the user to whom a value belongs.
+pub fn owner(key: &Key) -> Option<UserId> {
+    key.identity_owner()?.parse().ok()
+}
+
+/// Returns the user to whom a slot belongs.
+pub fn owner_of_slot(slot: &str) -> Option<UserId> {
+    owner(&Key::new(slot, USER))
+}
+
+/// A visitor or an account.
+pub fn user(id: UserId) -> RecordKey<User> {
+    RecordKey::new(slot(id), USER, User::MAX_BYTES)
+}
+
+/// The list of an account's OpenID Connect grants. The follow-up of the account's deletion removes it.
+pub fn grant_index(id: UserId) -> RecordKey<GrantIndex> {
+    // Room for 300 grants, each of its own device, and the client ids of all applications.
+    RecordKey::new(slot(id), GRANT_INDEX, 256 * KIB)
+}
+
+/// The last email to an account.
+pub(super) fn last_email(id: UserId) -> RecordKey<EmailRecord> {
+    // Room for an address, and a mail server's reply of 300 characters.
+    RecordKey::new(slot(id), "last-email", 2 * KIB)
+}
+
+/// The attempt counter of a kind of factor.
+pub fn attempts(id: UserId, kind: &FactorKind) -> Key {
+    engine::attempts_key(&user(id), kind)
+}
+
+/// One category of a user's activity log.
+pub fn activity(id: UserId, category: ActivityCategory) -> RecordKey<Event> {
+    RecordKey::new(slot(id), category.name(), KIB)
+}
+
+/// The window of an account's renewals of its recovery codes.
+pub fn recovery_renewals(id: UserId) -> Key {
+    Key::new(id, "recovery-renewals")
+}
+
+/// The account of a normalised address.
+pub fn address(lookup: &LookupKey, normalized: &str) -> RecordKey<AddressEntry> {
+    RecordKey::new(Key::identity_slot(lookup.name("account", normalized)), "account-of-address", KIB)
+}
+
+/// The account of a credential ID (WebAuthn Level 3 §7.1, step 26).
+pub fn credential(lookup: &LookupKey, id: &[u8]) -> RecordKey<CredentialEntry> {
+    RecordKey::new(
+        Key::identity_slot(lookup.name("credential", &BASE64URL_NOPAD.encode(id))),
+        "account-of-credential",
+        KIB,
+    )
+}
+
+/// The account that has or had a user name.
+pub fn user_name(lookup: &LookupKey, name: &UserName) -> RecordKey<UserId> {
+    RecordKey::new(Key::identity_slot(lookup.name("user name", name.as_str())), "account-of-name", KIB)
+}
+
+/// The log of the ids of deleted accounts, which stops a restore from reviving them.
+pub fn deletions() -> Key {
+    Key::new(Key::identity_slot("accounts"), "deletions")
+}
+
+/// When the newest invitation expires.
+pub fn last_invitation() -> RecordKey<Timestamp> {
+    RecordKey::new(Key::identity_slot("accounts"), "last-invitation", KIB)
+}
+
+/// Since when `unused_days` has been set. A restore begins that period again, because it loses when accounts were used.
+pub fn deleting_unused_since() -> RecordKey<Timestamp> {
+    RecordKey::new(Key::identity_slot(DERIVED), "unused-began", KIB)
+}
+
+/// Returns whether a value is derived from the accounts. Backups leave it out, and a restore rebuilds it.
+pub fn is_derived(key: &Key) -> bool {
+    key.identity_owner() == Some(DERIVED)
+}
+
+/// Exists from a restore until the derived records are rebuilt.
+pub fn rebuild_marker() -> Key {
+    Key::new(PORTAL_SLOT, "rebuild-needed")
+}
+
+/// The ids of the enabled administrators.
+pub fn administrators() -> RecordKey<Vec<UserId>> {
+    RecordKey::new(Key::identity_slot(DERIVED), "administrators", 64 * KIB)
+}
+
+/// The latest set-up link. It is kept with the derived records, so that no restore revives it.
+pub fn setup_link() -> RecordKey<SetupLink> {
+    RecordKey::new(Key::identity_slot(DERIVED), "setup-link", KIB)
+}
+
+/// Returns the bucket of an account in the list of people. Ids are random.
+pub(super) fn bucket_of(id: UserId) -> u8 {
+    id.as_bytes()[0]
+}
+
+/// An account's row in the list of people.
+pub(super) fn person(id: UserId) -> RecordKey<PersonRow> {
+    // Room for 18 addresses, two names, 32 groups and a directory entry.
+    RecordKey::ordered(Key::identity_slot(DERIVED), people_index(bucket_of(id)), id, 16 * KIB)
+}
+
+/// The first page of the rows of a bucket.
+pub(super) fn people(bucket: u8) -> IndexRange {
+    let index = people_index(bucket);
+    IndexRange { slot: Key::identity_slot(DERIVED), index, order: Order::Ascending, after: None, limit: 1_000 }
+}
+
+fn people_index(bucket: u8) -> String {
+    format!("person/{bucket:02x}")
+}
+
+/// A record that is overwritten with every change to a bucket. Only its revision matters.
+pub(super) fn people_changed(bucket: u8) -> RecordKey<()> {
+    RecordKey::new(Key::identity_slot(DERIVED), format_args!("people-changed/{bucket:02x}"), KIB)
+}
+
+/// The associated data of a cursor into the list of people.
+pub(super) fn people_cursor() -> RecordKey<PeopleCursor> {
+    RecordKey::new("links", "people-cursor", KIB)
+}
+
+/// The associated data of the link in an invitation.
+pub fn invitation_ticket() -> RecordKey<InvitationTicket> {
+    RecordKey::new("links", "invitation-link", KIB)
+}
+
+/// The associated data of a recovery link.
+pub fn recovery_ticket() -> RecordKey<RecoveryTicket> {
+    RecordKey::new("links", "recovery-link", KIB)
+}
+
+/// The associated data of a queued follow-up.
+pub fn follow_up() -> RecordKey<FollowUp> {
+    RecordKey::new("jobs", "follow-up", 4 * KIB)
+}
+
+/// A session's latest email code for `purpose`.
+pub fn email_code(session: SessionHandle, purpose: Purpose) -> RecordKey<PendingEmailCode> {
+    RecordKey::new(session, format_args!("mail-code/{}", purpose.name()), 2 * KIB)
+}
+
+/// The attempt counter of that code.
+pub fn email_code_attempts(session: SessionHandle, purpose: Purpose) -> Key {
+    Key::new(session, format_args!("tries/mail-code/{}", purpose.name()))
+}
+
+/// The window of the email codes that a session has requested.
+pub fn email_code_sends(session: SessionHandle) -> Key {
+    Key::new(session, "sends")
+}
+
+/// The consecutive wrong email codes for a normalised address, from all sessions.
+pub(crate) fn email_code_failures(lookup: &LookupKey, normalized: &str) -> Key {
+    Key::new(lookup.name("address", normalized), "guesses")
+}

@@ -1,0 +1,188 @@
+## Email code
+
+email-code-sent-heading = Enter the code from the email
+email-code-sent-to = We sent a code to { $address }. You can leave this page to check your email.
+
+## Step-up
+
+step-up-intro-disable-key = You are about to disable an API key. { step-up-reason }
+step-up-intro-keep-api-key = You are about to keep a suspended API key. { step-up-reason }
+step-up-reason = We ask again when you last confirmed it’s you more than 10 minutes ago.
+step-up-submit-disable-key = Disable API key
+step-up-submit-keep-api-key = Keep API key
+
+## API clients
+
+clients-title = API keys
+clients-verify-first = With an API key, your own service can use this portal to check its users’ second factors. We send keys by email, so confirm your email address first.
+clients-address-hint = We send your keys to this address and store it with each key that you activate.
+clients-has-account-heading = Sign in to manage these keys
+clients-has-account = There is an account for { $address }. Sign in to it, and you will come back to this page.
+clients-sign-in = Sign in
+clients-another = Use a different address
+clients-intro = With an API key, your own service can use this portal to check its users’ second factors. These keys belong to { $address }.
+clients-keys = Your keys
+clients-no-keys = You have no active keys.
+clients-show-key = Show full key
+clients-show-key-and-disable = Show full key or disable it
+clients-key = API key
+clients-requested = requested { $time }
+clients-activated = activated { $time }
+clients-last-used = last used { $time }
+clients-disabled-at = disabled { $time }
+clients-not-used = never used
+clients-user-counts =
+    { $apps ->
+        [one] { $apps } user with an authenticator app, { $keys } with a security key
+       *[other] { $apps } users with an authenticator app, { $keys } with a security key
+    }
+clients-failure-count =
+    { $count ->
+        [0] no failed attempts
+        [one] { $count } failed attempt
+       *[other] { $count } failed attempts
+    }
+clients-waiting =
+    { $count ->
+        [one] { $count } user has to wait after 50 wrong codes or more. The service can find out who it is, and end the wait.
+       *[other] { $count } users have to wait after 50 wrong codes or more. The service can find out who they are, and end the wait.
+    }
+clients-status-of-refusals =
+    { $status ->
+        [401] If a user has to wait after wrong codes, requests get status 401.
+       *[other] If a user has to wait after wrong codes, requests get status { $status }. Some services only understand 401.
+    }
+clients-use-status = Use status { $status }
+clients-disable = Disable key
+clients-disable-label = Disable key { $key }
+clients-active = active
+clients-unsaved = secret not saved
+clients-unsaved-text = You have not confirmed that you saved the secret of this key, and it has not been used. If you don’t have it, create a new one.
+clients-new-secret = Create new secret
+clients-rotating = being replaced
+clients-rotated = replaced
+clients-disabled = disabled
+clients-suspended = suspended
+clients-suspended-review = This key was suspended by a “This wasn’t me” report. Keep it only if you activated it yourself. Otherwise, disable it.
+clients-suspended-report = This key was suspended by a report from the account that had this address before. To resume it, contact { $contact }.
+clients-suspended-deletion = This key was suspended because its owner’s account was deleted. To resume it, contact { $contact }.
+clients-suspended-disabled = This key was suspended because its owner’s account was disabled. To resume it, contact { $contact }.
+clients-keep = Keep key
+clients-ask = Request a key
+clients-ask-text = We will email you a key. Activate it within 24 hours.
+clients-ask-elsewhere = You can’t request keys on this page. Ask { $contact } for one. It will be sent to you by email.
+clients-ask-now = Email me a key
+clients-activate = Activate a key
+clients-activate-text = You will then see the secret of the key. It is shown only once, so be ready to save it.
+clients-key-from-email = Key from the email
+clients-key-hint = 40 characters: digits and the letters a to f.
+clients-activate-now = Activate and show secret
+clients-by-secret = If you have a key and its secret
+clients-by-secret-text = You can do this without access to your email.
+clients-rotate = Replace a key
+clients-disable-by-secret = Disable a key
+clients-secret-title = API secret
+clients-secret-heading = Save your API secret
+clients-secret-intro = Your service needs the key and the secret. Save the secret now, where your service keeps its passwords.
+clients-secret-warning = This secret is shown only once.
+    .text = It encrypts the data of your users. If you lose it, nobody can recover that data, not even the operator of this portal.
+clients-secret = API secret
+clients-copy-secret = Copy secret
+clients-copy-key = Copy key
+clients-copied = Copied.
+clients-not-copied = Your browser did not allow copying. Select the text and copy it yourself.
+clients-example = Test your key
+clients-example-text = Send the key and the secret as headers with every request. In this example the secret is in a variable, so that your shell does not record it:
+clients-saved = I’ve saved it
+clients-saved-hint = Until you confirm this or use the secret, you can create a new one.
+clients-disable-title = Disable an API key
+clients-disable-heading = Disable key { $key }
+clients-disable-what = Your service will no longer be able to check its users’ second factors with this key. You can’t undo this.
+clients-disable-instead = To get a new secret and keep your users, { $link }.
+    .link = replace the key
+clients-disable-now = Disable key permanently
+clients-back = Cancel
+clients-again-heading = Confirm your email address again
+clients-again-intro = You confirmed { $address } more than 10 minutes ago. Before you can disable a key, you have to confirm it again.
+clients-send = Send code
+clients-by-secret-title = Disable an API key
+clients-by-secret-heading = Disable a key with its secret
+clients-by-secret-intro = Enter the key and its secret. You don’t need access to your email.
+clients-secret-hint = 44 characters, including the = at the end.
+clients-rotate-title = Replace an API key
+clients-rotate-intro = Do this if someone else may know the secret, or if you change secrets regularly. Your users keep their second factors and won’t notice the change.
+clients-rotate-first = Activate a new key first. As soon as you start, your service must use the new key and secret: the old ones stop working.
+clients-rotate-old = Old key
+clients-rotate-new = New key
+clients-old-key = Old API key
+clients-old-secret = Old API secret
+clients-new-key = New API key
+clients-new-secret-field = New API secret
+clients-rotate-now = Replace key
+clients-rotated-title = API key replaced
+clients-rotated-heading = Your key was replaced
+clients-rotated-note = Only the new key and secret work from now on.
+    .text = The old key stays in your list for 30 days and is then deleted.
+clients-partly-heading = Some users still have to be moved
+clients-partly-note = The new key and secret already work for all your users.
+    .text = To finish, enter the same keys and secrets again.
+clients-moved-apps = With an authenticator app
+clients-moved-keys = With a security key
+clients-moved =
+    { $count ->
+        [one] { $count } user moved
+       *[other] { $count } users moved
+    }
+clients-remaining =
+    { $count ->
+        [0] none left
+       *[other] { $count } left
+    }
+clients-rotate-again = Continue
+clients-to-keys = Go to your keys
+clients-address-verified = Email address confirmed.
+    .text = You can now request a key or manage your keys.
+clients-key-sent = We sent you a key.
+    .text = Check your email at { $address } and enter the key below within 24 hours.
+clients-secret-saved = Your API key is ready.
+    .text = Your service can use it with its secret.
+clients-key-disabled = The key was disabled.
+    .text = Requests with this key are now refused.
+clients-key-kept = The key works again.
+    .text = Requests with this key are now accepted.
+clients-confirmed = Identity confirmed.
+    .text = You can now disable the key.
+clients-sent-too-soon-title = We sent you a key a moment ago.
+clients-sent-too-soon = You can request another one in { $time }.
+    .elapsed = You can request another one now.
+clients-too-many-refusals-title = Too many failed attempts from your network.
+clients-too-many-refusals = Try again in { $time }.
+    .elapsed = You can try again now.
+clients-no-key-typed = Enter a key.
+    .text = Copy all 40 characters from the email.
+clients-no-such-key = This key isn’t valid for your email address.
+    .text = Compare it with the latest email. Keys expire after 24 hours if they are not activated. You can then request a new one.
+clients-already-activated = This key is already active.
+    .text = Its secret can’t be shown again. If you have lost it, request a new key.
+clients-secret-replaced = This secret doesn’t work.
+    .text = A different secret of the same key was saved or used first. Use that one, or request a new key.
+clients-not-issued-here = You can’t request keys on this page.
+    .text = Ask { $contact } for a key.
+clients-owned-by-account = There is an account for your email address.
+    .text = Sign in to manage these keys.
+clients-too-many-keys = You have reached the limit of 50 keys.
+    .text = Use a different email address for further keys.
+clients-key-gone = This key no longer exists.
+    .text = Nothing was changed.
+clients-not-verified = Confirm your email address first.
+    .text = Request a code and enter it. Then you can disable the key.
+clients-fields-missing = Fill in all fields.
+    .text = For your security, you have to enter secrets again each time.
+clients-wrong-pair = The key or the secret is wrong.
+    .text = Copy both again. The key must be active: it can’t be disabled or replaced. Nothing was changed.
+clients-wrong-pairs = One of the keys or secrets is wrong.
+    .text = Copy all of them again. Both keys must be active. Nothing was changed.
+clients-rotated-elsewhere = You can’t replace this key with the other one.
+    .text = Either both are the same, or one of them is already being replaced by a third key. Nothing was changed.
+clients-rotation-unfinished = One of these keys is still replacing a third key.
+    .text = Finish that first: enter the third key as the old key again. Nothing was changed.

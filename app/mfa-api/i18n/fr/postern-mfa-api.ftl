@@ -1,0 +1,188 @@
+## Email code
+
+email-code-sent-heading = Saisissez le code reçu par e-mail
+email-code-sent-to = Nous avons envoyé un code à { $address }. Vous pouvez quitter cette page pour consulter vos e-mails.
+
+## Step-up
+
+step-up-intro-disable-key = Vous allez désactiver une clé d’API. { step-up-reason }
+step-up-intro-keep-api-key = Vous allez conserver une clé d’API suspendue. { step-up-reason }
+step-up-reason = Une confirmation vous est redemandée si la dernière remonte à plus de 10 minutes.
+step-up-submit-disable-key = Désactiver la clé d’API
+step-up-submit-keep-api-key = Conserver la clé d’API
+
+## API clients
+
+clients-title = Clés d’API
+clients-verify-first = Une clé d’API permet à votre service de faire vérifier les seconds facteurs de ses utilisateurs par ce portail. Les clés étant envoyées par e-mail, confirmez d’abord votre adresse.
+clients-address-hint = Nous envoyons vos clés à cette adresse et l’enregistrons avec chaque clé que vous activez.
+clients-has-account-heading = Connectez-vous pour gérer ces clés
+clients-has-account = Un compte existe pour { $address }. Connectez-vous : vous reviendrez ensuite sur cette page.
+clients-sign-in = Se connecter
+clients-another = Utiliser une autre adresse
+clients-intro = Une clé d’API permet à votre service de faire vérifier les seconds facteurs de ses utilisateurs par ce portail. Ces clés appartiennent à { $address }.
+clients-keys = Vos clés
+clients-no-keys = Vous n’avez aucune clé active.
+clients-show-key = Afficher la clé complète
+clients-show-key-and-disable = Afficher la clé complète ou la désactiver
+clients-key = Clé d’API
+clients-requested = demande : { $time }
+clients-activated = activation : { $time }
+clients-last-used = dernière utilisation : { $time }
+clients-disabled-at = désactivation : { $time }
+clients-not-used = jamais utilisée
+clients-user-counts =
+    { $apps ->
+        [one] { $apps } utilisateur avec une application d’authentification, { $keys } avec une clé de sécurité
+       *[other] { $apps } utilisateurs avec une application d’authentification, { $keys } avec une clé de sécurité
+    }
+clients-failure-count =
+    { $count ->
+        [0] aucun échec
+        [one] { $count } échec
+       *[other] { $count } échecs
+    }
+clients-waiting =
+    { $count ->
+        [one] { $count } utilisateur doit patienter après au moins 50 codes incorrects. Le service peut l’identifier et lever ce délai.
+       *[other] { $count } utilisateurs doivent patienter après au moins 50 codes incorrects. Le service peut les identifier et lever ce délai.
+    }
+clients-status-of-refusals =
+    { $status ->
+        [401] Si un utilisateur doit patienter après des codes incorrects, les requêtes reçoivent le statut 401.
+       *[other] Si un utilisateur doit patienter après des codes incorrects, les requêtes reçoivent le statut { $status }. Certains services ne gèrent que le 401.
+    }
+clients-use-status = Utiliser le statut { $status }
+clients-disable = Désactiver la clé
+clients-disable-label = Désactiver la clé { $key }
+clients-active = active
+clients-unsaved = secret non enregistré
+clients-unsaved-text = Vous n’avez pas confirmé avoir enregistré le secret de cette clé, et il n’a jamais servi. Si vous ne l’avez pas, créez-en un nouveau.
+clients-new-secret = Créer un nouveau secret
+clients-rotating = en cours de remplacement
+clients-rotated = remplacée
+clients-disabled = désactivée
+clients-suspended = suspendue
+clients-suspended-review = Cette clé a été suspendue après un signalement « Ce n’était pas moi ». Ne la conservez que si vous l’avez activée vous-même. Sinon, désactivez-la.
+clients-suspended-report = Cette clé a été suspendue après un signalement du compte qui avait cette adresse auparavant. Pour la rétablir, contactez { $contact }.
+clients-suspended-deletion = Cette clé a été suspendue, car le compte de son propriétaire a été supprimé. Pour la rétablir, contactez { $contact }.
+clients-suspended-disabled = Cette clé a été suspendue, car le compte de son propriétaire a été désactivé. Pour la rétablir, contactez { $contact }.
+clients-keep = Conserver la clé
+clients-ask = Demander une clé
+clients-ask-text = Nous vous enverrons une clé par e-mail. Activez-la dans les 24 heures.
+clients-ask-elsewhere = Vous ne pouvez pas demander de clé sur cette page. Contactez { $contact }. La clé vous sera envoyée par e-mail.
+clients-ask-now = Recevoir une clé par e-mail
+clients-activate = Activer une clé
+clients-activate-text = Le secret de la clé s’affichera ensuite, une seule fois. Préparez-vous à l’enregistrer.
+clients-key-from-email = Clé reçue par e-mail
+clients-key-hint = 40 caractères : des chiffres et les lettres de a à f.
+clients-activate-now = Activer et afficher le secret
+clients-by-secret = Si vous avez une clé et son secret
+clients-by-secret-text = Vous n’avez pas besoin d’accéder à vos e-mails.
+clients-rotate = Remplacer une clé
+clients-disable-by-secret = Désactiver une clé
+clients-secret-title = Secret d’API
+clients-secret-heading = Enregistrez votre secret d’API
+clients-secret-intro = Votre service a besoin de la clé et du secret. Enregistrez le secret maintenant, là où votre service conserve ses mots de passe.
+clients-secret-warning = Ce secret ne s’affiche qu’une fois.
+    .text = Il chiffre les données de vos utilisateurs. Si vous le perdez, personne ne pourra les récupérer, pas même l’administrateur de ce portail.
+clients-secret = Secret d’API
+clients-copy-secret = Copier le secret
+clients-copy-key = Copier la clé
+clients-copied = Copié.
+clients-not-copied = Votre navigateur n’a pas autorisé la copie. Sélectionnez le texte et copiez-le vous-même.
+clients-example = Tester votre clé
+clients-example-text = Envoyez la clé et le secret dans les en-têtes de chaque requête. Dans cet exemple, le secret est placé dans une variable pour ne pas figurer dans l’historique du shell :
+clients-saved = Je l’ai enregistré
+clients-saved-hint = Tant que vous n’avez ni confirmé ni utilisé le secret, vous pouvez en créer un nouveau.
+clients-disable-title = Désactiver une clé d’API
+clients-disable-heading = Désactiver la clé { $key }
+clients-disable-what = Votre service ne pourra plus vérifier les seconds facteurs de ses utilisateurs avec cette clé. Cette action est irréversible.
+clients-disable-instead = Pour obtenir un nouveau secret sans perdre vos utilisateurs, { $link }.
+    .link = remplacez la clé
+clients-disable-now = Désactiver définitivement la clé
+clients-back = Annuler
+clients-again-heading = Reconfirmer votre adresse e-mail
+clients-again-intro = Vous avez confirmé { $address } il y a plus de 10 minutes. Confirmez à nouveau cette adresse pour pouvoir désactiver une clé.
+clients-send = Envoyer le code
+clients-by-secret-title = Désactiver une clé d’API
+clients-by-secret-heading = Désactiver une clé avec son secret
+clients-by-secret-intro = Saisissez la clé et son secret. Vous n’avez pas besoin d’accéder à vos e-mails.
+clients-secret-hint = 44 caractères, y compris le signe = final.
+clients-rotate-title = Remplacer une clé d’API
+clients-rotate-intro = Faites-le si le secret a pu être divulgué ou si vous renouvelez régulièrement vos secrets. Vos utilisateurs garderont leurs seconds facteurs et ne remarqueront rien.
+clients-rotate-first = Activez d’abord une nouvelle clé. Dès le début du remplacement, votre service devra utiliser la nouvelle clé et son secret : les anciens ne fonctionneront plus.
+clients-rotate-old = Ancienne clé
+clients-rotate-new = Nouvelle clé
+clients-old-key = Ancienne clé d’API
+clients-old-secret = Ancien secret d’API
+clients-new-key = Nouvelle clé d’API
+clients-new-secret-field = Nouveau secret d’API
+clients-rotate-now = Remplacer la clé
+clients-rotated-title = Clé d’API remplacée
+clients-rotated-heading = Votre clé a été remplacée
+clients-rotated-note = Seuls la nouvelle clé et son secret fonctionnent désormais.
+    .text = L’ancienne clé restera 30 jours dans votre liste, puis sera supprimée.
+clients-partly-heading = Il reste des utilisateurs à transférer
+clients-partly-note = La nouvelle clé et son secret fonctionnent déjà pour tous vos utilisateurs.
+    .text = Pour terminer, saisissez à nouveau les mêmes clés et secrets.
+clients-moved-apps = Avec une application d’authentification
+clients-moved-keys = Avec une clé de sécurité
+clients-moved =
+    { $count ->
+        [one] { $count } utilisateur transféré
+       *[other] { $count } utilisateurs transférés
+    }
+clients-remaining =
+    { $count ->
+        [0] il n’en reste aucun
+       *[other] il en reste { $count }
+    }
+clients-rotate-again = Continuer
+clients-to-keys = Accéder à vos clés
+clients-address-verified = Adresse e-mail confirmée.
+    .text = Vous pouvez maintenant demander une clé ou gérer les vôtres.
+clients-key-sent = Nous vous avons envoyé une clé.
+    .text = Consultez la messagerie { $address } et saisissez la clé ci-dessous dans les 24 heures.
+clients-secret-saved = Votre clé d’API est prête.
+    .text = Votre service peut l’utiliser avec son secret.
+clients-key-disabled = La clé a été désactivée.
+    .text = Les requêtes qui l’utilisent sont désormais refusées.
+clients-key-kept = La clé fonctionne à nouveau.
+    .text = Les requêtes qui l’utilisent sont désormais acceptées.
+clients-confirmed = Identité confirmée.
+    .text = Vous pouvez maintenant désactiver la clé.
+clients-sent-too-soon-title = Nous venons de vous envoyer une clé.
+clients-sent-too-soon = Vous pourrez en demander une autre dans { $time }.
+    .elapsed = Vous pouvez maintenant en demander une autre.
+clients-too-many-refusals-title = Trop de tentatives infructueuses depuis votre réseau.
+clients-too-many-refusals = Réessayez dans { $time }.
+    .elapsed = Vous pouvez maintenant réessayer.
+clients-no-key-typed = Saisissez une clé.
+    .text = Copiez les 40 caractères figurant dans l’e-mail.
+clients-no-such-key = Cette clé n’est pas valable pour votre adresse e-mail.
+    .text = Comparez-la à celle du dernier e-mail. Une clé non activée expire après 24 heures. Vous pouvez alors en demander une nouvelle.
+clients-already-activated = Cette clé est déjà active.
+    .text = Son secret ne peut plus être affiché. Si vous l’avez perdu, demandez une nouvelle clé.
+clients-secret-replaced = Ce secret ne fonctionne pas.
+    .text = Un autre secret de cette clé a déjà été enregistré ou utilisé. Servez-vous de celui-là ou demandez une nouvelle clé.
+clients-not-issued-here = Vous ne pouvez pas demander de clé sur cette page.
+    .text = Pour obtenir une clé, contactez { $contact }.
+clients-owned-by-account = Un compte existe pour votre adresse e-mail.
+    .text = Connectez-vous pour gérer ces clés.
+clients-too-many-keys = Vous avez atteint la limite de 50 clés.
+    .text = Pour en obtenir davantage, utilisez une autre adresse e-mail.
+clients-key-gone = Cette clé n’existe plus.
+    .text = Rien n’a été modifié.
+clients-not-verified = Confirmez d’abord votre adresse e-mail.
+    .text = Demandez un code et saisissez-le. Vous pourrez ensuite désactiver la clé.
+clients-fields-missing = Remplissez tous les champs.
+    .text = Par sécurité, les secrets doivent être ressaisis à chaque fois.
+clients-wrong-pair = La clé ou le secret est incorrect.
+    .text = Copiez-les à nouveau. La clé doit être active, donc ni désactivée ni remplacée. Rien n’a été modifié.
+clients-wrong-pairs = L’une des clés ou l’un des secrets est incorrect.
+    .text = Copiez-les tous à nouveau. Les deux clés doivent être actives. Rien n’a été modifié.
+clients-rotated-elsewhere = Vous ne pouvez pas remplacer cette clé par l’autre.
+    .text = Soit elles sont identiques, soit l’une d’elles est déjà en cours de remplacement par une troisième. Rien n’a été modifié.
+clients-rotation-unfinished = L’une de ces clés est encore en train d’en remplacer une troisième.
+    .text = Terminez d’abord ce remplacement : ressaisissez la troisième clé comme ancienne clé. Rien n’a été modifié.

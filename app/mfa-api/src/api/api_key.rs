@@ -1,0 +1,397 @@
+//! API key endpoints: request, activation, rotation and options. serverless-mfa-api-go v3 authenticates these requests
+//! with an existing API key and expects different response fields.
+
+use axum::extract::FromRequestParts;
+use http::HeaderMap;
+use http::request::Parts;
+use postern_core::model::{ClientOptions, Network};
+use postern_web::api::header::text;
+use postern_web::api::prelude::*;
+use serde_json::json;
+use utoipa::openapi::schema::{Object, ObjectBuilder, SchemaType, Type};
+
+use super::shared::{API_KEY, API_SECRET};
+use crate::problems::{self, ApiKeyActivation, ApiKeyRequest, ApiKeyRotation, ClientRoute};
+use crate::records::Caller;
+use crate::rotation::Rotation;
+use crate::service::{ApiCredentials, Clients};
+
+const TAG: Tag = Tag {
+    name: "API keys",
+    description: "A client is a service that uses this portal to verify the second factors of its own users. It sends its API key and \
+         API secret with every request, in `x-mfa-apikey` and `x-mfa-apisecret`. It needs no session and no cookie. A wrong \
+         key, a wrong secret and a key that is not activated all get the same 401 response. Failed requests are limited by \
+         key and network; valid credentials are always accepted.",
+    position: 60,
+};
+
+pub fn routes() -> ApiRouter<Clients> {
+    ApiRouter::tagged(TAG)
+        .problems(problems::ALL)
+        .merge(routes!(request_key))
+        .merge(routes!(activate))
+        .merge(routes!(rotate))
+        .merge(routes!(status))
+        .merge(routes!(options, change_options))
+}
+
+/// Admits requests from the gateway, or all requests if no gateway is configured. Runs before the body is read.
+struct GatewayRequest;
+
+impl FromRequestParts<Clients> for GatewayRequest {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, clients: &Clients) -> Result<Self, Problem> {
+        Ok(clients.check_gateway_key(text(&parts.headers, "x-api-key")).map(|()| Self)?)
+    }
+}
+
+/// A request for a new API key.
+#[derive(Deserialize, ToSchema)]
+struct AskApiKey {
+    /// The owner's email address, to which the API key is sent.
+    #[schema(format = "email", max_length = 254, example = "ops@shop.example")]
+    email: String,
+}
+
+/// A new API key for an authenticated client.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+struct MadeApiKey {
+    /// The owner's email address.
+    #[schema(format = "email", example = "ops@shop.example")]
+    email: String,
+    /// The new API key. It must be activated before use.
+    #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b")]
+    api_key_value: String,
+    /// Creation time.
+    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
+    created_at: String,
+}
+
+/// Request an API key
+///
+/// The key is sent by email and expires unless activated within 24 hours. Rate limits: one email every 30 seconds and 5
+/// an hour per network and recipient pair; 20 an hour per recipient; 20 an hour per network. The response does not
+/// reveal whether the email address is known.
+#[utoipa::path(
+    post,
+    path = "/api-key",
+    operation_id = "askApiKey",
+    tag = TAG.name,
+    security((), ("gateway" = [])),
+    request_body(content = AskApiKey, description = "The address for the key."),
+    responses(
+        (status = OK, description = "The key, for a client that requests another one for its own address.", body = MadeApiKey),
+        (status = NO_CONTENT, description = "The email is on its way."),
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, ApiKeyRequest)>,
+    ),
+)]
+async fn request_key(
+    State(clients): State<Clients>,
+    Extension(network): Extension<Network>,
+    _: GatewayRequest,
+    caller: Option<Caller>,
+    creator: Creator,
+    Json(AskApiKey { email }): Json<AskApiKey>,
+) -> ApiResult<Response> {
+    // The client has already verified this address. Keys for other addresses are sent by email.
+    if let Some(caller) = caller
+        && email.parse().is_ok_and(|address| caller.client.is_owned_by(&address))
+    {
+        let client = clients.create_key(network, &caller.client.address).await?;
+        let api_key_value = client.key.to_string();
+        let created_at = client.requested_at.rfc3339();
+        return Ok(Json(MadeApiKey { email, api_key_value, created_at }).into_response());
+    }
+    creator.check_owner(clients.backend.settings.features.clients, &email).await?;
+    clients.request_key(network, &email, None).await?;
+    Ok(StatusCode::NO_CONTENT.into_response())
+}
+
+/// The API key, and the address that it was sent to.
+#[derive(Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+struct ActivateApiKey {
+    /// The email address that the API key was sent to. Case-insensitive.
+    #[schema(format = "email", max_length = 254, example = "ops@shop.example")]
+    email: String,
+    /// The emailed API key: 20 bytes in hexadecimal, case-insensitive. Also accepted as `apiKeyValue`.
+    #[serde(alias = "apiKeyValue")]
+    #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b")]
+    api_key: String,
+}
+
+/// The API secret, with which the client authenticates from now on.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(as = ApiSecret)]
+struct Activated {
+    /// 32 random bytes as base64 (RFC 4648 §4). Shown only once: the server stores only a hash, and the client's
+    /// records cannot be decrypted without the secret.
+    #[schema(pattern = "^[A-Za-z0-9+/]{43}=$", example = "n4bQgYhMfWWaL+qgxVrQFaO/TxsrC4Is0V1sFbDwCgg=")]
+    api_secret: String,
+    /// Only for clients that send `x-mfa-apikey`.
+    #[serde(flatten, skip_serializing_if = "Option::is_none")]
+    #[schema(inline, required = false)]
+    details: Option<AboutApiKey>,
+}
+
+/// Details of the activated API key.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+struct AboutApiKey {
+    #[schema(required = false, example = "ops@shop.example")]
+    email: String,
+    #[schema(required = false, example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b")]
+    api_key_value: String,
+    #[schema(required = false, format = DateTime, example = "2026-11-22T07:00:00Z")]
+    activated_at: String,
+    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
+    created_at: Option<String>,
+}
+
+/// Activate an API key
+///
+/// A key can be activated once. From then on the client sends key and secret with every request.
+#[utoipa::path(
+    post,
+    path = "/api-key/activate",
+    operation_id = "activateApiKey",
+    tag = TAG.name,
+    security((), ("gateway" = [])),
+    request_body(content = ActivateApiKey, description = "The API key, and the address that it was sent to."),
+    responses(
+        (status = OK, description = "The key is activated.", body = Activated),
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, ApiKeyActivation)>,
+    ),
+)]
+async fn activate(
+    State(clients): State<Clients>,
+    Extension(network): Extension<Network>,
+    _: GatewayRequest,
+    caller: Option<Caller>,
+    Json(ActivateApiKey { email, api_key }): Json<ActivateApiKey>,
+) -> ApiResult<Json<Activated>> {
+    let secret = clients.activate(network, &email, &api_key).await?;
+    let details = match caller {
+        Some(_) => {
+            // The secret is shown only once, so a store error must not withhold it.
+            let client = clients.slot(&api_key).load().await.ok().flatten();
+            let created_at = client.map(|(client, _)| client.requested_at.rfc3339());
+            let activated_at = clients.backend.now().rfc3339();
+            Some(AboutApiKey { email, api_key_value: api_key, activated_at, created_at })
+        }
+        None => None,
+    };
+    Ok(Json(Activated { api_secret: secret.to_text().expose().clone(), details }))
+}
+
+/// Two activated API keys with their secrets.
+#[derive(Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+struct RotateApiKey {
+    /// The API key being replaced. Optional if the old credentials are sent in `x-mfa-apikey` and `x-mfa-apisecret`.
+    #[schema(required = true, value_type = String, example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b")]
+    old_key_id: Option<String>,
+    #[schema(required = true, value_type = String, example = "n4bQgYhMfWWaL+qgxVrQFaO/TxsrC4Is0V1sFbDwCgg=")]
+    old_key_secret: Option<String>,
+    /// The replacement API key.
+    #[schema(example = "3a7bd3e2360a3d29eea436fcfb7e44c735d117c4")]
+    new_key_id: String,
+    #[schema(example = "OnvT4jYKPSnupDb8+35Ex104PR6AOV8FtqbqKkHUmjk=")]
+    new_key_secret: String,
+}
+
+/// How many records this call moved, and how many are left. The rotation is done when none is left.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(as = RotatedApiKey)]
+struct Rotated {
+    #[schema(example = 1200)]
+    totp_complete: u64,
+    #[schema(example = 0)]
+    totp_incomplete: u64,
+    /// The number of WebAuthn and U2F users moved.
+    #[schema(example = 340)]
+    webauthn_complete: u64,
+    #[schema(example = 0)]
+    webauthn_incomplete: u64,
+}
+
+/// Rotation progress, for clients that send the old credentials in headers.
+#[derive(Serialize, ToSchema)]
+struct RotatedByKind {
+    totp: Progress,
+    webauthn: Progress,
+}
+
+/// How many records were moved, and how many are left.
+#[derive(Serialize, ToSchema)]
+#[schema(as = RotationProgress)]
+struct Progress {
+    #[schema(example = 1200)]
+    complete: u64,
+    #[schema(example = 0)]
+    incomplete: u64,
+}
+
+/// Rotation progress. The format depends on where the old credentials were sent.
+#[derive(Serialize, ToSchema)]
+#[serde(untagged)]
+enum RotationCounts {
+    Flat(Rotated),
+    ByKind(RotatedByKind),
+}
+
+/// Move all records to another API key
+///
+/// Encrypts every record of the old key again with the new secret. The uuids of users do not change. Request and
+/// activate the new key first. From the first call on the old key is accepted for this route only; all other routes
+/// respond 401. The new key works for all users, moved or not. A call takes 50 seconds at most: repeat it while records
+/// are left, or after a call was interrupted. Until then the new key cannot be rotated itself (409). If it is disabled
+/// before that, the old key can be rotated to another one, with its users and those of the disabled key.
+#[utoipa::path(
+    post,
+    path = "/api-key/rotate",
+    operation_id = "rotateApiKey",
+    tag = TAG.name,
+    security(()),
+    request_body(content = RotateApiKey, description = "The old and the new API key with their secrets."),
+    responses(
+        (status = OK, description = "How many records were moved, and how many are left.", body = RotationCounts),
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, ApiKeyRotation)>,
+    ),
+)]
+async fn rotate(
+    State(clients): State<Clients>,
+    Extension(network): Extension<Network>,
+    headers: HeaderMap,
+    Json(body): Json<RotateApiKey>,
+) -> ApiResult<Json<RotationCounts>> {
+    let in_headers = body.old_key_id.is_none() && headers.contains_key(API_KEY);
+    let missing = |name: &str| Problem::new(problem_kind::MALFORMED, format!("The member {name} is missing."));
+    let old = if in_headers {
+        ApiCredentials { key: text(&headers, API_KEY), secret: text(&headers, API_SECRET) }
+    } else {
+        let key = body.old_key_id.as_deref().ok_or_else(|| missing("oldKeyId"))?;
+        ApiCredentials { key, secret: body.old_key_secret.as_deref().ok_or_else(|| missing("oldKeySecret"))? }
+    };
+    let new = ApiCredentials { key: &body.new_key_id, secret: &body.new_key_secret };
+    let rotation = clients.rotate(network, old, new).await?;
+    let Rotation { totp_complete, totp_incomplete, keys_complete, keys_incomplete } = rotation;
+    Ok(Json(if in_headers {
+        RotationCounts::ByKind(RotatedByKind {
+            totp: Progress { complete: totp_complete, incomplete: totp_incomplete },
+            webauthn: Progress { complete: keys_complete, incomplete: keys_incomplete },
+        })
+    } else {
+        RotationCounts::Flat(Rotated {
+            totp_complete,
+            totp_incomplete,
+            webauthn_complete: keys_complete,
+            webauthn_incomplete: keys_incomplete,
+        })
+    }))
+}
+
+/// Check whether the service is available
+#[utoipa::path(
+    get,
+    path = "/status",
+    operation_id = "clientStatus",
+    tag = TAG.name,
+    security(()),
+    responses((status = NO_CONTENT, description = "The service is available."), ErrorResponses<MonitoringRoute>),
+)]
+async fn status() -> StatusCode {
+    StatusCode::NO_CONTENT
+}
+
+/// The options of a client.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(as = ClientOptions)]
+struct Options {
+    /// The HTTP status for rate-limited one-time codes. With 429, malformed codes return 400. With 401, both return
+    /// 401, for clients that handle no other status.
+    #[schema(minimum = 401, maximum = 429, example = 429)]
+    throttled_status: u16,
+    /// Hours until a user with no confirmed factor is deleted.
+    #[schema(minimum = 24, maximum = 168, example = 24)]
+    enrolment_hours: u16,
+}
+
+impl From<ClientOptions> for Options {
+    fn from(options: ClientOptions) -> Self {
+        let throttled = if options.refuses_with_401 { StatusCode::UNAUTHORIZED } else { StatusCode::TOO_MANY_REQUESTS };
+        Self { throttled_status: throttled.as_u16(), enrolment_hours: options.enrolment_hours }
+    }
+}
+
+/// The options to change. Omitted options keep their values.
+#[derive(Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+struct ChangeOptions {
+    #[serde(default, deserialize_with = "optional_integer")]
+    #[schema(schema_with = throttled_status_schema)]
+    throttled_status: Option<u16>,
+    #[serde(default, deserialize_with = "optional_integer")]
+    #[schema(minimum = 24, maximum = 168, example = 72)]
+    enrolment_hours: Option<u16>,
+}
+
+fn throttled_status_schema() -> Object {
+    ObjectBuilder::new()
+        .schema_type(SchemaType::from_iter([Type::Integer, Type::Null]))
+        .enum_values(Some([json!(401), json!(429), json!(null)]))
+        .description(Some("401 or 429."))
+        .build()
+}
+
+/// Get the options of a client
+#[utoipa::path(
+    get,
+    path = "/options",
+    operation_id = "clientOptions",
+    tag = TAG.name,
+    security(("apiKey" = [], "apiSecret" = [])),
+    responses((status = OK, description = "The options.", body = Options), ErrorResponses<ClientRoute>),
+)]
+async fn options(caller: Caller) -> Json<Options> {
+    Json(caller.client.options.into())
+}
+
+/// Change the options of a client
+///
+/// Options carry over when the API key is rotated.
+#[utoipa::path(
+    put,
+    path = "/options",
+    operation_id = "changeClientOptions",
+    tag = TAG.name,
+    security(("apiKey" = [], "apiSecret" = [])),
+    request_body(content = ChangeOptions, description = "The options to change."),
+    responses(
+        (status = OK, description = "All options.", body = Options),
+        ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput)>,
+    ),
+)]
+async fn change_options(
+    State(clients): State<Clients>,
+    caller: Caller,
+    Json(ChangeOptions { throttled_status, enrolment_hours }): Json<ChangeOptions>,
+) -> ApiResult<Json<Options>> {
+    if throttled_status.is_some_and(|status| !matches!(status, 401 | 429)) {
+        return Err(Problem::invalid("throttledStatus", "401 or 429"));
+    }
+    if enrolment_hours.is_some_and(|hours| !(24..=168).contains(&hours)) {
+        return Err(Problem::invalid("enrolmentHours", "24 to 168"));
+    }
+    let change = |options: &mut ClientOptions| {
+        options.refuses_with_401 = throttled_status.map_or(options.refuses_with_401, |status| status == 401);
+        options.enrolment_hours = enrolment_hours.unwrap_or(options.enrolment_hours);
+    };
+    let options = clients.change_options(&caller.client.key, change).await?;
+    Ok(Json(options.into()))
+}

@@ -1,0 +1,18 @@
+//! `/api/v1/mfa`: second factors for other services. A client authenticates each request with its API key and API
+//! secret.
+
+mod api_key;
+mod shared;
+mod totp;
+mod u2f;
+mod webauthn;
+mod webauthn_params;
+
+use postern_web::api::ApiRouter;
+
+use crate::service::Clients;
+
+pub fn routes() -> ApiRouter<Clients> {
+    let routes = api_key::routes().merge(totp::routes()).merge(webauthn::routes()).merge(u2f::routes());
+    routes.with_prefix("/api/v1/mfa")
+}

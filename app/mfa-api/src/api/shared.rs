@@ -1,0 +1,51 @@
+//! Helpers shared by the client API handlers: header authentication, user ID parsing and the success response.
+
+use axum::extract::{FromRequestParts, OptionalFromRequestParts};
+use http::request::Parts;
+use postern_core::model::{Network, Refusal, SubjectId};
+use postern_web::api::header::text;
+use postern_web::api::prelude::*;
+
+use crate::records::Caller;
+use crate::service::Clients;
+
+pub const API_KEY: &str = "x-mfa-apikey";
+pub const API_SECRET: &str = "x-mfa-apisecret";
+
+impl FromRequestParts<Clients> for Caller {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, clients: &Clients) -> ApiResult<Self> {
+        let network = parts.extensions.get::<Network>();
+        let network = *network.ok_or_else(|| Problem::from_status(StatusCode::INTERNAL_SERVER_ERROR))?;
+        Ok(clients.authenticate(network, text(&parts.headers, API_KEY), text(&parts.headers, API_SECRET)).await?)
+    }
+}
+
+/// Extracts `None` if no API key header is sent. Invalid credentials are still rejected.
+impl OptionalFromRequestParts<Clients> for Caller {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, clients: &Clients) -> ApiResult<Option<Self>> {
+        if text(&parts.headers, API_KEY).is_empty() {
+            return Ok(None);
+        }
+        <Self as FromRequestParts<Clients>>::from_request_parts(parts, clients).await.map(Some)
+    }
+}
+
+/// A malformed id gets the same response as an unknown one.
+pub fn user_id(id: &str) -> Result<SubjectId, Refusal> {
+    id.parse().map_err(|_| Refusal::NotEnrolled)
+}
+
+/// A successful verification. The fields are constant and exist for compatibility with older clients.
+#[derive(Serialize, ToSchema)]
+pub struct Valid {
+    #[schema(pattern = "^Valid$", example = "Valid")]
+    message: &'static str,
+    #[schema(minimum = 200, maximum = 200, example = 200)]
+    status: u16,
+}
+
+pub const VALID: Valid = Valid { message: "Valid", status: 200 };

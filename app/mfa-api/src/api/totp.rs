@@ -1,0 +1,225 @@
+//! TOTP endpoints of the client API.
+
+use data_encoding::BASE64;
+use postern_core::factor::totp::Setting;
+use postern_sign_in::factors::oath::api::{Algorithm, code, reject_secret};
+use postern_web::api::prelude::*;
+
+use super::shared::{VALID, Valid, user_id};
+use crate::factors::TotpEnrolment;
+use crate::problems::{self, ClientAttempt, ClientRoute, CodeVerdict};
+use crate::records::Caller;
+use crate::service::Clients;
+
+const TAG: Tag = Tag {
+    name: "TOTP for services",
+    description: "Time-based one-time codes (RFC 6238) for the users of a client. The client stores the uuid of each user. The data is \
+         encrypted with the API secret of the client.",
+    position: 70,
+};
+
+pub fn routes() -> ApiRouter<Clients> {
+    let router = ApiRouter::tagged(TAG).merge(routes!(begin)).merge(routes!(remove));
+    router.merge(routes!(validate)).merge(routes!(waiting)).merge(routes!(unblock))
+}
+
+/// TOTP parameters (RFC 6238) and the labels shown in the authenticator app. Some apps ignore non-default parameters.
+#[derive(Deserialize, ToSchema)]
+struct BeginClientTotp {
+    /// The issuer: 1 to 128 characters, none of them a colon, a control character or a bidirectional override. The
+    /// default is the name of the portal.
+    #[schema(
+        pattern = r"^\s*[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^:\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,126}[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
+        example = "Shop"
+    )]
+    issuer: Option<String>,
+    /// The account: 1 to 128 characters, none of them a colon, a control character or a bidirectional override. The
+    /// default is `user`.
+    #[schema(
+        pattern = r"^\s*[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^:\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,126}[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
+        example = "ada@shop.example"
+    )]
+    label: Option<String>,
+    /// The hash function of the HMAC. The default is SHA1.
+    #[schema(value_type = Option<Algorithm>)]
+    algorithm: Option<String>,
+    /// The code length: 6 (default) or 8 digits.
+    #[serde(default, deserialize_with = "optional_integer")]
+    #[schema(minimum = 6, maximum = 8, multiple_of = 2, example = 6)]
+    digits: Option<u8>,
+    /// The time step in seconds. The default is 30.
+    #[serde(default, deserialize_with = "optional_integer")]
+    #[schema(minimum = 30, maximum = 60, example = 30)]
+    period: Option<u64>,
+    #[serde(alias = "totpKey")]
+    #[schema(ignore)]
+    secret: Option<serde::de::IgnoredAny>,
+}
+
+/// A pending TOTP enrolment: the secret as base32, as an `otpauth:` URI and as a QR code.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+struct ClientTotp {
+    /// Identifies the user in all further requests.
+    #[schema(format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
+    uuid: String,
+    /// The key as base32 without padding (RFC 4648 §6): 20, 32 or 64 random bytes for SHA1, SHA256, SHA512.
+    #[schema(pattern = "^[A-Z2-7]+$", example = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP")]
+    totp_key: String,
+    /// A QR code of the `otpauth:` URI, as a PNG `data:` URL.
+    #[schema(pattern = "^data:image/png;base64,", example = "data:image/png;base64,iVBORw0KGgo…")]
+    image_url: String,
+    /// The `otpauth:` provisioning URI for authenticator apps.
+    #[schema(
+        format = "uri",
+        example = "otpauth://totp/Shop:ada%40shop.example?secret=JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP&issuer=Shop"
+    )]
+    otp_auth_url: String,
+}
+
+/// Create a TOTP secret for a user
+///
+/// Adds a user with a new secret. It has to be confirmed with a correct code within 24 hours. Show the secret to the
+/// user now: it can't be requested again.
+#[utoipa::path(
+    post,
+    path = "/totp",
+    operation_id = "beginClientTotp",
+    tag = TAG.name,
+    security(("apiKey" = [], "apiSecret" = [])),
+    request_body(content = BeginClientTotp, description = "The settings. All members are optional. A `secret` is rejected."),
+    responses(
+        (status = OK, description = "The secret, for the user to scan or type.", body = ClientTotp),
+        ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput)>,
+    ),
+)]
+async fn begin(
+    caller: Caller,
+    Json(BeginClientTotp { issuer, label, algorithm, digits, period, secret }): Json<BeginClientTotp>,
+) -> ApiResult<Json<ClientTotp>> {
+    reject_secret(secret)?;
+    let setting = Setting::validate_with(algorithm.as_deref(), digits, ("period", period))?;
+    let TotpEnrolment { id, provisioning } = caller.begin_totp(setting, issuer.as_deref(), label.as_deref()).await?;
+    let png = BASE64.encode(provisioning.qr_png().expose());
+    Ok(Json(ClientTotp {
+        uuid: id.to_string(),
+        totp_key: provisioning.key.expose().clone(),
+        image_url: format!("data:image/png;base64,{png}"),
+        otp_auth_url: provisioning.uri.expose().clone(),
+    }))
+}
+
+/// A code as the user entered it.
+#[derive(Deserialize, ToSchema)]
+#[schema(as = ClientCode)]
+struct Code {
+    /// 6 or 8 digits. White space, dashes and invisible characters (Unicode category Cf) are ignored, and decimal
+    /// digits of all scripts are accepted.
+    #[schema(max_length = 64, pattern = r"^[\s-]*([0-9][\s-]*){6}(([0-9][\s-]*){2})?$", example = "482 913")]
+    code: String,
+}
+
+/// Verify a user's TOTP code
+///
+/// The first correct code confirms the enrolment. Codes are single-use, and one time step of clock drift is allowed
+/// (RFC 6238 §5.2). After 5 consecutive failures a 30-second backoff applies. It doubles with each failure, up to 15
+/// minutes (24 hours after 50 failures). A correct code or `unblock` resets the count.
+#[utoipa::path(
+    post,
+    path = "/totp/{uuid}/validate",
+    operation_id = "validateClientTotp",
+    tag = TAG.name,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
+        example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
+    request_body(content = Code, description = "The code that the user's app shows."),
+    responses(
+        (status = OK, description = "The code was correct.", body = Valid),
+        ErrorResponses<(ClientRoute, StateChange, JsonBody, CodeInput, CodeVerdict, EnrolledFactor, ClientAttempt)>,
+    ),
+)]
+async fn validate(caller: Caller, Path(uuid): Path<String>, Json(body): Json<Code>) -> ApiResult<Json<Valid>> {
+    let verified = async { caller.verify_totp(&user_id(&uuid)?, &code(&body.code)?).await };
+    verified.await.map_err(Problem::from).map_err(|problem| {
+        if caller.client.options.refuses_with_401 { problems::as_unauthorized(problem) } else { problem }
+    })?;
+    Ok(Json(VALID))
+}
+
+/// Users who are throttled after many wrong codes.
+#[derive(Serialize, ToSchema)]
+struct Waiting {
+    #[schema(max_items = 100)]
+    users: Vec<ClientWait>,
+}
+
+/// A throttled user.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+struct ClientWait {
+    #[schema(format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
+    uuid: String,
+    /// The number of consecutive failed attempts.
+    #[schema(minimum = 50, example = 52)]
+    wrong_codes: u32,
+    /// When the backoff ends. Earlier attempts are rejected.
+    #[schema(format = "date-time", example = "2026-12-24T18:30:00.000Z")]
+    waits_until: String,
+}
+
+/// List throttled users
+///
+/// Returns up to 100 users who are in backoff after 50 or more failed attempts, which may indicate a brute-force
+/// attack. `unblock` clears the backoff.
+#[utoipa::path(
+    get,
+    path = "/totp/waiting",
+    operation_id = "waitingClientTotps",
+    tag = TAG.name,
+    security(("apiKey" = [], "apiSecret" = [])),
+    responses((status = OK, description = "The users.", body = Waiting), ErrorResponses<ClientRoute>),
+)]
+async fn waiting(caller: Caller) -> ApiResult<Json<Waiting>> {
+    let users = caller.throttled_users().await?.into_iter().map(|(id, state)| ClientWait {
+        uuid: id.to_string(),
+        wrong_codes: state.failures,
+        waits_until: state.not_before.rfc3339(),
+    });
+    Ok(Json(Waiting { users: users.collect() }))
+}
+
+/// Reset a user's failed attempts
+///
+/// Clears the failure count and the backoff. Use it after verifying the user by other means. Idempotent.
+#[utoipa::path(
+    post,
+    path = "/totp/{uuid}/unblock",
+    operation_id = "unblockClientTotp",
+    tag = TAG.name,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
+        example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
+    responses((status = NO_CONTENT, description = "The count is reset."), ErrorResponses<(ClientRoute, StateChange, EnrolledFactor)>),
+)]
+async fn unblock(caller: Caller, Path(uuid): Path<String>) -> ApiResult<StatusCode> {
+    caller.unblock_totp(&user_id(&uuid)?).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Remove a user's TOTP secret
+///
+/// Removes it whether or not it is confirmed.
+#[utoipa::path(
+    delete,
+    path = "/totp/{uuid}",
+    operation_id = "removeClientTotp",
+    tag = TAG.name,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
+        example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
+    responses((status = NO_CONTENT, description = "The secret was removed."), ErrorResponses<(ClientRoute, StateChange, EnrolledFactor)>),
+)]
+async fn remove(caller: Caller, Path(uuid): Path<String>) -> ApiResult<StatusCode> {
+    caller.remove_totp(&user_id(&uuid)?).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

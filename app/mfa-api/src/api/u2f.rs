@@ -1,0 +1,267 @@
+//! Legacy FIDO U2F endpoints of the client API.
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::factor::security_key::u2f::{AppId, RawRegisterResponse, RawSignResponse, VERSION};
+use postern_core::model::{KeyResponseError, Refusal};
+use postern_web::api::prelude::*;
+
+use super::shared::{VALID, Valid, user_id};
+use crate::error::{ClientRefusal, UseCaseError};
+use crate::problems::{self, ClientAttempt, ClientRoute, U2fKeyAssertion, U2fKeyRegistration};
+use crate::records::Caller;
+use crate::service::Clients;
+
+const TAG: Tag = Tag {
+    name: "U2F for services",
+    description: "FIDO U2F 1.2 for clients that still use it. Keys that are registered here can also be used for WebAuthn logins, with \
+         the same user uuid.",
+    position: 90,
+};
+
+pub fn routes() -> ApiRouter<Clients> {
+    ApiRouter::tagged(TAG).merge(routes!(begin)).merge(routes!(finish, remove)).merge(routes!(begin_auth, finish_auth))
+}
+
+/// The U2F AppID of a new key.
+#[derive(Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+struct BeginU2f {
+    /// An `https:` URL, or `http://localhost`, of at most 512 ASCII characters (FIDO AppID and Facet Specification
+    /// §3.1). It must match the calling page's origin; trusted facet lists are not fetched.
+    #[schema(
+        pattern = "^(https://([A-Za-z0-9_]([A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?\\.){0,4}[A-Za-z]([A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?|http://localhost)\
+            (:([0-9]{1,4}|[1-5][0-9]{4}|6[0-4][0-9]{3}))?(/[!-~]{0,150})?$",
+        example = "https://shop.example"
+    )]
+    app_id: String,
+}
+
+/// A U2F registration challenge and the new user's UUID.
+#[derive(Serialize, ToSchema)]
+struct U2fChallenge {
+    /// The uuid of the new user.
+    #[schema(format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
+    uuid: String,
+    challenge: RegisterRequest,
+}
+
+/// A FIDO U2F JavaScript API `RegisterRequest`, plus the AppID.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+struct RegisterRequest {
+    #[schema(pattern = "^U2F_V2$", example = "U2F_V2")]
+    version: &'static str,
+    #[schema(example = "https://shop.example")]
+    app_id: String,
+    /// 32 random bytes, as unpadded websafe base64. Single-use; expires after 5 minutes.
+    #[schema(pattern = "^[A-Za-z0-9_-]{43}$", example = "3q2-796tvu_erb7v3q2-796tvu_erb7v3q2-796tvu8")]
+    challenge: String,
+}
+
+/// Begin the registration of a U2F key
+///
+/// Creates a user, who is deleted unless a security key is registered within 24 hours.
+#[utoipa::path(
+    post,
+    path = "/u2f",
+    operation_id = "beginU2f",
+    tag = TAG.name,
+    security(("apiKey" = [], "apiSecret" = [])),
+    request_body(content = BeginU2f, description = "The application of the key."),
+    responses(
+        (status = OK, description = "The request for the browser.", body = U2fChallenge),
+        ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput)>,
+    ),
+)]
+async fn begin(caller: Caller, Json(BeginU2f { app_id }): Json<BeginU2f>) -> ApiResult<Json<U2fChallenge>> {
+    let app_id =
+        app_id.parse::<AppId>().map_err(|error| Problem::new(problem_kind::BAD_SETTING, format!("{error}.")))?;
+    let (id, ceremony) = caller.begin_u2f(app_id).await?;
+    let challenge = RegisterRequest {
+        version: VERSION,
+        app_id: ceremony.app_id.as_str().to_owned(),
+        challenge: ceremony.challenge_text(),
+    };
+    Ok(Json(U2fChallenge { uuid: id.to_string(), challenge }))
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct SignResult<T> {
+    sign_result: T,
+}
+
+/// Register the U2F key
+///
+/// Applies every check of FIDO U2F Raw Message Formats §4.3 and 7: type, challenge and origin of the client data, the
+/// point on P-256, and the signature by the certificate's key. The issuer of the certificate is not checked.
+#[utoipa::path(
+    put,
+    path = "/u2f/{uuid}",
+    operation_id = "finishU2f",
+    tag = TAG.name,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
+        example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
+    request_body(content = U2fRegistration, description = "The answer of the browser."),
+    responses(
+        (status = NO_CONTENT, description = "The key is registered."),
+        ErrorResponses<(ClientRoute, StateChange, JsonBody, EnrolledFactor, U2fKeyRegistration)>,
+    ),
+)]
+async fn finish(
+    caller: Caller,
+    Path(uuid): Path<String>,
+    Json(SignResult { sign_result }): Json<SignResult<RawRegisterResponse>>,
+) -> ApiResult<StatusCode> {
+    caller.finish_u2f(&user_id(&uuid)?, &sign_result).await.map_err(u2f_problem)?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// A FIDO U2F JavaScript API `SignRequest`, plus the user's UUID.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+struct SignRequest {
+    #[schema(format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
+    uuid: String,
+    #[schema(pattern = "^U2F_V2$", example = "U2F_V2")]
+    version: &'static str,
+    #[schema(example = "https://shop.example")]
+    app_id: String,
+    /// 32 random bytes, as unpadded websafe base64. Single-use; expires after 5 minutes.
+    #[schema(pattern = "^[A-Za-z0-9_-]{43}$", example = "3q2-796tvu_erb7v3q2-796tvu_erb7v3q2-796tvu8")]
+    challenge: String,
+    /// The key handle: 1 to 255 bytes, as unpadded websafe base64.
+    #[schema(pattern = "^[A-Za-z0-9_-]{2,340}$", example = "a2V5IGhhbmRsZQ")]
+    key_handle: String,
+}
+
+/// Begin U2F authentication
+#[utoipa::path(
+    post,
+    path = "/u2f/{uuid}/auth",
+    operation_id = "beginU2fSigning",
+    tag = TAG.name,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
+        example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
+    responses(
+        (status = OK, description = "The request for the browser.", body = SignRequest),
+        ErrorResponses<(ClientRoute, StateChange, EnrolledFactor, ChallengeRequest)>,
+    ),
+)]
+async fn begin_auth(caller: Caller, Path(uuid): Path<String>) -> ApiResult<Json<SignRequest>> {
+    let id = user_id(&uuid)?;
+    let (key_handle, ceremony) = caller.begin_u2f_sign(&id).await?;
+    Ok(Json(SignRequest {
+        uuid: id.to_string(),
+        version: VERSION,
+        app_id: ceremony.app_id.as_str().to_owned(),
+        challenge: ceremony.challenge_text(),
+        key_handle: BASE64URL_NOPAD.encode(&key_handle.0),
+    }))
+}
+
+/// Verify a U2F assertion
+///
+/// Checks user presence, signature and counter (FIDO U2F Raw Message Formats §5.4 and §7). After 5 consecutive failures
+/// for a user, a 30-second backoff applies. It doubles with each failure, up to 15 minutes (24 hours after 50
+/// failures).
+#[utoipa::path(
+    put,
+    path = "/u2f/{uuid}/auth",
+    operation_id = "finishU2fSigning",
+    tag = TAG.name,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
+        example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
+    request_body(content = U2fSignature, description = "The answer of the browser."),
+    responses(
+        (status = OK, description = "The answer was right.", body = Valid),
+        ErrorResponses<(ClientRoute, StateChange, JsonBody, EnrolledFactor, ClientAttempt, U2fKeyAssertion)>,
+    ),
+)]
+async fn finish_auth(
+    caller: Caller,
+    Path(uuid): Path<String>,
+    Json(SignResult { sign_result }): Json<SignResult<RawSignResponse>>,
+) -> ApiResult<Json<Valid>> {
+    caller.finish_u2f_sign(&user_id(&uuid)?, &sign_result).await.map_err(u2f_problem)?;
+    Ok(Json(VALID))
+}
+
+/// Remove a user with a U2F key
+///
+/// Removes all keys that were registered for this uuid.
+#[utoipa::path(
+    delete,
+    path = "/u2f/{uuid}",
+    operation_id = "removeU2f",
+    tag = TAG.name,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
+        example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
+    responses((status = NO_CONTENT, description = "The user was removed."), ErrorResponses<(ClientRoute, StateChange, EnrolledFactor)>),
+)]
+async fn remove(caller: Caller, Path(uuid): Path<String>) -> ApiResult<StatusCode> {
+    caller.remove_u2f(&user_id(&uuid)?).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Older clients expect status 400 for every invalid response of a U2F key.
+fn u2f_problem(error: UseCaseError) -> Problem {
+    let UseCaseError::Refused(ClientRefusal::Shared(refusal)) = &error else { return error.into() };
+    let kind = match refusal {
+        Refusal::BadRegistration(reason) | Refusal::BadAssertion(reason) if *reason != KeyResponseError::Malformed => {
+            problems::U2F_REFUSED
+        }
+        Refusal::Cloned { .. } => problems::U2F_CLONED,
+        _ => return error.into(),
+    };
+    Problem::new(kind, error.to_problem().detail)
+}
+
+/// The browser's registration response.
+#[derive(ToSchema)]
+#[schema(rename_all = "camelCase")]
+#[expect(dead_code, reason = "schema only")]
+struct U2fRegistration {
+    sign_result: RegisterResponse,
+}
+
+/// RegisterResponse of the FIDO U2F JavaScript API: websafe base64, with padding or without. Other fields are ignored.
+#[derive(ToSchema)]
+#[schema(rename_all = "camelCase")]
+#[expect(dead_code, reason = "schema only")]
+struct RegisterResponse {
+    /// The key's registration response (FIDO U2F Raw Message Formats §4.3).
+    #[schema(pattern = "^[A-Za-z0-9_-]*={0,2}$", example = "BQQ")]
+    registration_data: String,
+    /// The client data JSON (FIDO U2F Raw Message Formats §7): `typ`, `challenge`, `origin`.
+    #[schema(pattern = "^[A-Za-z0-9_-]*={0,2}$", example = "e30")]
+    client_data: String,
+}
+
+/// The browser's authentication response.
+#[derive(ToSchema)]
+#[schema(rename_all = "camelCase")]
+#[expect(dead_code, reason = "schema only")]
+struct U2fSignature {
+    sign_result: SignResponse,
+}
+
+/// SignResponse of the FIDO U2F JavaScript API: websafe base64, with padding or without. Other fields are ignored.
+#[derive(ToSchema)]
+#[schema(rename_all = "camelCase")]
+#[expect(dead_code, reason = "schema only")]
+struct SignResponse {
+    /// The key's authentication response: presence, count and signature (FIDO U2F Raw Message Formats §5.4).
+    #[schema(pattern = "^[A-Za-z0-9_-]*={0,2}$", example = "AQAAAAE")]
+    signature_data: String,
+    /// The client data JSON (FIDO U2F Raw Message Formats §7): `typ`, `challenge`, `origin`.
+    #[schema(pattern = "^[A-Za-z0-9_-]*={0,2}$", example = "e30")]
+    client_data: String,
+    /// The key handle from the `SignRequest`. Optional.
+    #[schema(pattern = "^[A-Za-z0-9_-]*={0,2}$", example = "a2V5")]
+    key_handle: Option<String>,
+}

@@ -1,0 +1,286 @@
+//! WebAuthn endpoints of the client API. The caller specifies the relying party with each request.
+
+use data_encoding::BASE64URL_NOPAD;
+use http::HeaderMap;
+use postern_core::factor::security_key::{AuthenticationResponse, RegistrationResponse};
+use postern_core::model::{SubjectId, Timestamp};
+use postern_sign_in::factors::webauthn::schemas::{PublicKeyCredentialCreationOptionsJSON, RequestOptions};
+use postern_web::api::prelude::*;
+
+use super::shared::user_id;
+use super::webauthn_params::{
+    AnyUserHeader, BeginLogin, BeginRegistration, CeremonyHeaders, CeremonyUserHeader, ClientLoginParams,
+    ClientLoginResponse, ClientRegistrationParams, ClientRegistrationResponse, Finish, OptionalUserHeader,
+    ResidentKeyHeader, UserHeader, UserVerificationHeader, user_header,
+};
+use crate::factors::{CredentialId, RegisteredKey};
+use crate::problems::{ClientAttempt, ClientRoute};
+use crate::records::Caller;
+use crate::service::Clients;
+
+const TAG: Tag = Tag {
+    name: "WebAuthn for services",
+    description: "Security keys and passkeys (WebAuthn Level 3) for the users of a client, for any relying party. The client requests \
+         options here, passes them to the browser on its own page, and sends back the response of the browser.\n\n\
+         Name the relying party and the user in the JSON body. Clients of serverless-mfa-api can use `x-mfa-` headers instead, \
+         encoded as UTF-8. A request with any of these headers must have `RPDisplayName`, `RPID`, `RPOrigin`, `Username`, \
+         `UserDisplayName` and, except to begin a registration, `UserUUID`. No parameter is then read from its body.",
+    position: 80,
+};
+
+pub fn routes() -> ApiRouter<Clients> {
+    ApiRouter::tagged(TAG)
+        .merge(routes!(begin_registration, finish_registration))
+        .merge(routes!(begin_login, finish_login))
+        .merge(routes!(list_credentials))
+        .merge(routes!(remove_user))
+        .merge(routes!(remove_credential))
+}
+
+#[derive(Serialize)]
+struct WithUuid<O> {
+    uuid: SubjectId,
+    #[serde(flatten)]
+    options: O,
+}
+
+/// Begin security key registration
+///
+/// Creates a user if `userUuid` is missing or unknown; that user is deleted unless a key is registered within 24 hours.
+/// Existing credentials for this relying party are excluded. The challenge is single-use, expires after 5 minutes and
+/// is bound to the RP ID and the origin. A user can have up to 20 security keys.
+#[utoipa::path(
+    post,
+    path = "/webauthn/register",
+    operation_id = "beginClientRegistration",
+    tag = TAG.name,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(CeremonyHeaders, OptionalUserHeader, ResidentKeyHeader, UserVerificationHeader),
+    request_body(content = ClientRegistrationParams, description = "The relying party and the user. Ignored if they are sent as headers."),
+    responses(
+        (status = OK, description = "The options for the browser.", body = ClientCreationOptions),
+        ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput, KeyCapacity, ChallengeRequest)>,
+    ),
+)]
+async fn begin_registration(
+    caller: Caller,
+    BeginRegistration(params, id): BeginRegistration,
+) -> ApiResult<Json<impl Serialize>> {
+    let (uuid, options) = caller.begin_registration(&params, id).await?;
+    Ok(Json(WithUuid { uuid, options }))
+}
+
+/// The registered security key.
+#[derive(Serialize, ToSchema)]
+struct ClientKey {
+    /// Identifies the security key: SHA-256 of its credential id, as unpadded base64url.
+    #[schema(pattern = "^[A-Za-z0-9_-]{43}$", example = "n4bQgYhMfWWaL-qgxVrQFaO_TxsrC4Is0V1sFbDwCgg")]
+    key_handle_hash: String,
+}
+
+/// Register a security key
+///
+/// Applies every check of WebAuthn Level 3 §7.1, with the relying party of the challenge.
+#[utoipa::path(
+    put,
+    path = "/webauthn/register",
+    operation_id = "finishClientRegistration",
+    tag = TAG.name,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(CeremonyHeaders, CeremonyUserHeader),
+    request_body(content = ClientRegistrationResponse, description = "The response of the browser, with its context. If the context is sent as headers, the body is the value of `credential` alone, as JSON or plain text."),
+    responses(
+        (status = OK, description = "The key is registered.", body = ClientKey),
+        ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor, KeyRegistration)>,
+    ),
+)]
+async fn finish_registration(
+    caller: Caller,
+    Finish { rp, user, credential }: Finish<RegistrationResponse>,
+) -> ApiResult<Json<ClientKey>> {
+    let key = caller.finish_registration(&rp, &user, &credential).await?;
+    Ok(Json(ClientKey { key_handle_hash: key.hash() }))
+}
+
+/// Begin WebAuthn authentication
+///
+/// Accepts any of the user's keys for this relying party. U2F keys are requested with the `appid` extension (WebAuthn
+/// Level 3 §10.1.1), if all of them have the same application id. The challenge is valid once, for 5 minutes.
+#[utoipa::path(
+    post,
+    path = "/webauthn/login",
+    operation_id = "beginClientLogin",
+    tag = TAG.name,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(CeremonyHeaders, CeremonyUserHeader, UserVerificationHeader),
+    request_body(content = ClientLoginParams, description = "The relying party and the user. Ignored if they are sent as headers."),
+    responses(
+        (status = OK, description = "The options for the browser.", body = RequestOptions),
+        ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor, ChallengeRequest)>,
+    ),
+)]
+async fn begin_login(
+    caller: Caller,
+    BeginLogin { rp, user, user_verification }: BeginLogin,
+) -> ApiResult<impl IntoResponse> {
+    Ok(Json(caller.begin_login(&rp, &user, user_verification).await?))
+}
+
+/// The security key that signed the assertion.
+#[derive(Serialize, ToSchema)]
+struct ClientKeyPassed {
+    /// The credential id as unpadded base64url, at most 1023 bytes.
+    #[serde(rename = "credentialId")]
+    #[schema(pattern = "^[A-Za-z0-9_-]+$", max_length = 1364, example = "Y3JlZGVudGlhbA")]
+    credential_id: String,
+    /// Identifies the security key: SHA-256 of its credential id, as unpadded base64url.
+    #[schema(pattern = "^[A-Za-z0-9_-]{43}$", example = "n4bQgYhMfWWaL-qgxVrQFaO_TxsrC4Is0V1sFbDwCgg")]
+    key_handle_hash: String,
+}
+
+/// Verify a WebAuthn assertion
+///
+/// Applies every check in WebAuthn Level 3 §7.2. After 5 consecutive failures for a user, a 30-second backoff applies.
+/// It doubles with each failure, up to 15 minutes (24 hours after 50 failures).
+#[utoipa::path(
+    put,
+    path = "/webauthn/login",
+    operation_id = "finishClientLogin",
+    tag = TAG.name,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(CeremonyHeaders, CeremonyUserHeader),
+    request_body(content = ClientLoginResponse, description = "The response of the browser, with its context. If the context is sent as headers, the body is the value of `credential` alone, as JSON or plain text."),
+    responses(
+        (status = OK, description = "The assertion is valid.", body = ClientKeyPassed),
+        ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor, ClientAttempt, KeyAssertion)>,
+    ),
+)]
+async fn finish_login(
+    caller: Caller,
+    Finish { rp, user, credential }: Finish<AuthenticationResponse>,
+) -> ApiResult<Json<ClientKeyPassed>> {
+    let key = caller.finish_login(&rp, &user, &credential).await?;
+    let credential_id = BASE64URL_NOPAD.encode(&key.0);
+    let key_handle_hash = key.hash();
+    Ok(Json(ClientKeyPassed { credential_id, key_handle_hash }))
+}
+
+/// A user's security keys.
+#[derive(Serialize, ToSchema)]
+struct ClientCredentials {
+    /// The keys of all relying parties, oldest first.
+    credentials: Vec<ClientCredential>,
+}
+
+/// A registered security key or passkey.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+struct ClientCredential {
+    /// Identifies the security key: SHA-256 of its credential id, as unpadded base64url.
+    #[serde(rename = "key_handle_hash")]
+    #[schema(pattern = "^[A-Za-z0-9_-]{43}$", example = "n4bQgYhMfWWaL-qgxVrQFaO_TxsrC4Is0V1sFbDwCgg")]
+    key_handle_hash: String,
+    /// The credential id as unpadded base64url.
+    #[schema(pattern = "^[A-Za-z0-9_-]+$", max_length = 1364, example = "Y3JlZGVudGlhbA")]
+    credential_id: String,
+    /// The RP ID. Null for a key that was registered through U2F.
+    #[schema(required = true, example = "shop.example")]
+    rp_id: Option<String>,
+    /// The transports that the browser reported (WebAuthn Level 3 §5.8.4).
+    #[schema(example = json!(["usb"]))]
+    transports: Vec<String>,
+    /// Whether the credential can be synced between devices.
+    backup_eligible: bool,
+    /// When the key was registered or imported.
+    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
+    created_at: String,
+    /// When the key was last verified. Null if it never was.
+    #[schema(required = true, format = DateTime, example = "2026-11-23T08:00:00Z")]
+    last_used_at: Option<String>,
+}
+
+impl From<RegisteredKey> for ClientCredential {
+    fn from(RegisteredKey { key, added_at, last_used_at }: RegisteredKey) -> Self {
+        Self {
+            credential_id: BASE64URL_NOPAD.encode(&key.credential_id),
+            key_handle_hash: CredentialId(key.credential_id).hash(),
+            rp_id: key.app_id.is_none().then_some(key.rp_id),
+            transports: key.transports,
+            backup_eligible: key.backup_eligible,
+            created_at: added_at.rfc3339(),
+            last_used_at: last_used_at.map(Timestamp::rfc3339),
+        }
+    }
+}
+
+/// List a user's security keys
+///
+/// Includes U2F keys. The list is empty until the first registration is complete. Removing the last key removes the
+/// user, and the response is then 404.
+#[utoipa::path(
+    get,
+    path = "/webauthn/credentials",
+    operation_id = "listClientKeys",
+    tag = TAG.name,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(UserHeader),
+    responses(
+        (status = OK, description = "The user's keys.", body = ClientCredentials),
+        ErrorResponses<(ClientRoute, BoundedInput, EnrolledFactor)>,
+    ),
+)]
+async fn list_credentials(caller: Caller, headers: HeaderMap) -> ApiResult<Json<ClientCredentials>> {
+    let keys = caller.list_keys(&user_id(&user_header(&headers)?)?).await?;
+    Ok(Json(ClientCredentials { credentials: keys.into_iter().map(Into::into).collect() }))
+}
+
+/// Remove a user
+///
+/// Removes the user with all keys of all relying parties. The response is the same if the user does not exist.
+#[utoipa::path(
+    delete,
+    path = "/webauthn/user",
+    operation_id = "removeClientUser",
+    tag = TAG.name,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(AnyUserHeader),
+    responses((status = NO_CONTENT, description = "The user does not exist any more."), ErrorResponses<(ClientRoute, StateChange, BoundedInput)>),
+)]
+async fn remove_user(caller: Caller, headers: HeaderMap) -> ApiResult<StatusCode> {
+    if let Ok(id) = user_header(&headers)?.parse() {
+        caller.remove_user(&id).await?;
+    }
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Remove a user's security key
+///
+/// Removing the last key also removes the user. Pass `u2f` instead of a hash to remove all the user's U2F keys.
+#[utoipa::path(
+    delete,
+    path = "/webauthn/credential/{key_handle_hash}",
+    operation_id = "removeClientKey",
+    tag = TAG.name,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(
+        UserHeader,
+        ("key_handle_hash" = String, Path, description = "Identifies the key.",
+            example = "n4bQgYhMfWWaL-qgxVrQFaO_TxsrC4Is0V1sFbDwCgg"),
+    ),
+    responses((status = NO_CONTENT, description = "The key was removed."), ErrorResponses<(ClientRoute, StateChange, BoundedInput, EnrolledFactor)>),
+)]
+async fn remove_credential(caller: Caller, headers: HeaderMap, Path(hash): Path<String>) -> ApiResult<StatusCode> {
+    caller.remove_credential(&user_id(&user_header(&headers)?)?, &hash).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// For `navigator.credentials.create()`: hand `publicKey` to `PublicKeyCredential.parseCreationOptionsFromJSON()`.
+#[derive(ToSchema)]
+#[schema(rename_all = "camelCase")]
+#[expect(dead_code, reason = "schema only")]
+struct ClientCreationOptions {
+    /// The uuid of the user, for `userUuid` or `x-mfa-UserUUID` in all further requests.
+    #[schema(format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
+    uuid: String,
+    public_key: PublicKeyCredentialCreationOptionsJSON,
+}

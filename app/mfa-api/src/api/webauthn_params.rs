@@ -1,0 +1,413 @@
+//! The parameters of WebAuthn ceremonies, sent either in a JSON body or, as for serverless-mfa-api, in `x-mfa-` headers.
+//!
+//! The two forms are never merged. Clients that use headers forward the browser's body unchanged, so a parameter taken
+//! from that body would be chosen by the browser. For the same reason, the body form nests the browser's response.
+
+use axum::extract::{FromRequest, Request};
+use http::HeaderMap;
+use postern_core::factor::security_key::{RelyingParty, RelyingPartyError};
+use postern_core::model::SubjectId;
+use postern_core::model::typed_text::{NameError, display_name};
+use postern_sign_in::factors::webauthn::schemas::{AuthenticationResponseJSON, RegistrationResponseJSON};
+use postern_web::api::prelude::*;
+use serde::de::DeserializeOwned;
+
+use super::shared::user_id;
+use crate::factors::{CeremonyParams, Preference};
+
+/// Maximum length of a parameter, in characters.
+const MAX_CHARS: usize = 255;
+
+const RP_NAME: &str = "x-mfa-RPDisplayName";
+const RP_ID: &str = "x-mfa-RPID";
+const RP_ORIGIN: &str = "x-mfa-RPOrigin";
+const USER_NAME: &str = "x-mfa-Username";
+const USER_DISPLAY_NAME: &str = "x-mfa-UserDisplayName";
+const USER_UUID: &str = "x-mfa-UserUUID";
+const RESIDENT_KEY: &str = "x-mfa-ResidentKey";
+const USER_VERIFICATION: &str = "x-mfa-UserVerification";
+
+/// Extracts the parameters of a registration, and the user if the client names one.
+pub struct BeginRegistration(pub CeremonyParams, pub Option<SubjectId>);
+
+impl<S: Send + Sync> FromRequest<S> for BeginRegistration {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, state: &S) -> ApiResult<Self> {
+        if let Some(params) = header_params(request.headers())? {
+            let user = header(request.headers(), USER_UUID)?;
+            return Ok(Self(params, user.map(|user| uuid(USER_UUID, &user)).transpose()?));
+        }
+        let Json(body) = Json::<ClientRegistrationParams>::from_request(request, state).await?;
+        let optional = |name, value: Option<String>| value.map(|value| text(name, &value)).transpose();
+        let mut rp = body_relying_party(&body.rp_id, &body.rp_origin)?;
+        rp.name = optional("rpDisplayName", body.rp_display_name)?.unwrap_or(rp.name);
+        let name = text("username", &body.username)?;
+        let params = CeremonyParams {
+            rp,
+            display_name: optional("userDisplayName", body.user_display_name)?.unwrap_or_else(|| name.clone()),
+            name,
+            resident_key: preference("residentKey", body.resident_key.as_deref())?,
+            user_verification: preference("userVerification", body.user_verification.as_deref())?,
+        };
+        Ok(Self(params, body.user_uuid.map(|user| uuid("userUuid", &user)).transpose()?))
+    }
+}
+
+/// Extracts the parameters of an authentication.
+pub struct BeginLogin {
+    pub rp: RelyingParty,
+    pub user: SubjectId,
+    pub user_verification: Preference,
+}
+
+impl<S: Send + Sync> FromRequest<S> for BeginLogin {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, state: &S) -> ApiResult<Self> {
+        if let Some(CeremonyParams { rp, user_verification, .. }) = header_params(request.headers())? {
+            return Ok(Self { rp, user: user_id(&required(request.headers(), USER_UUID)?)?, user_verification });
+        }
+        let Json(body) = Json::<ClientLoginParams>::from_request(request, state).await?;
+        Ok(Self {
+            rp: body_relying_party(&body.rp_id, &body.rp_origin)?,
+            user: uuid("userUuid", &body.user_uuid.0)?,
+            user_verification: preference("userVerification", body.user_verification.as_deref())?,
+        })
+    }
+}
+
+/// Extracts the browser's response `R`, with the relying party and the user that it must belong to.
+pub struct Finish<R> {
+    pub rp: RelyingParty,
+    pub user: SubjectId,
+    pub credential: R,
+}
+
+impl<S: Send + Sync, R: DeserializeOwned> FromRequest<S> for Finish<R> {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, state: &S) -> ApiResult<Self> {
+        if let Some(CeremonyParams { rp, .. }) = header_params(request.headers())? {
+            let user = user_id(&required(request.headers(), USER_UUID)?)?;
+            let JsonOrText(credential) = JsonOrText::from_request(request, state).await?;
+            return Ok(Self { rp, user, credential });
+        }
+        let Json(body) = Json::<FinishBody<R>>::from_request(request, state).await?;
+        Ok(Self {
+            rp: body_relying_party(&body.rp_id, &body.rp_origin)?,
+            user: uuid("userUuid", &body.user_uuid.0)?,
+            credential: body.credential,
+        })
+    }
+}
+
+/// Parses the header form. Returns `None` if the request has none of its headers.
+fn header_params(headers: &HeaderMap) -> ApiResult<Option<CeremonyParams>> {
+    let names = [RP_NAME, RP_ID, RP_ORIGIN, USER_NAME, USER_DISPLAY_NAME, USER_UUID, RESIDENT_KEY, USER_VERIFICATION];
+    if !names.into_iter().any(|name| headers.contains_key(name)) {
+        return Ok(None);
+    }
+    let name = required(headers, RP_NAME)?;
+    let id = required(headers, RP_ID)?;
+    let origin = required(headers, RP_ORIGIN)?;
+    Ok(Some(CeremonyParams {
+        rp: relying_party(&name, (RP_ID, &id), (RP_ORIGIN, &origin))?,
+        name: required(headers, USER_NAME)?,
+        display_name: required(headers, USER_DISPLAY_NAME)?,
+        resident_key: preference(RESIDENT_KEY, header(headers, RESIDENT_KEY)?.as_deref())?,
+        user_verification: preference(USER_VERIFICATION, header(headers, USER_VERIFICATION)?.as_deref())?,
+    }))
+}
+
+/// Returns `x-mfa-UserUUID`, checking for printable ASCII before [`header`] trims Unicode white space.
+pub fn user_header(headers: &HeaderMap) -> ApiResult<String> {
+    let raw = headers.get(USER_UUID).map(|value| value.as_bytes().trim_ascii()).unwrap_or_default();
+    if raw.iter().all(u8::is_ascii_graphic) { required(headers, USER_UUID) } else { Err(not_a_uuid(USER_UUID)) }
+}
+
+fn required(headers: &HeaderMap, name: &str) -> ApiResult<String> {
+    let missing = || Problem::new(problem_kind::BAD_SETTING, format!("The header {name} is missing or empty."));
+    header(headers, name)?.ok_or_else(missing)
+}
+
+/// Returns the text of a header, or `None` if it is missing or empty.
+fn header(headers: &HeaderMap, name: &str) -> ApiResult<Option<String>> {
+    let mut values = headers.get_all(name).iter();
+    let Some(value) = values.next() else { return Ok(None) };
+    if values.next().is_some() {
+        return Err(Problem::invalid(name, "sent only once"));
+    }
+    let value = str::from_utf8(value.as_bytes()).map_err(|_| {
+        let hint = "Many HTTP clients encode headers as ISO-8859-1; if yours does, send the parameters as a JSON body";
+        Problem::invalid(name, format!("encoded as UTF-8. {hint}"))
+    })?;
+    if matches!(display_name(value, MAX_CHARS), Err(NameError::Empty)) { Ok(None) } else { text(name, value).map(Some) }
+}
+
+fn text(name: &str, value: &str) -> ApiResult<String> {
+    display_name(value, MAX_CHARS).map_err(|error| match error {
+        NameError::Empty | NameError::TooLong => Problem::invalid(name, format!("1 to {MAX_CHARS} characters long")),
+        NameError::Control => Problem::invalid(name, "free of control characters and bidirectional overrides"),
+    })
+}
+
+fn uuid(name: &str, value: &str) -> ApiResult<SubjectId> {
+    value.parse().map_err(|_| not_a_uuid(name))
+}
+
+fn not_a_uuid(name: &str) -> Problem {
+    Problem::invalid(name, "a UUID, such as 0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")
+}
+
+fn preference(name: &str, value: Option<&str>) -> ApiResult<Preference> {
+    match value {
+        None | Some("preferred") => Ok(Preference::Preferred),
+        Some("discouraged") => Ok(Preference::Discouraged),
+        Some(_) => Err(Problem::invalid(name, "preferred or discouraged")),
+    }
+}
+
+/// Returns a relying party whose display name is its ID.
+fn body_relying_party(RpId(id): &RpId, RpOrigin(origin): &RpOrigin) -> ApiResult<RelyingParty> {
+    let id = text("rpId", id)?;
+    let origin = text("rpOrigin", origin)?;
+    relying_party(&id, ("rpId", &id), ("rpOrigin", &origin))
+}
+
+/// `id` and `origin` are pairs of a parameter's name and its value.
+fn relying_party(name: &str, id: (&str, &str), origin: (&str, &str)) -> ApiResult<RelyingParty> {
+    RelyingParty::new(name, id.1, origin.1).map_err(|error| match error {
+        RelyingPartyError::Id => Problem::invalid(id.0, "a lower-case domain without scheme or port"),
+        RelyingPartyError::Origin => Problem::invalid(
+            origin.0,
+            format!("https://host[:port] or http://localhost[:port], where the host is {} or a subdomain of it", id.0),
+        ),
+    })
+}
+
+/// The RP ID: a lower-case domain without scheme or port (WebAuthn Level 3 §5.4.2).
+#[derive(Deserialize, ToSchema)]
+#[schema(example = "shop.example")]
+struct RpId(String);
+
+/// The calling page's origin: `https://host[:port]` or `http://localhost[:port]`. The host must be the RP ID or a
+/// subdomain of it. Android apps use `android:apk-key-hash:` followed by their certificate hash.
+#[derive(Deserialize, ToSchema)]
+#[schema(example = "https://login.shop.example")]
+struct RpOrigin(String);
+
+/// The user's UUID, as returned by WebAuthn or U2F registration.
+#[derive(Deserialize, ToSchema)]
+#[schema(format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
+struct UserUuid(String);
+
+/// The relying party and the user of a registration. Names have 1 to 255 characters, without control characters or
+/// bidirectional overrides.
+#[derive(Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct ClientRegistrationParams {
+    rp_id: RpId,
+    rp_origin: RpOrigin,
+    /// The name of the relying party. Defaults to `rpId`.
+    #[schema(
+        pattern = r"^\s*[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,253}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
+        example = "Shop"
+    )]
+    rp_display_name: Option<String>,
+    /// The user name, which authenticators show.
+    #[schema(
+        pattern = r"^\s*[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,253}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
+        example = "jose@shop.example"
+    )]
+    username: String,
+    /// The display name of the user. Defaults to `username`.
+    #[schema(
+        pattern = r"^\s*[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,253}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
+        example = "José"
+    )]
+    user_display_name: Option<String>,
+    /// The user's UUID. An unknown user is created. If omitted, a UUID is generated.
+    #[schema(format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
+    user_uuid: Option<String>,
+    /// Whether to create a discoverable credential: `preferred` (default) or `discouraged`.
+    #[schema(pattern = "^(preferred|discouraged)$", example = "preferred")]
+    resident_key: Option<String>,
+    /// Whether the key asks for a PIN or biometrics: `preferred` (default) or `discouraged`.
+    #[schema(pattern = "^(preferred|discouraged)$", example = "preferred")]
+    user_verification: Option<String>,
+}
+
+/// The relying party and the user of an authentication.
+#[derive(Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct ClientLoginParams {
+    rp_id: RpId,
+    rp_origin: RpOrigin,
+    user_uuid: UserUuid,
+    /// Whether the key asks for a PIN or biometrics: `preferred` (default) or `discouraged`.
+    #[schema(pattern = "^(preferred|discouraged)$", example = "preferred")]
+    user_verification: Option<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct FinishBody<R> {
+    rp_id: RpId,
+    rp_origin: RpOrigin,
+    user_uuid: UserUuid,
+    credential: R,
+}
+
+/// The result of `navigator.credentials.create()`, with the relying party and the user of the challenge.
+#[derive(ToSchema)]
+#[schema(rename_all = "camelCase")]
+#[expect(dead_code, reason = "schema only")]
+pub struct ClientRegistrationResponse {
+    rp_id: RpId,
+    rp_origin: RpOrigin,
+    user_uuid: UserUuid,
+    credential: RegistrationResponseJSON,
+}
+
+/// The result of `navigator.credentials.get()`, with the relying party and the user of the challenge.
+#[derive(ToSchema)]
+#[schema(rename_all = "camelCase")]
+#[expect(dead_code, reason = "schema only")]
+pub struct ClientLoginResponse {
+    rp_id: RpId,
+    rp_origin: RpOrigin,
+    user_uuid: UserUuid,
+    credential: AuthenticationResponseJSON,
+}
+
+/// The header form of the parameters. The first five are required unless the body form is used.
+#[derive(IntoParams)]
+#[into_params(parameter_in = Header)]
+#[expect(dead_code, reason = "schema only")]
+pub struct CeremonyHeaders {
+    /// The name of the relying party: 1 to 255 characters, none of them a control character or a bidirectional
+    /// override.
+    #[param(
+        rename = "x-mfa-RPDisplayName",
+        required = false,
+        pattern = r"^[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,253}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?$",
+        example = "Shop"
+    )]
+    rp_display_name: String,
+    /// The RP ID: a lower-case domain without scheme or port (WebAuthn Level 3 §5.4.2).
+    #[param(
+        rename = "x-mfa-RPID",
+        required = false,
+        pattern = r"^([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.){0,3}[a-z]([a-z0-9-]{0,61}[a-z0-9])?$",
+        example = "shop.example"
+    )]
+    rp_id: String,
+    /// The calling page's origin: `https://host[:port]` or `http://localhost[:port]`. The host must be the RP ID or a
+    /// subdomain of it. Android apps use `android:apk-key-hash:` followed by their certificate hash.
+    #[param(
+        rename = "x-mfa-RPOrigin",
+        required = false,
+        pattern = r"^((https://[a-z0-9.-]{1,200}|http://localhost)(:[0-9]{1,5})?|android:apk-key-hash:[A-Za-z0-9_-]{42}[AEIMQUYcgkosw048])$",
+        example = "https://login.shop.example"
+    )]
+    rp_origin: String,
+    /// The user name: 1 to 255 characters, without control characters or bidirectional overrides.
+    #[param(
+        rename = "x-mfa-Username",
+        required = false,
+        pattern = r"^[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,253}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?$",
+        example = "ada@shop.example"
+    )]
+    username: String,
+    /// The display name of the user: 1 to 255 characters, without control characters or bidirectional overrides.
+    #[param(
+        rename = "x-mfa-UserDisplayName",
+        required = false,
+        pattern = r"^[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,253}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?$",
+        example = "Ada"
+    )]
+    user_display_name: String,
+    /// Ignored. Accepted for compatibility with older clients.
+    #[param(rename = "x-mfa-RPIcon", required = false)]
+    rp_icon: String,
+    /// Ignored. Accepted for compatibility with older clients.
+    #[param(rename = "x-mfa-UserIcon", required = false)]
+    user_icon: String,
+}
+
+#[derive(IntoParams)]
+#[into_params(parameter_in = Header)]
+#[expect(dead_code, reason = "schema only")]
+pub struct OptionalUserHeader {
+    /// The user's UUID. An unknown user is created. If omitted, a UUID is generated.
+    #[param(
+        rename = "x-mfa-UserUUID",
+        required = false,
+        pattern = "^([0-9A-Fa-f]{8}(-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12})?$",
+        example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70"
+    )]
+    user_uuid: String,
+}
+
+#[derive(IntoParams)]
+#[into_params(parameter_in = Header)]
+#[expect(dead_code, reason = "schema only")]
+pub struct ResidentKeyHeader {
+    /// Whether to create a discoverable credential (`residentKey`, WebAuthn Level 3 §5.4.6). Defaults to `preferred`.
+    #[param(
+        rename = "x-mfa-ResidentKey",
+        required = false,
+        pattern = "^(preferred|discouraged)?$",
+        example = "preferred"
+    )]
+    resident_key: String,
+}
+
+#[derive(IntoParams)]
+#[into_params(parameter_in = Header)]
+#[expect(dead_code, reason = "schema only")]
+pub struct UserVerificationHeader {
+    /// Whether the key asks for its PIN or for biometrics: `userVerification` of WebAuthn Level 3 §5.8.6. The default
+    /// is `preferred`.
+    #[param(
+        rename = "x-mfa-UserVerification",
+        required = false,
+        pattern = "^(preferred|discouraged)?$",
+        example = "preferred"
+    )]
+    user_verification: String,
+}
+
+/// Like `UserHeader`, but also accepts values that are not UUIDs.
+#[derive(IntoParams)]
+#[into_params(parameter_in = Header)]
+#[expect(dead_code, reason = "schema only")]
+pub struct AnyUserHeader {
+    /// The user's UUID, as returned by WebAuthn or U2F registration.
+    #[param(rename = "x-mfa-UserUUID", pattern = r"^[!-~]{1,255}$", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
+    user_uuid: String,
+}
+
+#[derive(IntoParams)]
+#[into_params(parameter_in = Header)]
+#[expect(dead_code, reason = "schema only")]
+pub struct UserHeader {
+    /// The user's UUID, as returned by WebAuthn or U2F registration.
+    #[param(rename = "x-mfa-UserUUID", format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
+    user_uuid: String,
+}
+
+#[derive(IntoParams)]
+#[into_params(parameter_in = Header)]
+#[expect(dead_code, reason = "schema only")]
+pub struct CeremonyUserHeader {
+    /// The user's UUID, as returned by WebAuthn or U2F registration.
+    #[param(
+        rename = "x-mfa-UserUUID",
+        required = false,
+        format = "uuid",
+        example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70"
+    )]
+    user_uuid: String,
+}

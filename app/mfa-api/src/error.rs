@@ -1,0 +1,119 @@
+//! Errors of the client API, and their problem details.
+#![warn(clippy::wildcard_enum_match_arm)]
+
+use postern_core::engine::{self, ProductRefusal};
+use postern_core::model::{Refusal, Timestamp};
+use postern_web::api::{Problem, ToProblem, problem_kind};
+use serde::{Deserialize, Serialize};
+
+use super::problems;
+
+/// Why a client operation was rejected.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+pub enum ClientRefusal {
+    /// Also returned for disabled and rotated API keys, so that callers cannot tell these cases apart.
+    #[error("the API key or the API secret is wrong, or the key is not active")]
+    InvalidCredentials,
+    #[error("this API key was not sent to this email address, or it has expired")]
+    UnknownApiKey,
+    #[error("this API key is already activated. Its secret can't be shown again. Request another key")]
+    AlreadyActivated,
+    /// A different secret for this API key has already been confirmed or used.
+    #[error("another secret of this API key is already in use")]
+    SecretReplaced,
+    #[error("API keys can only be requested and activated through a gateway")]
+    GatewayRequired,
+    #[error("this email address has reached the limit of API keys")]
+    TooManyApiKeys,
+    #[error("one of the API keys is already being replaced by another one, or both are the same")]
+    RotatedElsewhere,
+    /// The client is the target of an unfinished key rotation, so it cannot be deleted or rotated.
+    #[error(
+        "one of the API keys is still replacing a third one. Finish that rotation first: repeat the request with the \
+         third key as the old one until no records are left"
+    )]
+    RotationUnfinished,
+    /// Disabling is permanent, unlike a suspension.
+    #[error("this API key is disabled, so it cannot be resumed")]
+    KeyDisabled,
+    /// The email address belongs to an account, so managing its API keys requires signing in.
+    #[error("verify the email address first, or sign in to its account")]
+    AddressHasAccount,
+    /// The email address has not been verified in this session within the last 10 minutes, or the account has not
+    /// proved it yet.
+    #[error("verify the email address first, or sign in to its account")]
+    AddressNotProved,
+    /// Too many failed requests from this network, for this API key or in total.
+    #[error("too many failed requests")]
+    TooManyRefusals { until: Timestamp },
+    /// An error that is not specific to API clients, such as a wrong code or an email rate limit.
+    #[error("refused: {}", .0.code())]
+    #[serde(untagged)]
+    Shared(Refusal),
+}
+
+pub type UseCaseError = engine::UseCaseError<ClientRefusal>;
+
+pub type Result<T, E = engine::UseCaseError<ClientRefusal>> = std::result::Result<T, E>;
+
+impl ProductRefusal for ClientRefusal {}
+
+impl postern_web::ui::FlashRefusal for ClientRefusal {
+    fn shared(&self) -> Option<&Refusal> {
+        if let Self::Shared(refusal) = self { Some(refusal) } else { None }
+    }
+}
+
+impl From<Refusal> for ClientRefusal {
+    fn from(refusal: Refusal) -> Self {
+        Self::Shared(refusal)
+    }
+}
+
+impl From<ClientRefusal> for UseCaseError {
+    fn from(refusal: ClientRefusal) -> Self {
+        Self::Refused(refusal)
+    }
+}
+
+impl ToProblem for ClientRefusal {
+    fn to_problem(&self) -> Problem {
+        match self {
+            Self::Shared(refusal) => refusal.to_problem(),
+            Self::InvalidCredentials | Self::KeyDisabled => Problem::from_error(problems::NO_CLIENT, self),
+            Self::UnknownApiKey => Problem::from_error(problems::NO_API_KEY, self),
+            Self::AlreadyActivated | Self::SecretReplaced => Problem::from_error(problems::ALREADY_ACTIVATED, self),
+            Self::GatewayRequired => Problem::from_error(problems::GATEWAY, self),
+            Self::TooManyApiKeys => Problem::from_error(problems::TOO_MANY_API_KEYS, self),
+            Self::RotatedElsewhere | Self::RotationUnfinished => Problem::from_error(problems::ROTATED_ELSEWHERE, self),
+            Self::AddressHasAccount | Self::AddressNotProved => Problem::from_error(problems::NOT_THE_OWNER, self),
+            Self::TooManyRefusals { until } => {
+                Problem::from_error(problem_kind::TOO_MANY_REFUSALS, self).retry_at(*until)
+            }
+        }
+    }
+}
+
+impl ClientRefusal {
+    /// Returns the name of the problem type, for the log.
+    pub fn code(&self) -> &'static str {
+        self.to_problem().code()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use postern_web::ui::flash::FlashMessage;
+
+    #[test]
+    fn refusals_round_trip_through_flash_message() {
+        let until = Timestamp::from_secs(20);
+        let shared = [Refusal::Missing.into(), Refusal::Throttled { until }.into()];
+        for refusal in [[ClientRefusal::UnknownApiKey, ClientRefusal::TooManyRefusals { until }], shared].concat() {
+            let bytes = rmp_serde::to_vec_named(&FlashMessage::from(refusal.clone())).expect("serializes");
+            let decoded: FlashMessage = rmp_serde::from_slice(&bytes).expect("deserializes");
+            assert_eq!(decoded.refusal_as(), Some(refusal));
+        }
+    }
+}

@@ -1,0 +1,47 @@
+//! Clients: services that call the API to verify second factors of their own users. Users are encrypted with keys
+//! derived from the client's API secret, so the store and the master key are not enough to read them.
+//!
+//! [`Clients`] manages API keys. Authentication yields a [`Caller`], which enrols and verifies its users' factors.
+//!
+//! May use `postern-core`, `postern-identity`, `postern-web` and `postern-sign-in`.
+
+// Leptos view types nest deeper than the default limit.
+#![recursion_limit = "256"]
+#![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
+
+#[macro_use]
+extern crate postern_identity;
+
+mod api;
+mod error;
+mod factors;
+mod ownership;
+mod pages;
+pub mod paths;
+mod portable;
+mod problems;
+mod records;
+mod rotation;
+mod secrets;
+mod service;
+mod tables;
+mod user;
+
+pub use error::{ClientRefusal, Result, UseCaseError};
+pub use factors::{CeremonyParams, CredentialId, Preference, RegisteredKey, TotpEnrolment};
+#[cfg(debug_assertions)]
+pub use pages::samples::samples;
+pub use portable::{Export, ImportSummary, PortableClient, PortableKeys, PortableTotp, PortableUser, SkippedItem};
+pub use records::Caller;
+pub use rotation::Rotation;
+pub use service::{ApiCredentials, ClientSummary, Clients, OwnedClient, ShownSecret};
+
+use postern_sign_in::factors::email::EmailCodes;
+use postern_web::ui::Routes;
+
+translations!();
+
+pub fn routes(clients: Clients, email_codes: EmailCodes) -> Routes {
+    let pages = pages::routes(clients.backend.settings.features.clients).provide(clients.clone()).provide(email_codes);
+    pages.api(api::routes().with_state(clients))
+}

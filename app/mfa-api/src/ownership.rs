@@ -1,0 +1,205 @@
+//! What ties API keys to an address and its account: the owner's list, and the suspension of keys when the account is
+//! disabled, reported or deleted.
+
+use async_trait::async_trait;
+use postern_core::assurance::AccountAction;
+use postern_core::engine::{InternalError, Transaction};
+use postern_core::model::{
+    Account, Client, EmailAddress, Issuer, Refusal, SessionContext, SuspensionCause, User, UserId,
+};
+use postern_core::port::Key;
+use postern_core::rules::limits::MAX_API_KEYS;
+use postern_identity::audit::{Action, Actor, ActorKind};
+use postern_identity::users::{ApiKeys, Suspension, address_of};
+
+use super::error::{ClientRefusal, Result};
+use super::service::Clients;
+use super::tables;
+
+#[async_trait]
+impl ApiKeys for Clients {
+    /// Unreadable clients, which cannot authenticate either, are logged and skipped.
+    ///
+    /// The keys of an address that another account has or reserves now are that account's. Only a report reaches them,
+    /// because an intruder could otherwise keep a key by moving its address to an account of their own.
+    async fn suspend_keys(
+        &self,
+        tx: &mut Transaction<'_>,
+        id: UserId,
+        user: &User,
+        reason: Suspension,
+    ) -> Result<(), InternalError> {
+        // Inviting an address must not give an operator power over keys that it has had all along.
+        if user.is_invited() {
+            return Ok(());
+        }
+        let history = user.account.iter().flat_map(Account::address_history).cloned();
+        let addresses: Vec<EmailAddress> = address_of(user)?.into_iter().chain(history).collect();
+        for address in addresses {
+            let is_own = self.repository.address_owner(tx, &address).await?.is_none_or(|owner| owner == id);
+            let list = tables::owned_keys(&self.backend.lookup, &address);
+            let keys = InternalError::skip_unreadable(tx.get(&list).await)?.unwrap_or_default();
+            for key in keys {
+                let slot = self.slot(key.as_str());
+                let found = InternalError::skip_unreadable(tx.get(&slot.key).await)?;
+                let Some(mut client) = found.filter(|client| client.is_owned_by(&address)) else { continue };
+                match reason {
+                    Suspension::Disabled if is_own => client.is_owner_disabled = true,
+                    Suspension::Enabled if is_own => client.is_owner_disabled = false,
+                    Suspension::Deleted if is_own => client.suspended_by = Some(SuspensionCause::Deletion),
+                    Suspension::Reported(since)
+                        if client.issuer.is_some_and(|issuer| issuer.account == id && issuer.change >= since) =>
+                    {
+                        client.suspended_by.get_or_insert(SuspensionCause::Report);
+                    }
+                    _ => continue,
+                }
+                slot.put(tx, &client)?;
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Clients {
+    /// Resumes an API key that a report has suspended. That counts as issuing it, so a further report can suspend it.
+    ///
+    /// # Errors
+    ///
+    /// `UnknownApiKey` unless the client with this id awaits a review by the signed-in account; `StepUp`.
+    pub async fn keep_owned(&self, context: &SessionContext, id: &str) -> Result<()> {
+        let state = self.users.load_session_state(context).await?;
+        let owner = self.owner(&state).await?;
+        let slot = self.slot(self.find_owned(&owner, id).await?.key.as_str());
+        let account_id = context.session.user;
+        let mut tx = self.backend.begin();
+        loop {
+            let found = tx.get(&slot.key).await?.filter(|client| client.awaits_review_by(account_id));
+            let mut client = found.ok_or(ClientRefusal::UnknownApiKey)?;
+            let mut edit = self.users.edit(&mut tx, account_id).await?.ok_or(Refusal::NoSession)?;
+            self.users.authorize(AccountAction::Manage, context, &edit.user, tx.now)?;
+            let actor = Actor::account(ActorKind::Session, account_id, &edit.user);
+            let account = edit.user.account.as_mut().ok_or(Refusal::NoSession)?;
+            client.issuer = Some(Issuer { account: account_id, change: account.changes.advance(tx.now) });
+            client.suspended_by = None;
+            self.users.save(&mut tx, edit).await?;
+            slot.put(&mut tx, &client)?;
+            self.audit.stage(&mut tx, self.event(Action::ApiKeyResumed, &actor, Some(context.network), &client))?;
+            if tx.commit().await?.is_done() {
+                let by = context.network.to_string();
+                tracing::info!(target: "postern::auth", client = %client.id, result = "resumed", by, "client");
+                return Ok(());
+            }
+        }
+    }
+
+    /// Resumes a suspended API key. Does nothing if it is not suspended.
+    ///
+    /// # Errors
+    ///
+    /// `UnknownApiKey`, `KeyDisabled`, or `AccountDisabled` while the account that has or reserves its address is.
+    pub async fn resume_for_operator(&self, key: &str, operator: &Actor) -> Result<()> {
+        let slot = self.slot(key);
+        let mut tx = self.backend.begin();
+        loop {
+            let mut client = tx.get(&slot.key).await?.ok_or(ClientRefusal::UnknownApiKey)?;
+            if client.disabled_at.is_some() {
+                return Err(ClientRefusal::KeyDisabled.into());
+            }
+            if !client.is_suspended() {
+                return Ok(());
+            }
+            if let Some(owner) = self.repository.address_owner(&mut tx, &client.address).await?
+                && self.users.edit(&mut tx, owner).await?.is_some_and(|edit| edit.user.is_disabled())
+            {
+                return Err(Refusal::AccountDisabled.into());
+            }
+            client.is_owner_disabled = false;
+            client.suspended_by = None;
+            slot.put(&mut tx, &client)?;
+            self.audit.stage(&mut tx, self.event(Action::ApiKeyResumed, operator, None, &client))?;
+            if tx.commit().await?.is_done() {
+                let by = "operator";
+                tracing::info!(target: "postern::auth", client = %client.id, result = "resumed", by, "client");
+                return Ok(());
+            }
+        }
+    }
+
+    /// Numbers an activation as a change to the account that has or reserves the address, if there is one. Fails with
+    /// [`Refusal::AccountDisabled`] if that account is disabled.
+    pub(super) async fn issue_for(&self, tx: &mut Transaction<'_>, address: &EmailAddress) -> Result<Option<Issuer>> {
+        let Some(id) = self.repository.address_owner(tx, address).await? else { return Ok(None) };
+        let Some(mut edit) = self.users.edit(tx, id).await? else { return Ok(None) };
+        if edit.user.is_disabled() {
+            return Err(Refusal::AccountDisabled.into());
+        }
+        let now = tx.now;
+        let change = edit.user.account.as_mut().map(|account| account.changes.advance(now));
+        self.users.save(tx, edit).await?;
+        Ok(change.map(|change| Issuer { account: id, change }))
+    }
+
+    /// Returns the stamp for a key that is only requested. Anybody can request one, so the account is not written.
+    pub(super) async fn upcoming_issuer(&self, address: &EmailAddress) -> Result<Option<Issuer>, InternalError> {
+        let mut tx = self.backend.begin();
+        // An unknown address costs the same round trips, so that the response time does not reveal an account.
+        let id = self.repository.address_owner(&mut tx, address).await?.unwrap_or_else(|| UserId::from([0; 16]));
+        let user = self.repository.load_or_default(id, tx.now).await?;
+        Ok(user.account.map(|account| Issuer { account: id, change: account.changes.upcoming() }))
+    }
+
+    /// Returns whether the account was reported or deleted since the key was requested. An intruder or a leaver could
+    /// otherwise request a key in advance, and activate it afterwards.
+    pub(super) async fn is_request_void(&self, tx: &mut Transaction<'_>, client: &Client) -> Result<bool> {
+        let Some(issuer) = client.issuer else { return Ok(false) };
+        let Some(edit) = self.users.edit(tx, issuer.account).await? else { return Ok(true) };
+        Ok(edit.user.account.as_ref().is_none_or(|account| account.changes.has_report_since(issuer.change)))
+    }
+
+    /// Returns the activated clients of an address, oldest first. Unreadable ones are logged and skipped.
+    pub(super) async fn load_owned(&self, owner: &EmailAddress) -> Result<Vec<Client>, InternalError> {
+        let list = tables::owned_keys(&self.backend.lookup, owner);
+        let keys = self.backend.records.load(&list, self.backend.now()).await?;
+        let mut clients = Vec::new();
+        for key in keys.map(|(keys, _)| keys).unwrap_or_default() {
+            let found = InternalError::skip_unreadable(self.slot(key.as_str()).load().await)?;
+            clients.extend(found.map(|(client, _)| client).filter(|client| client.is_owned_by(owner)));
+        }
+        Ok(clients)
+    }
+
+    /// Adds a client to its owner's list, and drops the entries of clients that have expired.
+    pub(super) async fn add_to_owner(&self, tx: &mut Transaction<'_>, client: &Client) -> Result<()> {
+        let list = tables::owned_keys(&self.backend.lookup, &client.address);
+        let mut keys = tx.get(&list).await?.unwrap_or_default();
+        if !keys.is_empty() {
+            let records: Vec<Key> = keys.iter().map(|key| self.slot(key.as_str()).key.untyped()).collect();
+            let stored = self.backend.store.load_each(&records, tx.now).await?;
+            keys = keys.into_iter().zip(stored).filter_map(|(key, stored)| stored.map(|_| key)).collect();
+        }
+        if !keys.contains(&client.key) {
+            if keys.len() >= MAX_API_KEYS {
+                return Err(ClientRefusal::TooManyApiKeys.into());
+            }
+            keys.push(client.key.clone());
+        }
+        Ok(tx.put(&list, &keys, None)?)
+    }
+
+    pub(super) async fn remove_from_owner(
+        &self,
+        tx: &mut Transaction<'_>,
+        client: &Client,
+    ) -> Result<(), InternalError> {
+        let list = tables::owned_keys(&self.backend.lookup, &client.address);
+        let mut keys = tx.get(&list).await?.unwrap_or_default();
+        keys.retain(|key| *key != client.key);
+        if keys.is_empty() {
+            tx.delete(&list);
+            Ok(())
+        } else {
+            tx.put(&list, &keys, None)
+        }
+    }
+}

@@ -1,0 +1,89 @@
+//! `/clients/rotate`: the API key rotation page. Requires both the old and the new API secret.
+
+use postern_core::model::Timestamp;
+use postern_web::ui::prelude::*;
+
+use super::shared::{CredentialFields, SCRIPTS, credential_inputs, refusal_note};
+use crate::paths;
+use crate::rotation::Rotation;
+use crate::service::{ApiCredentials, Clients};
+
+const PAGE: Page = paths::ROTATE_CLIENT;
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, load_page).form::<Rotate>(PAGE, &[field!(Rotate.old_key), field!(Rotate.new_key)])
+}
+
+async fn load_page() -> UiResult {
+    let flash = request()?.flash(PAGE).await?.unwrap_or_default();
+    Ok(Reply::page(t!("clients-rotate-title"), SCRIPTS, view! { <RotatePage flash now=site().now() /> }))
+}
+
+#[server(prefix = "/forms", endpoint = "clients/rotate", protocol = HtmlForm)]
+async fn rotate(old_key: Input, old_secret: Input, new_key: Input, new_secret: Input) -> UiResult {
+    let (request, clients) = context::<Clients>()?;
+    let old = ApiCredentials { key: old_key.required()?, secret: old_secret.required()? };
+    let new = ApiCredentials { key: new_key.required()?, secret: new_secret.required()? };
+    let rotation = clients.rotate(request.context.network, old, new).await?;
+    Ok(Reply::page(t!("clients-rotated-title"), SCRIPTS, view! { <RotatedPage rotation /> }))
+}
+
+#[component]
+pub fn RotatePage(flash: FlashMessage, now: Timestamp) -> impl IntoView {
+    let note = refusal_note(&flash, CredentialFields::Pairs, now);
+    let old = [field!(Rotate.old_key), field!(Rotate.old_secret)];
+    let new = [field!(Rotate.new_key), field!(Rotate.new_secret)];
+    view! {
+        <SingleColumn class="clients act">
+            <Heading title=t!("clients-rotate-title") lede=t!("clients-rotate-intro") />
+            {note.map(|note| view! { <Note note /> })}
+            <Card>
+                <p>{t!("clients-rotate-first")}</p>
+                <PostForm once=true action=Rotate::PATH class="stack">
+                    <fieldset class="pair">
+                        <legend>{t!("clients-rotate-old")}</legend>
+                        {credential_inputs(old, [t!("clients-old-key"), t!("clients-old-secret")], &flash)}
+                    </fieldset>
+                    <fieldset class="pair">
+                        <legend>{t!("clients-rotate-new")}</legend>
+                        {credential_inputs(new, [t!("clients-new-key"), t!("clients-new-secret-field")], &flash)}
+                    </fieldset>
+                    <div class="actions">
+                        <Submit label=t!("clients-rotate-now") />
+                        <ButtonLink label=t!("clients-back") href=Page::CLIENTS.path() kind=Kind::Quiet />
+                    </div>
+                </PostForm>
+            </Card>
+        </SingleColumn>
+    }
+}
+
+#[component]
+pub fn RotatedPage(rotation: Rotation) -> impl IntoView {
+    let is_done = rotation.is_complete();
+    let (title, note, kind) = if is_done {
+        (t!("clients-rotated-heading"), NoteView::done(message!("clients-rotated-note")), Kind::Filled)
+    } else {
+        (t!("clients-partly-heading"), NoteView::wait(message!("clients-partly-note")), Kind::Quiet)
+    };
+    let counts =
+        |moved: u64, remaining: u64| [t!("clients-moved", count = moved), t!("clients-remaining", count = remaining)];
+    let totp_counts = counts(rotation.totp_complete, rotation.totp_incomplete).join(", ");
+    let webauthn_counts = counts(rotation.keys_complete, rotation.keys_incomplete).join(", ");
+    view! {
+        <SingleColumn class="clients act">
+            <Heading title />
+            <Note note />
+            <Card>
+                <Facts>
+                    <Fact name=t!("clients-moved-apps")>{totp_counts}</Fact>
+                    <Fact name=t!("clients-moved-keys")>{webauthn_counts}</Fact>
+                </Facts>
+                <div class="actions">
+                    {(!is_done).then(|| view! { <ButtonLink label=t!("clients-rotate-again") href=PAGE.path() /> })}
+                    <ButtonLink label=t!("clients-to-keys") href=Page::CLIENTS.path() kind />
+                </div>
+            </Card>
+        </SingleColumn>
+    }
+}

@@ -1,0 +1,162 @@
+//! Test fixtures that render the API key pages in each state.
+
+use postern_core::model::{
+    Activation, AddressError, ChangeNumber, Client, Issuer, NextAttempt, OutgoingRotation, Refusal, Secret, SendLimit,
+    SuspensionCause, Timestamp, Usage,
+};
+use postern_sign_in::factors::email::EmailCode;
+use postern_sign_in::factors::email::cards::{AddressForm, AddressWording, SentCodeView};
+use postern_web::ui::prelude::*;
+use postern_web::ui::samples::{Samples, at};
+
+use super::disable::{DisableBySecretPage, DisablePage, Step};
+use super::keys::{KeyList, KeysPage, Stage};
+use super::rotate::{RotatePage, RotatedPage};
+use super::secret::SecretPage;
+use super::shared::KeyOutcome;
+use crate::error::ClientRefusal;
+use crate::paths;
+use crate::rotation::Rotation;
+use crate::service::OwnedClient;
+
+const KEY: &str = "3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2";
+const OWNER_EMAIL: &str = "ada@example.org";
+
+fn in_secs(secs: i64) -> Timestamp {
+    Timestamp::from_secs(at().unix_secs().cast_signed() + secs)
+}
+
+fn client(key: &str) -> Client {
+    let key = key.parse().expect("valid key");
+    let address = OWNER_EMAIL.parse().expect("valid address");
+    let activated = Some(Activation { at: in_secs(-8_999_000), verifier: [0; 32], unsaved: Vec::new() });
+    Client { activated, ..Client::new([0; 16].into(), key, address, in_secs(-9_000_000)) }
+}
+
+/// Returns a list with one API key in each lifecycle state.
+fn list() -> KeyList {
+    let other_client = |digit| client(&"c07d55e1b2a3948fd6e7081b9c2a3f4450617283".replace('c', digit));
+    let rotated =
+        |finished_at| Some(OutgoingRotation { to: [1; 16].into(), started_at: at(), finished_at, target: None });
+    let unsaved = client(KEY).activated.map(|activation| Activation { unsaved: vec![[0; 32]], ..activation });
+    let row = |client, last_used_secs: Option<i64>, [totp, keys, failures]: [u64; 3], throttled_users| {
+        let client = Client { last_used_at: last_used_secs.map(in_secs), ..client };
+        OwnedClient { client, usage: Usage { totp, keys, failures }, throttled_users }
+    };
+    let keys = vec![
+        row(client(KEY), Some(-70), [1_204, 87, 31], 2),
+        row(Client { activated: unsaved, ..other_client("2") }, None, [0; 3], 0),
+        row(Client { rotated: rotated(None), ..other_client("c") }, Some(-4_000), [1, 0, 1], 0),
+        row(Client { rotated: rotated(Some(at())), ..other_client("8") }, Some(-400_000), [0; 3], 0),
+        row(Client { disabled_at: Some(in_secs(-600)), ..other_client("5") }, None, [0; 3], 0),
+    ];
+    KeyList { owner: client(KEY).address, keys, account: None, needs_gateway: false }
+}
+
+/// Returns an account's list with one API key for each reason of a suspension.
+fn suspended_list() -> KeyList {
+    let row = |digit: &str, account: u8, suspended_by: Option<SuspensionCause>| {
+        let issuer = Some(Issuer { account: [account; 16].into(), change: ChangeNumber::default() });
+        let is_owner_disabled = suspended_by.is_none();
+        let client = Client { is_owner_disabled, suspended_by, issuer, ..client(&KEY.replace('3', digit)) };
+        OwnedClient { client, usage: Usage::default(), throttled_users: 0 }
+    };
+    let keys = vec![
+        row("3", 1, Some(SuspensionCause::Report)),
+        row("4", 2, Some(SuspensionCause::Report)),
+        row("5", 2, Some(SuspensionCause::Deletion)),
+        row("6", 2, None),
+    ];
+    KeyList { keys, account: Some([1; 16].into()), ..list() }
+}
+
+fn sent_code_view(next: NextAttempt, refusal: Option<Refusal>) -> SentCodeView {
+    let code = EmailCode {
+        to: client(KEY).address,
+        digits: 6,
+        expires_at: in_secs(272),
+        resend_at: in_secs(18),
+        next_attempt: next,
+    };
+    SentCodeView::new(&code, refusal.map(FlashMessage::from).as_ref(), at())
+}
+
+pub fn samples(samples: &mut Samples) {
+    let now = at();
+    let no_flash = FlashMessage::default;
+    let next = NextAttempt::Left(4);
+    let empty = || Stage::Keys(KeyList { keys: Vec::new(), ..list() });
+    let full = || Stage::Keys(list());
+    let address_stage = |flash| Stage::EnterAddress(AddressForm::new(Some(&flash), now, &AddressWording));
+    let bad_address = FlashMessage::from(Refusal::NotAnAddress(AddressError::Malformed)).with("address", "ada@");
+    let echo =
+        |refusal: ClientRefusal| FlashMessage::from(refusal).with("key", KEY).with("old_key", KEY).with("new_key", KEY);
+    let too_many = || ClientRefusal::TooManyRefusals { until: in_secs(500) };
+    for (name, flash, stage) in [
+        ("ask", no_flash(), address_stage(no_flash())),
+        ("ask-bad", no_flash(), address_stage(bad_address)),
+        ("ask-disabled", FlashMessage::custom(&KeyOutcome::Disabled), address_stage(no_flash())),
+        ("sent", no_flash(), Stage::EnterCode(sent_code_view(next, None))),
+        ("sent-wrong", no_flash(), Stage::EnterCode(sent_code_view(next, Some(Refusal::Wrong { next, hint: None })))),
+        (
+            "has-account",
+            no_flash(),
+            Stage::SignIn { address: client(KEY).address, href: "/sign-in?return=x".to_owned() },
+        ),
+        ("none", Outcome::AddressVerified.into(), empty()),
+        ("key-sent", FlashMessage::custom(&KeyOutcome::Sent).with("to", "a\u{2026}@example.org"), empty()),
+        ("some", no_flash(), full()),
+        ("account", no_flash(), Stage::Keys(KeyList { account: Some([1; 16].into()), ..list() })),
+        ("suspended", no_flash(), Stage::Keys(suspended_list())),
+        ("kept", FlashMessage::custom(&KeyOutcome::Kept), full()),
+        ("by-gateway", no_flash(), Stage::Keys(KeyList { needs_gateway: true, ..list() })),
+        ("too-soon", Refusal::SendTooSoon { until: in_secs(20) }.into(), full()),
+        ("too-many", Refusal::TooManySends { until: in_secs(2_000), limit: SendLimit::Network }.into(), full()),
+        ("no-key-typed", Refusal::Missing.into(), empty()),
+        ("no-such-key", FlashMessage::from(ClientRefusal::UnknownApiKey).with("key", "3f9a12"), full()),
+        ("already-activated", echo(ClientRefusal::AlreadyActivated), full()),
+        ("too-many-keys", ClientRefusal::TooManyApiKeys.into(), full()),
+        ("too-many-refusals", too_many().into(), full()),
+        ("disabled", FlashMessage::custom(&KeyOutcome::Disabled), full()),
+        ("key-gone", FlashMessage::custom(&KeyOutcome::NotFound), full()),
+    ] {
+        samples.add(format!("clients-{name}"), Page::CLIENTS, || view! { <KeysPage stage flash now /> });
+    }
+
+    let secret = Secret::new("q3Zl0VvT9yHkXo2cWm8sJ4bRd7uNf1Ae5gPiK6tYxEw=".to_owned());
+    let [key, fingerprint, origin] = [KEY, "wKq3", "http://localhost:3000"].map(str::to_owned);
+    samples.add("clients-secret", Page::CLIENTS, || view! { <SecretPage key secret fingerprint origin now /> });
+
+    for (name, rotation) in [
+        ("done", Rotation { totp_complete: 1_204, totp_incomplete: 0, keys_complete: 87, keys_incomplete: 0 }),
+        ("partly", Rotation { totp_complete: 1_000, totp_incomplete: 204, keys_complete: 0, keys_incomplete: 1 }),
+    ] {
+        samples.add(format!("clients-rotated-{name}"), paths::ROTATE_CLIENT, || view! { <RotatedPage rotation /> });
+    }
+    let common = [
+        ("ask", no_flash()),
+        ("missing", echo(Refusal::Missing.into())),
+        ("wrong", echo(ClientRefusal::InvalidCredentials)),
+    ];
+    let conflicts =
+        [("elsewhere", echo(ClientRefusal::RotatedElsewhere)), ("unfinished", echo(ClientRefusal::RotationUnfinished))];
+    for (name, flash) in common.clone().into_iter().chain(conflicts) {
+        samples.add(format!("clients-rotate-{name}"), paths::ROTATE_CLIENT, || view! { <RotatePage flash now /> });
+    }
+    for (name, flash) in common.into_iter().chain([("wait", echo(too_many()))]) {
+        let page = || view! { <DisableBySecretPage flash now /> };
+        samples.add(format!("clients-by-secret-{name}"), paths::DISABLE_BY_SECRET, page);
+    }
+    for (name, flash, step) in [
+        ("confirm", no_flash(), Step::Confirm),
+        ("confirmed", Outcome::SteppedUp.into(), Step::Confirm),
+        ("suspended", Refusal::Suspended.into(), Step::Confirm),
+        ("prove", no_flash(), Step::SendCode(OWNER_EMAIL.to_owned())),
+        ("prove-late", ClientRefusal::AddressNotProved.into(), Step::SendCode(OWNER_EMAIL.to_owned())),
+        ("sent", no_flash(), Step::EnterCode(sent_code_view(next, None))),
+        ("sent-void", no_flash(), Step::EnterCode(sent_code_view(NextAttempt::Never, None))),
+    ] {
+        let page = || view! { <DisablePage client=client(KEY) step flash now /> };
+        samples.add(format!("clients-disable-{name}"), paths::DISABLE_CLIENT, page);
+    }
+}

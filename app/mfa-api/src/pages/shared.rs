@@ -1,0 +1,107 @@
+//! Messages and form fields shared by the API key pages.
+
+use postern_core::model::{EmailAddress, Refusal, Timestamp};
+use postern_identity::i18n::{CountdownMessage, Message};
+use postern_web::ui::prelude::*;
+use serde::{Deserialize, Serialize};
+
+use crate::error::{ClientRefusal, Result, UseCaseError};
+use crate::service::Clients;
+
+pub const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "submit-code.js"];
+
+/// Flash message for the API key list.
+#[derive(PartialEq, Eq, Serialize, Deserialize)]
+pub enum KeyOutcome {
+    Sent,
+    SecretSaved,
+    Disabled,
+    Kept,
+    NotFound,
+}
+
+impl KeyOutcome {
+    pub fn reply(&self) -> Reply {
+        Reply::flash(FlashMessage::custom(self), Page::CLIENTS)
+    }
+}
+
+/// Like [`context`], but also returns the API key owner's verified email address.
+pub async fn owner_context() -> UiResult<(RequestContext, Clients, EmailAddress)> {
+    let (request, clients) = context::<Clients>()?;
+    let owner = clients.owner(&*request.state().await?).await?;
+    Ok((request, clients, owner))
+}
+
+pub fn none_if_refused<T>(result: Result<T>) -> Result<Option<T>> {
+    if let Err(UseCaseError::Refused(_)) = result { Ok(None) } else { result.map(Some) }
+}
+
+/// Which credential fields a form has. Selects the wording of its error messages.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CredentialFields {
+    /// An API key.
+    Key,
+    /// An API key and its secret.
+    Pair,
+    /// The old and new API keys with their secrets. Errors do not reveal which pair is wrong.
+    Pairs,
+}
+
+impl Wording for CredentialFields {
+    fn missing(&self) -> Message {
+        if *self == Self::Key { message!("clients-no-key-typed") } else { message!("clients-fields-missing") }
+    }
+}
+
+pub fn refusal_note(flash: &FlashMessage, fields: CredentialFields, now: Timestamp) -> Option<NoteView> {
+    let wait = |title, text, until| NoteView::wait(CountdownMessage { title, text, secs: now.secs_until(until) });
+    Some(match flash.refusal_as()? {
+        ClientRefusal::InvalidCredentials if fields == CredentialFields::Pairs => {
+            NoteView::refused(message!("clients-wrong-pairs"))
+        }
+        ClientRefusal::InvalidCredentials => NoteView::refused(message!("clients-wrong-pair")),
+        ClientRefusal::UnknownApiKey => NoteView::refused(message!("clients-no-such-key")),
+        ClientRefusal::AlreadyActivated => NoteView::refused(message!("clients-already-activated")),
+        ClientRefusal::SecretReplaced => NoteView::refused(message!("clients-secret-replaced")),
+        ClientRefusal::GatewayRequired => NoteView::refused(message!("clients-not-issued-here", contact = contact())),
+        ClientRefusal::TooManyApiKeys => NoteView::refused(message!("clients-too-many-keys")),
+        ClientRefusal::RotatedElsewhere => NoteView::refused(message!("clients-rotated-elsewhere")),
+        ClientRefusal::KeyDisabled => NoteView::refused(message!("clients-key-disabled")),
+        ClientRefusal::RotationUnfinished => NoteView::refused(message!("clients-rotation-unfinished")),
+        ClientRefusal::AddressHasAccount => NoteView::wait(message!("clients-owned-by-account")),
+        ClientRefusal::AddressNotProved => NoteView::wait(message!("clients-not-verified")),
+        ClientRefusal::TooManyRefusals { until } => {
+            wait(t!("clients-too-many-refusals-title"), countdown!("clients-too-many-refusals"), until)
+        }
+        ClientRefusal::Shared(Refusal::SendTooSoon { until }) => {
+            wait(t!("clients-sent-too-soon-title"), countdown!("clients-sent-too-soon"), until)
+        }
+        ClientRefusal::Shared(refusal) => describe(&refusal, now, &fields),
+    })
+}
+
+pub fn has_invalid_fields(flash: &FlashMessage) -> bool {
+    use ClientRefusal::{AlreadyActivated, InvalidCredentials, Shared, UnknownApiKey};
+    matches!(flash.refusal_as(), Some(InvalidCredentials | UnknownApiKey | AlreadyActivated | Shared(Refusal::Missing)))
+}
+
+/// Renders the fields for an API key and its secret. The secret is never echoed.
+pub fn credential_inputs(
+    [key, secret]: [&'static str; 2],
+    [label, secret_label]: [String; 2],
+    flash: &FlashMessage,
+) -> AnyView {
+    let refused = has_invalid_fields(flash);
+    let hint = t!("clients-secret-hint");
+    view! {
+        <TextField label name=key value=flash.echoed(key).unwrap_or_default() autocomplete="off" refused mono=true />
+        <TextField label=secret_label name=secret kind="password" autocomplete="off" hint refused mono=true />
+    }
+    .into_any()
+}
+
+/// Abbreviates an API key, as in `3f9a12c4…`.
+pub fn abbreviate(key: &str) -> String {
+    format!("{}\u{2026}", key.get(..8).unwrap_or(key))
+}

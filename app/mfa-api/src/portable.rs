@@ -1,0 +1,324 @@
+//! Export and import of a client and its users, with their secrets in plain text. `docs/reference/mfa-api.md`
+//! describes the format.
+
+use std::ops::AddAssign;
+
+use data_encoding::BASE32_NOPAD;
+use futures::future::join_all;
+use futures::stream::{self, StreamExt as _, TryStreamExt as _};
+use postern_core::engine::{InternalError, RecordKey};
+use postern_core::factor::otpauth::checked_label_name;
+use postern_core::factor::security_key::{Bytes, PortableKey, State, usable_credentials};
+use postern_core::factor::setup_key;
+use postern_core::factor::totp::{self, Setting};
+use postern_core::model::{
+    Activation, ApiKey, Client, ClientOptions, EmailAddress, FactorRecord, Network, Refusal, Secret, SubjectId, User,
+};
+use postern_core::rules::limits::MAX_KEYS;
+use postern_identity::audit::Actor;
+use serde::{Deserialize, Serialize};
+
+use super::error::{ClientRefusal, Result, UseCaseError};
+use super::factors::CredentialId;
+use super::records::Caller;
+use super::secrets::{DerivedKeys, verifier};
+use super::service::{ApiCredentials, Clients};
+use super::tables::UserKind;
+use super::user::ClientUser;
+
+const PAGE_SIZE: usize = 100;
+
+/// Maximum number of users read or written concurrently.
+const CONCURRENCY: usize = 32;
+
+/// API client metadata, written as the first line of an export file.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PortableClient {
+    pub key: ApiKey,
+    pub email: EmailAddress,
+    /// Hash of the API secret. An import with a different secret is rejected.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub verifier: Option<Bytes>,
+    #[serde(default)]
+    pub options: ClientOptions,
+}
+
+/// An exported user, with either a TOTP secret or security keys.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum PortableUser {
+    Totp(PortableTotp),
+    Webauthn(PortableKeys),
+}
+
+impl PortableUser {
+    pub const fn uuid(&self) -> SubjectId {
+        match self {
+            Self::Totp(PortableTotp { uuid, .. }) | Self::Webauthn(PortableKeys { uuid, .. }) => *uuid,
+        }
+    }
+}
+
+/// A user with a TOTP secret. Parameters that are missing have their defaults: SHA1, 6 digits, 30 seconds.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PortableTotp {
+    pub uuid: SubjectId,
+    /// The secret in base32.
+    pub secret: Secret<String>,
+    pub algorithm: Option<String>,
+    pub digits: Option<u8>,
+    /// The lifetime of a code in seconds.
+    pub period: Option<u64>,
+    pub label: Option<String>,
+    /// The last accepted TOTP time step, for replay protection.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub last_step: Option<u64>,
+}
+
+/// A user with security keys, for WebAuthn or U2F.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PortableKeys {
+    pub uuid: SubjectId,
+    pub keys: Vec<PortableKey>,
+}
+
+/// An export in progress.
+pub struct Export {
+    pub client: PortableClient,
+    caller: Caller,
+    /// Store keys of the users still to be exported.
+    remaining: Vec<RecordKey<User>>,
+}
+
+/// The result of an import.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ImportSummary {
+    /// Number of TOTP users created.
+    pub totp: u64,
+    /// Number of WebAuthn users created.
+    pub webauthn: u64,
+    /// Number of users skipped because they already exist.
+    pub existing: u64,
+    pub left_out: Vec<SkippedItem>,
+}
+
+/// A user or a security key that was not imported.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SkippedItem {
+    pub uuid: SubjectId,
+    pub why: String,
+}
+
+impl AddAssign for ImportSummary {
+    fn add_assign(&mut self, other: Self) {
+        self.totp += other.totp;
+        self.webauthn += other.webauthn;
+        self.existing += other.existing;
+        self.left_out.extend(other.left_out);
+    }
+}
+
+impl Clients {
+    /// Lists the users to export.
+    ///
+    /// # Errors
+    ///
+    /// `InvalidCredentials`; `RotatedElsewhere` or `RotationUnfinished` if the API key is part of a rotation.
+    pub async fn begin_export(&self, credentials: ApiCredentials<'_>) -> Result<Export> {
+        let caller = self.verify_not_rotating(credentials).await?.ok_or(ClientRefusal::InvalidCredentials)?;
+        let mut remaining = Vec::new();
+        for kind in UserKind::ALL {
+            remaining
+                .extend(caller.user_slots(kind).await?.iter().map(|slot| ClientUser::in_slot(&caller, kind, slot).key));
+        }
+        let Client { key, address: email, activated, options, .. } = caller.client.clone();
+        let verifier = activated.map(|activation| Bytes(activation.verifier.to_vec()));
+        Ok(Export { client: PortableClient { key, email, verifier, options }, caller, remaining })
+    }
+
+    /// Returns the next batch of users, or `None` when done. Skips pending enrolments and unreadable records.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn next_page(&self, export: &mut Export) -> Result<Option<Vec<PortableUser>>, InternalError> {
+        if export.remaining.is_empty() {
+            return Ok(None);
+        }
+        let now = self.backend.now();
+        let records = &export.caller.records;
+        let page = export.remaining.split_off(export.remaining.len().saturating_sub(PAGE_SIZE));
+        let users = page.into_iter().map(|key| async move {
+            let found = InternalError::skip_unreadable(records.load::<User>(&key, now).await)?;
+            InternalError::skip_unreadable(found.map_or(Ok(None), |(user_record, _)| export_user(&user_record)))
+        });
+        let users: Vec<_> = stream::iter(users).buffered(CONCURRENCY).try_collect().await?;
+        Ok(Some(users.into_iter().flatten().collect()))
+    }
+
+    /// Imports users, first creating the API client from `client` if needed. Existing users are left unchanged, so an
+    /// interrupted import can be retried.
+    ///
+    /// # Errors
+    ///
+    /// Same as [`begin_export`](Self::begin_export), and `UnknownApiKey` if `client` is needed but missing.
+    /// `AccountDisabled` or `TooManyApiKeys` for the owner of a new client.
+    pub async fn import(
+        &self,
+        credentials: ApiCredentials<'_>,
+        client: Option<&PortableClient>,
+        users: Vec<PortableUser>,
+        dry_run: bool,
+        operator: &Actor,
+    ) -> Result<ImportSummary> {
+        let caller = match self.verify_not_rotating(credentials).await? {
+            Some(caller) => caller,
+            None => {
+                self.import_client(credentials, client.ok_or(ClientRefusal::UnknownApiKey)?, dry_run, operator).await?
+            }
+        };
+        let mut total = ImportSummary::default();
+        let mut users = users.into_iter();
+        while users.len() > 0 {
+            let imports = users.by_ref().take(CONCURRENCY).map(|user| import_user(&caller, user, dry_run));
+            let mut batch = ImportSummary::default();
+            let mut outcome = Ok(());
+            for result in join_all(imports).await {
+                match result {
+                    Ok(imported) => batch += imported,
+                    Err(error) => outcome = Err(error),
+                }
+            }
+            for (kind, count) in [(UserKind::Totp, batch.totp), (UserKind::SecurityKeys, batch.webauthn)] {
+                if count > 0 && !dry_run {
+                    caller.slot.record_usage(kind.counter(), count.cast_signed()).await;
+                }
+            }
+            outcome?;
+            total += batch;
+        }
+        Ok(total)
+    }
+
+    async fn verify_not_rotating(&self, credentials: ApiCredentials<'_>) -> Result<Option<Caller>> {
+        let Some((mut caller, _)) = self.verify_enabled(Network::LOCAL, credentials).await? else { return Ok(None) };
+        if caller.client.rotated.is_some() {
+            return Err(ClientRefusal::RotatedElsewhere.into());
+        }
+        caller.load_source().await?;
+        if caller.source.is_some() { Err(ClientRefusal::RotationUnfinished.into()) } else { Ok(Some(caller)) }
+    }
+
+    async fn import_client(
+        &self,
+        credentials: ApiCredentials<'_>,
+        portable: &PortableClient,
+        dry_run: bool,
+        operator: &Actor,
+    ) -> Result<Caller> {
+        let key: ApiKey = credentials.key.parse().map_err(|_| ClientRefusal::InvalidCredentials)?;
+        let secret = credentials.secret.parse().map_err(|_| ClientRefusal::InvalidCredentials)?;
+        let slot = self.slot(key.as_str());
+        let verifier = verifier(&secret);
+        let now = self.backend.now();
+        let matches_file =
+            key == portable.key && portable.verifier.as_ref().is_none_or(|expected| expected.0 == verifier);
+        if !matches_file {
+            return Err(ClientRefusal::InvalidCredentials.into());
+        }
+        let mut client = Client::new(self.backend.entropy.id(), key, portable.email.clone(), now);
+        client.activated = Some(Activation { at: now, verifier, unsaved: Vec::new() });
+        client.options = portable.options;
+        // Authentication already failed, so a stored client is disabled or suspended, or has a different secret.
+        self.insert_activated(&client, operator, dry_run).await?;
+        if !dry_run {
+            tracing::info!(target: "postern::auth", client = %client.id, result = "imported", "client");
+        }
+        Ok(Caller::new(&self.factors, slot, client, DerivedKeys::new(&secret), Network::LOCAL))
+    }
+}
+
+async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> Result<ImportSummary> {
+    let uuid = portable.uuid();
+    let now = caller.now();
+    let is_totp = matches!(portable, PortableUser::Totp(_));
+    let user = ClientUser::new(caller, if is_totp { UserKind::Totp } else { UserKind::SecurityKeys }, &uuid);
+    let existing = ImportSummary { existing: 1, ..ImportSummary::default() };
+    if caller.records.store.load(&user.key, now).await?.is_some() {
+        return Ok(existing);
+    }
+    let mut states = Vec::new();
+    let mut left_out = Vec::new();
+    match portable {
+        PortableUser::Totp(totp) => match totp_state(totp) {
+            Ok(state) => states.push(state.write()),
+            Err(reason) => left_out.push(SkippedItem { uuid, why: reason }),
+        },
+        PortableUser::Webauthn(PortableKeys { keys, .. }) => {
+            for key in keys {
+                let name = CredentialId(key.id.0.clone()).hash();
+                let mut skip =
+                    |reason: &str| left_out.push(SkippedItem { uuid, why: format!("security key {name}: {reason}") });
+                match State::try_from(key) {
+                    _ if states.len() == MAX_KEYS => skip(&format!("a user can have {MAX_KEYS} keys")),
+                    Err(error) => skip(&error.to_string()),
+                    Ok(state) if dry_run => states.push(state.write()),
+                    Ok(state) => match user.reserve_credential(&state).await {
+                        Ok(()) => states.push(state.write()),
+                        Err(UseCaseError::Refused(_)) => skip("another user has it"),
+                        Err(error) => return Err(error),
+                    },
+                }
+            }
+        }
+    }
+    if states.is_empty() {
+        return Ok(ImportSummary { left_out, ..ImportSummary::default() });
+    }
+    if !dry_run {
+        let entropy = &caller.records.entropy;
+        let factor = |state| FactorRecord::confirmed(entropy.id(), user.kind.factor(), String::new(), state, now);
+        let factors = states.into_iter().map(factor).collect();
+        match user.create(&User { factors, ..User::new_subject(uuid) }).await {
+            // Another import has just added the user.
+            Err(UseCaseError::InternalError(InternalError::Contended)) => return Ok(existing),
+            created => created?,
+        }
+    }
+    Ok(ImportSummary { totp: is_totp.into(), webauthn: (!is_totp).into(), existing: 0, left_out })
+}
+
+/// Returns the state of a TOTP factor, or the reason why it cannot be imported.
+fn totp_state(totp: PortableTotp) -> Result<totp::State, String> {
+    let PortableTotp { secret, algorithm, digits, period, label, last_step, .. } = totp;
+    let describe_error = |refusal: Refusal| match refusal {
+        Refusal::BadSetting(member) => format!("TOTP: unsupported {member}"),
+        other => format!("TOTP: {}", other.code()),
+    };
+    let setting = Setting::validate_with(algorithm.as_deref(), digits, ("period", period)).map_err(describe_error)?;
+    let label = checked_label_name("label", label.as_deref().unwrap_or("user")).map_err(describe_error)?;
+    let secret = setup_key::read_key(secret.expose()).map_err(|error| format!("TOTP: {error}"))?;
+    Ok(totp::State { last_step, ..totp::State::new(setting, secret, label) })
+}
+
+/// Converts a user record to the export format. Returns `None` if it has no confirmed factor.
+fn export_user(user_record: &User) -> Result<Option<PortableUser>, InternalError> {
+    let Some(subject) = user_record.subject.as_ref().filter(|subject| subject.transfer.is_none()) else {
+        return Ok(None);
+    };
+    let uuid = subject.id;
+    if let Some(factor) = user_record.find_by_kind(&totp::KIND).filter(|factor| factor.confirmed_at.is_some()) {
+        let totp::State { key, period, account, last_step, .. } = totp::State::read(&factor.state)?;
+        return Ok(Some(PortableUser::Totp(PortableTotp {
+            uuid,
+            secret: Secret::new(BASE32_NOPAD.encode(key.secret.expose())),
+            algorithm: Some(key.algorithm.name().to_owned()),
+            digits: Some(key.digits),
+            period: Some(period),
+            label: Some(account),
+            last_step,
+        })));
+    }
+    let keys: Vec<_> = usable_credentials(user_record)?.iter().map(PortableKey::from).collect();
+    Ok((!keys.is_empty()).then_some(PortableUser::Webauthn(PortableKeys { uuid, keys })))
+}

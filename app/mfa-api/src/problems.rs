@@ -1,0 +1,50 @@
+//! The problem types of the MFA API, and the sets of them that routes respond with.
+
+use postern_web::api::problem_kind::{
+    ACCOUNT_DISABLED, ACCOUNT_REQUIRED, ALREADY_ENROLLED, BODY_TIMEOUT, HOST, MALFORMED, NOT_AN_ADDRESS,
+    STORE_UNAVAILABLE, THROTTLED, TOO_LARGE, TOO_MANY_KEYS, TOO_MANY_REFUSALS, TOO_MANY_SENDS, URL_TOO_LONG, WRONG,
+};
+use postern_web::api::{Problem, problem_kinds, refusal_sets};
+
+problem_kinds! {
+    U2F_REFUSED: BAD_REQUEST "key-refused" "Invalid U2F response" "The response of the U2F key is not valid. `detail` gives the reason.";
+    U2F_CLONED: BAD_REQUEST "key-cloned" "Possible cloned key"
+        "The signature counter of the U2F key did not increase. The key may have been cloned.";
+    NOT_A_CODE_401: UNAUTHORIZED "not-a-code" "Invalid code format"
+        "As with status 400, for clients that have chosen status 401 (`PUT /api/v1/mfa/options`).";
+    THROTTLED_401: UNAUTHORIZED "throttled" "Too many failed attempts"
+        "As with status 429, for clients that have chosen status 401 (`PUT /api/v1/mfa/options`)." retryable;
+    NO_CLIENT: UNAUTHORIZED "no-client" "Invalid API credentials"
+        "The API key or the API secret is wrong, or the key is not activated, disabled or replaced. The response does not tell which.";
+    ALREADY_ACTIVATED: UNAUTHORIZED "already-activated" "API key already activated"
+        "The API key is already activated. Its secret can't be shown again. Request another key.";
+    GATEWAY: FORBIDDEN "gateway" "Gateway required" "API keys can only be requested and activated through a gateway, which sends `x-api-key`.";
+    NOT_THE_OWNER: FORBIDDEN "not-the-owner" "Not the owner" "Verify the email address first, or sign in to its account.";
+    NO_API_KEY: NOT_FOUND "no-api-key" "API key not found"
+        "This API key was not sent to this email address, or it was not activated within 24 hours.";
+    TOO_MANY_API_KEYS: CONFLICT "too-many-api-keys" "Too many API keys" "This email address already has 50 API keys.";
+    ROTATED_ELSEWHERE: CONFLICT "rotated-elsewhere" "Conflicting rotation"
+        "One of the API keys is part of another rotation that is not finished, or both keys are the same. `detail` gives the reason.";
+}
+
+refusal_sets! {
+    /// Routes that authenticate a client by its headers.
+    ClientRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, HOST, STORE_UNAVAILABLE, NO_CLIENT, TOO_MANY_REFUSALS;
+    /// Verification routes for API clients, which throttle but never lock out.
+    ClientAttempt: THROTTLED;
+    ApiKeyRequest: ACCOUNT_REQUIRED, GATEWAY, NO_CLIENT, TOO_MANY_REFUSALS, NOT_AN_ADDRESS, TOO_MANY_SENDS;
+    ApiKeyActivation: ACCOUNT_DISABLED, GATEWAY, NO_CLIENT, NOT_AN_ADDRESS, NO_API_KEY, ALREADY_ACTIVATED, TOO_MANY_API_KEYS, TOO_MANY_REFUSALS;
+    ApiKeyRotation: NO_CLIENT, TOO_MANY_REFUSALS, ROTATED_ELSEWHERE;
+    /// Routes that return 401 for a wrong code and, if the client opts in, for malformed or throttled attempts.
+    CodeVerdict: WRONG, NOT_A_CODE_401, THROTTLED_401;
+    U2fKeyRegistration: U2F_REFUSED, ALREADY_ENROLLED, TOO_MANY_KEYS;
+    U2fKeyAssertion: U2F_REFUSED, U2F_CLONED;
+}
+
+/// Returns the same problem with status 401, for clients that expect it for every rejected code.
+pub fn as_unauthorized(problem: Problem) -> Problem {
+    match [NOT_A_CODE_401, THROTTLED_401].into_iter().find(|kind| kind.code == problem.code()) {
+        Some(kind) => problem.with_kind(kind),
+        None => problem,
+    }
+}

@@ -1,0 +1,176 @@
+//! Access to the records of one API client.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use postern_core::engine::{InternalError, RecordKey, Records, Transaction};
+use postern_core::factor::Factors;
+use postern_core::metrics;
+use postern_core::model::{Client, Network, Timestamp, Usage};
+use postern_core::port::{Expect, Key, LogEntry, Revision, Tally, WriteOutcome};
+use postern_core::rules::limits::{API_KEY_ACTIVATION_PERIOD, ROTATED_CLIENT_RETENTION, SUBJECT};
+use postern_core::rules::throttle::ThrottleState;
+use postern_core::seal::{LookupKey, Sealer};
+use postern_identity::backend::Backend;
+
+use super::error::{ClientRefusal, Result};
+use super::secrets::DerivedKeys;
+use super::tables::{self, FAILURES, UserKind};
+
+const COUNTERS: [&str; 3] = [UserKind::Totp.counter(), UserKind::SecurityKeys.counter(), FAILURES];
+
+/// Maximum number of entries in a client's log of throttled users.
+const MAX_THROTTLED: usize = 100;
+
+/// Scans the store and deletes every record called `name`.
+pub(super) async fn delete_all(backend: &Backend, name: &str) -> Result<(), InternalError> {
+    for slot in backend.store.slots(name, backend.now()).await? {
+        backend.store.remove(&tables::scanned(&slot, name), backend.now()).await?;
+    }
+    Ok(())
+}
+
+/// Handle to the records stored for one API key. The client record may not exist.
+pub(super) struct ClientSlot {
+    backend: Arc<Backend>,
+    api_key_hash: String,
+    pub key: RecordKey<Client>,
+}
+
+impl ClientSlot {
+    pub fn new(backend: &Arc<Backend>, api_key: &str) -> Self {
+        let api_key_hash = tables::api_key_hash(&backend.lookup, api_key);
+        Self { backend: Arc::clone(backend), key: tables::client(&api_key_hash), api_key_hash }
+    }
+
+    pub async fn load(&self) -> Result<Option<(Client, Revision)>, InternalError> {
+        self.backend.records.load(&self.key, self.backend.now()).await
+    }
+
+    /// Writes the client if `expect` is met.
+    pub async fn write(&self, client: &Client, expect: Expect) -> Result<WriteOutcome, InternalError> {
+        let records = &self.backend.records;
+        let now = self.backend.now();
+        records.write(&self.key, expect, client, expires_at(client), now).await
+    }
+
+    /// Changes the client by compare-and-set. Returns `None` if it does not exist.
+    pub async fn update<T>(&self, change: impl Fn(&mut Client) -> Result<T, ClientRefusal>) -> Result<Option<T>> {
+        let mut update = self.backend.records.update(&self.key, self.backend.now());
+        while let Some(mut client) = update.load().await? {
+            let result = change(&mut client)?;
+            if update.write(&client, expires_at(&client)).await?.is_done() {
+                return Ok(Some(result));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Puts the client into a transaction.
+    pub fn put(&self, tx: &mut Transaction<'_>, client: &Client) -> Result<(), InternalError> {
+        tx.put(&self.key, client, expires_at(client))
+    }
+
+    pub async fn usage(&self) -> Result<Usage, InternalError> {
+        let [totp, keys, failures] = COUNTERS.map(|counter| self.add_usage(counter, 0));
+        Ok(Usage { totp: totp.await?, keys: keys.await?, failures: failures.await? })
+    }
+
+    /// Adds to a counter atomically and returns the sum.
+    pub async fn add_usage(&self, counter: &str, delta: i64) -> Result<u64, InternalError> {
+        let tally = Tally { key: tables::usage(&self.api_key_hash, counter), delta, limit: u64::MAX };
+        Ok(self.backend.store.tally(&tally).await?.unwrap_or_default())
+    }
+
+    /// Like [`add_usage`](Self::add_usage), but best-effort: errors are logged and ignored.
+    pub async fn record_usage(&self, counter: &'static str, delta: i64) {
+        metrics::best_effort(counter, self.add_usage(counter, delta).await);
+    }
+
+    pub async fn reset_usage(&self) -> Result<(), InternalError> {
+        for counter in COUNTERS {
+            self.add_usage(counter, i64::MIN).await?;
+        }
+        Ok(())
+    }
+
+    /// Appends a user's hashed ID to the client's list of throttled users.
+    pub async fn log_throttled(&self, user: &Key) -> Result<(), InternalError> {
+        let log = tables::backoff(&self.api_key_hash);
+        let now = self.backend.now();
+        let value = self.backend.records.seal(&log, &user.slot().to_owned())?;
+        let entry = LogEntry {
+            log: log.untyped(),
+            value,
+            capacity: MAX_THROTTLED,
+            expires_at: Some(now + SUBJECT.max_escalated_wait),
+        };
+        Ok(self.backend.store.append(entry, now).await?)
+    }
+
+    /// Returns the hashed ID and backoff state of each user who is still throttled.
+    pub async fn throttled(&self) -> Result<Vec<(String, ThrottleState)>, InternalError> {
+        let log = tables::backoff(&self.api_key_hash);
+        let now = self.backend.now();
+        let entries = self.backend.store.recent(&log, MAX_THROTTLED, now).await?;
+        let slots = entries.iter().map(|entry| self.backend.records.open(&log, entry));
+        let mut throttled = Vec::new();
+        for slot in slots.collect::<Result<BTreeSet<String>, _>>()? {
+            let attempts = tables::attempts(UserKind::Totp, &slot);
+            let state = self.backend.store.throttle_state(&attempts, now).await?;
+            if state.failures >= SUBJECT.escalates_at && now < state.not_before {
+                throttled.push((slot, state));
+            }
+        }
+        Ok(throttled)
+    }
+}
+
+/// Returns the client record's expiry time. Only unactivated and fully rotated clients expire.
+fn expires_at(client: &Client) -> Option<Timestamp> {
+    match client.activated {
+        None => Some(client.requested_at + API_KEY_ACTIVATION_PERIOD),
+        Some(_) => Some(client.rotated.as_ref()?.finished_at? + ROTATED_CLIENT_RETENTION),
+    }
+}
+
+/// An authenticated API client. Holds the encryption keys needed to access its users.
+pub struct Caller {
+    pub(super) factors: Factors,
+    pub(super) client: Client,
+    pub(super) slot: ClientSlot,
+    pub(super) keys: DerivedKeys,
+    pub(super) records: Records,
+    pub(super) index: LookupKey,
+    pub(super) network: Network,
+    /// The client being replaced, while a key rotation to this client is in progress.
+    pub(super) source: Option<Box<Caller>>,
+}
+
+impl Caller {
+    pub(super) fn new(
+        factors: &Factors,
+        slot: ClientSlot,
+        client: Client,
+        keys: DerivedKeys,
+        network: Network,
+    ) -> Self {
+        let store = Arc::clone(&slot.backend.store);
+        let entropy = Arc::clone(&slot.backend.entropy);
+        let records = Records { store, sealer: Arc::new(Sealer::with_key(&keys.sealing)), entropy };
+        let index = LookupKey::new(keys.index.clone());
+        Self { factors: factors.clone(), client, slot, keys, records, index, network, source: None }
+    }
+
+    pub(super) async fn user_slots(&self, kind: UserKind) -> Result<Vec<String>, InternalError> {
+        Ok(self.records.store.slots(&kind.record_name(&self.client), self.now()).await?)
+    }
+
+    pub(super) const fn backend(&self) -> &Arc<Backend> {
+        &self.slot.backend
+    }
+
+    pub(super) fn now(&self) -> Timestamp {
+        self.backend().now()
+    }
+}

@@ -1,0 +1,354 @@
+//! Rotation: moves all users of a client (the source) to another API key and secret (the target), and re-encrypts them.
+//!
+//! Users are spread over the cluster, so a rotation has three steps, and an interrupted one can be resumed:
+//!
+//! 1. one commit marks the source as rotating and the target as receiving. Each stores the other's keys, encrypted with
+//!    its own secret;
+//! 2. each user is frozen, copied and deleted. Several requests can do this at the same time;
+//! 3. one commit marks the source as done and removes the target's marker.
+//!
+//! The target's marker is valid only while the source is rotating to it: the source may have been deleted, or rotated
+//! to a third client. A target cannot itself be rotated until the incoming rotation has finished or been rolled back.
+
+use std::sync::Arc;
+
+use futures::stream::{self, StreamExt as _};
+use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction};
+use postern_core::factor::security_key::usable_credentials;
+use postern_core::model::{
+    Client, ClientId, ClientOptions, IncomingRotation, OutgoingRotation, RotationTarget, SubjectId, Timestamp,
+    TransferState, User,
+};
+use postern_core::port::{Expect, Revision, WriteOutcome};
+use postern_core::rules::limits;
+use postern_core::rules::throttle::Policy;
+use postern_identity::audit::{AuditEvent, AuditLog};
+use postern_identity::backend::Backend;
+
+use super::error::{ClientRefusal, Result, UseCaseError};
+use super::records::{Caller, ClientSlot, delete_all};
+use super::tables::{self, UserKind, credential_index};
+use super::user::{ClientUser, is_confirmed};
+
+/// Maximum number of users migrated concurrently.
+const CONCURRENCY: usize = 32;
+
+/// Time budget for one rotation request. Remaining users are migrated by the next request.
+const TIME_BUDGET_SECS: u64 = 50;
+
+/// Cap on the failure count copied for a migrated user. The backoff is already at its maximum by then.
+const MAX_COPIED_FAILURES: u32 = 60;
+
+const NO_BACK_OFF: Policy = Policy { free_attempts: u32::MAX, ..limits::SUBJECT };
+
+/// Key rotation progress: users migrated by this request, and users remaining.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Rotation {
+    pub totp_complete: u64,
+    pub totp_incomplete: u64,
+    pub keys_complete: u64,
+    pub keys_incomplete: u64,
+}
+
+impl Rotation {
+    pub(super) const fn is_complete(&self) -> bool {
+        self.totp_incomplete == 0 && self.keys_incomplete == 0
+    }
+}
+
+enum NextStep {
+    MoveUsers,
+    Done,
+    /// An earlier rotation must be undone first, because its new API key was disabled.
+    RollBack,
+}
+
+/// Begins or resumes a rotation. `event` is recorded if it begins.
+pub(super) async fn rotate(from: &Caller, to: &Caller, audit: &AuditLog, event: &AuditEvent) -> Result<Rotation> {
+    let started_at = from.now();
+    let mut rolled_back = None;
+    for _ in 0..MAX_WRITE_ATTEMPTS {
+        match begin(from, to, rolled_back, audit, event).await? {
+            // Nothing to migrate: a rotated API key cannot create users.
+            NextStep::Done => return Ok(Rotation::default()),
+            NextStep::MoveUsers => {
+                let rotation = Transfer { from, to, is_rollback: false }.move_all(started_at).await?;
+                if rotation.is_complete() {
+                    finish(from, to).await?;
+                }
+                return Ok(rotation);
+            }
+            NextStep::RollBack => match roll_back(from, started_at).await? {
+                (target, rotation) if rotation.is_complete() => rolled_back = Some(target),
+                (_, rotation) => return Ok(rotation),
+            },
+        }
+    }
+    Err(InternalError::Contended.into())
+}
+
+/// Marks both clients as rotating, unless they already are. `rolled_back` is an earlier target, already emptied.
+async fn begin(
+    from: &Caller,
+    to: &Caller,
+    rolled_back: Option<ClientId>,
+    audit: &AuditLog,
+    event: &AuditEvent,
+) -> Result<NextStep> {
+    let backend = from.backend();
+    let mut tx = backend.begin();
+    loop {
+        let mut source = tx.get(&from.slot.key).await?.ok_or(ClientRefusal::InvalidCredentials)?;
+        if let Some(done) = source.rotated.as_ref().filter(|rotated| rotated.finished_at.is_some()) {
+            let is_same_target = done.to == to.client.id;
+            return if is_same_target { Ok(NextStep::Done) } else { Err(ClientRefusal::RotatedElsewhere.into()) };
+        }
+        let is_started = source.is_rotating_to(to.client.id);
+        if source.disabled_at.is_some() && !is_started {
+            return Err(ClientRefusal::InvalidCredentials.into());
+        }
+        ensure_not_target(backend, &mut tx, &source).await?;
+        let target = tx.get(&to.slot.key).await?.filter(|target| target.disabled_at.is_none());
+        let mut target = target.ok_or(ClientRefusal::InvalidCredentials)?;
+        if target.rotated.is_some() {
+            return Err(ClientRefusal::RotatedElsewhere.into());
+        }
+        let is_marked = target.incoming.as_ref().is_some_and(|marker| marker.from == source.id);
+        if is_started && is_marked {
+            return Ok(NextStep::MoveUsers);
+        }
+        if !is_marked {
+            ensure_not_target(backend, &mut tx, &target).await?;
+        }
+        if let Some(other) = source.rotated.as_ref().filter(|other| !is_started && rolled_back != Some(other.to)) {
+            let other = other.target.as_ref().ok_or(ClientRefusal::RotatedElsewhere)?;
+            let other = ClientSlot::new(backend, other.key.as_str()).load().await?;
+            let is_disabled = other.is_none_or(|(client, _)| client.disabled_at.is_some());
+            return if is_disabled { Ok(NextStep::RollBack) } else { Err(ClientRefusal::RotatedElsewhere.into()) };
+        }
+
+        target.incoming =
+            Some(IncomingRotation { from: source.id, key: source.key.clone(), keys: to.wrap_keys(from)? });
+        if target.options == ClientOptions::default() {
+            target.options = source.options;
+        }
+        to.slot.put(&mut tx, &target)?;
+        let target = Some(RotationTarget { key: target.key, keys: from.wrap_keys(to)?, is_aborted: false });
+        source.rotated = Some(OutgoingRotation { to: to.client.id, started_at: tx.now, finished_at: None, target });
+        source.incoming = None;
+        from.slot.put(&mut tx, &source)?;
+        audit.stage(&mut tx, event.clone())?;
+        if tx.commit().await?.is_done() {
+            return Ok(NextStep::MoveUsers);
+        }
+    }
+}
+
+/// Deletes the old client's credential index and counters, and marks the rotation as finished.
+async fn finish(from: &Caller, to: &Caller) -> Result<()> {
+    delete_all(from.backend(), &credential_index(&from.client)).await?;
+    from.slot.reset_usage().await?;
+    let mut tx = from.backend().begin();
+    loop {
+        let mut source = tx.get(&from.slot.key).await?.ok_or(ClientRefusal::InvalidCredentials)?;
+        let rotated = source.rotated.as_mut().filter(|rotated| rotated.to == to.client.id);
+        let rotated = rotated.ok_or(ClientRefusal::RotatedElsewhere)?;
+        rotated.finished_at.get_or_insert(tx.now);
+        rotated.target = None;
+        from.slot.put(&mut tx, &source)?;
+        if let Some(mut target) = tx.get(&to.slot.key).await?
+            && target.incoming.take_if(|marker| marker.from == source.id).is_some()
+        {
+            to.slot.put(&mut tx, &target)?;
+        }
+        if tx.commit().await?.is_done() {
+            return Ok(());
+        }
+    }
+}
+
+/// Fails if a rotation to `client` is in progress. One that begins later changes `client`, and so conflicts with `tx`.
+pub(super) async fn ensure_not_target(backend: &Arc<Backend>, tx: &mut Transaction<'_>, client: &Client) -> Result<()> {
+    let Some(marker) = &client.incoming else { return Ok(()) };
+    let slot = ClientSlot::new(backend, marker.key.as_str());
+    match tx.get(&slot.key).await? {
+        Some(source) if source.is_rotating_to(client.id) => Err(ClientRefusal::RotationUnfinished.into()),
+        _ => Ok(()),
+    }
+}
+
+/// Aborts a rotation whose target was disabled, and moves all the target's users back to `source`. Returns the target's
+/// ID and the number of users still to be moved.
+async fn roll_back(source: &Caller, started_at: Timestamp) -> Result<(ClientId, Rotation)> {
+    let abandon = |client: &mut Client| match &mut client.rotated {
+        Some(OutgoingRotation { to, finished_at: None, target: Some(target), .. }) => {
+            target.is_aborted = true;
+            Ok((*to, target.clone()))
+        }
+        _ => Err(ClientRefusal::RotatedElsewhere),
+    };
+    let (id, target) = source.slot.update(abandon).await?.ok_or(ClientRefusal::InvalidCredentials)?;
+    for kind in UserKind::ALL {
+        for slot in source.user_slots(kind).await? {
+            // Unfreezing bumps the revision, so a concurrent migration cannot delete this user.
+            set_frozen(&ClientUser::in_slot(source, kind, &slot), false).await?;
+        }
+    }
+    let slot = ClientSlot::new(source.backend(), target.key.as_str());
+    let Some((client, _)) = slot.load().await? else { return Ok((id, Rotation::default())) };
+    let target = source.unwrap_keys(slot, client, &target.keys)?;
+    let rotation = Transfer { from: &target, to: source, is_rollback: true }.move_all(started_at).await?;
+    if rotation.is_complete() {
+        target.slot.reset_usage().await?;
+    }
+    Ok((id, Rotation { totp_complete: 0, keys_complete: 0, ..rotation }))
+}
+
+impl Caller {
+    /// Encrypts `other`'s derived keys under this client's key, with both client IDs as associated data.
+    fn wrap_keys(&self, other: &Self) -> Result<Vec<u8>, InternalError> {
+        self.records.seal(&tables::wrapped_keys(self.client.id, other.client.id), &other.keys)
+    }
+
+    fn unwrap_keys(&self, slot: ClientSlot, other: Client, wrapped: &[u8]) -> Result<Self, InternalError> {
+        let keys = self.records.open(&tables::wrapped_keys(self.client.id, other.id), wrapped)?;
+        Ok(Self::new(&self.factors, slot, other, keys, self.network))
+    }
+
+    /// Sets `self.source` if an incoming rotation is in progress. Otherwise clears any stale rotation marker.
+    pub(super) async fn load_source(&mut self) -> Result<(), InternalError> {
+        let Some(marker) = &self.client.incoming else { return Ok(()) };
+        let slot = ClientSlot::new(self.backend(), marker.key.as_str());
+        match slot.load().await? {
+            Some((source, _)) if source.is_rotating_to(self.client.id) => {
+                self.source = Some(Box::new(self.unwrap_keys(slot, source, &marker.keys)?));
+            }
+            _ => {
+                // After a conflict, the next request removes the marker.
+                if let Some((mut client, revision)) = self.slot.load().await?
+                    && client.incoming.take_if(|current| *current == *marker).is_some()
+                {
+                    self.slot.write(&client, Expect::Revision(revision)).await?.ignore_conflict();
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns a user handle, first migrating the user on demand if a key rotation is in progress.
+    pub(super) async fn user(&self, kind: UserKind, id: &SubjectId) -> Result<ClientUser<'_>> {
+        if let Some(from) = &self.source {
+            let transfer = Transfer { from, to: self, is_rollback: false };
+            // Rejected only if this client was disabled mid-request and the rotation was rolled back.
+            let moved = transfer.move_user(&ClientUser::new(from, kind, id)).await;
+            moved.map_err(|error| error.map_refusal(|_| ClientRefusal::InvalidCredentials))?;
+        }
+        Ok(ClientUser::new(self, kind, id))
+    }
+}
+
+/// Migrates users between two clients during a key rotation or its rollback.
+struct Transfer<'a> {
+    from: &'a Caller,
+    to: &'a Caller,
+    is_rollback: bool,
+}
+
+impl Transfer<'_> {
+    async fn move_all(&self, started_at: Timestamp) -> Result<Rotation> {
+        let (totp_complete, totp_incomplete) = self.move_kind(UserKind::Totp, started_at).await?;
+        let (keys_complete, keys_incomplete) = self.move_kind(UserKind::SecurityKeys, started_at).await?;
+        Ok(Rotation { totp_complete, totp_incomplete, keys_complete, keys_incomplete })
+    }
+
+    /// Returns how many users were moved, and how many are left because of the time limit or an error.
+    async fn move_kind(&self, kind: UserKind, started_at: Timestamp) -> Result<(u64, u64)> {
+        let slots = self.from.user_slots(kind).await?;
+        let moves = slots.into_iter().map(|slot| async move {
+            if started_at.secs_until(self.from.now()) >= TIME_BUDGET_SECS {
+                return false;
+            }
+            let moved = self.move_user(&ClientUser::in_slot(self.from, kind, &slot)).await;
+            if let Err(UseCaseError::InternalError(error)) = &moved {
+                tracing::warn!(client = %self.from.client.id, %error, "client rotation: a record was not moved");
+            }
+            moved.is_ok()
+        });
+        let results: Vec<bool> = stream::iter(moves).buffer_unordered(CONCURRENCY).collect().await;
+        let moved = results.iter().filter(|is_moved| **is_moved).count() as u64;
+        Ok((moved, results.len() as u64 - moved))
+    }
+
+    async fn move_user(&self, old: &ClientUser<'_>) -> Result<()> {
+        let now = self.from.now();
+        let store = &self.from.records.store;
+        let Some((mut user_record, revision)) = set_frozen(old, true).await? else { return Ok(()) };
+        // Re-check the rotation state after freezing the user, since a rollback may have started meanwhile.
+        let (source, target) = if self.is_rollback { (self.to, self.from) } else { (self.from, self.to) };
+        if !source.slot.load().await?.is_some_and(|(source, _)| source.is_rotating(target.client.id, self.is_rollback))
+        {
+            return Err(ClientRefusal::RotatedElsewhere.into());
+        }
+        let Some(subject) = &mut user_record.subject else { return Ok(()) };
+        subject.transfer = None;
+        let new = ClientUser::new(self.to, old.kind, &subject.id);
+
+        // An interrupted request may have left a record at the destination. Keep it, as it may be newer, except in a
+        // rollback, where it is the stale original.
+        let existing = store.load(&new.key, now).await?.map(|record| record.revision);
+        if existing.is_none() {
+            copy_attempts(old, &new).await?;
+        }
+        let expect = existing.filter(|_| self.is_rollback).map_or(Expect::Absent, Expect::Revision);
+        let is_written = new.write(&user_record, expect).await?.is_done();
+        if self.is_rollback && !is_written {
+            return Err(InternalError::Contended.into());
+        }
+        for credential in usable_credentials(&user_record)? {
+            new.move_credential(self.from, &credential).await?;
+        }
+        if is_written && is_confirmed(&user_record) && !self.is_rollback {
+            self.to.slot.add_usage(old.kind.counter(), 1).await?;
+        }
+
+        // Another request may have deleted the record. If it still exists, a rollback has unfrozen it.
+        let deletion = store.delete(&old.key, Expect::Revision(revision), now).await?;
+        if deletion.is_conflict() && store.load(&old.key, now).await?.is_some() {
+            return Err(InternalError::Contended.into());
+        }
+        store.reset_attempts(&old.attempts()).await?;
+        Ok(())
+    }
+}
+
+/// Locks or unlocks a user record for migration. Returns it, or `None` if it is missing or a tombstone.
+async fn set_frozen(user: &ClientUser<'_>, is_frozen: bool) -> Result<Option<(User, Revision)>, InternalError> {
+    let state = is_frozen.then_some(TransferState::Leaving);
+    let now = user.caller.now();
+    for _ in 0..MAX_WRITE_ATTEMPTS {
+        let found = user.caller.records.load::<User>(&user.key, now).await?;
+        let Some((mut user_record, revision)) = found else { return Ok(None) };
+        match user_record.subject.as_mut().map(|subject| &mut subject.transfer) {
+            None | Some(Some(TransferState::Removed)) => return Ok(None),
+            Some(current) if *current == state => return Ok(Some((user_record, revision))),
+            Some(current) => current.clone_from(&state),
+        }
+        if let WriteOutcome::Done(revision) = user.write(&user_record, Expect::Revision(revision)).await? {
+            return Ok(Some((user_record, revision)));
+        }
+    }
+    Err(InternalError::Contended)
+}
+
+/// Copies the failure count, so that key rotation does not reset a user's backoff.
+async fn copy_attempts(from: &ClientUser<'_>, to: &ClientUser<'_>) -> Result<(), InternalError> {
+    let now = from.caller.now();
+    let store = &from.caller.records.store;
+    let failures = store.throttle_state(&from.attempts(), now).await?.failures.min(MAX_COPIED_FAILURES);
+    let copied = if failures > 0 { store.throttle_state(&to.attempts(), now).await?.failures } else { 0 };
+    for failure in copied + 1..=failures {
+        let policy = if failure == failures { limits::SUBJECT } else { NO_BACK_OFF };
+        store.attempt(&to.attempts(), &policy, &to.key, now).await?;
+    }
+    Ok(())
+}

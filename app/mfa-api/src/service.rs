@@ -1,0 +1,582 @@
+//! The life cycle of API keys: request, activation, authentication, rotation, disabling and deletion.
+//!
+//! A user may close the page before saving the API secret, so the UI can issue replacements. The first secret to be
+//! confirmed or used revokes the others.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::engine::{InternalError, Transaction};
+use postern_core::factor::{Factors, email_code};
+use postern_core::model::{
+    Activation, ApiKey, ApiSecret, Client, ClientId, ClientOptions, DisplayAddress, EmailAddress, Network, Refusal,
+    Secret, SessionContext, SessionHandle, Timestamp, Usage,
+};
+use postern_core::port::{Count, Expect, Lane, Revision, Window, WriteOutcome};
+use postern_core::rules::limits::API_KEY_ACTIVATION_PERIOD;
+use postern_core::rules::step_up;
+use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
+use postern_identity::backend::Backend;
+use postern_identity::email::{self, EmailQueue, Envelope};
+use postern_identity::users::{SessionState, UserRepository, Users};
+use serde::{Deserialize, Serialize};
+use subtle::ConstantTimeEq as _;
+
+use super::error::{ClientRefusal, Result, UseCaseError};
+use super::records::{Caller, ClientSlot, delete_all};
+use super::rotation::{self, Rotation};
+use super::secrets::{DerivedKeys, verifier};
+use super::tables::{self, UserKind, credential_index};
+
+/// Rate limit on API key requests, per network and email address.
+const REQUEST_LIMIT: Window = Window { limit: 1, span: Duration::from_secs(30) };
+
+/// Minimum interval between writes of `last_used_at`.
+const LAST_USE_INTERVAL: Duration = Duration::from_mins(1);
+
+/// Maximum number of unconfirmed secrets for one API key.
+const MAX_UNSAVED_SECRETS: usize = 5;
+
+/// Number of clients that a list reads at a time.
+const PAGE_SIZE: usize = 500;
+
+/// Manages and authenticates API keys.
+#[derive(Clone)]
+pub struct Clients {
+    pub(super) backend: Arc<Backend>,
+    pub(super) users: Arc<Users>,
+    pub(super) repository: UserRepository,
+    pub(super) audit: AuditLog,
+    emails: EmailQueue,
+    pub(super) factors: Factors,
+    gateway_key: Option<Arc<Secret<String>>>,
+}
+
+/// An API key and its secret, unverified.
+#[derive(Clone, Copy)]
+pub struct ApiCredentials<'a> {
+    pub key: &'a str,
+    pub secret: &'a str,
+}
+
+/// A newly issued API secret, for one-time display.
+#[derive(Debug)]
+pub struct ShownSecret {
+    pub secret: ApiSecret,
+    /// Identifies the secret without revealing it.
+    pub fingerprint: String,
+}
+
+/// A client and its usage statistics, for the owner's API key list.
+#[derive(Clone, Debug)]
+pub struct OwnedClient {
+    pub client: Client,
+    pub usage: Usage,
+    /// How many users are throttled after 50 wrong codes or more.
+    pub throttled_users: usize,
+}
+
+/// A row in the operator's client listing.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ClientSummary {
+    pub key: String,
+    #[serde(flatten)]
+    pub address: DisplayAddress,
+    pub state: String,
+    pub asked_at: String,
+    pub activated_at: Option<String>,
+    pub last_used_at: Option<String>,
+    pub totp: u64,
+    pub webauthn: u64,
+    pub failures: u64,
+}
+
+impl Clients {
+    pub fn new(
+        backend: Arc<Backend>,
+        users: Users,
+        repository: UserRepository,
+        audit: AuditLog,
+        emails: EmailQueue,
+        factors: Factors,
+    ) -> Self {
+        Self { backend, users: Arc::new(users), repository, audit, emails, factors, gateway_key: None }
+    }
+
+    /// Sets the gateway key that callers must present to request or activate API keys.
+    #[must_use]
+    pub fn with_gateway_key(self, gateway_key: Option<Secret<String>>) -> Self {
+        Self { gateway_key: gateway_key.map(Arc::new), ..self }
+    }
+
+    /// Checks the gateway key in constant time. Always succeeds if none is configured.
+    pub(super) fn check_gateway_key(&self, key: &str) -> Result<(), ClientRefusal> {
+        let matches = |expected: &Secret<String>| expected.expose().as_bytes().ct_eq(key.as_bytes()).into();
+        if self.gateway_key.as_deref().is_none_or(matches) { Ok(()) } else { Err(ClientRefusal::GatewayRequired) }
+    }
+
+    pub(super) fn slot(&self, api_key: &str) -> ClientSlot {
+        ClientSlot::new(&self.backend, api_key)
+    }
+
+    /// Returns an audit event about an API key. It names the key by its first characters.
+    pub(super) fn event(&self, action: Action, actor: &Actor, network: Option<Network>, client: &Client) -> AuditEvent {
+        let event = self.audit.event(action, actor.clone(), network);
+        event.address(&client.address).detail(client.key.as_str().get(..8).unwrap_or_default())
+    }
+
+    /// Emails a new API key. `session` is the browser session that requested it, if any.
+    ///
+    /// # Errors
+    ///
+    /// `NotAnAddress`, or `SendTooSoon` and `TooManySends` for the rate limits of emails.
+    pub async fn request_key(&self, network: Network, address: &str, session: Option<SessionHandle>) -> Result<()> {
+        let to: EmailAddress = address.parse().map_err(Refusal::from)?;
+        let client = self.create_key(network, &to).await?;
+        let envelope =
+            Envelope { to, created_at: client.requested_at, ttl: API_KEY_ACTIVATION_PERIOD, requested_by: session };
+        self.emails.enqueue(Lane::Urgent, &email::api_key(self.emails.sender(), envelope, &client.key)).await?;
+        Ok(())
+    }
+
+    /// Creates an API key that expires unless activated. Counts against the email rate limits.
+    pub(super) async fn create_key(&self, network: Network, address: &EmailAddress) -> Result<Client> {
+        let now = self.backend.now();
+        let requests = tables::key_requests(&self.backend.lookup, address, network);
+        if let Count::Over(until) = self.backend.store.count(&requests, &REQUEST_LIMIT, now).await? {
+            return Err(Refusal::SendTooSoon { until }.into());
+        }
+        self.emails.count_send(address, network, now).await?;
+        let client = Client { issuer: self.upcoming_issuer(address).await?, ..self.new_client(address) };
+        if self.slot(client.key.as_str()).write(&client, Expect::Absent).await?.is_conflict() {
+            return Err(InternalError::Contended.into());
+        }
+
+        tracing::info!(target: "postern::auth", client = %client.id, result = "key asked", %network, "client");
+        Ok(client)
+    }
+
+    /// Creates and activates an API key without an email or its rate limits. Returns the key and its secret.
+    ///
+    /// # Errors
+    ///
+    /// `AccountDisabled` or `TooManyApiKeys` for this owner.
+    pub async fn create_for_operator(&self, owner: &EmailAddress, operator: &Actor) -> Result<(ApiKey, ApiSecret)> {
+        let mut client = self.new_client(owner);
+        let secret = self.add_secret(&mut client, false);
+        self.insert_activated(&client, operator, false).await?;
+        let network = Network::LOCAL;
+        tracing::info!(target: "postern::auth", client = %client.id, result = "activated", %network, "client");
+        Ok((client.key, secret))
+    }
+
+    /// Stores a client that an operator has activated. Fails with `InvalidCredentials` if its API key exists.
+    pub(super) async fn insert_activated(&self, client: &Client, operator: &Actor, dry_run: bool) -> Result<()> {
+        let slot = self.slot(client.key.as_str());
+        let mut tx = self.backend.begin();
+        loop {
+            if tx.get(&slot.key).await?.is_some() {
+                return Err(ClientRefusal::InvalidCredentials.into());
+            }
+            self.stage_activation(&mut tx, client.clone(), operator, Network::LOCAL).await?;
+            if dry_run || tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    fn new_client(&self, address: &EmailAddress) -> Client {
+        let mut key = [0; 20];
+        self.backend.entropy.fill(&mut key);
+        Client::new(self.backend.entropy.id(), key.into(), address.clone(), self.backend.now())
+    }
+
+    /// Activates an API key and returns its secret, which is never shown again.
+    ///
+    /// # Errors
+    ///
+    /// `UnknownApiKey` unless the key was sent to this address, `AlreadyActivated`, `AccountDisabled` or
+    /// `TooManyApiKeys`.
+    pub async fn activate(&self, network: Network, address: &str, key: &str) -> Result<ApiSecret> {
+        self.create_secret(network, &address.parse().map_err(Refusal::from)?, key, false).await
+    }
+
+    /// Activates an API key if necessary, and issues an unconfirmed secret for display in the UI.
+    ///
+    /// # Errors
+    ///
+    /// As [`activate`](Self::activate), with `AlreadyActivated` once a secret was saved or used, or five were shown.
+    pub async fn show_secret(&self, network: Network, owner: &EmailAddress, key: &str) -> Result<ShownSecret> {
+        let secret = self.create_secret(network, owner, key, true).await?;
+        Ok(ShownSecret { fingerprint: BASE64URL_NOPAD.encode(&verifier(&secret)), secret })
+    }
+
+    async fn create_secret(
+        &self,
+        network: Network,
+        owner: &EmailAddress,
+        key: &str,
+        is_from_ui: bool,
+    ) -> Result<ApiSecret> {
+        let slot = self.slot(key);
+        let mut tx = self.backend.begin();
+        loop {
+            let Some(mut client) = tx.get(&slot.key).await?.filter(|client| client.is_owned_by(owner)) else {
+                return self.reject_credentials(network, key, ClientRefusal::UnknownApiKey).await;
+            };
+            if client.activated.is_none() && self.is_request_void(&mut tx, &client).await? {
+                return self.reject_credentials(network, key, ClientRefusal::UnknownApiKey).await;
+            }
+            let may_replace_secret = is_from_ui && (1..MAX_UNSAVED_SECRETS).contains(&client.unsaved_secrets());
+            if client.activated.is_some() && !may_replace_secret {
+                return self.reject_credentials(network, key, ClientRefusal::AlreadyActivated).await;
+            }
+            let id = client.id;
+            let secret = self.add_secret(&mut client, is_from_ui);
+            self.stage_activation(&mut tx, client, &Actor::ANONYMOUS, network).await?;
+            if tx.commit().await?.is_done() {
+                tracing::info!(target: "postern::auth", client = %id, result = "activated", %network, "client");
+                return Ok(secret);
+            }
+        }
+    }
+
+    /// Gives the client a new secret. One that the UI shows stays unconfirmed until it is saved or used.
+    fn add_secret(&self, client: &mut Client, is_from_ui: bool) -> ApiSecret {
+        let mut bytes = [0; 32];
+        self.backend.entropy.fill(&mut bytes);
+        let secret = ApiSecret::new(Secret::new(bytes));
+        let at = self.backend.now();
+        let verifier = verifier(&secret);
+        let activation = client.activated.get_or_insert(Activation { at, verifier, unsaved: Vec::new() });
+        activation.verifier = verifier;
+        activation.unsaved.extend(is_from_ui.then_some(verifier));
+        secret
+    }
+
+    /// Stages a client that has a new secret, with its owner's list and account and the audit event.
+    async fn stage_activation(
+        &self,
+        tx: &mut Transaction<'_>,
+        mut client: Client,
+        actor: &Actor,
+        network: Network,
+    ) -> Result<()> {
+        client.issuer = self.issue_for(tx, &client.address).await?;
+        self.add_to_owner(tx, &client).await?;
+        self.slot(client.key.as_str()).put(tx, &client)?;
+        Ok(self.audit.stage(tx, self.event(Action::ApiKeyActivated, actor, Some(network), &client))?)
+    }
+
+    /// Records that the owner saved a secret, and revokes the others.
+    ///
+    /// # Errors
+    ///
+    /// `UnknownApiKey` unless the key is the owner's, or `SecretReplaced` if another secret was saved or used first.
+    pub async fn confirm_saved(&self, owner: &EmailAddress, key: &str, fingerprint: &str) -> Result<()> {
+        let slot = self.slot(key);
+        slot.load().await?.filter(|(client, _)| client.is_owned_by(owner)).ok_or(ClientRefusal::UnknownApiKey)?;
+        let verifier = BASE64URL_NOPAD.decode(fingerprint.as_bytes()).ok().and_then(|bytes| bytes.try_into().ok());
+        revoke_other_secrets(&slot, &verifier.ok_or(ClientRefusal::SecretReplaced)?).await
+    }
+
+    /// Authenticates a client.
+    ///
+    /// # Errors
+    ///
+    /// `InvalidCredentials` for a wrong secret or an inactive API key; `TooManyRefusals` after repeated failures.
+    pub async fn authenticate(&self, network: Network, key: &str, secret: &str) -> Result<Caller> {
+        let verified = self.verify_enabled(network, ApiCredentials { key, secret }).await?;
+        let Some((mut caller, revision)) = verified.filter(|(caller, _)| caller.client.rotated.is_none()) else {
+            return self.reject_credentials(network, key, ClientRefusal::InvalidCredentials).await;
+        };
+        let now = self.backend.now();
+        if caller.client.last_used_at.is_none_or(|last| now >= last + LAST_USE_INTERVAL) {
+            caller.client.last_used_at = Some(now);
+            // After a conflict, the other request has updated `last_used_at`.
+            let written = caller.slot.write(&caller.client, Expect::Revision(revision)).await;
+            self.backend.check_last_use_write(written.map(WriteOutcome::ignore_conflict))?;
+        }
+        caller.load_source().await?;
+        Ok(caller)
+    }
+
+    pub(super) async fn verify_enabled(
+        &self,
+        network: Network,
+        credentials: ApiCredentials<'_>,
+    ) -> Result<Option<(Caller, Revision)>> {
+        Ok(self.verify(network, credentials).await?.filter(|(caller, _)| caller.client.disabled_at.is_none()))
+    }
+
+    /// Verifies API credentials, including those of disabled clients. Unknown API keys take the same time.
+    async fn verify(&self, network: Network, credentials: ApiCredentials<'_>) -> Result<Option<(Caller, Revision)>> {
+        let slot = self.slot(credentials.key.parse().as_ref().map_or("", ApiKey::as_str));
+        let mut found = slot.load().await?.filter(|(client, _)| !client.is_suspended());
+        let secret = credentials.secret.parse().unwrap_or_else(|_| ApiSecret::new(Secret::new([0; 32])));
+        let verifier = verifier(&secret);
+        let activation = found.as_ref().and_then(|(client, _)| client.activated.as_ref());
+        let Some(activation) = activation.filter(|activation| activation.accepts(&verifier)) else { return Ok(None) };
+        // First use confirms this secret, since user records will be encrypted with it.
+        if !activation.unsaved.is_empty() {
+            match revoke_other_secrets(&slot, &verifier).await {
+                Err(UseCaseError::Refused(_)) => return Ok(None),
+                revoked => revoked?,
+            }
+            found = slot.load().await?.filter(|(client, _)| !client.is_suspended());
+        }
+        let keys = DerivedKeys::new(&secret);
+        Ok(found.map(|(client, revision)| (Caller::new(&self.factors, slot, client, keys, network), revision)))
+    }
+
+    /// Records an authentication failure. Fails with `refusal`, or with `TooManyRefusals` once rate limited.
+    async fn reject_credentials<T>(&self, network: Network, api_key: &str, refusal: ClientRefusal) -> Result<T> {
+        let count = self.backend.count_auth_failure(network, "client-refusals", api_key, self.backend.now()).await?;
+        if let Count::Over(until) = count {
+            return Err(ClientRefusal::TooManyRefusals { until }.into());
+        }
+        tracing::info!(target: "postern::auth", result = "refused", problem = refusal.code(), %network, "client");
+        Err(refusal.into())
+    }
+
+    /// Moves the users of `old` to `new`. After the first request, `old` is accepted only to finish this rotation, even
+    /// if it is disabled, and `new` also finds users who have not been moved yet.
+    ///
+    /// # Errors
+    ///
+    /// `InvalidCredentials`; `RotatedElsewhere` or `RotationUnfinished` if either key is part of another rotation.
+    pub async fn rotate(&self, network: Network, old: ApiCredentials<'_>, new: ApiCredentials<'_>) -> Result<Rotation> {
+        let (from, to) = match (self.verify(network, old).await?, self.verify_enabled(network, new).await?) {
+            (None, _) => return self.reject_credentials(network, old.key, ClientRefusal::InvalidCredentials).await,
+            (_, None) => return self.reject_credentials(network, new.key, ClientRefusal::InvalidCredentials).await,
+            (Some((from, _)), Some((to, _))) => (from, to),
+        };
+        if from.client.disabled_at.is_some() && !from.client.is_rotating_to(to.client.id) {
+            return self.reject_credentials(network, old.key, ClientRefusal::InvalidCredentials).await;
+        }
+        if from.client.id == to.client.id {
+            return Err(ClientRefusal::RotatedElsewhere.into());
+        }
+        let event = self.event(Action::ApiKeyRotated, &Actor::ANONYMOUS, Some(network), &from.client);
+        let rotation = rotation::rotate(&from, &to, &self.audit, &event).await?;
+        let client = from.client.id;
+        let to = to.client.id;
+        let moved = rotation.totp_complete + rotation.keys_complete;
+        let left = rotation.totp_incomplete + rotation.keys_incomplete;
+        tracing::info!(target: "postern::auth", %client, %to, result = "rotated", moved, left, %network, "client");
+        Ok(rotation)
+    }
+
+    /// Returns the email address whose API keys this session may manage. If the address belongs to an account, the user
+    /// must be signed in; otherwise an email code would bypass the account's second factor. The account must also have
+    /// proved the address, or an operator's typing mistake would hand it somebody else's keys.
+    pub(super) async fn owner(&self, state: &SessionState) -> Result<EmailAddress> {
+        if state.must_enrol {
+            return Err(Refusal::SecondFactorNeeded.into());
+        }
+        let address = state.address()?.ok_or(ClientRefusal::AddressNotProved)?;
+        if state.account().is_some() && !state.user().has_proved_address() {
+            return Err(ClientRefusal::AddressNotProved.into());
+        }
+        if state.account().is_none() && self.repository.has_account(&address, state.now).await? {
+            return Err(ClientRefusal::AddressHasAccount.into());
+        }
+        Ok(address)
+    }
+
+    /// Returns the activated clients owned by an email address, oldest first.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn list_owned(&self, owner: &EmailAddress) -> Result<Vec<OwnedClient>, InternalError> {
+        let mut owned = Vec::new();
+        for client in self.load_owned(owner).await? {
+            let slot = self.slot(client.key.as_str());
+            owned.push(OwnedClient {
+                client,
+                usage: slot.usage().await?,
+                throttled_users: slot.throttled().await?.len(),
+            });
+        }
+        Ok(owned)
+    }
+
+    pub(super) async fn find_owned(&self, owner: &EmailAddress, id: &str) -> Result<Client> {
+        let id: ClientId = id.parse().map_err(|_| ClientRefusal::UnknownApiKey)?;
+        Ok(self
+            .load_owned(owner)
+            .await?
+            .into_iter()
+            .find(|client| client.id == id)
+            .ok_or(ClientRefusal::UnknownApiKey)?)
+    }
+
+    pub(super) async fn change_options(
+        &self,
+        key: &ApiKey,
+        change: impl Fn(&mut ClientOptions),
+    ) -> Result<ClientOptions> {
+        let change = move |client: &mut Client| {
+            change(&mut client.options);
+            Ok(client.options)
+        };
+        Ok(self.slot(key.as_str()).update(change).await?.ok_or(ClientRefusal::UnknownApiKey)?)
+    }
+
+    /// Requires step-up for signed-in users, and otherwise an email verification within the last 10 minutes.
+    pub(super) fn check_may_disable(&self, context: &SessionContext, state: &SessionState) -> Result<()> {
+        if context.is_signed_in() {
+            return Ok(self.users.check_may_manage(context, state)?);
+        }
+        match state.factor_by_kind(&email_code::KIND).and_then(|record| state.verified_at(record.id)) {
+            Some(at) if state.now <= at + step_up::MAX_PROOF_AGE => Ok(()),
+            _ => Err(ClientRefusal::AddressNotProved.into()),
+        }
+    }
+
+    pub(super) async fn disable_owned(&self, context: &SessionContext, id: &str) -> Result<()> {
+        // A malformed id should not cause a step-up.
+        id.parse::<ClientId>().map_err(|_| ClientRefusal::UnknownApiKey)?;
+        let state = self.users.load_session_state(context).await?;
+        let owner = self.owner(&state).await?;
+        self.check_may_disable(context, &state)?;
+        let actor = match state.account() {
+            Some(_) => Actor::account(ActorKind::Session, context.session.user, state.user()),
+            None => Actor::ANONYMOUS,
+        };
+        self.disable(self.find_owned(&owner, id).await?.key.as_str(), &actor, Some(context.network)).await
+    }
+
+    /// Disables a client, using its API secret as authorization.
+    ///
+    /// # Errors
+    ///
+    /// `InvalidCredentials`, or `TooManyRefusals` after repeated failures.
+    pub async fn disable_by_secret(&self, network: Network, key: &str, secret: &str) -> Result<()> {
+        match self.verify_enabled(network, ApiCredentials { key, secret }).await? {
+            Some((caller, _)) => self.disable(caller.client.key.as_str(), &Actor::ANONYMOUS, Some(network)).await,
+            None => self.reject_credentials(network, key, ClientRefusal::InvalidCredentials).await,
+        }
+    }
+
+    /// Disables a client without checking ownership.
+    ///
+    /// # Errors
+    ///
+    /// `UnknownApiKey` if there is none with this key.
+    pub async fn disable_for_operator(&self, key: &str, operator: &Actor) -> Result<()> {
+        self.disable(key, operator, None).await
+    }
+
+    async fn disable(&self, key: &str, actor: &Actor, network: Option<Network>) -> Result<()> {
+        let slot = self.slot(key);
+        let mut tx = self.backend.begin();
+        loop {
+            let mut client = tx.get(&slot.key).await?.ok_or(ClientRefusal::UnknownApiKey)?;
+            self.stage_disabling(&mut tx, &mut client, actor, network)?;
+            if tx.commit().await?.is_done() {
+                let by = network.map_or_else(|| "operator".to_owned(), |network| network.to_string());
+                tracing::info!(target: "postern::auth", client = %client.id, result = "disabled", by, "client");
+                return Ok(());
+            }
+        }
+    }
+
+    /// Stages nothing if the client is already disabled.
+    fn stage_disabling(
+        &self,
+        tx: &mut Transaction<'_>,
+        client: &mut Client,
+        actor: &Actor,
+        network: Option<Network>,
+    ) -> Result<(), InternalError> {
+        if client.disabled_at.is_some() {
+            return Ok(());
+        }
+        client.disabled_at = Some(tx.now);
+        self.slot(client.key.as_str()).put(tx, client)?;
+        self.audit.stage(tx, self.event(Action::ApiKeyDisabled, actor, network, client))
+    }
+
+    /// Deletes a client with its users. It is disabled first and deleted last, so an interrupted call can be repeated.
+    ///
+    /// # Errors
+    ///
+    /// `UnknownApiKey`, or `RotationUnfinished` for the target of a rotation, whose source would lose users.
+    pub async fn delete_for_operator(&self, key: &str, operator: &Actor) -> Result<()> {
+        let slot = self.slot(key);
+        let mut tx = self.backend.begin();
+        let client = loop {
+            let mut client = tx.get(&slot.key).await?.ok_or(ClientRefusal::UnknownApiKey)?;
+            rotation::ensure_not_target(&self.backend, &mut tx, &client).await?;
+            self.stage_disabling(&mut tx, &mut client, operator, None)?;
+            if tx.commit().await?.is_done() {
+                break client;
+            }
+        };
+        for kind in UserKind::ALL {
+            delete_all(&self.backend, &kind.record_name(&client)).await?;
+        }
+        delete_all(&self.backend, &credential_index(&client)).await?;
+        slot.reset_usage().await?;
+        let mut tx = self.backend.begin();
+        // Another call may have deleted the client meanwhile.
+        while tx.get(&slot.key).await?.is_some_and(|current| current.id == client.id) {
+            tx.delete(&slot.key);
+            self.remove_from_owner(&mut tx, &client).await?;
+            self.audit.stage(&mut tx, self.event(Action::ApiKeyDeleted, operator, None, &client))?;
+            if tx.commit().await?.is_done() {
+                break;
+            }
+        }
+        tracing::info!(target: "postern::auth", client = %client.id, result = "deleted", by = "operator", "client");
+        Ok(())
+    }
+
+    /// Returns all clients, oldest first. Unreadable records are logged and skipped.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn list(&self) -> Result<Vec<ClientSummary>, InternalError> {
+        let mut clients: Vec<Client> = Vec::new();
+        let mut after = None;
+        loop {
+            let range = tables::clients(after, PAGE_SIZE);
+            let page = self.backend.records.page::<Client>(&range, self.backend.now()).await?;
+            clients.extend(page.items);
+            after = page.next;
+            if after.is_none() {
+                break;
+            }
+        }
+        clients.sort_by_key(|client| client.requested_at);
+        let mut summaries = Vec::new();
+        for client in clients {
+            let is_suspended = client.is_suspended() && client.disabled_at.is_none();
+            let Usage { totp, keys, failures } = self.slot(client.key.as_str()).usage().await?;
+            summaries.push(ClientSummary {
+                key: client.key.to_string(),
+                address: (&client.address).into(),
+                state: if is_suspended { "suspended" } else { client.state().name() }.to_owned(),
+                asked_at: client.requested_at.rfc3339(),
+                activated_at: client.activated.map(|activated| activated.at.rfc3339()),
+                last_used_at: client.last_used_at.map(Timestamp::rfc3339),
+                totp,
+                webauthn: keys,
+                failures,
+            });
+        }
+        Ok(summaries)
+    }
+}
+
+async fn revoke_other_secrets(slot: &ClientSlot, verifier: &[u8; 32]) -> Result<()> {
+    let revoke = |client: &mut Client| {
+        let is_valid = client.activated.as_mut().is_some_and(|activation| activation.confirm_secret(verifier));
+        if is_valid { Ok(()) } else { Err(ClientRefusal::SecretReplaced) }
+    };
+    Ok(slot.update(revoke).await?.ok_or(ClientRefusal::UnknownApiKey)?)
+}

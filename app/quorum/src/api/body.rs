@@ -1,0 +1,102 @@
+//! Extractor that accepts a JSON or URL-encoded form body, and validates both equally strictly.
+
+use axum::body::Bytes;
+use axum::extract::{FromRequest, Request};
+use axum::response::IntoResponse as _;
+use http::StatusCode;
+use postern_web::api::{Json, Problem, media_type, problem_kind};
+use serde::de::DeserializeOwned;
+
+pub struct JsonOrForm<T>(pub T);
+
+impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for JsonOrForm<T> {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
+        if media_type::is(request.headers(), media_type::FORM) {
+            let body = Bytes::from_request(request, state).await;
+            let body = body.map_err(|rejection| Problem::from_status(rejection.into_response().status()))?;
+            return parse_form(&body).map(Self).map_err(|problem| *problem);
+        }
+        match Json::from_request(request, state).await {
+            Ok(Json(value)) => Ok(Self(value)),
+            Err(problem) if problem.has_status(StatusCode::UNSUPPORTED_MEDIA_TYPE) => Err(Problem::new(
+                problem_kind::MEDIA_TYPE,
+                "Send application/json or application/x-www-form-urlencoded.",
+            )),
+            Err(problem) => Err(problem),
+        }
+    }
+}
+
+fn parse_form<T: DeserializeOwned>(body: &[u8]) -> Result<T, Box<Problem>> {
+    percent_encoding::percent_decode(body).decode_utf8().map_err(|_| Box::new(Problem::invalid_utf8()))?;
+    serde_path_to_error::deserialize(serde_html_form::Deserializer::from_bytes(body)).map_err(|error| {
+        // The serde error may contain secret values, so extract only the field name.
+        let path = error.path().to_string();
+        let message = error.inner().to_string();
+        let occurrences = url::form_urlencoded::parse(body).filter(|(name, _)| *name == path).count();
+        let (member, reason) = match message.trim_end_matches('`').split_once(" field `") {
+            Some(("missing", member)) => (member, "missing"),
+            Some(("duplicate", member)) => (member, "repeated"),
+            _ => (path.as_str(), if occurrences > 1 { "repeated" } else { "of the wrong type" }),
+        };
+        Box::new(Problem::new(problem_kind::MALFORMED, format!("The member {member} is {reason}.")))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use serde::Deserialize;
+
+    use super::*;
+
+    #[derive(Debug, Deserialize, PartialEq)]
+    struct TestForm {
+        name: String,
+        #[serde(default, deserialize_with = "postern_web::api::prelude::optional_integer")]
+        number: Option<u64>,
+        #[serde(default)]
+        list: Vec<String>,
+    }
+
+    #[test]
+    fn form_is_parsed_as_strictly_as_json() {
+        let parsed: TestForm = parse_form(b"name=a+b%2B%C3%A4&list=1&number=7&list=2&other=x").expect("valid form");
+        let list = vec!["1".to_owned(), "2".to_owned()];
+        assert_eq!(parsed, TestForm { name: "a b+\u{e4}".to_owned(), number: Some(7), list });
+        for invalid in [
+            "",
+            "name=a&name=b",
+            "name=a&number=",
+            "name=a&number=7&number=7",
+            "name=a&number=-7",
+            "name=a&number=7.5",
+            "name=a&number=99999999999999999999",
+            "name=%ff",
+            "%ff=a&name=a",
+            "list=a",
+        ] {
+            assert!(parse_form::<TestForm>(invalid.as_bytes()).is_err(), "{invalid}");
+        }
+        assert_eq!(
+            parse_form::<TestForm>(b"name=a&other=1&other=2").expect("valid form").name,
+            "a",
+            "unknown fields may be repeated"
+        );
+        assert_eq!(parse_form::<TestForm>(b"name").expect("valid form").name, "");
+    }
+
+    #[test]
+    fn error_names_field_and_omits_value() {
+        for (form, expected) in [
+            ("number=7", "The member name is missing."),
+            ("name=a&name=b", "The member name is repeated."),
+            ("name=a&number=secret", "The member number is of the wrong type."),
+            ("name=%ff", "The body is not UTF-8."),
+        ] {
+            let problem = parse_form::<TestForm>(form.as_bytes()).expect_err("a problem");
+            assert_eq!(problem.detail, expected, "{form}");
+        }
+    }
+}

@@ -1,0 +1,43 @@
+//! The problem types of the quorum API, and the sets of them that routes respond with.
+
+use postern_web::api::problem_kind::{
+    ACCOUNT_REQUIRED, BAD_SETTING, BUSY, NOT_POSSIBLE, OVERLOADED, TOO_MANY_REFUSALS, TOO_MANY_REQUESTS, WRONG,
+};
+use postern_web::api::{problem_kinds, refusal_sets};
+
+problem_kinds! {
+    NOT_A_SECRET: BAD_REQUEST "not-a-secret" "Invalid TOTP secret"
+        "The secret is neither a base32 key nor an `otpauth://totp/` link that can be split. `detail` gives the reason.";
+    NOT_A_RECIPIENT: BAD_REQUEST "not-a-recipient" "Invalid age key"
+        "A recipient is not an age X25519 public key, or the number of recipients differs from the number of shares.";
+    NOT_A_SHARE: BAD_REQUEST "not-a-share" "Invalid share"
+        "The share is malformed or damaged, or the encrypted share is not an armored age file. `detail` gives the reason.";
+    NO_QUORUM_SESSION: NOT_FOUND "no-quorum-session" "Quorum session not found" "There is no quorum session with this id.";
+    NO_DRILL: NOT_FOUND "no-drill" "Drill not found" "There is no drill with this id, or nobody used it for 400 days.";
+    OTHER_GROUP: CONFLICT "other-group" "Share of another group"
+        "The share belongs to another group than the first share of this session.";
+    DUPLICATE_SHARE: CONFLICT "share-twice" "Duplicate share" "A share with this number was already submitted.";
+    SHARES_REPLACED: CONFLICT "shares-replaced" "Shares were replaced"
+        "The custodians of this group have agreed to new shares. The old ones are no longer accepted.";
+    TOO_MANY_ENCRYPTED_SHARES: CONFLICT "waiting-full" "Too many encrypted shares"
+        "This session or network has too many pending encrypted shares. Plain shares are still accepted.";
+    INCOMPLETE: CONFLICT "incomplete" "Not enough shares" "Not enough custodians have approved. `detail` gives the numbers.";
+    FORGED: CONFLICT "forged" "Forged share"
+        "The submitted share is forged, or the shares don't produce the original secret because some are forged. Submit more shares.";
+    QUORUM_SESSION_ENDED: GONE "quorum-over" "Quorum session ended" "The quorum session ended less than a day ago.";
+    SHARE_PARAMETER_MISMATCH: UNPROCESSABLE_ENTITY "other-numbers" "Share parameter mismatch"
+        "The group size or threshold in the request differs from the share's. `detail` gives the share's values.";
+}
+
+refusal_sets! {
+    QuorumDeal: ACCOUNT_REQUIRED, NOT_A_SECRET, NOT_A_RECIPIENT, BAD_SETTING, TOO_MANY_REQUESTS, BUSY, OVERLOADED;
+    QuorumRequest: ACCOUNT_REQUIRED, NOT_A_SHARE, BAD_SETTING, SHARE_PARAMETER_MISMATCH, SHARES_REPLACED, TOO_MANY_REQUESTS;
+    NewQuorumDrill: ACCOUNT_REQUIRED, BAD_SETTING, TOO_MANY_REQUESTS;
+    QuorumDrillRoute: NO_DRILL;
+    QuorumDrillChange: TOO_MANY_REQUESTS;
+    SignatureInput: WRONG;
+    QuorumRoute: NO_QUORUM_SESSION, QUORUM_SESSION_ENDED;
+    QuorumJoin: NOT_A_SHARE, OTHER_GROUP, SHARES_REPLACED, DUPLICATE_SHARE, FORGED, TOO_MANY_ENCRYPTED_SHARES, NOT_POSSIBLE, TOO_MANY_REQUESTS;
+    PrivateKeyAuth: WRONG, TOO_MANY_REFUSALS;
+    QuorumResult: INCOMPLETE, FORGED, SHARES_REPLACED, NOT_POSSIBLE, TOO_MANY_REQUESTS, BUSY, OVERLOADED;
+}

@@ -1,0 +1,59 @@
+//! Quorum: several custodians share one TOTP secret. The secret is split once and not stored. Later, enough custodians
+//! together can create codes for a requester. Submitted shares are stored encrypted, and only the requester's browser
+//! has the private key, so that neither the store nor any single person ever has the secret.
+//!
+//! May use `postern-core`, `postern-identity` and `postern-web`.
+//!
+//! | Module | Contents |
+//! |---|---|
+//! | `share`, `shared_secret`, `pasted`, `recipient` | formats of shares, secrets and public keys |
+//! | `shamir`, `search` | secret sharing, and finding forged shares |
+//! | `deal`, `drill` | creating shares, and proving possession of one |
+//! | `records` | the stored session, and which shares count in it |
+//! | `tables` | the keys of all records and rate limits |
+//! | `service` | use cases and their rate limits |
+//! | `pages`, `api` | HTML and JSON routes |
+
+// Leptos view types nest deeper than the default limit.
+#![recursion_limit = "256"]
+#![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
+
+#[macro_use]
+extern crate postern_identity;
+
+pub mod api;
+mod deal;
+mod drill;
+mod error;
+mod pages;
+mod pasted;
+pub mod paths;
+mod recipient;
+mod records;
+mod search;
+mod service;
+mod shamir;
+mod share;
+mod shared_secret;
+mod tables;
+
+pub use deal::{Deal, ShareSet, share_file_name};
+pub use drill::DrillKey;
+pub use error::{QuorumRefusal, Result, UseCaseError};
+pub use pages::events::Streams;
+#[cfg(debug_assertions)]
+pub use pages::samples::samples;
+pub use pasted::is_armored;
+pub use postern_core::model::{DrillId, QuorumId as SessionId};
+pub use service::{MAX_SHARES, NewSession, Quorum, RedealRequest, SessionRequest, ShareStatus, SubmittedShare};
+pub use share::{Share, ShareError};
+pub use shared_secret::SharedSecret;
+
+use postern_web::ui::Routes;
+
+translations!();
+
+/// Returns the routes below `/quorum` and `/api/v1/quorum`.
+pub fn routes(quorum: Quorum, streams: Streams) -> Routes {
+    pages::routes(quorum.clone(), streams).api(api::routes().with_state(quorum))
+}

@@ -1,0 +1,279 @@
+//! `/quorum`: splits a TOTP secret into shares, or previews its current code. With JavaScript enabled,
+//! `public/quorum/deal.js` does both client-side.
+
+use http::StatusCode;
+use postern_core::model::Secret;
+use postern_web::ui::prelude::*;
+use serde::{Deserialize, Serialize};
+
+use super::components::{QrUpload, SiteInfo, script_path};
+use super::form::{Field, FormError, parse_lines, parse_names, parse_number, quorum_context};
+use super::shares::{self, ShareCards, SharesView};
+use crate::deal::{Deal, MAX_NAME_CHARS, parse_label};
+use crate::error::QuorumRefusal;
+use crate::paths;
+use crate::service::Quorum;
+use crate::shared_secret::{SecretError, SharedSecret};
+
+/// The query parameter that fills the form with [`DealForm::sample`].
+const SAMPLE_PARAM: &str = "sample";
+
+pub fn routes() -> Routes {
+    Routes::new().public_page(Page::QUORUM, || async { Ok(load_page()) }).public_form::<SplitSecret>()
+}
+
+fn load_page() -> Reply {
+    reply(if query(SAMPLE_PARAM).is_some() { DealForm::sample() } else { DealForm::initial() }, None, None)
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct DealForm {
+    pub key: Input,
+    /// The account that the key belongs to. It is printed on the shares and not stored.
+    pub purpose: Input,
+    pub size: Input,
+    pub threshold: Input,
+    pub names: Input,
+    /// The custodians' public keys, one per line.
+    pub ages: Input,
+    /// Set if the user asked to preview a TOTP code instead of splitting the secret.
+    pub check: Option<String>,
+}
+
+impl DealForm {
+    pub fn initial() -> Self {
+        Self { size: "5".into(), threshold: "3".into(), ..Self::default() }
+    }
+
+    /// Returns the form filled in with the public test key of RFC 6238 Appendix B.
+    fn sample() -> Self {
+        let key = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ".into();
+        let purpose = t!("quorum-sample-purpose").as_str().into();
+        Self { key, purpose, size: "3".into(), threshold: "2".into(), ..Self::default() }
+    }
+}
+
+/// The current TOTP code and the seconds until it expires.
+type Preview = (Secret<String>, u64);
+
+#[server(prefix = "", endpoint = "quorum", protocol = HtmlForm)]
+async fn split_secret(#[server(flatten)] form: DealForm) -> UiResult {
+    let (quorum, network) = quorum_context().await?;
+    if form.check.is_some() {
+        return Ok(match form.key.text().parse::<SharedSecret>() {
+            Ok(secret) => reply(form, None, Some(secret.code(site().now()))),
+            Err(error) => reply(form, Some(FormError::new(&error.into(), site().now())), None),
+        });
+    }
+    let size = parse_number(&form.size);
+    let threshold = parse_number(&form.threshold);
+    let Some(names) = parse_names(&form.names, size) else {
+        return Ok(reply(form, Some(FormError::invalid_names()), None));
+    };
+    let Some(purpose) = parse_label(form.purpose.text(), MAX_NAME_CHARS) else {
+        return Ok(reply(form, Some(FormError::invalid_purpose()), None));
+    };
+    let deal = Deal { secret: form.key.text().to_owned().into(), size, threshold, recipients: parse_lines(&form.ages) };
+    Ok(match quorum.deal(network, deal).await {
+        Ok(share_set) => SharesView::new(share_set, threshold, names, None).with_purpose(purpose).reply(),
+        Err(error) => reply(form, Some(FormError::from_use_case(error)?), None),
+    })
+}
+
+fn reply(form: DealForm, error: Option<FormError>, preview: Option<Preview>) -> Reply {
+    let status = error.as_ref().map_or(StatusCode::OK, |error| error.status);
+    let max_size = expect_context::<Quorum>().max_shares();
+    let scripts = shares::SCRIPTS.iter().copied().filter_map(script_path).collect::<Vec<_>>().join(" ");
+    let page = view! { <DealPage form error preview max_size scripts site=SiteInfo::current() /> };
+    Reply::page(t!("quorum-deal-title"), &["countdown.js", "quorum.js", "quorum/deal.js"], page).status(status)
+}
+
+#[component]
+pub fn DealPage(
+    form: DealForm,
+    error: Option<FormError>,
+    preview: Option<Preview>,
+    max_size: u8,
+    /// Space-separated URLs of the scripts to load after a client-side split.
+    scripts: String,
+    site: SiteInfo,
+) -> impl IntoView {
+    let invalid = error.as_ref().and_then(|error| error.field);
+    let open = invalid == Some(Field::Recipients) || !form.ages.text().is_empty();
+    let offers_sample = form.key.text().is_empty();
+    let now = site.now.unix_secs();
+    let qr_reader = site.qr_reader.clone();
+    let preview = preview.map(|(code, secs)| {
+        view! {
+            <CodePreview code>
+                <p class="quiet" aria-live="off"><Countdown text=countdown!("quorum-checked-left") secs /></p>
+            </CodePreview>
+        }
+    });
+    view! {
+        <SingleColumn class="quorum">
+            <Heading title=t!("quorum-deal-heading") lede=t!("quorum-deal-intro") />
+            {error.map(|error| view! { <Note note=error.note /> })}
+            {offers_sample.then(|| view! { <p><a href=format!("{}?{SAMPLE_PARAM}", Page::QUORUM)>{t!("quorum-sample")}</a></p> })}
+            <section data-stage="deal" data-now=now data-most=max_size>
+                <div class="says" data-says=""></div>
+                <Card>
+                    <PostForm once=true action=SplitSecret::PATH class="stack">
+                        <TextArea
+                            label=t!("quorum-key")
+                            name=field!(DealForm.key)
+                            value=form.key.text()
+                            maxlength=2048
+                            hint=t!("quorum-key-hint")
+                            refused=invalid == Some(Field::Secret)
+                            errors="secret scheme length counter type migration issuer account algorithm digits period"
+                            mono=true
+                        >
+                            {qr_reader.map(|reader| view! { <QrUpload field=field!(DealForm.key) reader /> })}
+                        </TextArea>
+                        <div data-checked="">{preview}</div>
+                        <Submit label=t!("quorum-check") name=field!(DealForm.check) kind=Kind::Outlined />
+                        <TextField
+                            label=t!("quorum-purpose")
+                            name=field!(DealForm.purpose)
+                            value=form.purpose.text()
+                            autocomplete="off"
+                            maxlength=60
+                            presence=Presence::Optional
+                            hint=t!("quorum-purpose-hint")
+                            refused=invalid == Some(Field::Purpose)
+                            errors="purpose"
+                        />
+                        <NumberFields
+                            size=form.size
+                            threshold=form.threshold
+                            max_size
+                            refused=invalid == Some(Field::Numbers)
+                        />
+                        <TextArea
+                            label=t!("quorum-names")
+                            name=field!(DealForm.names)
+                            value=form.names.text()
+                            rows=5
+                            maxlength=16_000
+                            hint=t!("quorum-names-hint")
+                            refused=invalid == Some(Field::Names)
+                            errors="names"
+                        />
+                        <Disclosure summary=t!("quorum-age") open=open>
+                            <TextArea
+                                label=t!("quorum-age-keys")
+                                name=field!(DealForm.ages)
+                                value=form.ages.text()
+                                rows=5
+                                maxlength=30_000
+                                hint=t!("quorum-age-hint")
+                                refused=invalid == Some(Field::Recipients)
+                                mono=true
+                            />
+                        </Disclosure>
+                        <p class="quiet" role="status" data-by-portal=t!("quorum-by-portal") data-by-browser=t!("quorum-by-browser")>
+                            {t!("quorum-by-portal")}
+                        </p>
+                        <Submit label=t!("quorum-deal") />
+                    </PostForm>
+                </Card>
+            </section>
+            <section class="section" aria-labelledby="ask-title">
+                <h2 id="ask-title">{t!("quorum-ask-instead")}</h2>
+                <div class="actions">
+                    <ButtonLink label=t!("quorum-ask-link") href=paths::QUORUM_REQUEST.path() kind=Kind::Outlined />
+                </div>
+            </section>
+            <section class="section" aria-labelledby="redeal-title">
+                <h2 id="redeal-title">{t!("quorum-redeal-instead")}</h2>
+                <div class="actions">
+                    <ButtonLink label=t!("quorum-redeal-heading") href=paths::REDEAL.path() kind=Kind::Outlined />
+                </div>
+            </section>
+            <ScriptTemplates site max_size scripts />
+        </SingleColumn>
+    }
+}
+
+#[component]
+fn NumberFields(size: Input, threshold: Input, max_size: u8, refused: bool) -> impl IntoView {
+    view! {
+        <div class="settings numbers">
+            <TextField
+                label=t!("quorum-size")
+                name=field!(DealForm.size)
+                value=size.text()
+                inputmode="numeric"
+                autocomplete="off"
+                maxlength=3
+                hint=t!("quorum-size-hint", max = max_size)
+                refused=refused
+                errors="numbers too-many"
+            />
+            <TextField
+                label=t!("quorum-threshold")
+                name=field!(DealForm.threshold)
+                value=threshold.text()
+                inputmode="numeric"
+                autocomplete="off"
+                maxlength=3
+                hint=t!("quorum-threshold-hint")
+                refused=refused
+                errors="numbers"
+            />
+        </div>
+    }
+}
+
+#[component]
+fn CodePreview(code: Secret<String>, children: Children) -> impl IntoView {
+    view! {
+        <div class="compare" role="status">
+            <h2>{t!("quorum-checked")}</h2>
+            <p><Digits code=code.expose().clone() /></p>
+            <p>{t!("quorum-checked-text")}</p>
+            {children()}
+        </div>
+    }
+}
+
+/// Renders the `<template>` elements for `deal.js`: code preview, share cards and error messages.
+#[component]
+fn ScriptTemplates(site: SiteInfo, max_size: u8, scripts: String) -> impl IntoView {
+    let refusals = [
+        ("secret", SecretError::Malformed.into()),
+        ("scheme", SecretError::Malformed.into()),
+        ("length", SecretError::Length.into()),
+        ("counter", SecretError::Counter.into()),
+        ("type", SecretError::Type.into()),
+        ("migration", SecretError::Export.into()),
+        ("issuer", SecretError::Name.into()),
+        ("account", SecretError::Name.into()),
+        ("algorithm", SecretError::Algorithm.into()),
+        ("digits", SecretError::Digits.into()),
+        ("period", SecretError::Period.into()),
+        ("numbers", QuorumRefusal::InvalidNumbers),
+        ("too-many", QuorumRefusal::TooManyShares { limit: max_size }),
+    ];
+    let notes = refusals.map(|(when, refusal)| (when, FormError::new(&refusal, site.now).note));
+    view! {
+        <template data-code="">
+            <CodePreview code=Secret::default()>
+                <p class="quiet" hidden=true data-expired="">{t!("quorum-checked-left", "elapsed")}</p>
+            </CodePreview>
+        </template>
+        <template
+            data-shares=""
+            data-heading=t!("quorum-shares-heading")
+            data-unnamed=t!("quorum-unnamed", index = "{index}")
+            data-scripts=scripts
+        >
+            <ShareCards view=SharesView::template() site by_browser=true />
+        </template>
+        {notes.map(|(when, note)| view! { <NoteTemplate when note /> }).collect_view()}
+        <NoteTemplate when="purpose" note=FormError::invalid_purpose().note />
+        <NoteTemplate when="names" note=FormError::invalid_names().note />
+        <NoteTemplate when="failed" note=NoteView::refused(message!("quorum-script-failed")) />
+    }
+}

@@ -1,0 +1,180 @@
+//! `/quorum/drills/{id}`: custodians prove that they still have their shares. The share is never submitted:
+//! `public/quorum/drill.js` reads it locally and sends only a signature.
+
+use http::StatusCode;
+use postern_core::engine;
+use postern_core::model::{DrillId, Refusal, Timestamp};
+use postern_identity::i18n::SLOT;
+use postern_web::session::Creator;
+use postern_web::ui::page_cookie::public_flash;
+use postern_web::ui::prelude::*;
+use serde::{Deserialize, Serialize};
+
+use super::components::{InviteLink, Missing, SiteInfo, custodian_name};
+use super::form::{FormError, into_refusal, parse_lines, parse_number, path_id, quorum_context};
+use crate::drill::{Drill, DrillCustodian};
+use crate::error::{QuorumRefusal, UseCaseError};
+use crate::service::Quorum;
+use crate::share::ShareError;
+
+const SCRIPTS: &[&str] = &["copy.js", "countdown.js", "local-time.js", "quorum/drill.js"];
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .public_page(RestartDrill::PATH, load_page)
+        .public_form::<CreateDrill>()
+        .public_form::<RestartDrill>()
+        .public_form::<AnswerDrill>()
+}
+
+#[derive(Serialize, Deserialize)]
+enum DrillOutcome {
+    Answered,
+}
+
+fn path(id: DrillId) -> String {
+    action::<RestartDrill>(id)
+}
+
+async fn load_page() -> UiResult {
+    let Some(id) = path_id().await? else { return Ok(Missing::UnknownDrill.reply()) };
+    Ok(reply(id, None).await?.clear_public_flash(&path(id)))
+}
+
+#[server(prefix = "/quorum", endpoint = "drills", protocol = HtmlForm)]
+pub async fn create_drill(prefix: Input, threshold: Input, custodians: Input) -> UiResult {
+    let (quorum, network) = quorum_context().await?;
+    // Custodians without an account see this form too, on the page with their new shares.
+    match extract::<Creator>().await?.check(quorum.backend.settings.features.quorum).await {
+        Err(engine::UseCaseError::Refused(Refusal::AccountRequired)) => {
+            return Ok(refused(NoteView::refused(message!("refusal-account-required")), StatusCode::FORBIDDEN));
+        }
+        result => result?,
+    }
+    match quorum.create_drill(network, prefix.text().into(), parse_number(&threshold), &parse_lines(&custodians)).await
+    {
+        Ok((id, _)) => Ok(Reply::redirect_to(&path(id))),
+        Err(error) => {
+            let FormError { note, status, .. } = FormError::from_use_case(error)?;
+            Ok(refused(note, status))
+        }
+    }
+}
+
+fn refused(note: NoteView, status: StatusCode) -> Reply {
+    Reply::page(t!("quorum-drill-title"), &["countdown.js"], view! { <DrillRefusedPage note /> }).status(status)
+}
+
+#[server(prefix = "/quorum", endpoint = "drills/{id}", protocol = HtmlForm)]
+async fn restart_drill() -> UiResult {
+    let (quorum, network) = quorum_context().await?;
+    let Some(id) = path_id().await? else { return Ok(Missing::UnknownDrill.reply()) };
+    match quorum.restart_drill(&id, network).await {
+        Ok(_) => Ok(Reply::redirect_to(&path(id))),
+        Err(error) => reply(id, Some(error)).await,
+    }
+}
+
+#[server(prefix = "/quorum", endpoint = "drills/{id}/answers", protocol = HtmlForm)]
+async fn answer_drill(public_key: Input, signature: Input) -> UiResult {
+    let (quorum, network) = quorum_context().await?;
+    let Some(id) = path_id().await? else { return Ok(Missing::UnknownDrill.reply()) };
+    match quorum.answer_drill(&id, network, public_key.text(), signature.text()).await {
+        Ok(_) => Ok(Reply::public_flash(DrillOutcome::Answered, &path(id))),
+        Err(error) => reply(id, Some(error)).await,
+    }
+}
+
+async fn reply(id: DrillId, error: Option<UseCaseError>) -> UiResult {
+    let (note, status) =
+        error.map(FormError::from_use_case).transpose()?.map(|error| (error.note, error.status)).unzip();
+    let note = note.or(public_flash().map(|DrillOutcome::Answered| NoteView::done(message!("quorum-drill-done"))));
+    let drill = match expect_context::<Quorum>().drill(&id).await {
+        Ok(drill) => drill,
+        Err(error) => return into_refusal(error).map(|_| Missing::UnknownDrill.reply()),
+    };
+    let page = view! { <DrillPage id drill note site=SiteInfo::current() /> };
+    Ok(Reply::page(t!("quorum-drill-title"), SCRIPTS, page).status(status.unwrap_or_default()))
+}
+
+#[component]
+pub fn DrillPage(id: DrillId, drill: Drill, note: Option<NoteView>, site: SiteInfo) -> impl IntoView {
+    let Drill { prefix, threshold, custodians, challenge, started_at } = drill;
+    let SiteInfo { origin, now, .. } = site;
+    let link = format!("{origin}{}", path(id));
+    let command = format!("postern quorum drill answer {link} --share-file share.txt --portal {origin}");
+    let keys = custodians.iter().map(|custodian| custodian.public_key.as_str()).collect::<Vec<_>>().join(" ");
+    let answered = custodians.iter().filter(|custodian| custodian.has_answered).count();
+    let size = custodians.len();
+    let rows = (1..).zip(custodians).map(|(index, custodian)| view! { <AnswerRow index custodian now /> });
+    let rows = rows.collect_view();
+    view! {
+        <SingleColumn class="quorum">
+            <Heading title=t!("quorum-drill-heading") lede=t!("quorum-drill-intro") />
+            {note.map(|note| view! { <Note note=note /> })}
+            <Card>
+                <Facts>
+                    <Fact name=t!("quorum-group")><code>{prefix}</code></Fact>
+                    <Fact name=t!("quorum-needed")>{t!("quorum-needed-of", threshold = &threshold, size = &size)}</Fact>
+                    <Fact name=t!("quorum-drill-began")><RelativeTime at=started_at now=now /></Fact>
+                    <Fact name=t!("quorum-drill-answered")>{t!("quorum-drill-count", answered = answered, size = size)}</Fact>
+                </Facts>
+            </Card>
+            <section data-stage="drill" hidden=true data-id=id.to_string() data-challenge=challenge data-keys=keys>
+                <div class="says" data-says=""></div>
+                <Card>
+                    <TextArea
+                        label=t!("quorum-your-share")
+                        name="share"
+                        rows=4
+                        hint=t!("quorum-your-share-hint")
+                        errors="share other-group"
+                        mono=true
+                    />
+                    <PostForm once=true action={action::<AnswerDrill>(id)}>
+                        <input type="hidden" name=field!(AnswerDrill.public_key) />
+                        <input type="hidden" name=field!(AnswerDrill.signature) />
+                        <Submit label=t!("quorum-answer-drill") />
+                    </PostForm>
+                </Card>
+            </section>
+            <Disclosure summary=t!("quorum-drill-command") open=true>
+                <p class="quiet">{t!("quorum-drill-command-text")}</p>
+                <pre class="key example"><code>{command}</code></pre>
+            </Disclosure>
+            <section class="section" aria-labelledby="answers-title">
+                <h2 id="answers-title">{t!("quorum-answers")}</h2>
+                <Card><Facts>{rows}</Facts></Card>
+            </section>
+            <InviteLink link />
+            <div class="actions">
+                <ButtonForm once=true action=path(id) label=t!("quorum-restart-drill") kind=Kind::Outlined />
+                <span class="quiet">{t!("quorum-restart-drill-text")}</span>
+            </div>
+            <NoteTemplate when="share" note=FormError::new(&ShareError::Damaged.into(), now).note />
+            <NoteTemplate when="other-group" note=FormError::new(&QuorumRefusal::OtherGroup, now).note />
+            <NoteTemplate when="failed" note=NoteView::refused(message!("quorum-script-failed")) />
+        </SingleColumn>
+    }
+}
+
+#[component]
+fn AnswerRow(index: usize, custodian: DrillCustodian, now: Timestamp) -> impl IntoView {
+    let DrillCustodian { name, has_answered, answered_at, .. } = custodian;
+    let answer = match answered_at {
+        Some(at) if has_answered => view! { <RelativeTime at=at now=now /> }.into_any(),
+        Some(at) => embed(&t!("quorum-last-answer", day = SLOT), view! { <Day at /> }),
+        None => t!("quorum-waits-for-answer").into_any(),
+    };
+    view! { <Fact name=custodian_name(name, index)>{answer}</Fact> }
+}
+
+#[component]
+pub fn DrillRefusedPage(note: NoteView) -> impl IntoView {
+    view! {
+        <SingleColumn class="quorum">
+            <Heading title=t!("quorum-drill-title") />
+            <Note note=note />
+        </SingleColumn>
+    }
+}

@@ -1,0 +1,164 @@
+//! Input parsing and error messages for the quorum forms.
+#![warn(clippy::wildcard_enum_match_arm)]
+
+use std::str::FromStr;
+
+use axum::Extension;
+use axum::extract::Path;
+use http::StatusCode;
+use postern_core::model::{Network, Timestamp};
+use postern_identity::i18n::{CountdownMessage, Message};
+use postern_web::ui::prelude::*;
+
+use crate::deal::{MAX_NAME_CHARS, parse_label};
+use crate::error::{QuorumRefusal, UseCaseError};
+use crate::service::Quorum;
+use crate::share::ShareError;
+use crate::shared_secret::SecretError;
+
+/// Returns the service and the client's network.
+pub async fn quorum_context() -> UiResult<(Quorum, Network)> {
+    Ok((expect_context(), extract::<Extension<Network>>().await?.0))
+}
+
+/// Returns the id in the path of the request; `None` if it is malformed.
+pub async fn path_id<T: FromStr>() -> UiResult<Option<T>> {
+    Ok(extract::<Path<String>>().await?.parse().ok())
+}
+
+/// Parses a number. Invalid input yields 0, which later fails validation.
+pub fn parse_number(input: &Input) -> u64 {
+    input.text().trim().parse().unwrap_or_default()
+}
+
+pub fn parse_lines(input: &Input) -> Vec<String> {
+    input.text().trim_end().lines().map(|line| line.trim().to_owned()).collect()
+}
+
+/// Parses one name per line. Returns `None` if one is invalid, or there are more than `size`.
+pub fn parse_names(input: &Input, size: u64) -> Option<Vec<String>> {
+    let names: Option<Vec<_>> = parse_lines(input).iter().map(|name| parse_label(name, MAX_NAME_CHARS)).collect();
+    names.filter(|names| size < 2 || names.len() as u64 <= size)
+}
+
+/// Extracts the user-facing error, and propagates internal errors.
+pub fn into_refusal(error: UseCaseError) -> UiResult<QuorumRefusal> {
+    match error {
+        UseCaseError::Refused(refusal) => Ok(refusal),
+        UseCaseError::InternalError(error) => Err(error.into()),
+    }
+}
+
+/// The form field or field group that failed validation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Field {
+    Secret,
+    Numbers,
+    Purpose,
+    Names,
+    Recipients,
+    Reason,
+    Share,
+}
+
+/// Why a form was rejected, and which field to correct.
+pub struct FormError {
+    pub note: NoteView,
+    pub field: Option<Field>,
+    pub status: StatusCode,
+}
+
+/// Like `message!`, with an argument in the title.
+macro_rules! message_with {
+    ($id:literal, $name:ident) => {
+        Message::new(t!($id, $name = $name), t!($id, "text"))
+    };
+}
+
+impl FormError {
+    /// Converts a service error into a form error, and propagates internal errors.
+    pub fn from_use_case(error: UseCaseError) -> UiResult<Self> {
+        Ok(Self::new(&into_refusal(error)?, site().now()))
+    }
+
+    pub fn new(refusal: &QuorumRefusal, now: Timestamp) -> Self {
+        use Field::{Numbers, Reason, Recipients, Secret, Share};
+        use QuorumRefusal as R;
+        let (message, field) = match *refusal {
+            R::TooManyRequests { until } | R::TooManyWrongKeys { until } => {
+                let title = t!("quorum-too-many-title");
+                let text = countdown!("quorum-too-many");
+                let note = NoteView::wait(CountdownMessage { title, text, secs: now.secs_until(until) });
+                return Self { note, field: None, status: StatusCode::TOO_MANY_REQUESTS };
+            }
+            R::InvalidSecret(error) => (Message::new(t!("quorum-secret-refused"), secret_error(error)), Some(Secret)),
+            R::InvalidNumbers => (message!("quorum-invalid-numbers"), Some(Numbers)),
+            R::TooManyShares { limit: max } => {
+                let text = t!("quorum-too-many-shares", "text", contact = contact());
+                (Message::new(t!("quorum-too-many-shares", max = max), text), Some(Numbers))
+            }
+            R::InvalidRecipient(line) => (message_with!("quorum-invalid-recipient", line), Some(Recipients)),
+            R::UnsupportedAgeKey(line) => (message_with!("quorum-unsupported-age-key", line), Some(Recipients)),
+            R::DuplicateRecipient(line) => (message_with!("quorum-duplicate-recipient", line), Some(Recipients)),
+            R::PgpKey => (message!("quorum-pgp-key"), Some(Recipients)),
+            R::RecipientCount => (message!("quorum-recipient-count"), Some(Recipients)),
+            R::InvalidReason | R::InvalidNote => (message!("quorum-invalid-reason"), Some(Reason)),
+            R::InvalidShare(error) => (share_error(error), Some(Share)),
+            R::ForgedShare(index) => (message_with!("quorum-forged-share", index), Some(Share)),
+            R::DuplicateShare(index) => (message_with!("quorum-duplicate-share", index), Some(Share)),
+            R::OtherGroup => (message!("quorum-other-group"), Some(Share)),
+            R::NotEncrypted => (message!("quorum-not-encrypted"), Some(Share)),
+            R::WrongSignature => (message!("quorum-wrong-signature"), Some(Share)),
+            R::Retired => (message!("quorum-retired"), Some(Share)),
+            R::ParameterMismatch { .. } => (message!("quorum-invalid-numbers"), None),
+            R::InvalidDuration => (message!("quorum-invalid-duration"), None),
+            R::TooManyWaiting | R::TooManyWaitingFromNetwork => (message!("quorum-too-many-waiting"), None),
+            R::ReplacesShares => (message!("quorum-replaces-shares"), None),
+            R::Forged => (message!("quorum-forged"), None),
+            R::NoSession
+            | R::NoDrill
+            | R::InvalidPrefix
+            | R::InvalidCustodian(_)
+            | R::SessionEnded
+            | R::WrongPrivateKey
+            | R::Incomplete { .. } => (message!("quorum-not-possible"), None),
+        };
+        Self::invalid(message, field)
+    }
+
+    pub fn invalid_purpose() -> Self {
+        Self::invalid(message!("quorum-invalid-purpose"), Some(Field::Purpose))
+    }
+
+    pub fn invalid_names() -> Self {
+        Self::invalid(message!("quorum-too-many-names"), Some(Field::Names))
+    }
+
+    fn invalid(message: Message, field: Option<Field>) -> Self {
+        Self { note: NoteView::refused(message), field, status: StatusCode::UNPROCESSABLE_ENTITY }
+    }
+}
+
+fn secret_error(error: SecretError) -> String {
+    match error {
+        SecretError::Malformed => t!("quorum-secret-form"),
+        SecretError::Length => t!("quorum-secret-length"),
+        SecretError::Counter => t!("quorum-secret-counter"),
+        SecretError::Type => t!("quorum-secret-type"),
+        SecretError::Export => t!("quorum-secret-export"),
+        SecretError::Name => t!("quorum-secret-name"),
+        SecretError::Algorithm => t!("quorum-secret-algorithm"),
+        SecretError::Digits => t!("quorum-secret-digits"),
+        SecretError::Period => t!("quorum-secret-period"),
+    }
+}
+
+fn share_error(error: ShareError) -> Message {
+    match error {
+        ShareError::Malformed => message!("quorum-share-form"),
+        ShareError::Index => message!("quorum-share-index"),
+        ShareError::Truncated => message!("quorum-share-cut"),
+        ShareError::Damaged | ShareError::Inconsistent => message!("quorum-share-damaged"),
+        ShareError::Version => message!("quorum-share-version", contact = contact()),
+    }
+}

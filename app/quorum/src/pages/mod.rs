@@ -1,0 +1,26 @@
+//! Pages under `/quorum`. They work without a browser session, which a quorum session may outlive. Invalid forms are
+//! re-rendered directly instead of redirecting, so that secret input is never stored. With `features.quorum =
+//! accounts`, creating shares, a session or a drill needs an account. Taking part in one never does.
+
+mod components;
+mod deal;
+mod drill;
+pub(super) mod events;
+mod form;
+mod request;
+#[cfg(debug_assertions)]
+pub mod samples;
+mod session;
+mod shares;
+
+use postern_web::ui::Routes;
+use postern_web::ui::path::Page;
+
+use super::service::Quorum;
+
+pub(super) fn routes(quorum: Quorum, streams: events::Streams) -> Routes {
+    let availability = quorum.backend.settings.features.quorum;
+    let deal = deal::routes().restrict(availability, Page::QUORUM);
+    let pages = request::routes(availability).merge_guarded(deal).merge(session::routes()).merge(drill::routes());
+    pages.provide(quorum.clone()).merge(events::routes(quorum, streams))
+}

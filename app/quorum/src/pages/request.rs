@@ -1,0 +1,199 @@
+//! Forms that start a quorum session: `/quorum/ask` for TOTP codes, `/quorum/redeal` for resharing the secret.
+
+use http::StatusCode;
+use postern_core::rules::features::Availability;
+use postern_web::ui::prelude::*;
+use serde::{Deserialize, Serialize};
+
+use super::components::{QrUpload, SiteInfo};
+use super::form::{Field, FormError, parse_lines, parse_names, parse_number, quorum_context};
+use super::session::redirect_to_new_session;
+use crate::paths;
+use crate::service::{RedealRequest, SessionRequest};
+
+pub fn routes(availability: Availability) -> Routes {
+    let codes = Routes::new()
+        .public_page(paths::QUORUM_REQUEST, || async { Ok(code_request_reply(RequestForm::initial("3600"), None)) })
+        .public_form::<RequestCodes>();
+    let redeal = Routes::new()
+        .public_page(paths::REDEAL, || async { Ok(redeal_reply(RequestForm::initial("86400"), None)) })
+        .public_form::<RequestRedeal>();
+    Routes::new()
+        .merge_guarded(codes.restrict(availability, paths::QUORUM_REQUEST))
+        .merge_guarded(redeal.restrict(availability, paths::REDEAL))
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct RequestForm {
+    pub share: Input,
+    /// The reason for the request, shown to the other custodians.
+    pub why: Input,
+    /// The duration of the session, in seconds.
+    pub lifetime: Input,
+    // Resharing only: the new custodians' names and public keys, and the new threshold.
+    pub names: Input,
+    pub ages: Input,
+    pub threshold: Input,
+}
+
+impl RequestForm {
+    pub fn initial(duration_secs: &str) -> Self {
+        Self { lifetime: duration_secs.into(), threshold: "3".into(), ..Self::default() }
+    }
+
+    fn session(&self) -> SessionRequest<'_> {
+        let ttl_secs = parse_number(&self.lifetime);
+        SessionRequest { share: self.share.text(), ttl_secs, reason: self.why.text(), threshold_and_size: (None, None) }
+    }
+}
+
+#[server(prefix = "/quorum", endpoint = "ask", protocol = HtmlForm)]
+async fn request_codes(#[server(flatten)] form: RequestForm) -> UiResult {
+    let (quorum, network) = quorum_context().await?;
+    Ok(match quorum.begin_session(network, form.session()).await {
+        Ok(session) => redirect_to_new_session(&session),
+        Err(error) => code_request_reply(form, Some(FormError::from_use_case(error)?)),
+    })
+}
+
+#[server(prefix = "/quorum", endpoint = "redeal", protocol = HtmlForm)]
+async fn request_redeal(#[server(flatten)] form: RequestForm) -> UiResult {
+    let (quorum, network) = quorum_context().await?;
+    let threshold = parse_number(&form.threshold);
+    let recipients = parse_lines(&form.ages);
+    let Some(names) = parse_names(&form.names, recipients.len() as u64) else {
+        return Ok(redeal_reply(form, Some(FormError::invalid_names())));
+    };
+    let request = RedealRequest { session: form.session(), threshold, names, recipients };
+    Ok(match quorum.begin_redeal(network, request).await {
+        Ok(session) => redirect_to_new_session(&session),
+        Err(error) => redeal_reply(form, Some(FormError::from_use_case(error)?)),
+    })
+}
+
+fn code_request_reply(form: RequestForm, error: Option<FormError>) -> Reply {
+    let status = error.as_ref().map_or(StatusCode::OK, |error| error.status);
+    let page = view! { <CodeRequestPage form error qr_reader=SiteInfo::current().qr_reader /> };
+    Reply::page(t!("quorum-ask-title"), &["countdown.js", "quorum.js"], page).status(status)
+}
+
+fn redeal_reply(form: RequestForm, error: Option<FormError>) -> Reply {
+    let status = error.as_ref().map_or(StatusCode::OK, |error| error.status);
+    Reply::page(t!("quorum-redeal-title"), &["countdown.js"], view! { <RedealPage form error /> }).status(status)
+}
+
+#[component]
+pub fn CodeRequestPage(form: RequestForm, error: Option<FormError>, qr_reader: Option<String>) -> impl IntoView {
+    let invalid = error.as_ref().and_then(|error| error.field);
+    view! {
+        <SingleColumn class="quorum">
+            <Heading title=t!("quorum-ask-heading") lede=t!("quorum-ask-intro") />
+            {error.map(|error| view! { <Note note=error.note /> })}
+            <Card>
+                <PostForm once=true action=RequestCodes::PATH class="stack">
+                    <TextArea
+                        label=t!("quorum-your-share")
+                        name=field!(RequestForm.share)
+                        value=form.share.text()
+                        rows=4
+                        hint=t!("quorum-your-share-hint")
+                        refused=invalid == Some(Field::Share)
+                        mono=true
+                    >
+                        {qr_reader.map(|reader| view! { <QrUpload field=field!(RequestForm.share) reader /> })}
+                    </TextArea>
+                    <SessionFields reason=form.why duration=form.lifetime invalid />
+                    <Submit label=t!("quorum-ask") />
+                </PostForm>
+            </Card>
+        </SingleColumn>
+    }
+}
+
+#[component]
+pub fn RedealPage(form: RequestForm, error: Option<FormError>) -> impl IntoView {
+    let invalid = error.as_ref().and_then(|error| error.field);
+    view! {
+        <SingleColumn class="quorum">
+            <Heading title=t!("quorum-redeal-heading") lede=t!("quorum-redeal-intro") />
+            {error.map(|error| view! { <Note note=error.note /> })}
+            <Card>
+                <PostForm once=true action=RequestRedeal::PATH class="stack">
+                    <TextArea
+                        label=t!("quorum-your-share")
+                        name=field!(RequestForm.share)
+                        value=form.share.text()
+                        rows=4
+                        hint=t!("quorum-your-share-hint")
+                        refused=invalid == Some(Field::Share)
+                        mono=true
+                    />
+                    <TextArea
+                        label=t!("quorum-new-names")
+                        name=field!(RequestForm.names)
+                        value=form.names.text()
+                        rows=3
+                        maxlength=16_000
+                        refused=invalid == Some(Field::Names)
+                    />
+                    <TextArea
+                        label=t!("quorum-new-keys")
+                        name=field!(RequestForm.ages)
+                        value=form.ages.text()
+                        rows=3
+                        maxlength=30_000
+                        hint=t!("quorum-new-keys-hint")
+                        refused=invalid == Some(Field::Recipients)
+                        mono=true
+                    />
+                    <TextField
+                        label=t!("quorum-threshold")
+                        name=field!(RequestForm.threshold)
+                        value=form.threshold.text()
+                        inputmode="numeric"
+                        autocomplete="off"
+                        maxlength=3
+                        hint=t!("quorum-threshold-hint")
+                        refused=invalid == Some(Field::Numbers)
+                    />
+                    <SessionFields reason=form.why duration=form.lifetime invalid />
+                    <Submit label=t!("quorum-redeal-ask") />
+                </PostForm>
+            </Card>
+        </SingleColumn>
+    }
+}
+
+#[component]
+fn SessionFields(reason: Input, duration: Input, invalid: Option<Field>) -> impl IntoView {
+    let durations = [
+        ("600", t!("quorum-duration-10-minutes")),
+        ("3600", t!("quorum-duration-1-hour")),
+        ("14400", t!("quorum-duration-4-hours")),
+        ("86400", t!("quorum-duration-24-hours")),
+    ];
+    let choices = durations.map(|(ttl_secs, label)| {
+        view! {
+            <label class="choice">
+                <input type="radio" name=field!(RequestForm.lifetime) value=ttl_secs checked=ttl_secs == duration.text() />
+                <span>{label}</span>
+            </label>
+        }
+    });
+    view! {
+        <TextField
+            label=t!("quorum-reason-field")
+            name=field!(RequestForm.why)
+            value=reason.text()
+            autocomplete="off"
+            maxlength=200
+            presence=Presence::Optional
+            hint=t!("quorum-reason-field-hint")
+            refused=invalid == Some(Field::Reason)
+        />
+        <fieldset>
+            <legend>{t!("quorum-duration")}</legend>
+            <div class="choices">{choices.collect_view()}</div>
+        </fieldset>
+    }
+}

@@ -1,0 +1,187 @@
+//! Test fixtures that render the quorum pages in each state.
+
+use postern_core::model::{Secret, Timestamp};
+use postern_web::ui::prelude::*;
+use postern_web::ui::samples::{Samples, at};
+
+use super::components::{Missing, MissingPage, SiteInfo};
+use super::deal::{DealForm, DealPage};
+use super::drill::{DrillPage, DrillRefusedPage};
+use super::form::FormError;
+use super::request::{CodeRequestPage, RedealPage, RequestForm};
+use super::session::{SessionPage, Viewer};
+use super::shares::{SharesPage, SharesView};
+use crate::deal::ShareSet;
+use crate::drill::{Drill, DrillCustodian};
+use crate::error::QuorumRefusal;
+use crate::paths;
+use crate::records::{NewCustodian, Redeal};
+use crate::service::{Code, Progress};
+use crate::share::ShareError;
+use crate::shared_secret::SecretError;
+
+const PLAIN_SHARE: &str = "K7QV3MZP$2$AVfqmk3Yc0rT1mXcJ9mUuVZ1gAwUC8mHq0o4yTqHk1q9sV2xX0d7bNf1Ae5gPiK6tYxEwq3Zl0VvT9yHkXo2cWm8sJ4bRd7uNf1Ae5gPiK6tYxEw";
+const AGE_RECIPIENT: &str = "age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p";
+const ENCRYPTED_SHARE: &str = "-----BEGIN AGE ENCRYPTED FILE-----\nYWdlLWVuY3J5cHRpb24ub3JnL3YxCi0+IFgyNTUxOSBqUmZ2\nS0tqdHZwV2dUZ2pZ\n-----END AGE ENCRYPTED FILE-----\n";
+const ID: &str = "p9Qmdm3yT0mXcJ9mUuVZ1g";
+const KEY: &str = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
+const PUBLIC_KEY: &str = "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo";
+const RATE_LIMITED: QuorumRefusal = QuorumRefusal::TooManyRequests { until: Timestamp::from_secs(1_790_000_500) };
+
+pub fn samples(samples: &mut Samples) {
+    for add in [deals, requests, drills, sessions] {
+        add(samples);
+    }
+}
+
+fn site() -> SiteInfo {
+    SiteInfo { origin: "http://localhost:3000".into(), now: at(), qr_reader: Some("/assets/qr.js".into()) }
+}
+
+fn error(refusal: impl Into<QuorumRefusal>) -> FormError {
+    FormError::new(&refusal.into(), at())
+}
+
+fn deals(samples: &mut Samples) {
+    let form = |key: &str| DealForm { key: key.into(), names: "Ada\nByron\nCharles".into(), ..DealForm::initial() };
+    for (name, form, error, preview) in [
+        ("deal", DealForm::initial(), None, None),
+        ("deal-checked", form(KEY), None, Some((Secret::new("482913".to_owned()), 17))),
+        ("deal-bad-key", form("not a key"), Some(error(SecretError::Malformed)), None),
+        ("deal-bad-numbers", form(KEY), Some(error(QuorumRefusal::InvalidNumbers)), None),
+        ("deal-too-many-shares", form(KEY), Some(error(QuorumRefusal::TooManyShares { limit: 32 })), None),
+        ("deal-bad-names", form(KEY), Some(FormError::invalid_names()), None),
+        (
+            "deal-bad-ages",
+            DealForm { ages: AGE_RECIPIENT.into(), ..form(KEY) },
+            Some(error(QuorumRefusal::RecipientCount)),
+            None,
+        ),
+        ("deal-too-many", form(KEY), Some(error(RATE_LIMITED)), None),
+    ] {
+        let page =
+            || view! { <DealPage form error preview max_size=32 scripts="/assets/copy.js".into() site=site() /> };
+        samples.add(format!("quorum-{name}"), Page::QUORUM, page);
+    }
+    for (name, text, expires_at) in
+        [("quorum-shares", PLAIN_SHARE, None), ("quorum-shares-age", ENCRYPTED_SHARE, Some(at()))]
+    {
+        let shares = vec![text.to_owned().into(); 3];
+        let share_set = ShareSet { prefix: "K7QV3MZP".into(), shares, public_keys: vec![PUBLIC_KEY.into()] };
+        let view = SharesView::new(share_set, 2, vec!["Ada Lovelace".into(), "Byron".into()], expires_at);
+        let view = if expires_at.is_none() { view.with_purpose("Domain registrar".into()) } else { view };
+        samples.add(name, Page::QUORUM, || view! { <SharesPage view site=site() /> });
+    }
+}
+
+fn requests(samples: &mut Samples) {
+    for (name, share, error) in [
+        ("quorum-ask", "", None),
+        ("quorum-ask-bad-share", &PLAIN_SHARE[..40], Some(error(ShareError::Truncated))),
+        ("quorum-ask-bad-reason", PLAIN_SHARE, Some(error(QuorumRefusal::InvalidReason))),
+    ] {
+        let form = RequestForm { share: share.into(), ..RequestForm::initial("3600") };
+        samples.add(
+            name,
+            paths::QUORUM_REQUEST,
+            || view! { <CodeRequestPage form error qr_reader=site().qr_reader /> },
+        );
+    }
+    for (name, error) in [
+        ("quorum-redeal", None),
+        ("quorum-redeal-retired", Some(error(QuorumRefusal::Retired))),
+        ("quorum-redeal-bad-key", Some(error(QuorumRefusal::InvalidRecipient(2)))),
+    ] {
+        let [names, ages, threshold] = ["Dora", AGE_RECIPIENT, "2"].map(Input::from);
+        let form = RequestForm { names, ages, threshold, ..RequestForm::initial("86400") };
+        samples.add(name, paths::REDEAL, || view! { <RedealPage form error /> });
+    }
+}
+
+fn drills(samples: &mut Samples) {
+    let custodian = |name: &str, has_answered, secs: Option<i64>| DrillCustodian {
+        name: name.to_owned(),
+        public_key: PUBLIC_KEY.to_owned(),
+        has_answered,
+        answered_at: secs.map(Timestamp::from_secs),
+    };
+    let custodians = vec![
+        custodian("Ada Lovelace", true, Some(1_789_999_000)),
+        custodian("Byron", false, Some(1_760_000_000)),
+        custodian("", false, None),
+    ];
+    for (name, note) in [
+        ("drill", None),
+        ("drill-answered", Some(NoteView::done(message!("quorum-drill-done")))),
+        ("drill-refused", Some(error(QuorumRefusal::WrongSignature).note)),
+    ] {
+        let drill = Drill {
+            prefix: "K7QV3MZP".to_owned(),
+            threshold: 2,
+            custodians: custodians.clone(),
+            challenge: "Zx0bTqj3Q4uYV5n2mJcE1g".to_owned(),
+            started_at: Timestamp::from_secs(1_789_990_000),
+        };
+        let id = ID.parse().expect("valid id");
+        samples.add(format!("quorum-{name}"), "", || view! { <DrillPage id drill note site=site() /> });
+    }
+    samples.add("quorum-no-new-drill", "", || view! { <DrillRefusedPage note=error(RATE_LIMITED).note /> });
+}
+
+fn progress(provided: usize, waiting: usize, dropped: Vec<QuorumRefusal>) -> Progress {
+    Progress {
+        prefix: "K7QV3MZP".to_owned(),
+        reason: if waiting == 2 { String::new() } else { "The domain has to be renewed today".to_owned() },
+        provided,
+        waiting,
+        threshold: 3,
+        size: 5,
+        public_key: AGE_RECIPIENT.to_owned(),
+        expires_at: Timestamp::from_secs(1_790_002_000),
+        dropped,
+        redeal: None,
+    }
+}
+
+fn sessions(samples: &mut Samples) {
+    use QuorumRefusal::{DuplicateShare, ForgedShare, NotEncrypted, OtherGroup};
+    let custodian = |share: &str| Viewer::Custodian(share.into());
+    let note = |refusal: QuorumRefusal| Some(error(refusal).note);
+    let joined = || Some(NoteView::done(message!("quorum-joined")));
+    let code = Code { digits: "59040513".to_owned().into(), expires_in: 17, period: 60 };
+    let dropped = || vec![NotEncrypted, DuplicateShare(2), OtherGroup, ForgedShare(4)];
+    let redeal = |provided| {
+        let custodian = |name: &str| NewCustodian { name: name.to_owned(), recipient: AGE_RECIPIENT.to_owned() };
+        let custodians = vec![custodian("Dora"), custodian("")];
+        Progress {
+            redeal: Some(Redeal { threshold: 2, custodians, new_shares: None }),
+            ..progress(provided, 0, vec![])
+        }
+    };
+    for (name, progress, note, viewer) in [
+        ("redeal-agree", redeal(1), None, custodian("")),
+        ("redeal-asked", redeal(1), None, Viewer::RequesterWaiting),
+        ("redeal-ready", redeal(3), None, Viewer::RequesterReadyToRedeal),
+        ("agree", progress(1, 0, vec![]), None, custodian("")),
+        ("agree-joined", progress(2, 1, vec![]), joined(), custodian("")),
+        ("agree-waits", progress(1, 2, vec![]), Some(NoteView::done(message!("quorum-waits"))), custodian("")),
+        ("agree-bad", progress(1, 0, vec![]), note(ShareError::Damaged.into()), custodian(PLAIN_SHARE)),
+        ("agree-twice", progress(2, 0, vec![]), note(DuplicateShare(2)), custodian(PLAIN_SHARE)),
+        ("agree-complete", progress(3, 0, vec![]), joined(), custodian("")),
+        ("asked", progress(1, 0, vec![]), None, Viewer::RequesterWaiting),
+        ("asked-dropped", progress(2, 0, dropped()), None, Viewer::RequesterWaiting),
+        ("asked-forged", progress(3, 0, vec![]), note(QuorumRefusal::Forged), Viewer::RequesterWaiting),
+        ("asked-code", progress(3, 0, dropped()), None, Viewer::RequesterWithCode(code)),
+    ] {
+        let id = ID.parse().expect("valid id");
+        samples.add(format!("quorum-{name}"), "", || view! { <SessionPage id progress viewer note site=site() /> });
+    }
+    for (name, missing) in [
+        ("quorum-over", Missing::Expired),
+        ("quorum-ended", Missing::Ended),
+        ("quorum-unknown", Missing::UnknownSession),
+        ("quorum-no-drill", Missing::UnknownDrill),
+    ] {
+        samples.add(name, "", || view! { <MissingPage missing /> });
+    }
+}

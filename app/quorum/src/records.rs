@@ -1,0 +1,313 @@
+//! The stored quorum session and its share validation rules. Shares are encrypted to the session's public key.
+//!
+//! Any custodian knows the group metadata and can forge a well-formed share. Several candidates are therefore kept per
+//! share index until the hash commitment identifies the genuine one.
+
+use std::collections::BTreeSet;
+use std::str::FromStr;
+
+use age::x25519::{Identity, Recipient};
+use postern_core::engine::InternalError;
+use postern_core::model::typed_text::token_chars;
+use postern_core::model::{Secret, Timestamp};
+use serde::{Deserialize, Serialize};
+use serde_bytes::{ByteArray, ByteBuf};
+use sha2::{Digest, Sha256};
+use zeroize::Zeroizing;
+
+use super::deal::ShareSet;
+use super::error::{QuorumRefusal, Result, UseCaseError};
+use super::search::{self, Candidate};
+use super::shamir;
+use super::share::{Group, Share};
+use super::shared_secret::SharedSecret;
+
+/// Per-network limit on shares awaiting decryption.
+const MAX_WAITING_PER_NETWORK: usize = 3;
+/// Maximum number of competing submissions kept for one share index.
+const MAX_CANDIDATES_PER_INDEX: usize = 4;
+/// Maximum length of `Session::dropped`.
+const MAX_DROPPED: usize = 20;
+/// The maximum number of stored fingerprints of forged shares.
+const MAX_FORGED: usize = 64;
+
+/// A stored quorum session. Stays below 256 KiB with 32 custodians: each accounts for at most one pending share (4 KiB)
+/// and 4 candidate shares (about 0.6 KiB each).
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct Session {
+    pub group: Group,
+    /// The session's age public key, to which shares are encrypted.
+    pub public_key: String,
+    pub reason: String,
+    /// Set if the session reshares the secret instead of generating TOTP codes.
+    pub redeal: Option<Redeal>,
+    pub expires_at: Timestamp,
+    /// The requester's own share first, then the others in the order of submission.
+    shares: Vec<StoredShare>,
+    pub waiting: Vec<WaitingShare>,
+    /// The reasons why shares were dropped, newest last.
+    pub dropped: Vec<QuorumRefusal>,
+    /// The fingerprints of forged shares, newest last.
+    forged: Vec<Fingerprint>,
+    /// Whether reconstruction has already failed with the current shares.
+    search_failed: bool,
+}
+
+/// A proposal to reshare the secret among new custodians, who are fixed before anyone approves.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Redeal {
+    pub threshold: u8,
+    pub custodians: Vec<NewCustodian>,
+    /// The replacement shares, once created.
+    pub new_shares: Option<ShareSet>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NewCustodian {
+    /// Display name; may be empty.
+    pub name: String,
+    /// The public key to which their share is encrypted.
+    pub recipient: String,
+}
+
+/// A truncated SHA-256 hash of a share. Safe to store, since shares have high entropy.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Fingerprint(ByteArray<16>);
+
+impl Fingerprint {
+    fn new(share: &Share) -> Self {
+        let digest =
+            Sha256::new().chain_update(b"postern quorum share").chain_update(share.encode().expose()).finalize();
+        Self(std::array::from_fn(|index| digest[index]).into())
+    }
+}
+
+/// A validated share, encrypted to the session's key.
+#[derive(Clone, Serialize, Deserialize)]
+struct StoredShare {
+    index: u8,
+    encrypted: ByteBuf,
+    fingerprint: Fingerprint,
+    /// Keyed hash of the submitter's IP network.
+    network: String,
+    /// Whether the share has been verified against the group's hash commitment.
+    verified: bool,
+}
+
+/// A submitted share that cannot be validated until the requester supplies the private key.
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct WaitingShare {
+    /// Keyed hash of the submitter's IP network.
+    network: String,
+    encrypted: ByteBuf,
+}
+
+impl Session {
+    /// Returns a new session with the requester's share.
+    pub(super) fn begin(
+        share: &Share,
+        network: &str,
+        recipient: &Recipient,
+        reason: String,
+        expires_at: Timestamp,
+    ) -> Result<Self> {
+        Ok(Self {
+            group: share.group.clone(),
+            public_key: recipient.to_string(),
+            reason,
+            redeal: None,
+            expires_at,
+            shares: vec![encrypt_share(recipient, share, network)?],
+            waiting: Vec::new(),
+            dropped: Vec::new(),
+            forged: Vec::new(),
+            search_failed: false,
+        })
+    }
+
+    /// Stores the replacement shares, discards the submitted ones and extends the session. Idempotent.
+    pub(super) fn store_new_shares(&mut self, new_shares: &ShareSet, expires_at: Timestamp) {
+        if let Some(redeal) = self.redeal.as_mut().filter(|redeal| redeal.new_shares.is_none()) {
+            redeal.new_shares = Some(new_shares.clone());
+            self.shares.clear();
+            self.waiting.clear();
+            self.expires_at = expires_at;
+        }
+    }
+
+    /// Returns how many custodians have approved: the number of different indexes among the shares.
+    pub(super) fn provided(&self) -> usize {
+        self.shares.iter().map(|stored| stored.index).collect::<BTreeSet<_>>().len()
+    }
+
+    /// Fails if this is a resharing session and the approver has not been shown the new custodians.
+    pub(super) fn require_review(&mut self, reviewed: bool) -> Result<&mut Self> {
+        if self.redeal.is_some() && !reviewed { Err(QuorumRefusal::ReplacesShares.into()) } else { Ok(self) }
+    }
+
+    /// Adds a candidate share. Several may have the same index, so that a forgery cannot block the genuine share.
+    pub(super) fn add_share(&mut self, share: &Share, network: &str) -> Result<()> {
+        if share.group != self.group {
+            return Err(QuorumRefusal::OtherGroup.into());
+        }
+        let fingerprint = Fingerprint::new(share);
+        if self.forged.contains(&fingerprint) {
+            return Err(QuorumRefusal::ForgedShare(share.index).into());
+        }
+        let is_duplicate = |(i, stored): (usize, &StoredShare)| {
+            stored.index == share.index && (i == 0 || stored.verified || stored.fingerprint == fingerprint)
+        };
+        if self.shares.iter().enumerate().any(is_duplicate) {
+            return Err(QuorumRefusal::DuplicateShare(share.index).into());
+        }
+        let recipient = self.public_key.parse().map_err(|_| unreadable("its key"))?;
+        let candidate = encrypt_share(&recipient, share, network)?;
+        self.evict_candidate(share.index);
+        self.shares.push(candidate);
+        self.search_failed = false;
+        Ok(())
+    }
+
+    /// Makes room if `index` is at its candidate limit. Evicts the oldest candidate from the network with the most
+    /// submissions, which is the likeliest forger.
+    fn evict_candidate(&mut self, index: u8) {
+        let candidates: Vec<usize> = (0..self.shares.len()).filter(|i| self.shares[*i].index == index).collect();
+        if candidates.len() < MAX_CANDIDATES_PER_INDEX {
+            return;
+        }
+        let submissions = |i: usize| self.shares.iter().filter(|other| other.network == self.shares[i].network).count();
+        // Reverse so that ties go to the oldest share: `max_by_key` returns the last maximum.
+        if let Some(i) = candidates.into_iter().rev().max_by_key(|i| submissions(*i)) {
+            self.shares.remove(i);
+        }
+    }
+
+    /// Queues an encrypted share until the requester supplies the private key.
+    pub(super) fn add_encrypted_share(&mut self, network: &str, file: &str) -> Result<()> {
+        if self.waiting.iter().filter(|waiting| waiting.network == network).count() >= MAX_WAITING_PER_NETWORK {
+            return Err(QuorumRefusal::TooManyWaitingFromNetwork.into());
+        }
+        if self.waiting.len() >= usize::from(self.group.size) {
+            return Err(QuorumRefusal::TooManyWaiting.into());
+        }
+        let encrypted = ByteBuf::from(file.as_bytes());
+        self.waiting.push(WaitingShare { network: network.to_owned(), encrypted });
+        Ok(())
+    }
+
+    /// Parses the session's private key. Returns `None` if it is malformed or does not match.
+    pub(super) fn parse_private_key(&self, private_key: &str) -> Option<Identity> {
+        let private_key: Zeroizing<String> = Zeroizing::new(token_chars(private_key).collect());
+        let identity = Identity::from_str(&private_key).ok()?;
+        // Only public keys are compared, so this need not be constant-time.
+        (identity.to_public().to_string() == self.public_key).then_some(identity)
+    }
+
+    /// Returns the error that reconstruction would fail with, if it is known without decrypting any shares.
+    pub(super) fn known_refusal(&self) -> Option<QuorumRefusal> {
+        let provided = self.provided();
+        let threshold = self.group.threshold;
+        if !self.waiting.is_empty() {
+            None
+        } else if provided < usize::from(threshold) {
+            Some(QuorumRefusal::Incomplete { provided, threshold })
+        } else {
+            self.search_failed.then_some(QuorumRefusal::Forged)
+        }
+    }
+
+    /// Returns a snapshot of the share verification state, used to detect whether the session needs saving.
+    pub(super) fn search_state(&self) -> (usize, usize, usize, bool) {
+        let verified = self.shares.iter().filter(|stored| stored.verified).count();
+        (self.waiting.len(), self.shares.len(), verified, self.search_failed)
+    }
+
+    /// Decrypts the pending shares. Each is added, or dropped with a reason.
+    pub(super) fn decrypt_waiting(&mut self, identity: &Identity) -> Result<()> {
+        for WaitingShare { encrypted, network } in std::mem::take(&mut self.waiting) {
+            let decrypted = decrypt(identity, &encrypted).ok_or(QuorumRefusal::NotEncrypted);
+            let share = decrypted.and_then(|text| text.expose().parse::<Share>().map_err(QuorumRefusal::from));
+            match share.map_err(UseCaseError::from).and_then(|share| self.add_share(&share, &network)) {
+                Ok(()) => {}
+                Err(UseCaseError::Refused(refusal)) => self.record_dropped(refusal),
+                Err(error) => return Err(error),
+            }
+        }
+        Ok(())
+    }
+
+    fn record_dropped(&mut self, refusal: QuorumRefusal) {
+        self.dropped.push(refusal);
+        keep_newest(&mut self.dropped, MAX_DROPPED);
+    }
+
+    /// Reconstructs the secret and discards any forged shares. A failure is cached until another share is added.
+    pub(super) fn recover_secret(&mut self, identity: &Identity) -> Result<SharedSecret> {
+        if let Some(refusal) = self.known_refusal() {
+            return Err(refusal.into());
+        }
+        let needed = usize::from(self.group.threshold);
+        let verified: Vec<&StoredShare> = self.shares.iter().filter(|stored| stored.verified).take(needed).collect();
+        if verified.len() == needed {
+            let shares = verified.into_iter().map(|stored| stored.open(identity)).collect::<Result<Vec<_>, _>>()?;
+            return shamir::combine(&self.group, &shares).map_err(|_| unreadable("a share").into());
+        }
+        let mut candidates = Vec::new();
+        for stored in &self.shares {
+            candidates.push(Candidate { share: stored.open(identity)?, source: &stored.network });
+        }
+        let Some(found) = search::find(&self.group, &candidates) else {
+            self.search_failed = true;
+            return Err(QuorumRefusal::Forged.into());
+        };
+        self.apply_verdicts(&found.verdicts);
+        Ok(found.secret)
+    }
+
+    /// Marks genuine shares (`Some(true)`) as verified and discards forged ones (`Some(false)`).
+    fn apply_verdicts(&mut self, verdicts: &[Option<bool>]) {
+        for (mut stored, verdict) in std::mem::take(&mut self.shares).into_iter().zip(verdicts) {
+            if *verdict == Some(false) {
+                self.forged.push(stored.fingerprint);
+                self.record_dropped(QuorumRefusal::ForgedShare(stored.index));
+            } else {
+                stored.verified |= *verdict == Some(true);
+                self.shares.push(stored);
+            }
+        }
+        keep_newest(&mut self.forged, MAX_FORGED);
+    }
+}
+
+impl StoredShare {
+    fn open(&self, identity: &Identity) -> Result<Share, InternalError> {
+        let line = decrypt(identity, &self.encrypted).ok_or_else(|| unreadable("a share"))?;
+        line.expose().parse().map_err(|_| unreadable("a share"))
+    }
+}
+
+fn encrypt_share(recipient: &Recipient, share: &Share, network: &str) -> Result<StoredShare, InternalError> {
+    let encrypted = age::encrypt(recipient, share.encode().expose().as_bytes()).map_err(|_| unreadable("its key"))?;
+    Ok(StoredShare {
+        index: share.index,
+        encrypted: ByteBuf::from(encrypted),
+        fingerprint: Fingerprint::new(share),
+        network: network.to_owned(),
+        verified: false,
+    })
+}
+
+fn keep_newest<T>(list: &mut Vec<T>, max_len: usize) {
+    let surplus = list.len().saturating_sub(max_len);
+    list.drain(..surplus);
+}
+
+/// Decrypts an armored or binary age file to UTF-8 text.
+fn decrypt(identity: &Identity, file: &[u8]) -> Option<Secret<String>> {
+    let plain = age::decrypt(identity, file).ok()?;
+    String::from_utf8(plain).ok().map(Secret::new)
+}
+
+fn unreadable(subject: &str) -> InternalError {
+    InternalError::Unreadable { name: "quorum".to_owned(), reason: format!("{subject} cannot be read") }
+}

@@ -1,0 +1,697 @@
+//! The quorum service. One custodian starts a session to request TOTP codes or resharing, and the others approve by
+//! submitting their shares. Shares are stored encrypted to the session's public key.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use age::secrecy::ExposeSecret as _;
+use age::x25519::Identity;
+use data_encoding::{BASE32, BASE64URL_NOPAD};
+use postern_core::model::{DrillId, Network, QuorumId, Secret, Timestamp};
+use postern_core::port::{Count, Expect, Window, WorkOrder, WorkPriority};
+use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog};
+use postern_identity::backend::Backend;
+
+use super::deal::{Deal, MAX_NAME_CHARS, ShareSet, create_shares, parse_label, validate_threshold};
+use super::drill::{self, Drill, DrillCustodian};
+use super::error::{QuorumRefusal, Result};
+use super::pasted::normalize_armor;
+use super::recipient::{normalize_key, parse_recipients};
+use super::records::{NewCustodian, Redeal, Session};
+use super::share::{Group, Share};
+use super::shared_secret::SharedSecret;
+use super::tables;
+
+/// Default limit on shares per group. The format allows 255, but forgery detection is slow at that size.
+pub const MAX_SHARES: u8 = 32;
+/// The maximum length of an encrypted share, in bytes.
+const MAX_ENCRYPTED_SHARE_BYTES: usize = 4096;
+/// How long an ended session is reported as ended rather than unknown.
+const ENDED_SESSION_RETENTION: Duration = Duration::from_hours(24);
+/// How long replacement shares remain available for download.
+const NEW_SHARES_RETENTION: Duration = Duration::from_hours(7 * 24);
+/// How long a drill record is kept after its last update.
+const DRILL_RETENTION: Duration = Duration::from_hours(400 * 24);
+
+struct Limit {
+    /// The counter's record name in the store.
+    name: &'static str,
+    window: Window,
+}
+
+impl Limit {
+    const fn new(name: &'static str, limit: u32, span: Duration) -> Self {
+        Self { name, window: Window { limit, span } }
+    }
+}
+
+const TEN_MINUTES: Duration = Duration::from_mins(10);
+
+const SPLIT_LIMIT: Limit = Limit::new("quorum-deals", 60, TEN_MINUTES);
+const NEW_SESSION_LIMIT: Limit = Limit::new("quorum-sessions", 60, Duration::from_hours(1));
+const SHARE_SUBMISSION_LIMIT: Limit = Limit::new("quorum-joins", 120, TEN_MINUTES);
+/// Rate limit on share submissions, per network and session.
+const SESSION_SHARE_LIMIT: Limit = Limit::new("quorum-session-joins", 60, TEN_MINUTES);
+/// Per-network rate limit on authenticated TOTP code requests.
+const CODE_REQUEST_LIMIT: Limit = Limit::new("quorum-codes", 300, TEN_MINUTES);
+/// Per-session rate limit on TOTP code requests. Averages one per 5 seconds; the shortest TOTP period is 15.
+const SESSION_CODE_LIMIT: Limit = Limit::new("quorum-session-codes", 120, TEN_MINUTES);
+/// Per-group rate limit on sessions that request codes. Resharing is exempt, because it revokes shares.
+const GROUP_SESSION_LIMIT: Limit = Limit::new("quorum-group-sessions", 120, Duration::from_hours(1));
+/// Per-group rate limit on codes that are shown, each of which is an audit event.
+const GROUP_CODE_LIMIT: Limit = Limit::new("quorum-group-codes", 600, Duration::from_hours(1));
+/// Per-network rate limit on resharing. Low, because each resharing leaves a permanent record.
+const RESHARE_LIMIT: Limit = Limit::new("quorum-redeals", 10, Duration::from_hours(24));
+/// Per-network rate limit on creating drills. Low, because drill records are long-lived.
+const NEW_DRILL_LIMIT: Limit = Limit::new("quorum-new-drills", 10, Duration::from_hours(24));
+/// Per-network rate limit on drill responses and restarts.
+const DRILL_UPDATE_LIMIT: Limit = Limit::new("quorum-drills", 120, TEN_MINUTES);
+
+/// Per-network rate limit on requests with a wrong private key.
+const WRONG_KEY_LIMIT: Window = Window { limit: 120, span: TEN_MINUTES };
+/// Rate limit on requests with a wrong private key, per network and session.
+const SESSION_WRONG_KEY_LIMIT: Window = Window { limit: 20, span: TEN_MINUTES };
+
+/// Parameters for starting a quorum session.
+#[derive(Clone, Copy, Debug)]
+pub struct SessionRequest<'a> {
+    /// The custodian's own share.
+    pub share: &'a str,
+    /// The duration of the session in seconds, 60 to 86,400.
+    pub ttl_secs: u64,
+    /// The reason for the request, shown to the other custodians. At most 200 characters.
+    pub reason: &'a str,
+    /// Expected threshold and share count. If given, they must match the share's metadata.
+    pub threshold_and_size: (Option<u64>, Option<u64>),
+}
+
+/// A newly created quorum session, including its private key, which is never stored.
+#[derive(Debug)]
+pub struct NewSession {
+    pub id: QuorumId,
+    pub private_key: Secret<String>,
+    pub group: Group,
+    /// The public key, for custodians who encrypt their share.
+    pub public_key: String,
+    pub expires_at: Timestamp,
+}
+
+/// An unparsed share submission.
+#[derive(Clone, Copy)]
+pub enum SubmittedShare<'a> {
+    Plain(&'a str),
+    /// An armored age file, encrypted to the session's key.
+    Encrypted(&'a str),
+}
+
+/// Whether a submitted share already counts towards the threshold.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ShareStatus {
+    Counted,
+    /// The share stays encrypted until the requester next supplies the private key.
+    Waiting,
+}
+
+/// The approval progress of a quorum session.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Progress {
+    pub prefix: String,
+    pub reason: String,
+    pub provided: usize,
+    pub waiting: usize,
+    pub threshold: u8,
+    pub size: u8,
+    /// The session's public key, for custodians who encrypt their share.
+    pub public_key: String,
+    pub expires_at: Timestamp,
+    /// Why submitted shares were discarded, newest last.
+    pub dropped: Vec<QuorumRefusal>,
+    /// The resharing proposal, if any. Includes the new shares only after the old ones are revoked.
+    pub redeal: Option<Redeal>,
+}
+
+impl Progress {
+    pub fn is_complete(&self) -> bool {
+        self.provided >= usize::from(self.threshold)
+    }
+
+    /// Serializes the progress as a server-sent event payload.
+    pub fn to_json(&self) -> String {
+        let complete = self.is_complete();
+        format!("{{\"provided\":{},\"waiting\":{},\"complete\":{complete}}}", self.provided, self.waiting)
+    }
+}
+
+/// A TOTP code generated from the reconstructed secret.
+#[derive(Debug)]
+pub struct Code {
+    pub digits: Secret<String>,
+    /// Seconds until the code expires.
+    pub expires_in: u64,
+    /// The TOTP period in seconds.
+    pub period: u64,
+}
+
+/// The request to replace the shares of a group.
+#[derive(Clone, Debug)]
+pub struct RedealRequest<'a> {
+    pub session: SessionRequest<'a>,
+    /// The number of new shares required to reconstruct the secret.
+    pub threshold: u64,
+    /// The new custodians' names. May be shorter than `recipients`.
+    pub names: Vec<String>,
+    /// One age or SSH public key per new custodian.
+    pub recipients: Vec<String>,
+}
+
+/// Service for splitting secrets and running quorum sessions and drills.
+#[derive(Clone)]
+pub struct Quorum {
+    pub(super) backend: Arc<Backend>,
+    audit: AuditLog,
+    max_shares: u8,
+}
+
+impl Quorum {
+    pub const fn new(backend: Arc<Backend>, audit: AuditLog) -> Self {
+        Self { backend, audit, max_shares: MAX_SHARES }
+    }
+
+    /// Sets the maximum number of shares in a group.
+    #[must_use]
+    pub fn with_max_shares(self, max_shares: u8) -> Self {
+        Self { max_shares, ..self }
+    }
+
+    pub const fn max_shares(&self) -> u8 {
+        self.max_shares
+    }
+
+    fn check_size(&self, size: usize) -> Result<(), QuorumRefusal> {
+        let limit = self.max_shares;
+        if size > limit.into() { Err(QuorumRefusal::TooManyShares { limit }) } else { Ok(()) }
+    }
+
+    fn now(&self) -> Timestamp {
+        self.backend.clock.now()
+    }
+
+    /// Returns an audit event. `prefix` names the group of shares.
+    fn event(&self, action: Action, network: Network, prefix: impl std::fmt::Display) -> AuditEvent {
+        self.audit.event(action, Actor::ANONYMOUS, Some(network)).detail(prefix)
+    }
+
+    /// Splits a secret among custodians.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the parameters are invalid or the network is rate limited.
+    pub async fn deal(&self, network: Network, deal: Deal) -> Result<ShareSet> {
+        self.check_network_limit(&SPLIT_LIMIT, network).await?;
+        // Sizes above 255 pass this check and fail later with `InvalidNumbers`.
+        self.check_size(u8::try_from(deal.size).unwrap_or_default().into())?;
+        let entropy = Arc::clone(&self.backend.entropy);
+        let order = WorkOrder::new(WorkPriority::Creation, network);
+        let shares = self.backend.blocking_pool.execute(order, move || deal.split(&*entropy)).await??;
+        self.audit.record(self.event(Action::QuorumDealt, network, &shares.prefix)).await?;
+        Ok(shares)
+    }
+
+    /// Begins a session with the requester's own share.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the request is invalid, the share is retired, or the network is rate limited.
+    pub async fn begin_session(&self, network: Network, request: SessionRequest<'_>) -> Result<NewSession> {
+        self.begin(network, request, None).await
+    }
+
+    async fn begin(&self, network: Network, request: SessionRequest<'_>, redeal: Option<Redeal>) -> Result<NewSession> {
+        self.check_network_limit(&NEW_SESSION_LIMIT, network).await?;
+        let SessionRequest { share, ttl_secs, reason, threshold_and_size } = request;
+        let share: Share = share.parse().map_err(QuorumRefusal::from)?;
+        let Group { threshold, size, .. } = share.group;
+        self.check_size(size.into())?;
+        let differs =
+            |expected: Option<u64>, actual: u8| expected.is_some_and(|expected| expected != u64::from(actual));
+        if differs(threshold_and_size.0, threshold) || differs(threshold_and_size.1, size) {
+            return Err(QuorumRefusal::ParameterMismatch { threshold, size }.into());
+        }
+        if !(60..=86_400).contains(&ttl_secs) {
+            return Err(QuorumRefusal::InvalidDuration.into());
+        }
+        let reason = parse_label(reason, 200).ok_or(QuorumRefusal::InvalidReason)?;
+        self.check_not_retired(&share.group).await?;
+        if redeal.is_none() {
+            self.check_group_limit(&GROUP_SESSION_LIMIT, &share.group).await?;
+        }
+        let now = self.now();
+        let identity = Identity::generate();
+        let id: QuorumId = self.backend.entropy.id();
+        let public_key = identity.to_public();
+        let expires_at = now + Duration::from_secs(ttl_secs);
+        let mut session = Session::begin(&share, &self.hash_network(&id, network), &public_key, reason, expires_at)?;
+        session.redeal = redeal;
+        self.audit.record(self.event(Action::QuorumRequested, network, share.group.prefix())).await?;
+        self.backend.records.create(&tables::session(&id), &session, Some(expires_at), now).await?;
+        self.write_tombstone(&id, expires_at).await?;
+        let private_key = Secret::new(identity.to_string().expose_secret().to_owned());
+        Ok(NewSession { id, private_key, group: share.group, public_key: session.public_key, expires_at })
+    }
+
+    /// Approves a TOTP code request by submitting a share.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the session has ended or is for resharing, the share is rejected, or the network is rate limited.
+    pub async fn submit_share(
+        &self,
+        id: &QuorumId,
+        network: Network,
+        share: SubmittedShare<'_>,
+    ) -> Result<ShareStatus> {
+        self.submit(id, network, share, false).await
+    }
+
+    /// Like [`Self::submit_share`], but also approves resharing. The caller must have displayed the new custodians.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the session has ended or rejects the share, or the network is rate limited.
+    pub async fn submit_share_after_viewing(
+        &self,
+        id: &QuorumId,
+        network: Network,
+        share: SubmittedShare<'_>,
+    ) -> Result<ShareStatus> {
+        self.submit(id, network, share, true).await
+    }
+
+    async fn submit(
+        &self,
+        id: &QuorumId,
+        network: Network,
+        share: SubmittedShare<'_>,
+        reviewed: bool,
+    ) -> Result<ShareStatus> {
+        self.check_network_limit(&SHARE_SUBMISSION_LIMIT, network).await?;
+        let source = self.hash_network(id, network);
+        self.check_session_limit(&SESSION_SHARE_LIMIT, &source).await?;
+        match share {
+            SubmittedShare::Plain(line) => {
+                let share: Share = line.parse().map_err(QuorumRefusal::from)?;
+                self.check_not_retired(&share.group).await?;
+                self.update_session(id, |session| session.require_review(reviewed)?.add_share(&share, &source)).await?;
+                Ok(ShareStatus::Counted)
+            }
+            SubmittedShare::Encrypted(file) => {
+                let file = normalize_armor(file.trim());
+                if file.len() > MAX_ENCRYPTED_SHARE_BYTES || !is_age_file(&file) {
+                    return Err(QuorumRefusal::NotEncrypted.into());
+                }
+                self.update_session(id, |session| {
+                    session.require_review(reviewed)?.add_encrypted_share(&source, &file)
+                })
+                .await?;
+                Ok(ShareStatus::Waiting)
+            }
+        }
+    }
+
+    /// Returns the state of a session.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the session has ended or never existed.
+    pub async fn progress(&self, id: &QuorumId) -> Result<Progress> {
+        let session = self.find(id, self.now()).await?;
+        let provided = session.provided();
+        let Session { group, public_key, reason, expires_at, waiting, dropped, mut redeal, .. } = session;
+        // Another session may have replaced the shares first.
+        if let Some(Redeal { new_shares: new_shares @ Some(_), .. }) = &mut redeal
+            && self.retired_by(&group).await? != Some(*id)
+        {
+            *new_shares = None;
+        }
+        Ok(Progress {
+            prefix: group.prefix(),
+            reason,
+            provided,
+            waiting: waiting.len(),
+            threshold: group.threshold,
+            size: group.size,
+            public_key,
+            expires_at,
+            dropped,
+            redeal,
+        })
+    }
+
+    /// Returns the current TOTP code if enough custodians have approved. Decrypts and verifies pending shares first.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the session has ended, the key is wrong, too few shares are genuine, or a rate limit is reached.
+    pub async fn code(&self, id: &QuorumId, network: Network, private_key: &str) -> Result<Code> {
+        let secret = self.recover_secret(id, network, private_key, false).await?;
+        // Reads the clock again, because the work may have been queued.
+        let (digits, expires_in) = secret.code(self.now());
+        Ok(Code { digits, expires_in, period: secret.period() })
+    }
+
+    /// Authenticates the requester and reconstructs the secret from the submitted shares.
+    async fn recover_secret(
+        &self,
+        id: &QuorumId,
+        network: Network,
+        private_key: &str,
+        is_redeal: bool,
+    ) -> Result<SharedSecret> {
+        let now = self.now();
+        let key = tables::session(id);
+        let mut is_counted = false;
+        let mut update = self.backend.records.update(&key, now);
+        loop {
+            let mut session = self.require_session(id, update.load().await?, now).await?;
+            let identity = self.authenticate(id, &session, network, private_key).await?;
+            // Rate limit after authentication, so that others cannot exhaust the quota. Retries are not counted.
+            if !std::mem::replace(&mut is_counted, true) {
+                self.check_network_limit(&CODE_REQUEST_LIMIT, network).await?;
+                self.check_session_limit(&SESSION_CODE_LIMIT, &id.to_string()).await?;
+            }
+            if session.redeal.is_some() != is_redeal {
+                return Err(QuorumRefusal::ReplacesShares.into());
+            }
+            self.check_not_retired(&session.group).await?;
+            if let Some(refusal) = session.known_refusal() {
+                return Err(refusal.into());
+            }
+            let recover = move || {
+                let before = session.search_state();
+                let secret = session.decrypt_waiting(&identity).and_then(|()| session.recover_secret(&identity));
+                let changed = session.search_state() != before;
+                (session, secret, changed)
+            };
+            let order = WorkOrder::new(WorkPriority::Creation, network).for_subject(format!("quorum {id}"));
+            let (session, secret, changed) = self.backend.blocking_pool.execute(order, recover).await?;
+            if !changed || update.write(&session, Some(session.expires_at)).await?.is_done() {
+                if secret.is_ok() && !is_redeal {
+                    self.check_group_limit(&GROUP_CODE_LIMIT, &session.group).await?;
+                    self.audit.record(self.event(Action::QuorumCodeShown, network, session.group.prefix())).await?;
+                }
+                return secret;
+            }
+        }
+    }
+
+    /// Ends a session immediately.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the session does not exist or the key is wrong.
+    pub async fn end(&self, id: &QuorumId, network: Network, private_key: &str) -> Result<()> {
+        let now = self.now();
+        let session = self.find(id, now).await?;
+        self.authenticate(id, &session, network, private_key).await?;
+        self.backend.store.remove(&tables::session(id), now).await?;
+        Ok(())
+    }
+
+    /// Verifies and parses the session's private key. Failures are rate limited.
+    async fn authenticate(
+        &self,
+        id: &QuorumId,
+        session: &Session,
+        network: Network,
+        private_key: &str,
+    ) -> Result<Identity> {
+        match session.parse_private_key(private_key) {
+            Some(identity) => Ok(identity),
+            None => self.reject_private_key(id, network).await,
+        }
+    }
+
+    async fn find(&self, id: &QuorumId, now: Timestamp) -> Result<Session> {
+        let found = self.backend.records.load(&tables::session(id), now).await?;
+        self.require_session(id, found.map(|(session, _)| session), now).await
+    }
+
+    /// Unwraps `found`, or fails with `SessionEnded` if there is a tombstone and `NoSession` otherwise.
+    async fn require_session(&self, id: &QuorumId, found: Option<Session>, now: Timestamp) -> Result<Session> {
+        if let Some(session) = found {
+            return Ok(session);
+        }
+        let has_ended = self.backend.store.load(&tables::tombstone(id), now).await?.is_some();
+        Err(if has_ended { QuorumRefusal::SessionEnded } else { QuorumRefusal::NoSession }.into())
+    }
+
+    async fn update_session(&self, id: &QuorumId, change: impl Fn(&mut Session) -> Result<()>) -> Result<()> {
+        let now = self.now();
+        let key = tables::session(id);
+        let mut update = self.backend.records.update(&key, now);
+        loop {
+            let mut session = self.require_session(id, update.load().await?, now).await?;
+            change(&mut session)?;
+            if update.write(&session, Some(session.expires_at)).await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+}
+
+/// Resharing. New shares are stored before the old ones are revoked, so an interrupted request is safe to retry.
+impl Quorum {
+    /// Starts a session to approve resharing the secret among new custodians.
+    ///
+    /// # Errors
+    ///
+    /// Fails like [`Self::begin_session`], or if the threshold or a recipient is invalid.
+    pub async fn begin_redeal(&self, network: Network, request: RedealRequest<'_>) -> Result<NewSession> {
+        self.check_network_limit(&RESHARE_LIMIT, network).await?;
+        let RedealRequest { session, threshold, names, recipients } = request;
+        self.check_size(recipients.len())?;
+        let (threshold, size) = validate_threshold(threshold, recipients.len())?;
+        parse_recipients(&recipients, size)?;
+        let recipients: Vec<String> = recipients.iter().map(|key| normalize_key(key)).collect();
+        if let Some(i) = (1..recipients.len()).find(|i| recipients[..*i].contains(&recipients[*i])) {
+            return Err(QuorumRefusal::DuplicateRecipient(i + 1).into());
+        }
+        let mut names = names.into_iter();
+        let custodian = |recipient| NewCustodian { name: names.next().unwrap_or_default(), recipient };
+        let custodians = recipients.into_iter().map(custodian).collect();
+        self.begin(network, session, Some(Redeal { threshold, custodians, new_shares: None })).await
+    }
+
+    /// Checks that resharing can proceed: the threshold is reached, or an interrupted attempt can be resumed.
+    pub(super) async fn check_redeal(&self, id: &QuorumId, network: Network, private_key: &str) -> Result<()> {
+        let session = self.find(id, self.now()).await?;
+        self.authenticate(id, &session, network, private_key).await?;
+        if session.redeal.is_some_and(|redeal| redeal.new_shares.is_some()) {
+            return self.check_not_retired(&session.group).await;
+        }
+        self.recover_secret(id, network, private_key, true).await.map(drop)
+    }
+
+    /// Creates the new shares and revokes the old ones. Idempotent.
+    ///
+    /// # Errors
+    ///
+    /// Fails like [`Self::code`], or if another session has retired the shares first.
+    pub async fn redeal(&self, id: &QuorumId, network: Network, private_key: &str) -> Result<()> {
+        let session = self.find(id, self.now()).await?;
+        self.authenticate(id, &session, network, private_key).await?;
+        let redeal = session.redeal.ok_or(QuorumRefusal::NoSession)?;
+        if redeal.new_shares.is_none() {
+            let secret = self.recover_secret(id, network, private_key, true).await?;
+            let entropy = Arc::clone(&self.backend.entropy);
+            let order = WorkOrder::new(WorkPriority::Creation, network);
+            let keys: Vec<_> = redeal.custodians.into_iter().map(|custodian| custodian.recipient).collect();
+            let threshold_and_size = validate_threshold(redeal.threshold.into(), keys.len())?;
+            let split = move || create_shares(&secret, threshold_and_size, &keys, &*entropy);
+            let new_shares = self.backend.blocking_pool.execute(order, split).await??;
+            let expires_at = self.now() + NEW_SHARES_RETENTION;
+            self.update_session(id, |session| {
+                session.store_new_shares(&new_shares, expires_at);
+                Ok(())
+            })
+            .await?;
+            self.write_tombstone(id, expires_at).await?;
+        }
+        if self.retired_by(&session.group).await?.is_none() {
+            self.audit.record(self.event(Action::QuorumRedealt, network, session.group.prefix())).await?;
+            let key = tables::retired(&session.group);
+            self.backend.records.write(&key, Expect::Absent, id, None, self.now()).await?.ignore_conflict();
+        }
+        // Another session may have replaced the shares first.
+        if self.retired_by(&session.group).await? == Some(*id) { Ok(()) } else { Err(QuorumRefusal::Retired.into()) }
+    }
+
+    /// Returns the session that replaced the shares of a group.
+    async fn retired_by(&self, group: &Group) -> Result<Option<QuorumId>> {
+        Ok(self.backend.records.load(&tables::retired(group), self.now()).await?.map(|(id, _)| id))
+    }
+
+    /// Fails if the shares of a group were replaced.
+    async fn check_not_retired(&self, group: &Group) -> Result<()> {
+        if self.retired_by(group).await?.is_some() { Err(QuorumRefusal::Retired.into()) } else { Ok(()) }
+    }
+
+    /// Writes a tombstone that outlives the session by a day.
+    async fn write_tombstone(&self, id: &QuorumId, expires_at: Timestamp) -> Result<()> {
+        let expires_at = Some(expires_at + ENDED_SESSION_RETENTION);
+        self.backend.store.put(tables::tombstone(id), Vec::new(), expires_at, self.now()).await?;
+        Ok(())
+    }
+}
+
+/// Proof-of-possession drills.
+impl Quorum {
+    /// Registers a group's custodians and issues the first drill challenge.
+    pub(super) async fn create_drill(
+        &self,
+        network: Network,
+        prefix: String,
+        threshold: u64,
+        custodians: &[String],
+    ) -> Result<(DrillId, Drill)> {
+        self.check_network_limit(&NEW_DRILL_LIMIT, network).await?;
+        if BASE32.decode(prefix.as_bytes()).map_or(0, |id| id.len()) != 5 {
+            return Err(QuorumRefusal::InvalidPrefix.into());
+        }
+        let (threshold, _) = validate_threshold(threshold, custodians.len())?;
+        let parse = |(i, line): (usize, &String)| parse_custodian(line).ok_or(QuorumRefusal::InvalidCustodian(i + 1));
+        let custodians = custodians.iter().enumerate().map(parse).collect::<Result<Vec<_>, _>>()?;
+        let id: DrillId = self.backend.entropy.id();
+        let now = self.now();
+        let drill = Drill { prefix, threshold, custodians, challenge: self.new_challenge(), started_at: now };
+        let key = tables::drill(&id);
+        let expires_at = Some(now + DRILL_RETENTION);
+        self.backend.records.create(&key, &drill, expires_at, now).await?;
+        Ok((id, drill))
+    }
+
+    pub(super) async fn drill(&self, id: &DrillId) -> Result<Drill> {
+        let found = self.backend.records.load(&tables::drill(id), self.now()).await?;
+        Ok(found.ok_or(QuorumRefusal::NoDrill)?.0)
+    }
+
+    /// Issues a new challenge and resets every custodian's response status.
+    pub(super) async fn restart_drill(&self, id: &DrillId, network: Network) -> Result<Drill> {
+        let challenge = self.new_challenge();
+        let now = self.now();
+        let restart = |drill: &mut Drill| {
+            drill.challenge.clone_from(&challenge);
+            drill.started_at = now;
+            drill.custodians.iter_mut().for_each(|custodian| custodian.has_answered = false);
+            Ok(())
+        };
+        self.update_drill(id, network, restart).await
+    }
+
+    /// Verifies a custodian's signature over the drill challenge and records the response.
+    pub(super) async fn answer_drill(
+        &self,
+        id: &DrillId,
+        network: Network,
+        public_key: &str,
+        signature: &str,
+    ) -> Result<Drill> {
+        let now = self.now();
+        let answer = |drill: &mut Drill| {
+            let custodian = drill.custodians.iter_mut().find(|custodian| custodian.public_key == public_key);
+            let custodian = custodian.ok_or(QuorumRefusal::WrongSignature)?;
+            if !drill::verify(public_key, id, &drill.challenge, signature) {
+                return Err(QuorumRefusal::WrongSignature);
+            }
+            custodian.has_answered = true;
+            custodian.answered_at = Some(now);
+            Ok(())
+        };
+        self.update_drill(id, network, answer).await
+    }
+
+    async fn update_drill(
+        &self,
+        id: &DrillId,
+        network: Network,
+        change: impl Fn(&mut Drill) -> Result<(), QuorumRefusal>,
+    ) -> Result<Drill> {
+        self.check_network_limit(&DRILL_UPDATE_LIMIT, network).await?;
+        let now = self.now();
+        let key = tables::drill(id);
+        let mut update = self.backend.records.update(&key, now);
+        loop {
+            let mut drill = update.load().await?.ok_or(QuorumRefusal::NoDrill)?;
+            change(&mut drill)?;
+            if update.write(&drill, Some(now + DRILL_RETENTION)).await?.is_done() {
+                return Ok(drill);
+            }
+        }
+    }
+
+    fn new_challenge(&self) -> String {
+        let random: [u8; 16] = self.backend.entropy.id();
+        BASE64URL_NOPAD.encode(&random)
+    }
+}
+
+/// Rate limits. Wrong private keys are counted separately, so that nobody else can lock out the requester.
+impl Quorum {
+    /// Applies a per-network rate limit. Fails with [`QuorumRefusal::TooManyRequests`] if it is exceeded.
+    async fn check_network_limit(&self, limit: &Limit, network: Network) -> Result<()> {
+        check_limit(self.backend.count_by_network(network, limit.name, &limit.window, self.now()).await?)
+    }
+
+    /// Applies a rate limit keyed by `slot`: a session ID or a per-session network hash.
+    async fn check_session_limit(&self, limit: &Limit, slot: &str) -> Result<()> {
+        let key = tables::session_window(slot, limit.name);
+        check_limit(self.backend.store.count(&key, &limit.window, self.now()).await?)
+    }
+
+    /// Applies a rate limit to all sessions of a group together.
+    async fn check_group_limit(&self, limit: &Limit, group: &Group) -> Result<()> {
+        let key = tables::group_rate_limit(group, limit.name);
+        check_limit(self.backend.store.count(&key, &limit.window, self.now()).await?)
+    }
+
+    /// Rejects and rate limits a wrong private key. The limit only bounds load, as 256-bit keys cannot be guessed.
+    async fn reject_private_key<T>(&self, id: &QuorumId, network: Network) -> Result<T> {
+        // Check the per-network limit first, to bound how many per-session counters an attacker can create.
+        let mut count = self.backend.count_by_network(network, "quorum-wrong", &WRONG_KEY_LIMIT, self.now()).await?;
+        if let Count::Within(_) = count {
+            let key = tables::session_window(&self.hash_network(id, network), "quorum-wrong");
+            count = self.backend.store.count(&key, &SESSION_WRONG_KEY_LIMIT, self.now()).await?;
+        }
+        if let Count::Over(until) = count {
+            return Err(QuorumRefusal::TooManyWrongKeys { until }.into());
+        }
+        tracing::info!(target: "postern::auth", result = "wrong private key", %network, "quorum");
+        Err(QuorumRefusal::WrongPrivateKey.into())
+    }
+
+    /// Returns a keyed hash of a network, which differs for each session.
+    fn hash_network(&self, id: &QuorumId, network: Network) -> String {
+        self.backend.lookup.name("quorum network", &format!("{id} {network}"))
+    }
+}
+
+fn check_limit(count: Count) -> Result<()> {
+    match count {
+        Count::Within(_) => Ok(()),
+        Count::Over(until) => Err(QuorumRefusal::TooManyRequests { until }.into()),
+    }
+}
+
+/// Returns whether `text` has a valid armored age header. Does not decrypt it.
+fn is_age_file(text: &str) -> bool {
+    let reader = age::armor::ArmoredReader::new(text.as_bytes());
+    text.starts_with("-----BEGIN AGE ENCRYPTED FILE-----") && age::Decryptor::new(reader).is_ok()
+}
+
+/// Parses a public key, optionally followed by a space and a name.
+fn parse_custodian(line: &str) -> Option<DrillCustodian> {
+    let (key, name) = line.trim().split_once(' ').unwrap_or((line.trim(), ""));
+    let public_key = drill::is_public_key(key).then(|| key.to_owned())?;
+    let name = parse_label(name, MAX_NAME_CHARS)?;
+    Some(DrillCustodian { name, public_key, has_answered: false, answered_at: None })
+}

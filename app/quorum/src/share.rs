@@ -1,0 +1,332 @@
+//! The share text format, `PREFIX$INDEX$DATA`. A checksum and a group ID distinguish corrupted shares from shares of a
+//! different secret.
+
+use std::str::FromStr;
+
+use data_encoding::{BASE32, BASE64URL_NOPAD};
+use postern_core::model::Secret;
+use sha2::{Digest, Sha256};
+
+use super::pasted::clean_pasted;
+
+const VERSION: u8 = 1;
+/// The number of bytes of the group id in the prefix.
+const PREFIX_BYTES: usize = 5;
+/// The length of the prefix, in characters.
+const PREFIX_CHARS: usize = 8;
+/// The length of version, group id, threshold, size, index and commitment, in bytes.
+const HEADER_BYTES: usize = 1 + 16 + 3 + 32;
+const CHECKSUM_BYTES: usize = 4;
+/// Share size in bytes, excluding the TOTP key. The 19 bytes are the salt, algorithm, digit count and period.
+const OVERHEAD_BYTES: usize = HEADER_BYTES + 19 + CHECKSUM_BYTES;
+
+/// Maximum length of a share's `DATA` part. The largest TOTP key (128 bytes) needs 271 characters.
+const MAX_DATA_CHARS: usize = 400;
+
+/// Common TOTP key lengths, in bytes.
+const COMMON_KEY_BYTES: [usize; 5] = [10, 16, 20, 32, 64];
+
+/// Metadata common to all shares from one split.
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub struct Group {
+    pub id: [u8; 16],
+    /// The number of custodians who have to approve, 2 or more.
+    pub threshold: u8,
+    /// The number of shares.
+    pub size: u8,
+    /// Salted hash used to verify the reconstructed secret. The salt prevents offline guessing.
+    #[serde(with = "serde_bytes")]
+    pub commitment: [u8; 32],
+}
+
+impl Group {
+    /// Returns a short, human-readable group identifier: the first bytes of the ID in base32.
+    pub fn prefix(&self) -> String {
+        BASE32.encode(&self.id[..PREFIX_BYTES])
+    }
+}
+
+/// The share of one custodian.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Share {
+    pub group: Group,
+    /// The share's x-coordinate, in `1..=group.size`.
+    pub index: u8,
+    /// The Shamir polynomials evaluated at `index`, one per secret byte.
+    pub bytes: Secret<Vec<u8>>,
+}
+
+/// An error from parsing a share.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize, thiserror::Error)]
+pub enum ShareError {
+    #[error("expected a share such as ABCDEFGH$1$…: an 8-character prefix, an index and the share data")]
+    Malformed,
+    #[error("the number of the share is not between 1 and 255")]
+    Index,
+    #[error("the share is damaged: a part of it seems to be missing")]
+    Truncated,
+    #[error("the share was created by a newer version of the portal")]
+    Version,
+    #[error("the share is damaged: a character is wrong or missing")]
+    Damaged,
+    #[error("the share's fields are inconsistent")]
+    Inconsistent,
+}
+
+/// Returns the first bytes of SHA-256 over the prefix and everything before the checksum.
+fn checksum(prefix: &str, body: &[u8]) -> [u8; CHECKSUM_BYTES] {
+    let digest = Sha256::new().chain_update(prefix.as_bytes()).chain_update(body).finalize();
+    std::array::from_fn(|index| digest[index])
+}
+
+impl Share {
+    /// Encodes the share as `PREFIX$INDEX$DATA`.
+    pub fn encode(&self) -> Secret<String> {
+        let prefix = self.group.prefix();
+        let Group { id, threshold, size, commitment } = &self.group;
+        let body = [&[VERSION][..], id, &[*threshold, *size, self.index], commitment, self.bytes.expose()];
+        let body = zeroize::Zeroizing::new(body.concat());
+        let data = zeroize::Zeroizing::new([body.as_slice(), &checksum(&prefix, &body)].concat());
+        Secret::new(format!("{prefix}${}${}", self.index, BASE64URL_NOPAD.encode(&data)))
+    }
+}
+
+impl FromStr for Share {
+    type Err = ShareError;
+
+    /// Parses a pasted share, ignoring line wraps, quoting and surrounding text. Only the prefix is case-insensitive.
+    fn from_str(text: &str) -> Result<Self, ShareError> {
+        let text = clean_pasted(text).ok_or(ShareError::Malformed)?;
+        let mut error = None;
+        for (position, _) in text.match_indices('$') {
+            let Some((index, rest)) = text[position + 1..].split_once('$') else { break };
+            if index.is_empty() || !index.bytes().all(|byte| byte.is_ascii_digit()) {
+                continue;
+            }
+            match parse_parts(&text[..position], index, rest) {
+                Ok(share) => return Ok(share),
+                Err(cause) => error = error.or(Some(cause)),
+            }
+        }
+        Err(error.unwrap_or(ShareError::Malformed))
+    }
+}
+
+/// Reads a share whose prefix is at the end of `before`, and whose data is at the start of `rest`.
+fn parse_parts(before: &str, index: &str, rest: &str) -> Result<Share, ShareError> {
+    let start = before.len().checked_sub(PREFIX_CHARS).ok_or(ShareError::Truncated)?;
+    let prefix = before.get(start..).ok_or(ShareError::Damaged)?.to_ascii_uppercase();
+    if BASE32.decode(prefix.as_bytes()).is_err() {
+        return Err(ShareError::Damaged);
+    }
+    let number = index.parse::<u8>().ok().filter(|number| *number > 0 && number.to_string() == index);
+    let index = number.ok_or(ShareError::Index)?;
+    let is_data = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_';
+    let length = rest.bytes().take(MAX_DATA_CHARS).take_while(|byte| is_data(*byte)).count();
+    // Trailing text may also be valid base64url, so try each length until the checksum matches.
+    let parse_length = |length: usize| {
+        let data = zeroize::Zeroizing::new(BASE64URL_NOPAD.decode(&rest.as_bytes()[..length]).ok()?);
+        parse_data(&prefix, index, &data)
+    };
+    (0..=length).rev().find_map(parse_length).unwrap_or_else(|| {
+        let is_common_length =
+            COMMON_KEY_BYTES.iter().any(|key| BASE64URL_NOPAD.encode_len(OVERHEAD_BYTES + key) == length);
+        // Truncation cannot be detected if other text follows the share.
+        Err(if is_common_length || length < rest.len() { ShareError::Damaged } else { ShareError::Truncated })
+    })
+}
+
+/// Parses a share's decoded `DATA` part. Returns `None` if the checksum does not match.
+fn parse_data(prefix: &str, index: u8, data: &[u8]) -> Option<Result<Share, ShareError>> {
+    let (body, stored_checksum) = data.split_at_checked(data.len().checked_sub(CHECKSUM_BYTES)?)?;
+    if body.len() <= HEADER_BYTES || checksum(prefix, body) != *stored_checksum {
+        return None;
+    }
+    if body[0] != VERSION {
+        return Some(Err(ShareError::Version));
+    }
+    let (header, bytes) = body.split_at(HEADER_BYTES);
+    let mut id = [0; 16];
+    let mut commitment = [0; 32];
+    id.copy_from_slice(&header[1..17]);
+    commitment.copy_from_slice(&header[20..]);
+    let group = Group { id, threshold: header[17], size: header[18], commitment };
+    let is_consistent = header[19] == index
+        && (1..=group.size).contains(&index)
+        && (2..=group.size).contains(&group.threshold)
+        && group.prefix() == prefix;
+    Some(if is_consistent {
+        Ok(Share { group, index, bytes: Secret::new(bytes.to_vec()) })
+    } else {
+        Err(ShareError::Inconsistent)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+
+    fn share() -> Share {
+        let group = Group { id: [0x5a; 16], threshold: 3, size: 5, commitment: [7; 32] };
+        Share { group, index: 2, bytes: Secret::new(vec![1; 39]) }
+    }
+
+    #[test]
+    fn encoded_share_round_trips_and_has_documented_layout() {
+        let line = share().encode();
+        assert_eq!(line.expose().parse(), Ok(share()));
+        assert_eq!(format!(" {}\n", line.expose()).parse(), Ok(share()));
+        let parts: Vec<&str> = line.expose().split('$').collect();
+        assert_eq!((parts[0], parts[1]), ("LJNFUWS2", "2"));
+        let data = BASE64URL_NOPAD.decode(parts[2].as_bytes()).expect("base64url");
+        assert_eq!(data.len(), 1 + 16 + 3 + 32 + 39 + 4);
+        assert_eq!(data[..20], [&[1][..], &[0x5a; 16], &[3, 5, 2]].concat());
+        let digest = Sha256::digest([b"LJNFUWS2", &data[..91]].concat());
+        assert_eq!(data[91..], digest[..4]);
+    }
+
+    fn eq_ignoring_prefix_case(text: &str, line: &str) -> bool {
+        let (prefix, rest) = text.split_once('$').unwrap_or_default();
+        let (expected_prefix, expected_rest) = line.split_once('$').expect("valid share");
+        prefix.eq_ignore_ascii_case(expected_prefix) && rest == expected_rest
+    }
+
+    #[test]
+    fn share_survives_wrapping_quotes_and_invisible_characters() {
+        let line = share().encode().expose().clone();
+        let (prefix, rest) = line.split_once('$').expect("has a separator");
+        let wrapped: String = line.chars().flat_map(|c| [c, '\r', '\n']).collect();
+        let quoted: String = line.as_bytes().chunks(20).fold(String::new(), |mut quoted, part| {
+            quoted.push_str("> ");
+            quoted.push_str(std::str::from_utf8(part).expect("ASCII"));
+            quoted.push('\n');
+            quoted
+        });
+        for pasted in [
+            wrapped,
+            quoted,
+            line.chars().flat_map(|c| [c, '\u{200b}']).collect(),
+            format!("\u{feff}\u{201e}{line}\u{201c}"),
+            format!("'{line}'"),
+            format!("`{line}`"),
+            format!("\u{ab}\u{a0}{line}\u{a0}\u{bb}"),
+            format!("{}${rest}", prefix.to_lowercase()),
+            line.replace('-', "\u{2011}").replace('$', "\u{ff04}"),
+            line.replace("$2$", "$\u{662}$"),
+            format!("Share 2: **{line}**"),
+            format!("Hi Bob,\nhere is your share ({line}). Keep it safe!\nAda"),
+            format!("[{line}]"),
+            format!("_{line}_"),
+            format!("Share 2 of 5 in group {prefix}\n{line}\nKeep this share where only you can get it."),
+            format!("Anteil f\u{fc}r $5:{line}\r\n\r\nViele Gr\u{fc}\u{df}e"),
+            line.replace('$', "\\$"),
+            format!("{line}="),
+            format!("{line}$"),
+        ] {
+            assert_eq!(pasted.parse(), Ok(share()), "{pasted:?}");
+        }
+    }
+
+    #[test]
+    fn every_bit_flip_and_truncation_is_rejected() {
+        let line = share().encode().expose().clone();
+        for position in 0..line.len() {
+            for bit in 0..7 {
+                let mut bytes = line.clone().into_bytes();
+                bytes[position] ^= 1 << bit;
+                let text = String::from_utf8(bytes).expect("ASCII");
+                // The prefix is case-insensitive, so skip flips that only change its case.
+                if !eq_ignoring_prefix_case(text.trim(), &line) {
+                    assert!(text.parse::<Share>().is_err(), "bit {bit} of byte {position}: {text}");
+                }
+            }
+            assert!(line[..position].parse::<Share>().is_err(), "cut at {position}");
+        }
+    }
+
+    #[test]
+    fn damaged_truncated_and_unrelated_text_have_distinct_errors() {
+        let share = Share { bytes: Secret::new(vec![1; 19 + 20]), ..share() };
+        let line = share.encode().expose().clone();
+        let changed = |position: usize, to: &str| format!("{}{to}{}", &line[..position], &line[position + 1..]);
+        for (text, error) in [
+            (changed(40, if &line[40..41] == "A" { "B" } else { "A" }), ShareError::Damaged),
+            (changed(40, "!"), ShareError::Damaged),
+            (changed(3, "0"), ShareError::Damaged),
+            (format!("{}. Regards, Ada", &line[..100]), ShareError::Damaged),
+            (line[..line.len() - 1].to_owned(), ShareError::Truncated),
+            (line[..line.len() - 3].to_owned(), ShareError::Truncated),
+            (line[..60].to_owned(), ShareError::Truncated),
+            (line[2..].to_owned(), ShareError::Truncated),
+            ("Please approve, it costs $5.".to_owned(), ShareError::Malformed),
+        ] {
+            assert_eq!(text.parse::<Share>(), Err(error), "{text}");
+        }
+    }
+
+    #[test]
+    fn share_with_inconsistent_metadata_is_rejected() {
+        let line = |change: fn(&mut Share)| {
+            let mut share = share();
+            change(&mut share);
+            share.encode().expose().parse::<Share>()
+        };
+        assert_eq!(line(|share| share.index = 0), Err(ShareError::Index));
+        assert_eq!(line(|share| share.index = 6), Err(ShareError::Inconsistent));
+        assert_eq!(line(|share| share.group.threshold = 1), Err(ShareError::Inconsistent));
+        assert_eq!(line(|share| share.group.threshold = 6), Err(ShareError::Inconsistent));
+        assert_eq!(line(|share| share.bytes = Secret::new(Vec::new())), Err(ShareError::Truncated));
+    }
+
+    #[test]
+    fn malformed_shares_are_rejected() {
+        let line = share().encode().expose().clone();
+        for malformed in [
+            line.to_lowercase(),
+            line.replace("$2$", "$02$"),
+            line.replace("$2$", "$256$"),
+            line.replace("$2$", "$3$"),
+            line.replacen('$', "", 1),
+            "x".repeat(2000),
+            String::new(),
+        ] {
+            assert!(malformed.parse::<Share>().is_err(), "{malformed}");
+        }
+    }
+
+    fn any_share() -> impl Strategy<Value = Share> {
+        let numbers = (2..=u8::MAX).prop_flat_map(|size| (Just(size), 2..=size, 1..=size));
+        let bytes = proptest::collection::vec(any::<u8>(), 1..200);
+        (any::<[u8; 16]>(), any::<[u8; 32]>(), numbers, bytes).prop_map(
+            |(id, commitment, (size, threshold, index), bytes)| {
+                let group = Group { id, threshold, size, commitment };
+                Share { group, index, bytes: Secret::new(bytes) }
+            },
+        )
+    }
+
+    proptest! {
+        #[test]
+        fn share_parses_at_any_wrap_width(share in any_share(), width in 1..80_usize) {
+            let line = share.encode();
+            let characters = line.expose().chars().collect::<Vec<_>>();
+            let wrapped = characters.chunks(width).map(|part| part.iter().collect::<String>()).collect::<Vec<_>>();
+            prop_assert_eq!(wrapped.join("\r\n> ").parse(), Ok(share));
+        }
+
+        #[test]
+        fn changed_character_never_yields_different_share(
+            share in any_share(),
+            position in any::<proptest::sample::Index>(),
+            other in prop_oneof![proptest::char::range(' ', '~'), any::<char>()],
+        ) {
+            let mut changed = share.encode().expose().chars().collect::<Vec<_>>();
+            let position = position.index(changed.len());
+            changed[position] = other;
+            let changed: String = changed.into_iter().collect();
+            prop_assert!(changed.parse::<Share>().map_or(true, |parsed| parsed == share), "{}", changed);
+        }
+    }
+}

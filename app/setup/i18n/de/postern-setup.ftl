@@ -1,0 +1,80 @@
+## Page layout
+
+layout-sign-in = Anmelden
+
+## Email code
+
+email-code-no-address = Geben Sie Ihre E-Mail-Adresse ein.
+    .text = Zum Beispiel: ada@example.org.
+
+## Security keys and passkeys
+
+passkey-create = Passkey hinzufügen
+webauthn-already-registered = Dieser Schlüssel ist schon registriert.
+    .text = Sie können ihn weiter verwenden. Für einen weiteren brauchen Sie einen anderen Schlüssel oder ein anderes Gerät.
+
+## Recovery codes
+
+recovery-codes-title = Wiederherstellungscodes
+recovery-codes-heading = Speichern Sie Ihre Codes
+recovery-codes-saved = Ich habe sie gespeichert
+
+## Set-up: the first administrator
+
+setup-title = Ersten Administrator anlegen
+setup-intro = Mit diesem Konto fügen Sie Anwendungen hinzu und laden Personen zu { $portal } ein.
+setup-steps = Schritte
+setup-step-details = Ihre Angaben
+setup-step-codes = Codes speichern
+setup-name = Ihr Name
+setup-address = Ihre E-Mail-Adresse
+    .hint = Sie bestätigen sie mit einem Code, wenn Sie zum ersten Mal eine Anwendung öffnen.
+setup-continue = Weiter
+setup-link-expires = Dieser Link funktioniert einmal. Er läuft in { $time } ab.
+    .elapsed = Dieser Link ist abgelaufen. Erstellen Sie auf dem Server einen neuen.
+setup-no-scripts = Der Administrator braucht einen Passkey, und ein Passkey braucht JavaScript. Schalten Sie es für diese Seite ein, und laden Sie sie neu.
+setup-invalid-name = Geben Sie Ihren Namen ein.
+    .text = Er darf bis zu 64 Zeichen haben.
+setup-address-taken = Für diese Adresse gibt es schon ein Konto.
+    .text = Verwenden Sie eine andere Adresse. Soll dieses Konto Administrator werden, führen Sie auf dem Server „postern accounts role grant“ aus.
+setup-address-reserved = Diese E-Mail-Adresse ist reserviert.
+    .text = Sie gehörte zu einem anderen Konto. Verwenden Sie eine andere Adresse, oder führen Sie auf dem Server „postern accounts release-address“ aus.
+setup-passkey-intro = Mit diesem Passkey melden Sie sich an, und nur mit ihm öffnet sich die Verwaltung. Verwenden Sie Fingerabdruck, Gesicht oder einen Sicherheitsschlüssel mit PIN.
+setup-change-details = Angaben ändern
+setup-signs-out = Dieser Browser ist als { $address } angemeldet. Wenn Sie den Passkey hinzufügen, wird dieses Konto hier abgemeldet.
+setup-passkey-cancelled = Es wurde kein Passkey erstellt.
+    .text = Die Anfrage wurde abgebrochen oder hat zu lange gedauert, oder das Gerät kann keinen Passkey speichern. Ein Sicherheitsschlüssel braucht eine PIN. Sie können es noch einmal versuchen.
+setup-not-a-passkey = Dieser Schlüssel kann Sie nicht allein anmelden.
+    .text = Er muss einen Passkey speichern und nach PIN, Fingerabdruck oder Gesicht fragen. Richten Sie das ein, oder verwenden Sie ein anderes Gerät.
+setup-codes-intro = Sie sind jetzt Administrator. Wenn Sie Ihren Passkey verlieren, melden Sie sich mit einem dieser Codes an. Wir zeigen sie nur einmal.
+setup-checks = Zustand des Servers
+setup-check-address = Adresse verwendet HTTPS
+    .plain = Adresse verwendet kein HTTPS
+    .host = Passkeys gelten für { $host }
+setup-check-storage = Speicher ist bereit
+    .empty = Noch keine Konten
+    .accounts =
+        { $count ->
+            [one] { $number } Konto
+           *[other] { $number } Konten
+        }
+setup-check-mail = Mailserver ist eingerichtet
+    .none = Kein Mailserver eingerichtet
+    .demo = Die Demo zeigt E-Mails in ihrem Postausgang
+setup-needs-link = Sie brauchen einen gültigen Einrichtungslink
+    .text = Ein Einrichtungslink legt den ersten Administrator an. Er funktioniert einmal, 30 Minuten lang, und ein neuerer Link ersetzt ihn.
+    .command = Sie erhalten ihn mit diesem Befehl auf dem Server:
+    .package = Mit dem Debian-Paket lautet er:
+    .has-account = Wenn Sie Ihren Passkey schon hinzugefügt haben, melden Sie sich damit an.
+setup-complete = Sie sind Administrator
+    .text = Sie brauchen keinen Einrichtungslink. Wenn Sie Ihre Wiederherstellungscodes nicht gespeichert haben, erstellen Sie unter „Sicherheit“ neue.
+    .console = Verwaltung öffnen
+    .security = Zu „Sicherheit“
+
+## Admin console
+
+admin-done = Erledigt
+
+## Console: overview
+
+console-health-mail-down = E-Mails können nicht gesendet werden

@@ -1,0 +1,80 @@
+## Page layout
+
+layout-sign-in = Se connecter
+
+## Email code
+
+email-code-no-address = Saisissez votre adresse e-mail.
+    .text = Par exemple : ada@example.org.
+
+## Security keys and passkeys
+
+passkey-create = Ajouter une clé d’accès
+webauthn-already-registered = Cette clé est déjà enregistrée.
+    .text = Vous pouvez continuer à l’utiliser. Pour en ajouter une, utilisez une autre clé ou un autre appareil.
+
+## Recovery codes
+
+recovery-codes-title = Codes de récupération
+recovery-codes-heading = Conservez vos codes de récupération
+recovery-codes-saved = Je les ai enregistrés
+
+## Set-up: the first administrator
+
+setup-title = Créer le premier administrateur
+setup-intro = Ce compte vous servira à ajouter des applications et à inviter des personnes à rejoindre { $portal }.
+setup-steps = Étapes
+setup-step-details = Vos informations
+setup-step-codes = Conserver les codes
+setup-name = Votre nom
+setup-address = Votre adresse e-mail
+    .hint = Vous la confirmerez avec un code en ouvrant votre première application.
+setup-continue = Continuer
+setup-link-expires = Ce lien ne sert qu’une fois. Il expire dans { $time }.
+    .elapsed = Ce lien a expiré. Créez-en un nouveau sur le serveur.
+setup-no-scripts = L’administrateur a besoin d’une clé d’accès, qui nécessite JavaScript. Activez-le pour ce site, puis actualisez cette page.
+setup-invalid-name = Saisissez votre nom.
+    .text = Il peut compter jusqu’à 64 caractères.
+setup-address-taken = Un compte existe déjà avec cette adresse.
+    .text = Utilisez une autre adresse. Pour faire de ce compte l’administrateur, exécutez « postern accounts role grant » sur le serveur.
+setup-address-reserved = Cette adresse e-mail est réservée.
+    .text = Elle appartenait à un autre compte. Utilisez une autre adresse, ou exécutez « postern accounts release-address » sur le serveur.
+setup-passkey-intro = Vous vous connecterez avec cette clé d’accès, et elle seule ouvrira la console d’administration. Utilisez votre empreinte, votre visage ou une clé de sécurité avec un code PIN.
+setup-change-details = Modifier vos informations
+setup-signs-out = Ce navigateur est connecté en tant que { $address }. Si vous ajoutez la clé d’accès, ce compte y sera déconnecté.
+setup-passkey-cancelled = Aucune clé d’accès n’a été créée.
+    .text = La demande a été annulée ou a expiré, ou l’appareil ne peut pas stocker de clé d’accès. Une clé de sécurité doit avoir un code PIN. Vous pouvez réessayer.
+setup-not-a-passkey = Cette clé ne suffit pas pour vous connecter.
+    .text = Elle doit stocker une clé d’accès et vérifier un code PIN, votre empreinte ou votre visage. Configurez-la, ou utilisez un autre appareil.
+setup-codes-intro = Vous êtes maintenant administrateur. Si vous perdez votre clé d’accès, l’un de ces codes vous permet de vous connecter. Nous ne les affichons qu’une fois.
+setup-checks = État du serveur
+setup-check-address = L’adresse utilise HTTPS
+    .plain = L’adresse n’utilise pas HTTPS
+    .host = Les clés d’accès seront liées à { $host }
+setup-check-storage = Le stockage est prêt
+    .empty = Aucun compte pour l’instant
+    .accounts =
+        { $count ->
+            [one] { $number } compte
+           *[other] { $number } comptes
+        }
+setup-check-mail = Le serveur de messagerie est configuré
+    .none = Aucun serveur de messagerie n’est configuré
+    .demo = La démo affiche les e-mails dans sa boîte d’envoi
+setup-needs-link = Il vous faut un lien de configuration valide
+    .text = Un lien de configuration crée le premier administrateur. Il ne sert qu’une fois, reste valable 30 minutes, et un lien plus récent le remplace.
+    .command = Pour en obtenir un, exécutez cette commande sur le serveur :
+    .package = Avec le paquet Debian, exécutez :
+    .has-account = Si vous avez déjà ajouté votre clé d’accès, connectez-vous avec elle.
+setup-complete = Vous êtes administrateur
+    .text = Vous n’avez pas besoin de lien de configuration. Si vous n’avez pas conservé vos codes de récupération, créez-en de nouveaux sous « Sécurité ».
+    .console = Ouvrir la console d’administration
+    .security = Aller à « Sécurité »
+
+## Admin console
+
+admin-done = Terminé
+
+## Console: overview
+
+console-health-mail-down = Les e-mails ne peuvent pas être envoyés

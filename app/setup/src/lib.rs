@@ -1,0 +1,30 @@
+//! Creates the first administrator. `postern setup-link` prints a link, and `/setup` leads whoever opens it through
+//! three steps: their details, a passkey, and recovery codes.
+//!
+//! May use `postern-core`, `postern-identity`, `postern-web`, `postern-sign-in` and `postern-admin`.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `link` | issuing and checking the link |
+//! | `service` | the steps, and the commit that creates the account |
+//! | `pages` | one page for each step |
+
+// Leptos view types nest deeper than the default limit.
+#![recursion_limit = "256"]
+#![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
+
+#[macro_use]
+extern crate postern_identity;
+
+mod link;
+mod pages;
+pub mod paths;
+mod service;
+
+pub use link::IssuedSetupLink;
+pub use pages::routes;
+#[cfg(debug_assertions)]
+pub use pages::samples;
+pub use service::{AdministratorDetails, NewAdministrator, Setup};
+
+translations!();

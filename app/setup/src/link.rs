@@ -1,0 +1,95 @@
+//! The set-up link. There is at most one, and only while the portal has no administrator: the commit that gives it one,
+//! in whatever way, deletes the link.
+
+use std::time::Duration;
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::engine::{InternalError, Result, Transaction};
+use postern_core::model::{Refusal, Secret, Timestamp};
+use postern_core::rules::limits::CLOCK_SKEW;
+use postern_identity::audit::{Action, Actor};
+use postern_identity::users::records::SetupLink;
+use postern_identity::users::tables;
+use postern_web::ui::path::Page;
+use serde::Serialize;
+
+use super::service::Setup;
+use crate::paths;
+
+pub(super) const LINK_LIFETIME: Duration = Duration::from_mins(30);
+
+/// A set-up link, which only the command that asked for it gets to see.
+#[derive(Clone, Debug, Serialize)]
+pub struct IssuedSetupLink {
+    pub url: Secret<String>,
+    /// When the link expires (RFC 3339).
+    pub expires_at: String,
+}
+
+impl Setup {
+    /// Returns whether an enabled account has the role of an administrator.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn has_administrator(&self) -> Result<bool, InternalError> {
+        has_administrator(&mut self.backend.begin()).await
+    }
+
+    /// Issues a link that is valid for 30 minutes, in place of any earlier one. Returns `None` if the portal has an
+    /// administrator. `issuer` must have access to the store, because the link grants the role in their name.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn issue_link(&self, issuer: &Actor) -> Result<Option<IssuedSetupLink>, InternalError> {
+        let mut random = [0; 32];
+        self.backend.entropy.fill(&mut random);
+        let ticket = Secret::new(BASE64URL_NOPAD.encode(&random));
+        let mut tx = self.backend.begin();
+        let link = SetupLink { hash: self.hash(ticket.expose()), issued_at: tx.now, issuer: issuer.clone() };
+        let expires_at = link.issued_at + LINK_LIFETIME;
+        loop {
+            if has_administrator(&mut tx).await? {
+                return Ok(None);
+            }
+            tx.put(&tables::setup_link(), &link, Some(expires_at))?;
+            self.audit.stage(&mut tx, self.audit.event(Action::SetupLinkIssued, issuer.clone(), None))?;
+            if tx.commit().await?.is_done() {
+                break;
+            }
+        }
+        let url = format!("{}{}?ticket={}", self.backend.settings.origin, paths::SETUP, ticket.expose());
+        Ok(Some(IssuedSetupLink { url: Secret::new(url), expires_at: expires_at.rfc3339() }))
+    }
+
+    /// Returns when a link expires, without using it up. `ticket` is the secret in its query.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::LinkExpired`] if the link is unknown, used, replaced or expired.
+    pub async fn read_link(&self, ticket: &str) -> Result<Timestamp> {
+        let link = self.valid_link(&mut self.backend.begin(), ticket).await?;
+        Ok(link.issued_at + LINK_LIFETIME)
+    }
+
+    /// Returns the link with this ticket. The commit fails if it is replaced, or an administrator is appointed, meanwhile.
+    pub(super) async fn valid_link(&self, tx: &mut Transaction<'_>, ticket: &str) -> Result<SetupLink> {
+        let hash = self.hash(ticket);
+        let link = tx.get(&tables::setup_link()).await?.filter(|link| link.hash == hash).ok_or(Refusal::LinkExpired)?;
+        let is_live = link.issued_at <= tx.now + CLOCK_SKEW && tx.now < link.issued_at + LINK_LIFETIME;
+        if !is_live || has_administrator(tx).await? {
+            return Err(Refusal::LinkExpired.into());
+        }
+        Ok(link)
+    }
+
+    /// The hash is keyed, so the time that comparing two of them takes tells an attacker nothing.
+    pub(super) fn hash(&self, ticket: &str) -> String {
+        self.backend.lookup.name("set-up link", ticket)
+    }
+}
+
+async fn has_administrator(tx: &mut Transaction<'_>) -> Result<bool, InternalError> {
+    Ok(tx.get(&tables::administrators()).await?.is_some_and(|ids| !ids.is_empty()))
+}

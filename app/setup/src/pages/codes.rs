@@ -1,0 +1,58 @@
+//! The third step: the response to the form that has created the administrator shows their recovery codes once.
+
+use postern_core::engine::InternalError;
+use postern_core::metrics;
+use postern_sign_in::factors::recovery::{NewRecoveryCodes, RecoveryCodeService, RecoverySheet, SHEET_SCRIPTS};
+use postern_web::ui::prelude::*;
+
+use super::layout::{ServerState, SetupPage, Step};
+use crate::paths;
+use crate::service::Setup;
+
+/// Creates and shows the codes of the account that `request` has just signed in to. If that fails, the account stays,
+/// and the next page says where to get codes.
+pub async fn show(request: &RequestContext, setup: &Setup) -> Reply {
+    match codes_page(request, setup).await {
+        Ok(page) => return page,
+        Err(UiError::Internal(error)) => _ = metrics::best_effort("recovery codes", Err::<(), _>(error)),
+        Err(_) => {}
+    }
+    Reply::redirect(paths::SETUP)
+}
+
+async fn codes_page(request: &RequestContext, setup: &Setup) -> UiResult {
+    let context = request.session.context().ok_or(InternalError::MissingSession)?;
+    let address = setup.users.load_session_state(&context).await?.account_address()?.to_string();
+    let server = ServerState::load(setup).await?;
+    // Last, so that no failure can lose codes that are valid already.
+    let set = RecoveryCodeService::new(setup.users.clone()).generate_after_enrolment(&context).await?;
+    let page = view! { <CodesPage server set portal=site().name() origin=&site().origin address /> };
+    Ok(Reply::page(t!("recovery-codes-title"), SHEET_SCRIPTS, page))
+}
+
+#[component]
+fn CodesPage(
+    server: ServerState,
+    set: NewRecoveryCodes,
+    #[prop(into)] portal: String,
+    #[prop(into)] origin: String,
+    address: String,
+) -> impl IntoView {
+    view! {
+        <SetupPage step=Step::RecoveryCodes server>
+            <Heading title=t!("recovery-codes-heading") lede=t!("setup-codes-intro") />
+            <RecoverySheet set portal origin address />
+            <p class="next-step"><ButtonLink label=t!("recovery-codes-saved") href=Page::ADMIN.path() /></p>
+        </SetupPage>
+    }
+}
+
+#[cfg(debug_assertions)]
+pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    let codes = (0..10).map(|n| format!("k{n}qm-x3fp-9t2w-hc4v-b8n{n}").into()).collect();
+    let set = NewRecoveryCodes { codes, created_at: postern_web::ui::samples::at(), pending_set: None };
+    let server = ServerState::sample();
+    let address = "ada@example.org".to_owned();
+    let page = || view! { <CodesPage server set portal="Postern" origin="http://localhost:3000" address /> };
+    samples.add("recovery-codes-setup", Page::SETUP_PASSKEY, page);
+}

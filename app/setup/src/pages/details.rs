@@ -1,0 +1,98 @@
+//! `/setup`: the first step, which asks for a name and an email address.
+
+use postern_core::model::{Refusal, Timestamp};
+use postern_sign_in::factors::webauthn::NoScript;
+use postern_web::ui::prelude::*;
+
+use super::draft::Draft;
+use super::layout::{Expiry, ServerState, SetupPage, Step};
+use super::{SetupWording, link};
+use crate::paths;
+use crate::service::{AdministratorDetails, Setup};
+
+const PAGE: Page = paths::SETUP;
+const NAME: &str = field!(SaveDetails.display_name);
+const ADDRESS: &str = field!(SaveDetails.address);
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, load_page).form::<SaveDetails>(PAGE, &[NAME, ADDRESS])
+}
+
+async fn load_page() -> UiResult {
+    let (request, setup) = context::<Setup>()?;
+    if let Some(ticket) = query("ticket") {
+        return link::open(&request, &setup, &ticket).await;
+    }
+    let Some(expires_at) = link::expiry(&setup, link::ticket().expose()).await? else {
+        return link::without_link(&request).await;
+    };
+    let server = ServerState::load(&setup).await?;
+    let saved = Draft::load(&setup, &request.context).await?.map(|draft| draft.details);
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let page = view! { <DetailsPage server saved flash portal=site().name() now=site().now() expires_at /> };
+    Ok(Reply::page(t!("setup-title"), &["countdown.js"], page))
+}
+
+#[server(prefix = "/forms", endpoint = "setup/details", protocol = HtmlForm)]
+async fn save_details(display_name: Input, address: Input) -> UiResult {
+    let (request, setup) = context::<Setup>()?;
+    let details = setup.check_details(link::ticket().expose(), display_name.text(), address.text()).await?;
+    Draft::save(&setup, &request.context, details).await?;
+    // Somebody who comes back must see these details, and not an earlier attempt.
+    request.clear_flash().await?;
+    Ok(Reply::redirect(Page::SETUP_PASSKEY))
+}
+
+#[component]
+fn DetailsPage(
+    server: ServerState,
+    /// What this session has submitted before.
+    saved: Option<AdministratorDetails>,
+    flash: FlashMessage,
+    #[prop(into)] portal: String,
+    now: Timestamp,
+    expires_at: Timestamp,
+) -> impl IntoView {
+    let (saved_name, saved_address) = saved.map(|saved| (saved.name, saved.address.to_string())).unwrap_or_default();
+    let name = flash.echoed(NAME).map_or(saved_name, str::to_owned);
+    let address = flash.echoed(ADDRESS).map_or(saved_address, str::to_owned);
+    // This page needs a valid link, so `LinkExpired` was about an earlier one.
+    let refusal = flash.refusal().filter(|refusal| **refusal != Refusal::LinkExpired);
+    let is_name_refused = matches!(refusal, Some(Refusal::BadSetting(_)));
+    let is_address_refused = refusal.is_some() && !is_name_refused;
+    let note = refusal.map(|refusal| describe(refusal, now, &SetupWording));
+    view! {
+        <SetupPage step=Step::Details server>
+            <Heading title=t!("setup-title") lede=t!("setup-intro", portal = &portal) />
+            <NoScript>{t!("setup-no-scripts")}</NoScript>
+            {note.map(|note| view! { <Note note /> })}
+            <PostForm once=true action=SaveDetails::PATH class="stack">
+                <TextField label=t!("setup-name") name=NAME value=name autocomplete="name" maxlength=64 refused=is_name_refused />
+                <TextField
+                    label=t!("setup-address")
+                    name=ADDRESS
+                    value=address
+                    kind="email"
+                    autocomplete="email"
+                    hint=t!("setup-address", "hint")
+                    refused=is_address_refused
+                />
+                <Submit label=t!("setup-continue") />
+            </PostForm>
+            <Expiry secs=now.secs_until(expires_at) />
+        </SetupPage>
+    }
+}
+
+#[cfg(debug_assertions)]
+pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    let now = postern_web::ui::samples::at();
+    let expires_at = now + std::time::Duration::from_mins(28);
+    let taken = FlashMessage::from(Refusal::AddressTaken).with(NAME, "Ada Okafor").with(ADDRESS, "ada@example.org");
+    for (name, server, flash) in [
+        ("setup-details", ServerState::sample(), FlashMessage::default()),
+        ("setup-details-address-taken", ServerState::sample_with_warnings(), taken),
+    ] {
+        samples.add(name, PAGE, || view! { <DetailsPage server saved=None flash portal="Postern" now expires_at /> });
+    }
+}

@@ -1,0 +1,33 @@
+//! What the first step passes to the second, in a session note.
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::engine::InternalError;
+use postern_core::model::SessionContext;
+use postern_web::ui::path::Page;
+use serde::{Deserialize, Serialize};
+
+use crate::link::LINK_LIFETIME;
+use crate::paths;
+use crate::service::{AdministratorDetails, Setup};
+
+#[derive(Serialize, Deserialize)]
+pub struct Draft {
+    /// New for every submission, so that a tab notices when another one has changed the details that it shows.
+    pub id: String,
+    pub details: AdministratorDetails,
+}
+
+impl Draft {
+    pub async fn load(setup: &Setup, context: &SessionContext) -> Result<Option<Self>, InternalError> {
+        setup.notes.get(context, paths::SETUP).await
+    }
+
+    pub async fn save(
+        setup: &Setup,
+        context: &SessionContext,
+        details: AdministratorDetails,
+    ) -> Result<(), InternalError> {
+        let id = BASE64URL_NOPAD.encode(&setup.backend.entropy.id::<[u8; 16]>());
+        setup.notes.put_with_ttl(context, paths::SETUP, &Self { id, details }, LINK_LIFETIME).await
+    }
+}

@@ -1,0 +1,143 @@
+//! What surrounds each step: the list of steps, and the state of the server.
+
+use std::sync::Arc;
+
+use postern_admin::status_api::Process;
+use postern_core::engine::InternalError;
+use postern_web::ui::prelude::*;
+
+use crate::service::Setup;
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Step {
+    Details,
+    Passkey,
+    RecoveryCodes,
+}
+
+impl Step {
+    const ALL: [Self; 3] = [Self::Details, Self::Passkey, Self::RecoveryCodes];
+
+    fn label(self) -> String {
+        match self {
+            Self::Details => t!("setup-step-details"),
+            Self::Passkey => t!("passkey-create"),
+            Self::RecoveryCodes => t!("setup-step-codes"),
+        }
+    }
+}
+
+/// What an operator should check before the first passkey ties the portal to its address.
+pub struct ServerState {
+    is_https: bool,
+    /// The host to which passkeys belong.
+    relying_party: String,
+    accounts: usize,
+    mail: MailState,
+}
+
+enum MailState {
+    /// The demo has no mail server.
+    Demo,
+    /// Holds the server's `host:port`.
+    Configured(String),
+    /// Holds the reason why the last attempt to reach the server failed.
+    Failing(String),
+}
+
+impl ServerState {
+    pub async fn load(setup: &Setup) -> Result<Self, InternalError> {
+        let process = expect_context::<Arc<dyn Process>>();
+        let mail = match (process.mail_server(), process.mail_failure()) {
+            (None, _) => MailState::Demo,
+            (Some(server), None) => MailState::Configured(server.address),
+            (Some(_), Some(reason)) => MailState::Failing(reason),
+        };
+        Ok(Self {
+            is_https: site().is_https(),
+            relying_party: setup.security_keys.relying_party().id,
+            accounts: setup.people.total().await?,
+            mail,
+        })
+    }
+
+    fn address_check(&self) -> AnyView {
+        let detail = t!("setup-check-address", "host", host = &self.relying_party);
+        if self.is_https {
+            check(Tone::Positive, t!("setup-check-address"), detail)
+        } else {
+            check(Tone::Warning, t!("setup-check-address", "plain"), detail)
+        }
+    }
+
+    /// Always positive, because the page fails to load if the store is unavailable.
+    fn storage_check(&self) -> AnyView {
+        let detail = match self.accounts {
+            0 => t!("setup-check-storage", "empty"),
+            count => t_count!("setup-check-storage", "accounts", count = count),
+        };
+        check(Tone::Positive, t!("setup-check-storage"), detail)
+    }
+
+    fn mail_check(&self) -> AnyView {
+        match &self.mail {
+            MailState::Demo => check(Tone::Warning, t!("setup-check-mail", "none"), t!("setup-check-mail", "demo")),
+            MailState::Configured(address) => check(Tone::Positive, t!("setup-check-mail"), address.clone()),
+            MailState::Failing(reason) => check(Tone::Warning, t!("console-health-mail-down"), reason.clone()),
+        }
+    }
+}
+
+fn check(tone: Tone, title: String, detail: String) -> AnyView {
+    view! {
+        <li class=tone.class("setup-check")>
+            <Icon name=tone.icon() />
+            <p>{title}</p>
+            <p class="quiet">{detail}</p>
+        </li>
+    }
+    .into_any()
+}
+
+fn step_item(step: Step, number: usize, current: Step) -> AnyView {
+    let mark = if step < current {
+        view! { <span role="img" aria-label=t!("admin-done")><Icon name=IconName::Check /></span> }.into_any()
+    } else {
+        view! { <span aria-hidden="true">{number}</span> }.into_any()
+    };
+    view! { <li aria-current=(step == current).then_some("step")>{mark}{step.label()}</li> }.into_any()
+}
+
+#[component]
+pub fn SetupPage(step: Step, server: ServerState, children: Children) -> impl IntoView {
+    let steps: Vec<_> = Step::ALL.into_iter().zip(1..).map(|(other, number)| step_item(other, number, step)).collect();
+    let checks = [server.address_check(), server.storage_check(), server.mail_check()];
+    let class = if step == Step::RecoveryCodes { "setup-form codes-page" } else { "setup-form" };
+    view! {
+        <CardPage class="setup">
+            <ol class="setup-steps" aria-label=t!("setup-steps")>{steps}</ol>
+            <div class=class>{children()}</div>
+            <ul class="setup-checks" aria-label=t!("setup-checks")>{checks}</ul>
+        </CardPage>
+    }
+}
+
+/// Says for how many more seconds the link is valid.
+#[component]
+pub fn Expiry(secs: u64) -> impl IntoView {
+    let text = countdown!("setup-link-expires");
+    view! { <p class="footnote"><Icon name=IconName::Clock /><Countdown text secs /></p> }
+}
+
+#[cfg(debug_assertions)]
+impl ServerState {
+    pub fn sample() -> Self {
+        let mail = MailState::Configured("mail.example.org:587".to_owned());
+        Self { is_https: true, relying_party: "id.example.org".to_owned(), accounts: 0, mail }
+    }
+
+    pub fn sample_with_warnings() -> Self {
+        let mail = MailState::Failing("535 5.7.8 Authentication failed".to_owned());
+        Self { is_https: false, relying_party: "localhost".to_owned(), accounts: 12, mail }
+    }
+}

@@ -1,0 +1,107 @@
+//! The link in the browser. Opening it moves its ticket from the URL into a cookie, so that the ticket is in no
+//! `Referer` header and no page.
+
+use std::time::Duration;
+
+use http::request::Parts;
+use postern_core::engine::{InternalError, UseCaseError};
+use postern_core::model::{Secret, Timestamp};
+use postern_web::session::cookies;
+use postern_web::ui::Site;
+use postern_web::ui::prelude::*;
+
+use crate::link::LINK_LIFETIME;
+use crate::paths;
+use crate::service::Setup;
+
+const fn cookie_name(https: bool) -> &'static str {
+    if https { "__Host-postern-setup" } else { "postern-setup" }
+}
+
+/// Returns the ticket in the cookie of a request. It is empty if there is none.
+pub fn ticket_of(request: &Parts, site: &Site) -> Secret<String> {
+    let ticket = cookies::values(&request.headers, cookie_name(site.is_https())).next();
+    Secret::new(ticket.unwrap_or_default().to_owned())
+}
+
+/// Returns the ticket in the cookie of the current request.
+pub fn ticket() -> Secret<String> {
+    let site = site();
+    with_context(|request: &Parts| ticket_of(request, &site)).unwrap_or_default()
+}
+
+fn set_cookie(request: &RequestContext, ticket: &str, max_age: Duration) {
+    let https = request.app.is_https();
+    request.session.set_cookie(cookies::build(cookie_name(https), ticket.to_owned(), max_age, https));
+}
+
+pub fn remove_cookie(request: &RequestContext) {
+    set_cookie(request, "", Duration::ZERO);
+}
+
+/// Returns when a link expires, or `None` if it is not valid.
+pub async fn expiry(setup: &Setup, ticket: &str) -> Result<Option<Timestamp>, InternalError> {
+    match setup.read_link(ticket).await {
+        Ok(expires_at) => Ok(Some(expires_at)),
+        Err(UseCaseError::Refused(_)) => Ok(None),
+        Err(UseCaseError::InternalError(error)) => Err(error),
+    }
+}
+
+/// Responds to the link itself. This does not use it up, because chat programs follow links.
+pub async fn open(request: &RequestContext, setup: &Setup, ticket: &str) -> UiResult {
+    if expiry(setup, ticket).await?.is_none() {
+        return without_link(request).await;
+    }
+    set_cookie(request, ticket, LINK_LIFETIME);
+    Ok(Reply::redirect(paths::SETUP))
+}
+
+/// Responds to a browser without a valid link. Strangers always get the same page, so they do not learn whether the
+/// portal has an administrator.
+pub async fn without_link(request: &RequestContext) -> UiResult {
+    let is_administrator = request.context.is_signed_in() && request.state().await?.user().is_administrator();
+    Ok(if is_administrator {
+        Reply::page(t!("setup-complete"), &[], view! { <CompletePage /> })
+    } else {
+        Reply::page(t!("setup-needs-link"), &[], view! { <NeedsLinkPage /> })
+    })
+}
+
+#[component]
+fn NeedsLinkPage() -> impl IntoView {
+    view! {
+        <CardPage>
+            <Emblem icon=IconName::Terminal />
+            <Heading title=t!("setup-needs-link") lede=t!("setup-needs-link", "text") />
+            <div class="panel">
+                <p>{t!("setup-needs-link", "command")}</p>
+                <p><code>"postern setup-link"</code></p>
+                <p>{t!("setup-needs-link", "package")}</p>
+                <p><code>"sudo postern-admin setup-link"</code></p>
+            </div>
+            <p class="footnote">{t!("setup-needs-link", "has-account")}</p>
+            <div class="actions"><ButtonLink label=t!("layout-sign-in") href=Page::SIGN_IN.path() kind=Kind::Outlined /></div>
+        </CardPage>
+    }
+}
+
+#[component]
+fn CompletePage() -> impl IntoView {
+    view! {
+        <CardPage>
+            <Emblem icon=IconName::Check />
+            <Heading title=t!("setup-complete") lede=t!("setup-complete", "text") />
+            <div class="actions">
+                <ButtonLink label=t!("setup-complete", "console") href=Page::ADMIN.path() />
+                <ButtonLink label=t!("setup-complete", "security") href=Page::SECURITY.path() kind=Kind::Outlined />
+            </div>
+        </CardPage>
+    }
+}
+
+#[cfg(debug_assertions)]
+pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    samples.add("setup-needs-link", paths::SETUP, || view! { <NeedsLinkPage /> });
+    samples.add("setup-complete", paths::SETUP, || view! { <CompletePage /> });
+}

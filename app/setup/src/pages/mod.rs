@@ -1,0 +1,53 @@
+//! `/setup`: one page for each step, and what a browser sees that has no valid link.
+
+mod codes;
+mod details;
+mod draft;
+mod layout;
+mod link;
+mod passkey;
+
+use std::sync::Arc;
+
+use postern_admin::status_api::Process;
+use postern_identity::i18n::Message;
+use postern_web::ui::prelude::*;
+
+use super::service::Setup;
+
+/// Returns the pages and forms. They start a session if theirs has ended, because the link alone authorises them.
+pub fn routes(setup: Setup, process: Arc<dyn Process>) -> Routes {
+    details::routes().merge(passkey::routes(setup.clone())).without_expiry().provide(setup).provide(process)
+}
+
+struct SetupWording;
+
+impl Wording for SetupWording {
+    fn missing(&self) -> Message {
+        message!("email-code-no-address")
+    }
+
+    fn bad_setting(&self, _member: &str) -> Message {
+        message!("setup-invalid-name")
+    }
+
+    fn address_taken(&self) -> Message {
+        message!("setup-address-taken")
+    }
+
+    fn address_reserved(&self) -> Message {
+        message!("setup-address-reserved")
+    }
+
+    fn exists(&self) -> Message {
+        message!("webauthn-already-registered")
+    }
+}
+
+#[cfg(debug_assertions)]
+pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    details::samples(samples);
+    passkey::samples(samples);
+    codes::samples(samples);
+    link::samples(samples);
+}

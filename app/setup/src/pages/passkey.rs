@@ -1,0 +1,154 @@
+//! `/setup/passkey`: the second step, whose form creates the administrator.
+
+use axum::Json;
+use axum::extract::State;
+use axum::response::{IntoResponse as _, Response};
+use axum::routing::post;
+use http::StatusCode;
+use http::request::Parts;
+use postern_core::engine::{Result, UseCaseError};
+use postern_core::factor::security_key::{CreationChallengeResponse, RegistrationResponse};
+use postern_core::model::{KeyResponseError, Refusal, Timestamp};
+use postern_sign_in::factors::webauthn::{CeremonyForm, NoScript, ScriptNotes};
+use postern_web::session::{ActiveSession, NoSession, StartSession};
+use postern_web::ui::prelude::*;
+use postern_web::ui::{Site, error_reply, path};
+
+use super::draft::Draft;
+use super::layout::{Expiry, ServerState, SetupPage, Step};
+use super::{SetupWording, codes, link};
+use crate::paths;
+use crate::service::Setup;
+
+const PAGE: Page = Page::SETUP_PASSKEY;
+
+/// Where the page's script gets the options for the authenticator.
+const OPTIONS: &str = "/setup/passkey-options";
+
+pub fn routes(setup: Setup) -> Routes {
+    let options = post(move |State(site): State<Site>, request: Parts| passkey_options(setup.clone(), site, request));
+    Routes::new().page(PAGE, load_page).form::<CreateAdministrator>(PAGE, &[]).route(OPTIONS, options)
+}
+
+async fn load_page() -> UiResult {
+    let (request, setup) = context::<Setup>()?;
+    let expires_at = link::expiry(&setup, link::ticket().expose()).await?;
+    let Some((expires_at, draft)) = expires_at.zip(Draft::load(&setup, &request.context).await?) else {
+        return Ok(Reply::redirect(paths::SETUP));
+    };
+    let server = ServerState::load(&setup).await?;
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let signed_in_as = if request.context.is_signed_in() { request.state().await?.address()? } else { None };
+    let signed_in_as = signed_in_as.map(|address| address.to_string());
+    let origin = site().origin.clone();
+    let page = view! { <PasskeyPage server draft flash signed_in_as origin now=site().now() expires_at /> };
+    Ok(Reply::page(t!("passkey-create"), &["countdown.js", "security-key.js"], page))
+}
+
+fn options_url(draft: &Draft) -> String {
+    format!("{OPTIONS}?id={}", draft.id)
+}
+
+/// A 409 makes the script reload the page, which then shows what has changed.
+async fn passkey_options(setup: Setup, site: Site, request: Parts) -> Response {
+    match begin_passkey(&setup, &site, &request).await {
+        Ok(options) => Json(options).into_response(),
+        Err(UseCaseError::Refused(Refusal::TooManyChallenges { .. })) => StatusCode::TOO_MANY_REQUESTS.into_response(),
+        Err(UseCaseError::Refused(_)) => StatusCode::CONFLICT.into_response(),
+        Err(error) => error_reply(&error, &site, PAGE.path()).into_response(),
+    }
+}
+
+/// Begins the registration for the details that the requesting page shows.
+async fn begin_passkey(setup: &Setup, site: &Site, request: &Parts) -> Result<CreationChallengeResponse> {
+    let session = ActiveSession::extract(request, StartSession::Never).await.map_err(|reason| match reason {
+        NoSession::Missing | NoSession::SignedOut => Refusal::NoSession.into(),
+        NoSession::Failed(error) => error,
+    })?;
+    let draft = Draft::load(setup, &session.context).await?;
+    let draft = draft.filter(|draft| options_url(draft) == path::target(&request.uri)).ok_or(Refusal::NotConfirmed)?;
+    setup.begin_passkey(link::ticket_of(request, site).expose(), draft.details).await
+}
+
+#[server(prefix = "/forms", endpoint = "setup/passkey", protocol = HtmlForm)]
+async fn create_administrator(answer: Input) -> UiResult {
+    let (mut request, setup) = context::<Setup>()?;
+    let answer = RegistrationResponse::parse(answer.text().trim()).map_err(Refusal::BadRegistration)?;
+    // Verified first, because a void link or a wrong key must not sign anybody out.
+    let new = setup.verify_passkey(link::ticket().expose(), &answer).await?;
+    let switches_account = request.context.is_signed_in();
+    if switches_account {
+        request = request.start_over().await?;
+    }
+    let signed_in = setup.create_administrator(&request.context, new).await?;
+    request.session.sign_in(signed_in).await?;
+    link::remove_cookie(&request);
+    let reply = codes::show(&request, &setup).await;
+    Ok(if switches_account { reply.signed_out() } else { reply })
+}
+
+fn refusal_note(refusal: &Refusal, now: Timestamp) -> Option<NoteView> {
+    match refusal {
+        // This page needs a valid link, so the refusal was about an earlier one.
+        Refusal::LinkExpired => None,
+        Refusal::BadRegistration(KeyResponseError::UserNotVerified) => {
+            Some(NoteView::refused(message!("setup-not-a-passkey")))
+        }
+        other => Some(describe(other, now, &SetupWording)),
+    }
+}
+
+#[component]
+fn PasskeyPage(
+    server: ServerState,
+    draft: Draft,
+    flash: FlashMessage,
+    /// The address of another account that the browser is signed in to.
+    signed_in_as: Option<String>,
+    #[prop(into)] origin: String,
+    now: Timestamp,
+    expires_at: Timestamp,
+) -> impl IntoView {
+    let note = flash.refusal().and_then(|refusal| refusal_note(refusal, now));
+    let options = options_url(&draft);
+    let address = draft.details.address.to_string();
+    let name = draft.details.name;
+    let switch = signed_in_as.map(|address| view! { <p class="panel">{t!("setup-signs-out", address = &address)}</p> });
+    view! {
+        <SetupPage step=Step::Passkey server>
+            <Heading title=t!("passkey-create") lede=t!("setup-passkey-intro") />
+            <NoScript>{t!("setup-no-scripts")}</NoScript>
+            <ScriptNotes note origin />
+            <NoteTemplate when="cancelled-new" note=NoteView::refused(message!("setup-passkey-cancelled")) />
+            <div class="panel">
+                <p><strong>{name}</strong><br /><Address address /></p>
+                <p><a href=paths::SETUP.path()>{t!("setup-change-details")}</a></p>
+            </div>
+            {switch}
+            <CeremonyForm action=CreateAdministrator::PATH options ceremony="create">
+                <Submit label=t!("passkey-create") icon=IconName::Key />
+            </CeremonyForm>
+            <Expiry secs=now.secs_until(expires_at) />
+        </SetupPage>
+    }
+}
+
+#[cfg(debug_assertions)]
+pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    use crate::service::AdministratorDetails;
+
+    let now = postern_web::ui::samples::at();
+    let expires_at = now + std::time::Duration::from_mins(27);
+    let unverified = FlashMessage::from(Refusal::BadRegistration(KeyResponseError::UserNotVerified));
+    for (name, flash, signed_in_as) in [
+        ("setup-passkey", FlashMessage::default(), None),
+        ("setup-passkey-unverified", unverified, Some("grace@example.org".to_owned())),
+    ] {
+        let address = "ada@example.org".parse().expect("an address");
+        let draft =
+            Draft { id: "8f2kq9".to_owned(), details: AdministratorDetails { name: "Ada Okafor".into(), address } };
+        let server = ServerState::sample();
+        let origin = "https://id.example.org";
+        samples.add(name, PAGE, || view! { <PasskeyPage server draft flash signed_in_as origin now expires_at /> });
+    }
+}

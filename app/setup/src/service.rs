@@ -1,0 +1,230 @@
+//! The steps from a set-up link to an administrator. Each checks the link, and only the last one changes identity data.
+//! So an abandoned attempt leaves nothing behind, and the account never exists without its passkey. Without one, access
+//! to the mailbox would be enough to take it over.
+
+use std::sync::Arc;
+
+use postern_core::assurance;
+use postern_core::engine::ceremony::{self, CeremonyKind};
+use postern_core::engine::{InternalError, Result, UseCaseError};
+use postern_core::factor::email_code;
+use postern_core::factor::security_key::{
+    self, CreationChallengeResponse, RegistrationCeremony, RegistrationResponse, UserEntity,
+};
+use postern_core::model::{
+    Account, EmailAddress, EventKind, EventSource, FactorRecord, FactorStrength, KeyResponseError, Proof, Refusal,
+    Role, RoleGrant, Secret, SessionContext, SessionEntry, User, UserId,
+};
+use postern_identity::audit::{Action, Actor, AuditLog};
+use postern_identity::backend::Backend;
+use postern_identity::email::AccountChange;
+use postern_identity::users::{
+    AuthEvent, NewAccountSession, People, SignInDevice, SignedIn, UserEdit, Users, address_factor,
+    checked_display_name, log_result, session_origin, user_names,
+};
+use postern_sign_in::factors::webauthn::{SecurityKeys, default_name};
+use postern_web::session::Notes;
+use serde::{Deserialize, Serialize};
+
+/// Issues set-up links, and creates the first administrator for whoever presents one.
+#[derive(Clone)]
+pub struct Setup {
+    pub(super) backend: Arc<Backend>,
+    pub(super) users: Users,
+    pub(super) people: People,
+    pub(super) security_keys: SecurityKeys,
+    pub(super) notes: Notes,
+    pub(super) audit: AuditLog,
+}
+
+/// The name and the address of the first administrator, as [`Setup::check_details`] has accepted them.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct AdministratorDetails {
+    pub(super) name: String,
+    pub(super) address: EmailAddress,
+}
+
+/// A registration that waits for the authenticator's response.
+#[derive(Serialize, Deserialize)]
+struct PendingPasskey {
+    /// The id that the account will have, from which the passkey's user handle is derived.
+    id: UserId,
+    details: AdministratorDetails,
+    ceremony: RegistrationCeremony,
+}
+
+/// Everything that the account is created from, once its passkey is verified.
+pub struct NewAdministrator {
+    ticket: Secret<String>,
+    id: UserId,
+    details: AdministratorDetails,
+    passkey: security_key::State,
+}
+
+impl Setup {
+    pub fn new(backend: Arc<Backend>, users: Users, people: People, audit: AuditLog) -> Self {
+        let security_keys = SecurityKeys::new(users.clone());
+        let notes = Notes::new(backend.clone());
+        Self { backend, users, people, security_keys, notes, audit }
+    }
+
+    /// Validates the first step. `sign_up` does not apply, because the link is the operator's invitation.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::LinkExpired`]; [`Refusal::BadSetting`] for a blank or invalid name; and for the address
+    /// [`Refusal::Missing`], [`Refusal::NotAnAddress`], [`Refusal::AddressTaken`] or [`Refusal::AddressReserved`].
+    pub async fn check_details(&self, ticket: &str, name: &str, address: &str) -> Result<AdministratorDetails> {
+        self.read_link(ticket).await?;
+        let name = checked_display_name(name)?.ok_or_else(|| Refusal::BadSetting("display_name".to_owned()))?;
+        if address.trim().is_empty() {
+            return Err(Refusal::Missing.into());
+        }
+        let address: EmailAddress = address.parse().map_err(Refusal::from)?;
+        if self.users.repository().find_by_address(&address, self.backend.now()).await?.is_some() {
+            return Err(Refusal::AddressTaken.into());
+        }
+        if self.users.repository().address_owner(&mut self.backend.begin(), &address).await?.is_some() {
+            return Err(Refusal::AddressReserved.into());
+        }
+        Ok(AdministratorDetails { name, address })
+    }
+
+    /// Begins the registration of the passkey (WebAuthn Level 3 §7.1, step 1). The ceremony belongs to the link.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::LinkExpired`], or [`Refusal::TooManyChallenges`].
+    pub async fn begin_passkey(
+        &self,
+        ticket: &str,
+        details: AdministratorDetails,
+    ) -> Result<CreationChallengeResponse> {
+        self.read_link(ticket).await?;
+        // Each attempt has its own user handle. Otherwise a late one would overwrite the passkey that has won.
+        let id: UserId = self.backend.entropy.id();
+        let entity = UserEntity {
+            handle: self.security_keys.user_handle(id),
+            name: details.address.to_string(),
+            display_name: details.name.clone(),
+        };
+        let (ceremony, mut options) = RegistrationCeremony::begin(self.security_keys.relying_party(), entity, &[])?;
+        options.require_passkey();
+        let challenge_hash = ceremony.challenge_hash();
+        let pending = PendingPasskey { id, details, ceremony };
+        let scope = (&*self.hash(ticket), CeremonyKind::Registration);
+        ceremony::store(&self.backend.records, scope, &challenge_hash, &pending, self.backend.now()).await?;
+        Ok(options)
+    }
+
+    /// Consumes the ceremony and verifies the authenticator's response.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::LinkExpired`], or [`Refusal::BadRegistration`]. Its reason is `UserNotVerified` for a key that could
+    /// not sign in alone: the account must not depend on an address that nobody has proved yet.
+    pub async fn verify_passkey(&self, ticket: &str, response: &RegistrationResponse) -> Result<NewAdministrator> {
+        self.read_link(ticket).await?;
+        let challenge_hash = response.challenge_hash().map_err(Refusal::BadRegistration)?;
+        let scope = (&*self.hash(ticket), CeremonyKind::Registration);
+        let pending = ceremony::take(&self.backend.records, scope, &challenge_hash, self.backend.now()).await?;
+        let PendingPasskey { id, details, ceremony } =
+            pending.ok_or(Refusal::BadRegistration(KeyResponseError::NoCeremony))?;
+        let passkey = security_key::verify_registration(&ceremony, response)
+            .map_err(|error| UseCaseError::from_key_error(error, Refusal::BadRegistration))?;
+        if !passkey.verified_at_registration || passkey.discoverable == Some(false) {
+            return Err(Refusal::BadRegistration(KeyResponseError::UserNotVerified).into());
+        }
+        Ok(NewAdministrator { ticket: Secret::new(ticket.to_owned()), id, details, passkey })
+    }
+
+    /// Creates the account with its passkey and its role, opens its session and uses the link up, all in one commit.
+    /// `context` must not be signed in. Whatever it has enrolled as a visitor is deleted.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::LinkExpired`]. Also fails if another account has taken the address meanwhile, or has the passkey.
+    pub async fn create_administrator(&self, context: &SessionContext, new: NewAdministrator) -> Result<SignedIn> {
+        let now = self.backend.now();
+        let signed_in_context = self.users.account_context(context, new.id, now);
+        let device = self.users.new_device(new.id, &User::default(), &context.browser).await?;
+        let outcome = self.commit(&signed_in_context, device, &new).await;
+        log_result(&signed_in_context, &security_key::KIND, AuthEvent::Enrolled, outcome)?;
+        let signed_in = self.users.complete_sign_in(context, &signed_in_context, device, now).await;
+        Ok(SignedIn { is_new: true, ..signed_in })
+    }
+
+    /// Stores the account. `context` is that of the administrator's new session.
+    async fn commit(&self, context: &SessionContext, device: SignInDevice, new: &NewAdministrator) -> Result<()> {
+        let AdministratorDetails { name, address } = &new.details;
+        let now = self.backend.now();
+        let key_name = default_name(&[], &new.passkey);
+        let key =
+            FactorRecord::confirmed(self.backend.entropy.id(), security_key::KIND, key_name, new.passkey.write(), now);
+        // The link does not prove the address, so the first application asks for an email code.
+        let email = FactorRecord { last_used_at: None, ..address_factor(address, self.backend.entropy.id(), now) };
+        let mut tx = self.backend.begin();
+        loop {
+            let link = self.valid_link(&mut tx, new.ticket.expose()).await?;
+            let user_name = user_names::generate(&self.backend, &mut tx, new.id, address, true).await?;
+            let mut account = Account::new(user_name, context.browser.language, now);
+            account.display_name = Some(name.clone());
+            account.role =
+                Some(RoleGrant { role: Role::Administrator, confirmed_keys: vec![key.id], tokens: Vec::new() });
+
+            let mut edit = self.users.create(&mut tx, new.id);
+            edit.user.account = Some(account);
+            edit.user.factors.push(email.clone());
+            assurance::add_factor(&mut edit.user, key.clone(), FactorStrength::Key, context.session.handle, now);
+            self.open_session(&mut edit, context, device, &key)?;
+            self.record_creation(&mut edit, context, &key, &link.issuer)?;
+            // Saving an administrator deletes the link.
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Opens a session as if the new passkey had signed in, so that the role works at once.
+    fn open_session(
+        &self,
+        UserEdit { user, effects, .. }: &mut UserEdit<'_>,
+        context: &SessionContext,
+        device: SignInDevice,
+        key: &FactorRecord,
+    ) -> Result<()> {
+        let proof = Proof { is_passkey_sign_in: true, ..Proof::new(key.id, FactorStrength::Key, effects.now) };
+        let origin = Some(session_origin(context, device.handle));
+        let entry = SessionEntry { handle: context.session.handle, proofs: vec![proof], origin };
+        let epoch = user.sign_in_epoch().unwrap_or_default();
+        self.users.open_session(user, context, &NewAccountSession::new(entry, epoch, device), effects)?;
+        effects.drop_new_browser_notification();
+        Ok(())
+    }
+
+    /// Records the account and its passkey as the session's work, and the role as that of whoever issued the link.
+    ///
+    /// The only email is the operator's, which has no "This wasn't me" link. After a typo in the address, such a link
+    /// would let a stranger suspend the only key that opens the console.
+    fn record_creation(
+        &self,
+        UserEdit { id, user, effects, .. }: &mut UserEdit<'_>,
+        context: &SessionContext,
+        key: &FactorRecord,
+        issuer: &Actor,
+    ) -> Result<(), InternalError> {
+        effects.audit.push(self.users.session_event(Action::SetupLinkRedeemed, user, context));
+        effects.log(user, context, &email_code::KIND, EventKind::AccountMade)?;
+        effects.log(user, context, &key.kind, EventKind::Enrolled)?;
+        if let Some(enrolment) = effects.audit.last_mut() {
+            enrolment.detail = Some(key.name.clone());
+        }
+
+        let by_issuer = |action| self.audit.event(action, issuer.clone(), None).about(*id, user);
+        effects.audit.push(by_issuer(Action::RoleGranted).detail(Role::Administrator.name()));
+        effects.audit.push(by_issuer(Action::RoleKeyConfirmed).detail(format_args!("{} ({})", key.name, key.id)));
+        effects.log_external(EventKind::RoleChanged, EventSource::Operator)?;
+        effects.notify_of_operator(user, &AccountChange::RoleChanged(Some(Role::Administrator)))
+    }
+}

@@ -1,0 +1,524 @@
+## Page layout
+
+layout-sign-out = Sign out
+
+## Refused forms
+
+refusal-bad-name = That name can’t be used.
+    .text = Use 1 to 40 characters on one line, without characters that change the direction of text.
+refusal-too-many-keys = You can’t register another security key.
+    .text = You have reached the maximum number. Remove a key to register another one.
+
+## Factors
+
+factor-email-code-name = Email code
+factor-email-code-technical = Email
+factor-email-code-summary = A code sent to your email address.
+factor-email-code-requirement = a code by email
+factor-email-code-set-up = Confirm your email address
+factor-email-code-continue = Continue: email code
+
+## Walkthrough: save to an account
+
+save-account-heading = Save to an account
+
+## Demo authenticator
+
+demo-authenticator-title = Demo authenticator
+demo-authenticator-counter = Code for counter { $counter }.
+demo-authenticator-current = Show the current code
+demo-use-code = Use this code
+demo-inbox = Demo inbox
+demo-authenticator-changes = Changes in { $time }.
+    .elapsed = This code has changed.
+
+## Email code
+
+email-code-title = Email code
+email-code-ask-heading = Confirm your email address
+email-code-ask-intro = We will email you a code to enter here.
+email-code-address = Email address
+email-code-address-hint = We use it only to send the code, and delete it when the session ends.
+email-code-send = Send code
+email-code-sent-heading = Enter the code from the email
+email-code-sent-to = We sent a code to { $address }. You can leave this page to check your email.
+email-code-code = Code from the email
+email-code-confirm = Confirm
+email-code-spaces = You can include spaces.
+email-code-attempts-left =
+    { $count ->
+        [one] { $count } attempt left.
+       *[other] { $count } attempts left.
+    }
+email-code-expires = The code expires in { $time }.
+    .elapsed = The code has expired. Send a new one.
+email-code-not-received = Didn’t get the email?
+    .text = Check your spam folder. A new code replaces the old one.
+email-code-need-another = Need another code?
+    .text = A new code replaces the old one.
+email-code-resend = Send a new code
+email-code-resend-in = You can send a new code in { $time }.
+    .elapsed = You can send a new code now.
+email-code-another = Use a different address
+email-code-verified-heading = Email address confirmed
+email-code-verified-intro = It stays confirmed until the session ends.
+email-code-verified-address = Address
+email-code-verified-at = Confirmed at
+email-code-again = Confirm again
+email-code-verified = Code accepted.
+    .text = You can read the emails sent to this address.
+email-code-new-code = We sent a new code.
+    .text = Only the newest code works.
+email-code-already-used = This code has already been used.
+    .text = The address is confirmed, perhaps from another tab.
+email-code-no-address = Enter your email address.
+    .text = For example: ada@example.org.
+email-code-no-code = Enter the code.
+    .text = You find it in the email that we sent you.
+email-code-malformed = That is not a code from the email.
+    .text = The code has { $digits } digits and nothing else.
+email-code-wrong = That code is not correct.
+    .text = Compare it with the newest email. After 5 wrong attempts, you need a new code.
+
+## TOTP and HOTP
+
+oath-show = Show QR code
+oath-apps = No authenticator app yet? Search your app store for “Google Authenticator”, “2FAS Authenticator” or “FreeOTP Authenticator”.
+oath-algorithm = Algorithm
+oath-digits = Digits
+oath-qr = QR code for your authenticator app. The same key is also on this page as text.
+oath-no-camera = Can’t scan it? Enter this key in your app
+oath-copy = Copy key
+oath-copied = Copied.
+oath-not-copied = Your browser did not allow it. Select the key and copy it yourself.
+oath-open-in-app = Open in an app on this device
+oath-code = Code from the app
+oath-confirm = Confirm
+oath-try-in = You can try again in { $time }.
+    .elapsed = You can try again now.
+oath-key-expires = This key expires in { $time } unless you enter a code.
+    .elapsed = This key has expired. Start over.
+oath-restart = Change settings or start over
+oath-restart-text = This key will be deleted. If you have already scanned it, also delete the entry from your app.
+oath-start-over = Start over
+oath-verify = Verify
+explain-heading = How your last code was computed
+explain-time-step = Both sides divide the Unix time by { $period } seconds. This gave the time step { $step }.
+explain-counter = Both sides count the codes. The counter was { $counter }.
+explain-hmac = They compute the HMAC-{ $algorithm } of this number with the secret key from the QR code:
+explain-truncation = The last hexadecimal digit is the offset, { $offset }. Truncation takes the four highlighted bytes at that offset and drops the top bit. This gives { $number }.
+explain-code = The last { $digits } digits are the code: { $code }.
+explain-window-totp = The time steps around the current one (0). Filled steps are accepted, which allows for clock drift. Crossed-out steps are at or before the last one used.
+explain-window-hotp = The counters around the next one (0). Filled counters are accepted, so you can skip up to { $ahead } codes. Using a code cancels it and all earlier ones.
+explain-replay-text = Someone who saw this code might try to use it again. See what happens.
+explain-replay = Replay this code
+oath-name = Name
+oath-setting = Settings
+oath-added = Added at
+oath-last-used = Last used at
+oath-not-used = not used since it was added
+oath-rename = Rename
+oath-new-name = New name
+oath-save-name = Save name
+oath-remove = Remove
+oath-change = Rename or remove an app
+oath-remove-text = Its codes stop working immediately. Also delete the entry from your app.
+oath-attempts-left =
+    { $count ->
+        [one] { $count } attempt left before you have to wait.
+       *[other] { $count } attempts left before you have to wait.
+    }
+oath-renamed = Name saved.
+    .text = Only this portal uses it. The name in your app does not change.
+oath-bad-setting = Those settings are not possible.
+    .text = Choose 6 or 8 digits.
+oath-missing = Enter the code.
+    .text = Your app shows it.
+oath-malformed = That is not a code from the app.
+    .text = The code has { $digits } digits and nothing else.
+oath-used = That code has already been used.
+oath-used-wait = Each code works once. Wait about { $time } for the next one.
+    .elapsed = Each code works once. Enter the one that your app shows now.
+oath-used-or-skipped = That code has already been used or skipped.
+    .text = Each code works once, and using it cancels all earlier ones. Create the next code.
+oath-throttled = Too many wrong codes.
+oath-throttled-wait = Wait { $time }, then enter the code that your app shows.
+    .elapsed = You can try again. Enter the code that your app shows now.
+oath-gone = That key is no longer here.
+    .text = It expired after 10 minutes without a code, or you removed it in another tab. Show a new QR code, and delete the old entry from your app.
+oath-count-digits = { $count } digits
+oath-count-seconds = { $count } seconds
+oath-setting-ignored = Your app does not support these settings: { $ignored }.
+    .totp = Its codes will not work. Start over with SHA1, 6 digits and 30 seconds, or use another app.
+    .hotp = Its codes will not work. Start over with SHA1 and 6 digits, or use another app.
+oath-clock-ahead = Your phone’s clock is about { $duration } ahead.
+    .text = Turn on automatic date and time on your phone. Then enter the next code.
+oath-clock-behind = Your phone’s clock is about { $duration } behind.
+    .text = Turn on automatic date and time on your phone. Then enter the next code.
+oath-ahead = Your token is { $codes } codes ahead.
+    .text = That is more than may be skipped. Create two more codes and enter both below.
+oath-counter-ignored = Your app does not support the first counter { $expected }.
+    .text = It starts at 0. Start over with 0 as the first counter, or use another app.
+
+## TOTP
+
+totp-label-name = Authenticator app
+totp-label-technical = TOTP
+totp-label-summary = A new code on your phone every 30 seconds.
+totp-label-requirement = a code from your phone
+totp-label-set-up = Set up an authenticator app
+totp-label-use = Use an authenticator app
+totp-label-continue = Continue: authenticator app
+totp-label-after-removal = Also delete the entry from your app.
+totp-challenge = Code from the app
+totp-choose-intro = Show the QR code, scan it with an app on your phone, and enter the code that the app shows.
+totp-advanced = Advanced: algorithm, digits, interval
+totp-advanced-warning = Some apps support only SHA1, 6 digits and 30 seconds. Change these settings only if you know that your app supports them.
+totp-interval = Seconds between codes
+totp-interval-hint = 30 to 60.
+totp-scan-heading = Connect your authenticator app
+totp-scan-intro = Scan the QR code with your app. Then enter the code that the app shows.
+totp-next-code = You can include spaces. Next code in { $time }.
+    .elapsed = You can include spaces.
+totp-confirmed-heading = Your authenticator app is set up
+totp-several-heading = Your authenticator apps
+totp-confirmed-intro = You can verify codes as often as you like. Each code works once.
+totp-remove-now = Remove authenticator app
+totp-setting = { $algorithm }, { $digits } digits, every { $period } seconds
+totp-bad-setting = Those settings are not possible.
+    .text = Choose 6 or 8 digits and an interval of 30 to 60 seconds.
+totp-wrong = That code is not correct.
+    .text = Enter the code that your app shows now, before it changes.
+totp-confirmed = Code accepted.
+    .text = From now on, your app creates codes for this portal.
+totp-verified = Code accepted.
+    .text = Each code works once. The next one is a new code.
+totp-other-app = That code is from an app that you have already set up.
+    .text = Enter the code that your app shows for the new entry.
+totp-removed = Authenticator app removed.
+    .text = Also delete the entry from your app.
+
+## HOTP
+
+hotp-label-name = Hardware token
+hotp-label-technical = HOTP
+hotp-label-summary = A new code each time you press the button.
+hotp-label-requirement = the next code from your token
+hotp-label-set-up = Set up a hardware token
+hotp-label-use = Use an HOTP token
+hotp-label-continue = Continue: hardware token
+hotp-label-after-removal = If you used an app for it, also delete the entry there.
+hotp-challenge = Next code from the token
+hotp-choose-intro = A token or an app creates a new code each time you press. Show the QR code, scan it, and enter the first code.
+hotp-advanced = Advanced: algorithm, digits, counter, skipped codes
+hotp-advanced-warning = Some apps support only SHA1, 6 digits and a counter that starts at 0. Change these settings only if you know that your app supports them.
+hotp-counter = First counter
+hotp-counter-hint = A whole number, 0 or more. The first code is created from it.
+hotp-look-ahead = Codes that may be skipped
+hotp-look-ahead-hint = 5 to 10. How many codes you can create without entering them.
+hotp-scan-heading = Connect your hardware token
+hotp-scan-intro = Scan the QR code with an app that supports counters. Then create a code and enter it here.
+hotp-next-code = You can include spaces. The code is valid until you use it.
+hotp-confirmed-heading = Your hardware token is set up
+hotp-confirmed-intro = You can verify codes as often as you like. Each code works once, and using it cancels all earlier ones.
+hotp-counter-next = Next counter
+hotp-remove-now = Remove hardware token
+hotp-setting = { $algorithm }, { $digits } digits, up to { $look_ahead } codes may be skipped
+hotp-scan-setting = { $algorithm }, { $digits } digits, from counter { $counter }
+hotp-resync = Token out of sync?
+hotp-resync-text = If you create many codes without entering them, this portal no longer recognises new ones. Create two codes, one directly after the other, and enter both.
+hotp-resync-first = First code
+hotp-resync-second = Second code
+hotp-resync-try = Both codes count as one attempt.
+hotp-resync-now = Synchronize
+hotp-bad-setting = Those settings are not possible.
+    .text = Choose 6 or 8 digits, a whole number as the first counter, and 5 to 10 codes that may be skipped.
+hotp-wrong-first = That code is not correct.
+    .text = Enter the newest code that your app created from this key.
+hotp-wrong = That code is not correct.
+    .text = Enter the newest code. If you created many codes without entering them, synchronize your token below.
+hotp-wrong-challenge = That code is not correct.
+    .text = Enter the newest code. If you created many codes without entering them, use another method and synchronize your token later on the Security page.
+hotp-not-in-a-row = Those two codes do not follow each other.
+    .text = Create two new codes, one directly after the other, and enter them in that order.
+hotp-confirmed = Code accepted.
+    .text = From now on, your token creates codes for this portal.
+hotp-verified = Code accepted.
+    .text = Each code works once. Create a new one next time.
+hotp-in-sync = Your token is synchronized.
+    .text = Create a new code next time.
+hotp-removed = Hardware token removed.
+    .text = Also delete the entry from your app.
+
+## Security keys and passkeys
+
+webauthn-label-name = Security key
+webauthn-label-walkthrough-name = Passkey
+webauthn-label-technical = WebAuthn
+webauthn-label-summary = Your device or a security key. It resists phishing.
+webauthn-label-requirement = touch your key
+webauthn-label-set-up = Register a security key
+webauthn-label-continue = Continue: passkey
+webauthn-label-after-removal = Your password manager or key may still list the passkey. You can delete it there.
+passkey-label-name = Passkey or security key
+passkey-label-requirement = your fingerprint, face, PIN or key
+passkey-create = Add a passkey
+passkey-add-heading = Add a passkey or security key
+passkey-add-intro = With a passkey you sign in without a code. It works only on this site, so you can’t be tricked into giving it away.
+passkey-no-scripts = A passkey needs JavaScript. Turn it on for this site, or use another method.
+add-factor-cannot-scan = Can’t scan it?
+add-factor-enter-key = Or enter this key in your app
+add-factor-other = Choose another method
+add-factor-cancel = Cancel
+webauthn-challenge = Use your passkey or key
+webauthn-passkey = Sign in with a passkey
+webauthn-no-scripts = JavaScript is turned off in this browser.
+webauthn-no-scripts-others = Security keys need JavaScript. Use one of the methods below, or turn on JavaScript for this site and reload the page.
+webauthn-no-scripts-alone = Security keys need JavaScript. Turn it on for this site and reload the page.
+webauthn-no-scripts-text = Security keys need JavaScript. The other methods work without it.
+webauthn-no-scripts-link = Choose another method
+webauthn-empty-intro = A security key works only on this site, so you can’t be tricked into giving it away.
+webauthn-kinds = You can use a USB or NFC security key, your phone, or the fingerprint, face or PIN of this device.
+webauthn-no-key = No security key?
+    .text = A passkey works too: on this device, in a password manager, or on your phone if you choose that in the browser’s dialog. In Chrome, you can also add a virtual authenticator in DevTools, under WebAuthn.
+webauthn-skip = Skip this step
+webauthn-unverified-heading = Try your passkey or security key
+webauthn-unverified-intro = The key is registered. Use it once more to check that it works.
+webauthn-verified-heading = Your passkeys and security keys
+webauthn-verified-intro = You can use any of these keys.
+webauthn-name = Name of the key (optional)
+webauthn-name-hint = Helps you tell your keys apart.
+webauthn-default-name = Security key
+    .passkey = Passkey
+webauthn-without-passkey = Use this key without a PIN (touch only)
+webauthn-register = Register key
+webauthn-register-another = Register another key
+webauthn-try-now = Try it now
+webauthn-verify = Verify with a key
+webauthn-list = Registered keys
+webauthn-second = You can lose a key. Register a second one and keep it in another place.
+webauthn-connection = Connection
+webauthn-transports-smart-card = card reader
+webauthn-transports-internal = built into a device
+webauthn-transports-hybrid = nearby phone
+webauthn-transports-unknown = unknown
+webauthn-added = Added at
+webauthn-last-used = Last used at
+webauthn-not-used = not used yet
+webauthn-user-check = User check
+webauthn-user-verified = PIN, fingerprint or face
+webauthn-touched = touch only
+webauthn-use = Use
+webauthn-signs-in-alone = signs in without an email
+webauthn-second-factor-only = second factor only
+webauthn-rename = Rename
+webauthn-new-name = New name
+webauthn-save-name = Save name
+webauthn-save-name-label = Save name of { $key }
+webauthn-remove = Remove
+webauthn-remove-text = The key stops working here immediately. You can register it again at any time.
+webauthn-remove-now = Remove key
+webauthn-remove-now-label = Remove key { $key }
+webauthn-registered = { $key } is registered.
+    .text = It appears under this name in your list of keys.
+webauthn-verified = { $key } works.
+    .user-verified = The key also checked your PIN, fingerprint or face.
+    .user-present = The key checked only that someone touched it.
+webauthn-renamed = Name saved.
+    .text = Only this portal uses it.
+webauthn-removed = Key removed.
+    .text = The key may still list this site as a passkey. You can delete the passkey with the key’s own software.
+webauthn-this-key = this key
+webauthn-missing = We received no answer from a key.
+    .text = Turn on JavaScript, then use the button on this page.
+webauthn-locked = Your security keys are locked.
+    .text = There were too many wrong attempts in a row. To unlock them, use another method or a recovery code, or contact { $contact }.
+webauthn-gone = That key is no longer here.
+    .text = You may have removed it in another tab.
+webauthn-already-registered = That key is already registered.
+    .text = You can keep using it. To add another, use a different key or device.
+webauthn-unknown-key = That key is not registered here.
+    .text = Use one of the keys below, or register this one.
+webauthn-unknown-key-in-challenge = That key does not belong to this account.
+    .text = Use a key that you have added to this account, or another method.
+webauthn-cloned = There may be a copy of { $key }.
+    .text = The key’s signature counter did not increase, so we did not accept it. If you cannot explain this, remove the key and use another one.
+webauthn-cloned-in-challenge = There may be a copy of { $key }.
+    .text = The key’s signature counter did not increase, so we did not accept it. Use another method, then remove this key.
+webauthn-browser-waiting = Your browser is asking for the key.
+    .text = Follow its instructions. If your key blinks, touch it.
+webauthn-browser-cancelled-new = No key answered.
+    .text = The request was cancelled or timed out. If your key has no PIN, select the option below and try again. Nothing has changed.
+webauthn-browser-cancelled = No key answered.
+    .text = The request was cancelled or timed out, or the key is not registered here. Nothing has changed.
+webauthn-browser-pin = The key could not verify you.
+    .text = It may not have a PIN yet. Set one in your system settings or with the key’s own software, or use another key.
+webauthn-browser-elsewhere = Keys do not work at this address.
+    .text = Open { $origin } and try again there.
+webauthn-browser-unsupported = This browser does not support that key.
+    .text = Use a newer browser, or another method.
+webauthn-challenge-unsupported = This browser can’t use your passkey or security key.
+    .others = Use one of the methods below. An authenticator app also works here: you can add one to your account in another browser.
+    .sign-in = A recovery code or an authenticator app works here. Sign in with another browser, such as Safari or Chrome, and add one to your account. Then reload this page.
+    .step-up = Open this page in another browser, such as Safari or Chrome.
+webauthn-browser-rate-limited = Too many attempts.
+    .text = Wait a moment, then try again. Nothing has changed.
+webauthn-browser-unavailable = The portal did not respond.
+    .text = Check your internet connection and try again. Nothing has changed.
+webauthn-browser-failed = Your browser could not complete the request.
+    .text = Try again, or use another key. Nothing has changed.
+
+## Recovery codes
+
+recovery-codes-label-name = Recovery code
+recovery-codes-label-technical = Codes
+recovery-codes-label-summary = Ten codes to sign in with when you have lost your other methods.
+recovery-codes-label-requirement = one of the codes you saved
+recovery-codes-code-hint = Five groups of four characters, such as k7qm-x3fp-9t2w-hc4v-b8nd. Each code works once, and we email you when one is used.
+recovery-codes-title = Recovery codes
+recovery-codes-heading = Save your recovery codes
+recovery-codes-intro = We show these codes only once. Keep them on paper or in a password manager, not on the phone that you sign in with.
+recovery-codes-intro-after-setup = If you lose “{ $factor }”, one of these codes signs you in. We show them only once.
+recovery-codes-old-ones-work = Your old codes still work. The new codes replace them when you select “I’ve saved them”.
+recovery-codes-list = Codes
+recovery-codes-copy = Copy codes
+recovery-codes-copied = Copied.
+recovery-codes-not-copied = Your browser did not allow copying. Select the codes and copy them yourself.
+recovery-codes-download = Download
+recovery-codes-file = recovery-codes.txt
+recovery-codes-print = Print
+recovery-codes-saved = I’ve saved them
+recovery-codes-sheet-title = Recovery codes for { $portal }
+recovery-codes-of-account = Account: { $address }
+recovery-codes-purpose = Use one of these codes after your email code when you can’t use your other methods. Each code works once. New codes replace these.
+recovery-codes-missing = The recovery code is missing.
+    .text = Enter one of the codes you saved.
+recovery-codes-malformed = That is not a recovery code.
+    .text = A recovery code has 20 letters and digits, in five groups of four.
+recovery-codes-wrong = That recovery code is not correct.
+    .text = Check every character. If you have newer codes, only those work.
+recovery-codes-used = That recovery code has already been used.
+    .text = Each code works once. Cross it out and use the next one.
+
+## Sign-in
+
+sign-in-title = Sign in
+sign-in-heading = Sign in
+    .or-sign-up = Sign in or sign up
+    .application = Sign in to { $name }
+sign-in-to-open = Signing in to { $name }
+sign-in-or = or
+sign-in-send = Email me a code
+sign-in-no-scripts = To use a passkey, turn on JavaScript.
+sign-in-help = Help with signing in
+sign-in-help-no-passkey = No passkey on this device?
+    .text = Your browser can use the one on your phone. Or ask for a code by email.
+sign-in-help-no-email = The email does not arrive?
+    .text = Check the address and your spam folder. A code works only in the browser that asked for it.
+sign-in-help-lost = Lost your phone or key?
+    .text = Ask for a code by email. Then use another of your methods, or a recovery code.
+sign-in-help-locked-out = Nothing works?
+    .text = Contact { $contact } and ask for a recovery link.
+sign-in-help-back = Back to sign-in
+sign-in-not-saved = Save what you have set up first.
+    .text = If you sign in now, the factors of this session are deleted. Save them to a new account instead.
+sign-in-wrong-address = Wrong address? Change it
+sign-in-second-heading = Confirm with a second method
+sign-in-second-intro = You are signing in as { $address }.
+sign-in-not-you = Not you?
+sign-in-no-account-heading = There is no account for this email address
+sign-in-no-account-intro = You have confirmed { $address }. New accounts are by invitation only.
+sign-in-other-address = Use a different address
+sign-in-signed-out = You are signed out.
+    .text = This browser no longer has access to your account.
+sign-in-account-deleted = Your account and all its data have been deleted.
+    .text = We sent you an email to confirm this.
+sign-in-unknown-passkey = No account has this passkey.
+    .text = Sign in by email, or use another passkey. If this one worked before, keep it and contact { $contact }.
+enter-code-heading = Enter the code where you requested it
+enter-code-intro = A code works only in the browser or app where you requested it. Go back to that window and type the code there.
+enter-code-start-again = If that window is closed or the code has expired, you can request a new code in this browser.
+enter-code-continue = Continue in this browser
+sign-in-address-taken = An account for this address is being created.
+    .text = If that is you, continue in the other window. Otherwise, wait 10 minutes and request a new code.
+
+## Challenge
+
+challenge-others = Other ways to confirm
+challenge-locked-label = Locked: too many wrong attempts
+challenge-no-factor = Can’t use any of these?
+challenge-no-factor-text = You can’t sign in with your email alone. If you have lost all your other methods, contact { $contact }.
+challenge-code-hint = You can include spaces.
+challenge-confirm = Confirm
+challenge-email-send = Send code
+challenge-email-goes-to = We will email a code to { $address }, the address of this account.
+challenge-locked = This method is locked after too many wrong attempts.
+    .text = Use another method below. That unlocks this one.
+    .only-factor = You have no other method. Contact { $contact } to unlock it.
+challenge-unsupported = You can’t use your sign-in method right now.
+    .text = It was added in a newer version of this portal, and this version can’t check it. Try again later, or contact { $contact }.
+
+## Step-up
+
+step-up-title = Confirm it’s you
+step-up-heading = Confirm it’s you
+step-up-intro-application = { $host } asks you to confirm it’s you before it opens.
+step-up-intro-change = You are about to change your account. { step-up-reason }
+step-up-intro-remove-factor = You are about to remove a sign-in method. { step-up-reason }
+step-up-intro-recovery-codes = You are about to get new recovery codes. { step-up-reason }
+step-up-intro-change-address = You are about to change your email address. { step-up-reason }
+step-up-intro-end-other-sessions = You are about to end your other sessions. { step-up-reason }
+step-up-intro-export = You are about to export your data. { step-up-reason }
+step-up-intro-delete-account = You are about to delete your account. { step-up-reason }
+step-up-reason = We ask again when you last confirmed it’s you more than 10 minutes ago.
+step-up-back = Cancel and change nothing
+step-up-confirmed-heading = Identity confirmed
+step-up-confirmed-intro = You will not be asked again for 10 minutes. You can now finish what you started.
+step-up-submit-remove-factor = Remove “{ $name }”
+step-up-submit-recovery-codes = Get new recovery codes
+step-up-submit-send-code = Send a code to { $address }
+step-up-submit-end-other-sessions = End other sessions
+step-up-submit-export = Export data
+step-up-submit-delete-account = Delete account
+step-up-confirmed = Identity confirmed.
+    .text = You will not be asked again for 10 minutes. You can now finish what you started.
+
+## Account recovery
+
+recovery-use-approved-key = Use an approved security key. A key that is waiting for approval is not enough.
+recovery-address-restored = Your email address has been restored.
+    .text = Sign in and add a second factor.
+recovery-link-needed = You need a recovery link
+recovery-ask-for-link = Your account has no usable second factor, and an email code alone is not enough to sign in. Contact { $contact } and ask for a recovery link.
+recovery-title = Recover your account
+recovery-intro = We will email a code to { $address }. After you enter it, you can add new sign-in methods.
+recovery-have-factor-ready = Have your security key or authenticator app ready. You will have 10 minutes to add it.
+recovery-ends-sessions = All other sessions end. App passwords and suspended methods are removed.
+recovery-single-use = This link works once.
+recovery-link-invalid = It was used, was replaced or has expired. Ask { $contact } for a new one.
+
+## Account
+
+lost-title = Lost a phone or key?
+
+## “This wasn’t me” reports
+
+report-expired = This link no longer works
+    .text = It has expired or is incomplete.
+    .next = If something wasn’t you, use the link in the newest email about it, or sign in and end your other sessions.
+
+## Organisations: what people see
+
+role-help-desk = Help desk
+email-code-only-if-invited = Your network has requested many codes
+    .text = We sent a code only if this address has an account or is invited to create one. If no email arrives, try again in an hour.
+step-up-intro-admin = You are about to use the admin console. Verify the security key that was confirmed for your role.
+
+## Admin console
+
+admin-role = Role
+admin-account = Account
+admin-fingerprint = Fingerprint
+admin-grant-role = Grant a role
+    .hint = The role works only with a confirmed key. Ask the person to read its fingerprint to you, now or later.
+admin-action = Action

@@ -1,0 +1,524 @@
+## Page layout
+
+layout-sign-out = Se déconnecter
+
+## Refused forms
+
+refusal-bad-name = Ce nom ne peut pas être utilisé.
+    .text = Utilisez 1 à 40 caractères sur une seule ligne, sans caractère modifiant le sens d’écriture.
+refusal-too-many-keys = Vous ne pouvez pas enregistrer d’autre clé de sécurité.
+    .text = Vous avez atteint le maximum. Supprimez une clé pour en enregistrer une autre.
+
+## Factors
+
+factor-email-code-name = Code par e-mail
+factor-email-code-technical = E-mail
+factor-email-code-summary = Un code envoyé à votre adresse e-mail.
+factor-email-code-requirement = un code reçu par e-mail
+factor-email-code-set-up = Confirmer votre adresse e-mail
+factor-email-code-continue = Continuer : code par e-mail
+
+## Walkthrough: save to an account
+
+save-account-heading = Enregistrer dans un compte
+
+## Demo authenticator
+
+demo-authenticator-title = Authentificateur de démonstration
+demo-authenticator-counter = Code pour le compteur { $counter }.
+demo-authenticator-current = Afficher le code actuel
+demo-use-code = Utiliser ce code
+demo-inbox = Boîte de réception de démonstration
+demo-authenticator-changes = Change dans { $time }.
+    .elapsed = Ce code a changé.
+
+## Email code
+
+email-code-title = Code par e-mail
+email-code-ask-heading = Confirmer votre adresse e-mail
+email-code-ask-intro = Nous vous enverrons par e-mail un code à saisir ici.
+email-code-address = Adresse e-mail
+email-code-address-hint = Elle sert uniquement à envoyer le code et sera supprimée à la fin de la session.
+email-code-send = Envoyer le code
+email-code-sent-heading = Saisissez le code reçu par e-mail
+email-code-sent-to = Nous avons envoyé un code à { $address }. Vous pouvez quitter cette page pour consulter vos e-mails.
+email-code-code = Code reçu par e-mail
+email-code-confirm = Confirmer
+email-code-spaces = Les espaces sont acceptés.
+email-code-attempts-left =
+    { $count ->
+        [one] Il reste { $count } tentative.
+       *[other] Il reste { $count } tentatives.
+    }
+email-code-expires = Le code expire dans { $time }.
+    .elapsed = Le code a expiré. Demandez-en un nouveau.
+email-code-not-received = Vous n’avez pas reçu l’e-mail ?
+    .text = Vérifiez votre courrier indésirable. Tout nouveau code remplace le précédent.
+email-code-need-another = Besoin d’un autre code ?
+    .text = Tout nouveau code remplace le précédent.
+email-code-resend = Envoyer un nouveau code
+email-code-resend-in = Vous pourrez demander un nouveau code dans { $time }.
+    .elapsed = Vous pouvez maintenant demander un nouveau code.
+email-code-another = Utiliser une autre adresse
+email-code-verified-heading = Adresse e-mail confirmée
+email-code-verified-intro = Elle reste confirmée jusqu’à la fin de la session.
+email-code-verified-address = Adresse
+email-code-verified-at = Confirmée à
+email-code-again = Confirmer à nouveau
+email-code-verified = Code accepté.
+    .text = Vous avez bien accès aux e-mails envoyés à cette adresse.
+email-code-new-code = Nous avons envoyé un nouveau code.
+    .text = Seul le code le plus récent est valable.
+email-code-already-used = Ce code a déjà été utilisé.
+    .text = L’adresse a été confirmée, peut-être dans un autre onglet.
+email-code-no-address = Saisissez votre adresse e-mail.
+    .text = Par exemple : ada@example.org.
+email-code-no-code = Saisissez le code.
+    .text = Il figure dans l’e-mail que nous vous avons envoyé.
+email-code-malformed = Ce n’est pas un code reçu par e-mail.
+    .text = Le code se compose uniquement de { $digits } chiffres.
+email-code-wrong = Ce code est incorrect.
+    .text = Comparez-le à celui du dernier e-mail. Après 5 erreurs, il vous faudra un nouveau code.
+
+## TOTP and HOTP
+
+oath-show = Afficher le code QR
+oath-apps = Pas encore d’application d’authentification ? Cherchez « Google Authenticator », « 2FAS Authenticator » ou « FreeOTP Authenticator » dans votre boutique d’applications.
+oath-algorithm = Algorithme
+oath-digits = Chiffres
+oath-qr = Code QR pour votre application d’authentification. La même clé figure aussi sur cette page sous forme de texte.
+oath-no-camera = Impossible de le scanner ? Saisissez cette clé dans votre application
+oath-copy = Copier la clé
+oath-copied = Copié.
+oath-not-copied = Votre navigateur n’a pas autorisé la copie. Sélectionnez la clé et copiez-la vous-même.
+oath-open-in-app = Ouvrir dans une application de cet appareil
+oath-code = Code de l’application
+oath-confirm = Confirmer
+oath-try-in = Vous pourrez réessayer dans { $time }.
+    .elapsed = Vous pouvez maintenant réessayer.
+oath-key-expires = Cette clé expire dans { $time } si vous ne saisissez pas de code.
+    .elapsed = Cette clé a expiré. Recommencez.
+oath-restart = Modifier les paramètres ou recommencer
+oath-restart-text = Cette clé sera supprimée. Si vous l’avez déjà scannée, supprimez aussi l’entrée dans votre application.
+oath-start-over = Recommencer
+oath-verify = Vérifier
+explain-heading = Comment votre dernier code a été calculé
+explain-time-step = Les deux parties divisent l’heure Unix par { $period } secondes. Cela a donné le pas de temps { $step }.
+explain-counter = Les deux parties comptent les codes. Le compteur valait { $counter }.
+explain-hmac = Elles calculent le HMAC-{ $algorithm } de ce nombre avec la clé secrète du code QR :
+explain-truncation = Le dernier chiffre hexadécimal est le décalage, { $offset }. La troncature prend les quatre octets surlignés à cette position et retire le bit de poids fort. Cela donne { $number }.
+explain-code = Les { $digits } derniers chiffres forment le code : { $code }.
+explain-window-totp = Les pas de temps autour du pas actuel (0). Les pas remplis sont acceptés, ce qui tolère une dérive d’horloge. Les pas barrés ne sont pas postérieurs au dernier utilisé.
+explain-window-hotp = Les valeurs du compteur autour de la prochaine (0). Les valeurs remplies sont acceptées : vous pouvez sauter jusqu’à { $ahead } codes. Utiliser un code l’annule, ainsi que tous les précédents.
+explain-replay-text = Une personne qui a vu ce code pourrait tenter de le réutiliser. Essayez.
+explain-replay = Rejouer ce code
+oath-name = Nom
+oath-setting = Paramètres
+oath-added = Ajout
+oath-last-used = Dernière utilisation
+oath-not-used = aucune depuis l’ajout
+oath-rename = Renommer
+oath-new-name = Nouveau nom
+oath-save-name = Enregistrer le nom
+oath-remove = Supprimer
+oath-change = Renommer ou supprimer une application
+oath-remove-text = Ses codes cesseront aussitôt de fonctionner. Supprimez aussi l’entrée dans votre application.
+oath-attempts-left =
+    { $count ->
+        [one] Il vous reste { $count } tentative avant de devoir patienter.
+       *[other] Il vous reste { $count } tentatives avant de devoir patienter.
+    }
+oath-renamed = Nom enregistré.
+    .text = Seul ce portail l’utilise. Le nom ne change pas dans votre application.
+oath-bad-setting = Ces paramètres ne sont pas valides.
+    .text = Choisissez 6 ou 8 chiffres.
+oath-missing = Saisissez le code.
+    .text = Il s’affiche dans votre application.
+oath-malformed = Ce n’est pas un code de l’application.
+    .text = Le code se compose uniquement de { $digits } chiffres.
+oath-used = Ce code a déjà été utilisé.
+oath-used-wait = Chaque code ne sert qu’une fois. Le suivant s’affichera dans environ { $time }.
+    .elapsed = Chaque code ne sert qu’une fois. Saisissez celui que votre application affiche maintenant.
+oath-used-or-skipped = Ce code a déjà été utilisé ou sauté.
+    .text = Chaque code ne sert qu’une fois et annule tous les précédents. Générez le code suivant.
+oath-throttled = Trop de codes incorrects.
+oath-throttled-wait = Patientez { $time }, puis saisissez le code affiché par votre application.
+    .elapsed = Vous pouvez réessayer. Saisissez le code que votre application affiche maintenant.
+oath-gone = Cette clé n’existe plus.
+    .text = Elle a expiré après 10 minutes sans code, ou vous l’avez supprimée dans un autre onglet. Affichez un nouveau code QR et supprimez l’ancienne entrée dans votre application.
+oath-count-digits = { $count } chiffres
+oath-count-seconds = { $count } secondes
+oath-setting-ignored = Votre application ne prend pas en charge ces paramètres : { $ignored }.
+    .totp = Ses codes ne fonctionneront pas. Recommencez avec SHA1, 6 chiffres et 30 secondes, ou utilisez une autre application.
+    .hotp = Ses codes ne fonctionneront pas. Recommencez avec SHA1 et 6 chiffres, ou utilisez une autre application.
+oath-clock-ahead = L’horloge de votre téléphone avance d’environ { $duration }.
+    .text = Activez le réglage automatique de la date et de l’heure sur votre téléphone, puis saisissez le code suivant.
+oath-clock-behind = L’horloge de votre téléphone retarde d’environ { $duration }.
+    .text = Activez le réglage automatique de la date et de l’heure sur votre téléphone, puis saisissez le code suivant.
+oath-ahead = Votre jeton a { $codes } codes d’avance.
+    .text = C’est plus que l’écart toléré. Générez deux autres codes et saisissez-les ci-dessous.
+oath-counter-ignored = Votre application ne prend pas en charge le compteur initial { $expected }.
+    .text = Elle commence à 0. Recommencez avec un compteur initial de 0 ou utilisez une autre application.
+
+## TOTP
+
+totp-label-name = Application d’authentification
+totp-label-technical = TOTP
+totp-label-summary = Un nouveau code toutes les 30 secondes sur votre téléphone.
+totp-label-requirement = un code de votre téléphone
+totp-label-set-up = Configurer une application d’authentification
+totp-label-use = Utiliser une application d’authentification
+totp-label-continue = Continuer : application d’authentification
+totp-label-after-removal = Supprimez aussi l’entrée dans votre application.
+totp-challenge = Code de l’application
+totp-choose-intro = Affichez le code QR, scannez-le avec une application de votre téléphone, puis saisissez le code qu’elle indique.
+totp-advanced = Options avancées : algorithme, chiffres, intervalle
+totp-advanced-warning = Certaines applications n’acceptent que SHA1, 6 chiffres et 30 secondes. Ne modifiez ces paramètres que si vous savez que la vôtre les prend en charge.
+totp-interval = Secondes entre deux codes
+totp-interval-hint = De 30 à 60.
+totp-scan-heading = Associez votre application d’authentification
+totp-scan-intro = Scannez le code QR avec votre application, puis saisissez le code qu’elle affiche.
+totp-next-code = Les espaces sont acceptés. Prochain code dans { $time }.
+    .elapsed = Les espaces sont acceptés.
+totp-confirmed-heading = Votre application d’authentification est configurée
+totp-several-heading = Vos applications d’authentification
+totp-confirmed-intro = Vous pouvez vérifier autant de codes que vous le souhaitez. Chaque code ne sert qu’une fois.
+totp-remove-now = Supprimer l’application d’authentification
+totp-setting = { $algorithm }, { $digits } chiffres, toutes les { $period } secondes
+totp-bad-setting = Ces paramètres ne sont pas valides.
+    .text = Choisissez 6 ou 8 chiffres et un intervalle de 30 à 60 secondes.
+totp-wrong = Ce code est incorrect.
+    .text = Saisissez le code affiché par votre application avant qu’il ne change.
+totp-confirmed = Code accepté.
+    .text = Votre application génère désormais des codes pour ce portail.
+totp-verified = Code accepté.
+    .text = Chaque code ne sert qu’une fois. Le prochain sera différent.
+totp-other-app = Ce code provient d’une application déjà configurée.
+    .text = Saisissez le code que votre application affiche pour la nouvelle entrée.
+totp-removed = Application d’authentification supprimée.
+    .text = Supprimez aussi l’entrée dans votre application.
+
+## HOTP
+
+hotp-label-name = Jeton matériel
+hotp-label-technical = HOTP
+hotp-label-summary = Un nouveau code à chaque pression.
+hotp-label-requirement = le prochain code de votre jeton
+hotp-label-set-up = Configurer un jeton matériel
+hotp-label-use = Utiliser un jeton HOTP
+hotp-label-continue = Continuer : jeton matériel
+hotp-label-after-removal = Si vous utilisiez une application, supprimez-y aussi l’entrée.
+hotp-challenge = Prochain code du jeton
+hotp-choose-intro = Un jeton ou une application génère un nouveau code à chaque pression. Affichez le code QR, scannez-le, puis saisissez le premier code.
+hotp-advanced = Options avancées : algorithme, chiffres, compteur, codes sautés
+hotp-advanced-warning = Certaines applications n’acceptent que SHA1, 6 chiffres et un compteur qui commence à 0. Ne modifiez ces paramètres que si vous savez que la vôtre les prend en charge.
+hotp-counter = Compteur initial
+hotp-counter-hint = Un nombre entier, à partir de 0. Il sert à générer le premier code.
+hotp-look-ahead = Codes sautés tolérés
+hotp-look-ahead-hint = De 5 à 10. Le nombre de codes que vous pouvez générer sans les saisir.
+hotp-scan-heading = Associez votre jeton matériel
+hotp-scan-intro = Scannez le code QR avec une application qui gère les compteurs. Générez ensuite un code et saisissez-le ici.
+hotp-next-code = Les espaces sont acceptés. Le code reste valable jusqu’à son utilisation.
+hotp-confirmed-heading = Votre jeton matériel est configuré
+hotp-confirmed-intro = Vous pouvez vérifier autant de codes que vous le souhaitez. Chaque code ne sert qu’une fois et annule tous les précédents.
+hotp-counter-next = Prochain compteur
+hotp-remove-now = Supprimer le jeton matériel
+hotp-setting = { $algorithm }, { $digits } chiffres, jusqu’à { $look_ahead } codes sautés
+hotp-scan-setting = { $algorithm }, { $digits } chiffres, compteur initial { $counter }
+hotp-resync = Jeton désynchronisé ?
+hotp-resync-text = Si vous générez beaucoup de codes sans les saisir, ce portail ne reconnaît plus les suivants. Générez deux codes consécutifs et saisissez-les.
+hotp-resync-first = Premier code
+hotp-resync-second = Second code
+hotp-resync-try = Les deux codes comptent pour une seule tentative.
+hotp-resync-now = Synchroniser
+hotp-bad-setting = Ces paramètres ne sont pas valides.
+    .text = Choisissez 6 ou 8 chiffres, un nombre entier comme compteur initial et 5 à 10 codes sautés tolérés.
+hotp-wrong-first = Ce code est incorrect.
+    .text = Saisissez le dernier code généré par votre application avec cette clé.
+hotp-wrong = Ce code est incorrect.
+    .text = Saisissez le code le plus récent. Si vous en avez généré beaucoup sans les saisir, synchronisez votre jeton ci-dessous.
+hotp-wrong-challenge = Ce code est incorrect.
+    .text = Saisissez le code le plus récent. Si vous en avez généré beaucoup sans les saisir, utilisez une autre méthode, puis synchronisez votre jeton sur la page Sécurité.
+hotp-not-in-a-row = Ces deux codes ne se suivent pas.
+    .text = Générez deux nouveaux codes consécutifs et saisissez-les dans l’ordre.
+hotp-confirmed = Code accepté.
+    .text = Votre jeton génère désormais des codes pour ce portail.
+hotp-verified = Code accepté.
+    .text = Chaque code ne sert qu’une fois. Générez-en un nouveau la prochaine fois.
+hotp-in-sync = Votre jeton est synchronisé.
+    .text = Générez un nouveau code la prochaine fois.
+hotp-removed = Jeton matériel supprimé.
+    .text = Supprimez aussi l’entrée dans votre application.
+
+## Security keys and passkeys
+
+webauthn-label-name = Clé de sécurité
+webauthn-label-walkthrough-name = Clé d’accès
+webauthn-label-technical = WebAuthn
+webauthn-label-summary = Votre appareil ou une clé de sécurité. Résiste à l’hameçonnage.
+webauthn-label-requirement = touchez votre clé
+webauthn-label-set-up = Enregistrer une clé de sécurité
+webauthn-label-continue = Continuer : clé d’accès
+webauthn-label-after-removal = Votre gestionnaire de mots de passe ou votre clé peut encore contenir la clé d’accès. Vous pouvez l’y supprimer.
+passkey-label-name = Clé d’accès ou clé de sécurité
+passkey-label-requirement = votre empreinte, votre visage, votre code PIN ou votre clé
+passkey-create = Ajouter une clé d’accès
+passkey-add-heading = Ajouter une clé d’accès ou une clé de sécurité
+passkey-add-intro = Avec une clé d’accès, vous vous connectez sans code. Elle ne fonctionne que sur ce site : personne ne peut vous la soutirer par la ruse.
+passkey-no-scripts = Une clé d’accès nécessite JavaScript. Activez-le pour ce site, ou utilisez une autre méthode.
+add-factor-cannot-scan = Impossible de le scanner ?
+add-factor-enter-key = Ou saisissez cette clé dans votre application
+add-factor-other = Choisir une autre méthode
+add-factor-cancel = Annuler
+webauthn-challenge = Utiliser votre clé
+webauthn-passkey = Se connecter avec une clé d’accès
+webauthn-no-scripts = JavaScript est désactivé dans ce navigateur.
+webauthn-no-scripts-others = Les clés de sécurité nécessitent JavaScript. Utilisez l’une des méthodes ci-dessous, ou activez JavaScript pour ce site et rechargez la page.
+webauthn-no-scripts-alone = Les clés de sécurité nécessitent JavaScript. Activez-le pour ce site et rechargez la page.
+webauthn-no-scripts-text = Les clés de sécurité nécessitent JavaScript, contrairement aux autres méthodes.
+webauthn-no-scripts-link = Choisir une autre méthode
+webauthn-empty-intro = Une clé de sécurité ne fonctionne que sur ce site : personne ne peut vous la soutirer par la ruse.
+webauthn-kinds = Vous pouvez utiliser une clé de sécurité USB ou NFC, votre téléphone, ou encore l’empreinte digitale, la reconnaissance faciale ou le code PIN de cet appareil.
+webauthn-no-key = Pas de clé de sécurité ?
+    .text = Une clé d’accès fonctionne aussi : sur cet appareil, dans un gestionnaire de mots de passe ou sur votre téléphone, si vous le choisissez dans la fenêtre du navigateur. Dans Chrome, vous pouvez aussi ajouter un authentificateur virtuel dans les outils de développement, sous WebAuthn.
+webauthn-skip = Passer cette étape
+webauthn-unverified-heading = Essayez votre clé d’accès ou de sécurité
+webauthn-unverified-intro = La clé est enregistrée. Utilisez-la encore une fois pour vérifier qu’elle fonctionne.
+webauthn-verified-heading = Vos clés d’accès et de sécurité
+webauthn-verified-intro = Vous pouvez utiliser n’importe laquelle de ces clés.
+webauthn-name = Nom de la clé (facultatif)
+webauthn-name-hint = Il vous aide à distinguer vos clés.
+webauthn-default-name = Clé de sécurité
+    .passkey = Clé d’accès
+webauthn-without-passkey = Utiliser cette clé sans code PIN (simple contact)
+webauthn-register = Enregistrer la clé
+webauthn-register-another = Enregistrer une autre clé
+webauthn-try-now = Essayer maintenant
+webauthn-verify = Vérifier avec une clé
+webauthn-list = Clés enregistrées
+webauthn-second = Une clé peut se perdre. Enregistrez-en une seconde et rangez-la ailleurs.
+webauthn-connection = Connexion
+webauthn-transports-smart-card = lecteur de carte
+webauthn-transports-internal = intégrée à un appareil
+webauthn-transports-hybrid = téléphone à proximité
+webauthn-transports-unknown = inconnue
+webauthn-added = Ajout
+webauthn-last-used = Dernière utilisation
+webauthn-not-used = aucune utilisation
+webauthn-user-check = Vérification
+webauthn-user-verified = code PIN, empreinte ou visage
+webauthn-touched = simple contact
+webauthn-use = Usage
+webauthn-signs-in-alone = connexion sans e-mail
+webauthn-second-factor-only = second facteur uniquement
+webauthn-rename = Renommer
+webauthn-new-name = Nouveau nom
+webauthn-save-name = Enregistrer le nom
+webauthn-save-name-label = Enregistrer le nom de { $key }
+webauthn-remove = Supprimer
+webauthn-remove-text = La clé cessera aussitôt de fonctionner ici. Vous pourrez la réenregistrer à tout moment.
+webauthn-remove-now = Supprimer la clé
+webauthn-remove-now-label = Supprimer la clé { $key }
+webauthn-registered = La clé « { $key } » est enregistrée.
+    .text = Elle figure sous ce nom dans la liste de vos clés.
+webauthn-verified = La clé « { $key } » fonctionne.
+    .user-verified = Elle a aussi vérifié votre code PIN, votre empreinte ou votre visage.
+    .user-present = Elle a seulement vérifié que quelqu’un la touchait.
+webauthn-renamed = Nom enregistré.
+    .text = Seul ce portail l’utilise.
+webauthn-removed = Clé supprimée.
+    .text = La clé peut encore contenir une clé d’accès pour ce site. Vous pouvez la supprimer avec le logiciel du fabricant.
+webauthn-this-key = cette clé
+webauthn-missing = Nous n’avons reçu de réponse d’aucune clé.
+    .text = Activez JavaScript, puis utilisez le bouton de cette page.
+webauthn-locked = Vos clés de sécurité sont bloquées.
+    .text = Il y a eu trop d’échecs consécutifs. Pour les débloquer, utilisez une autre méthode ou un code de récupération, ou contactez { $contact }.
+webauthn-gone = Cette clé n’existe plus.
+    .text = Vous l’avez peut-être supprimée dans un autre onglet.
+webauthn-already-registered = Cette clé est déjà enregistrée.
+    .text = Vous pouvez continuer à l’utiliser. Pour en ajouter une, utilisez une autre clé ou un autre appareil.
+webauthn-unknown-key = Cette clé n’est pas enregistrée ici.
+    .text = Utilisez l’une des clés ci-dessous ou enregistrez celle-ci.
+webauthn-unknown-key-in-challenge = Cette clé n’appartient pas à ce compte.
+    .text = Utilisez une clé ajoutée à ce compte ou une autre méthode.
+webauthn-cloned = Il existe peut-être une copie de { $key }.
+    .text = Nous avons refusé la clé, car son compteur de signatures n’a pas augmenté. Si vous en ignorez la raison, supprimez-la et utilisez-en une autre.
+webauthn-cloned-in-challenge = Il existe peut-être une copie de { $key }.
+    .text = Nous avons refusé la clé, car son compteur de signatures n’a pas augmenté. Utilisez une autre méthode, puis supprimez cette clé.
+webauthn-browser-waiting = Votre navigateur attend la clé.
+    .text = Suivez ses instructions. Si votre clé clignote, touchez-la.
+webauthn-browser-cancelled-new = Aucune clé n’a répondu.
+    .text = La demande a été annulée ou a expiré. Si votre clé n’a pas de code PIN, cochez l’option ci-dessous et réessayez. Rien n’a été modifié.
+webauthn-browser-cancelled = Aucune clé n’a répondu.
+    .text = La demande a été annulée ou a expiré, ou la clé n’est pas enregistrée ici. Rien n’a été modifié.
+webauthn-browser-pin = La clé n’a pas pu vérifier votre identité.
+    .text = Elle n’a peut-être pas encore de code PIN. Définissez-en un dans les paramètres du système ou avec le logiciel du fabricant, ou utilisez une autre clé.
+webauthn-browser-elsewhere = Les clés ne fonctionnent pas à cette adresse.
+    .text = Ouvrez { $origin } et réessayez.
+webauthn-browser-unsupported = Ce navigateur ne prend pas en charge cette clé.
+    .text = Utilisez un navigateur plus récent ou une autre méthode.
+webauthn-challenge-unsupported = Ce navigateur ne peut pas utiliser votre clé d’accès ou votre clé de sécurité.
+    .others = Utilisez l’une des méthodes ci-dessous. Une application d’authentification fonctionne aussi ici. Vous pouvez en ajouter une à votre compte dans un autre navigateur.
+    .sign-in = Un code de récupération ou une application d’authentification fonctionne ici. Connectez-vous dans un autre navigateur, comme Safari ou Chrome, et ajoutez l’un des deux à votre compte. Rechargez ensuite cette page.
+    .step-up = Ouvrez cette page dans un autre navigateur, comme Safari ou Chrome.
+webauthn-browser-rate-limited = Trop de tentatives.
+    .text = Patientez un instant, puis réessayez. Rien n’a été modifié.
+webauthn-browser-unavailable = Le portail n’a pas répondu.
+    .text = Vérifiez votre connexion Internet et réessayez. Rien n’a été modifié.
+webauthn-browser-failed = Votre navigateur n’a pas pu traiter la demande.
+    .text = Réessayez ou utilisez une autre clé. Rien n’a été modifié.
+
+## Recovery codes
+
+recovery-codes-label-name = Code de récupération
+recovery-codes-label-technical = Codes
+recovery-codes-label-summary = Dix codes pour vous connecter si vous perdez vos autres méthodes.
+recovery-codes-label-requirement = l’un des codes que vous avez conservés
+recovery-codes-code-hint = Cinq groupes de quatre caractères, comme k7qm-x3fp-9t2w-hc4v-b8nd. Chaque code ne sert qu’une fois et nous vous signalons chaque utilisation par e-mail.
+recovery-codes-title = Codes de récupération
+recovery-codes-heading = Conservez vos codes de récupération
+recovery-codes-intro = Ces codes ne s’affichent qu’une fois. Conservez-les sur papier ou dans un gestionnaire de mots de passe, mais pas sur le téléphone qui vous sert à vous connecter.
+recovery-codes-intro-after-setup = Si vous perdez « { $factor } », l’un de ces codes vous permet de vous connecter. Nous ne les affichons qu’une fois.
+recovery-codes-old-ones-work = Vos anciens codes restent valables. Les nouveaux les remplaceront lorsque vous sélectionnerez « Je les ai enregistrés ».
+recovery-codes-list = Codes
+recovery-codes-copy = Copier les codes
+recovery-codes-copied = Copié.
+recovery-codes-not-copied = Votre navigateur n’a pas autorisé la copie. Sélectionnez les codes et copiez-les vous-même.
+recovery-codes-download = Télécharger
+recovery-codes-file = codes-de-recuperation.txt
+recovery-codes-print = Imprimer
+recovery-codes-saved = Je les ai enregistrés
+recovery-codes-sheet-title = Codes de récupération pour { $portal }
+recovery-codes-of-account = Compte : { $address }
+recovery-codes-purpose = Si vos autres méthodes sont indisponibles, saisissez l’un de ces codes après le code reçu par e-mail. Chaque code ne sert qu’une fois. Générer de nouveaux codes annule ceux-ci.
+recovery-codes-missing = Il manque le code de récupération.
+    .text = Saisissez l’un des codes que vous avez conservés.
+recovery-codes-malformed = Ce n’est pas un code de récupération.
+    .text = Un code de récupération comporte 20 lettres et chiffres, en cinq groupes de quatre.
+recovery-codes-wrong = Ce code de récupération est incorrect.
+    .text = Vérifiez chaque caractère. Si vous avez des codes plus récents, eux seuls sont valables.
+recovery-codes-used = Ce code de récupération a déjà été utilisé.
+    .text = Chaque code ne sert qu’une fois. Rayez-le et utilisez le suivant.
+
+## Sign-in
+
+sign-in-title = Se connecter
+sign-in-heading = Se connecter
+    .or-sign-up = Se connecter ou s’inscrire
+    .application = Se connecter à { $name }
+sign-in-to-open = Connexion à { $name }
+sign-in-or = ou
+sign-in-send = M’envoyer un code par e-mail
+sign-in-no-scripts = Pour utiliser une clé d’accès, activez JavaScript.
+sign-in-help = Aide à la connexion
+sign-in-help-no-passkey = Pas de clé d’accès sur cet appareil ?
+    .text = Votre navigateur peut utiliser celle de votre téléphone. Ou demandez un code par e-mail.
+sign-in-help-no-email = L’e-mail n’arrive pas ?
+    .text = Vérifiez l’adresse et votre dossier de courrier indésirable. Un code ne fonctionne que dans le navigateur qui l’a demandé.
+sign-in-help-lost = Téléphone ou clé perdus ?
+    .text = Demandez un code par e-mail. Utilisez ensuite une autre de vos méthodes, ou un code de récupération.
+sign-in-help-locked-out = Rien ne fonctionne ?
+    .text = Contactez { $contact } et demandez un lien de récupération.
+sign-in-help-back = Retour à la connexion
+sign-in-not-saved = Enregistrez d’abord ce que vous avez configuré.
+    .text = Si vous vous connectez maintenant, les facteurs de cette session seront supprimés. Enregistrez-les plutôt dans un nouveau compte.
+sign-in-wrong-address = Mauvaise adresse ? Modifiez-la
+sign-in-second-heading = Confirmez avec une seconde méthode
+sign-in-second-intro = Vous vous connectez en tant que { $address }.
+sign-in-not-you = Ce n’est pas vous ?
+sign-in-no-account-heading = Aucun compte ne correspond à cette adresse e-mail
+sign-in-no-account-intro = Vous avez confirmé { $address }. La création de compte se fait uniquement sur invitation.
+sign-in-other-address = Utiliser une autre adresse
+sign-in-signed-out = Votre session est fermée.
+    .text = Ce navigateur n’a plus accès à votre compte.
+sign-in-account-deleted = Votre compte et toutes ses données ont été supprimés.
+    .text = Nous vous avons envoyé un e-mail de confirmation.
+sign-in-unknown-passkey = Aucun compte ne correspond à cette clé d’accès.
+    .text = Connectez-vous par e-mail ou utilisez une autre clé d’accès. Si celle-ci fonctionnait auparavant, conservez-la et contactez { $contact }.
+enter-code-heading = Saisissez le code là où vous l’avez demandé
+enter-code-intro = Un code ne fonctionne que dans le navigateur ou l’application où vous l’avez demandé. Revenez à cette fenêtre et saisissez-y le code.
+enter-code-start-again = Si cette fenêtre est fermée ou si le code a expiré, vous pouvez demander un nouveau code dans ce navigateur.
+enter-code-continue = Continuer dans ce navigateur
+sign-in-address-taken = Un compte est en cours de création pour cette adresse.
+    .text = Si c’est vous, continuez dans l’autre fenêtre. Sinon, patientez 10 minutes et demandez un nouveau code.
+
+## Challenge
+
+challenge-others = Autres méthodes de confirmation
+challenge-locked-label = Bloqué : trop de tentatives infructueuses
+challenge-no-factor = Vous ne pouvez utiliser aucune de ces méthodes ?
+challenge-no-factor-text = Votre e-mail ne suffit pas pour vous connecter. Si vous avez perdu toutes vos autres méthodes, contactez { $contact }.
+challenge-code-hint = Les espaces sont acceptés.
+challenge-confirm = Confirmer
+challenge-email-send = Envoyer le code
+challenge-email-goes-to = Nous enverrons un code à { $address }, l’adresse de ce compte.
+challenge-locked = Cette méthode est bloquée après trop de tentatives infructueuses.
+    .text = Utilisez une autre méthode ci-dessous pour la débloquer.
+    .only-factor = Vous n’avez pas d’autre méthode. Contactez { $contact } pour la débloquer.
+challenge-unsupported = Votre méthode de connexion est inutilisable pour le moment.
+    .text = Elle a été ajoutée avec une version plus récente de ce portail, et celle-ci ne peut pas la vérifier. Réessayez plus tard ou contactez { $contact }.
+
+## Step-up
+
+step-up-title = Confirmez votre identité
+step-up-heading = Confirmez votre identité
+step-up-intro-application = Pour ouvrir { $host }, vous devez confirmer votre identité.
+step-up-intro-change = Vous allez modifier votre compte. { step-up-reason }
+step-up-intro-remove-factor = Vous allez supprimer une méthode de connexion. { step-up-reason }
+step-up-intro-recovery-codes = Vous allez générer de nouveaux codes de récupération. { step-up-reason }
+step-up-intro-change-address = Vous allez modifier votre adresse e-mail. { step-up-reason }
+step-up-intro-end-other-sessions = Vous allez fermer vos autres sessions. { step-up-reason }
+step-up-intro-export = Vous allez exporter vos données. { step-up-reason }
+step-up-intro-delete-account = Vous allez supprimer votre compte. { step-up-reason }
+step-up-reason = Une confirmation vous est redemandée si la dernière remonte à plus de 10 minutes.
+step-up-back = Annuler sans rien modifier
+step-up-confirmed-heading = Identité confirmée
+step-up-confirmed-intro = Cette confirmation est valable 10 minutes. Vous pouvez reprendre là où vous en étiez.
+step-up-submit-remove-factor = Supprimer « { $name } »
+step-up-submit-recovery-codes = Générer de nouveaux codes de récupération
+step-up-submit-send-code = Envoyer un code à { $address }
+step-up-submit-end-other-sessions = Fermer les autres sessions
+step-up-submit-export = Exporter les données
+step-up-submit-delete-account = Supprimer le compte
+step-up-confirmed = Identité confirmée.
+    .text = Cette confirmation est valable 10 minutes. Vous pouvez reprendre là où vous en étiez.
+
+## Account recovery
+
+recovery-use-approved-key = Utilisez une clé de sécurité approuvée. Une clé en attente d’approbation ne suffit pas.
+recovery-address-restored = Votre adresse e-mail a été rétablie.
+    .text = Connectez-vous et ajoutez un second facteur.
+recovery-link-needed = Il vous faut un lien de récupération
+recovery-ask-for-link = Votre compte n’a aucun second facteur utilisable, et un code par e-mail ne suffit pas pour vous connecter. Contactez { $contact } pour obtenir un lien de récupération.
+recovery-title = Récupérer votre compte
+recovery-intro = Nous enverrons un code à { $address }. Après l’avoir saisi, vous pourrez ajouter de nouvelles méthodes de connexion.
+recovery-have-factor-ready = Préparez votre clé de sécurité ou votre application d’authentification. Vous aurez 10 minutes pour l’ajouter.
+recovery-ends-sessions = Toutes les autres sessions seront fermées. Les mots de passe d’application et les méthodes suspendues seront supprimés.
+recovery-single-use = Ce lien ne sert qu’une fois.
+recovery-link-invalid = Il a été utilisé, a été remplacé ou a expiré. Pour en obtenir un nouveau, contactez { $contact }.
+
+## Account
+
+lost-title = Téléphone ou clé perdus ?
+
+## “This wasn’t me” reports
+
+report-expired = Ce lien ne fonctionne plus
+    .text = Il a expiré ou il est incomplet.
+    .next = Pour signaler une action, utilisez le lien du dernier e-mail qui la mentionne, ou connectez-vous et fermez vos autres sessions.
+
+## Organisations: what people see
+
+role-help-desk = Assistance
+email-code-only-if-invited = Votre réseau a demandé de nombreux codes
+    .text = Nous n’avons envoyé un code que si cette adresse a un compte ou est invitée à en créer un. Si aucun e-mail n’arrive, réessayez dans une heure.
+step-up-intro-admin = Vous allez utiliser la console d’administration. Utilisez la clé de sécurité confirmée pour votre rôle.
+
+## Admin console
+
+admin-role = Rôle
+admin-account = Compte
+admin-fingerprint = Empreinte
+admin-grant-role = Attribuer un rôle
+    .hint = Le rôle ne fonctionne qu’avec une clé confirmée. Demandez à la personne de vous lire l’empreinte de la clé, maintenant ou plus tard.
+admin-action = Action

@@ -1,0 +1,87 @@
+//! `/api/v1/passkeys`: passkey-only sign-in.
+
+use http::request::Parts;
+use postern_core::factor::security_key::AuthenticationResponse;
+use postern_web::api::prelude::*;
+use postern_web::session::StartSession;
+use postern_web::ui::Routes;
+
+use super::problems::{self, PasskeySignIn, VisitorOnly};
+use crate::factors::webauthn::SecurityKeys;
+use crate::factors::webauthn::api::{TAG, Verified};
+use crate::factors::webauthn::schemas::{AuthenticationResponseJSON, RequestOptions};
+
+/// The endpoint that returns WebAuthn request options for the second step of sign-in.
+pub const KEY_OPTIONS: &str = "/forms/sign-in/key-options";
+
+pub fn routes(keys: SecurityKeys) -> Routes {
+    Routes::new()
+        .api(routes!(begin, finish).problems(problems::ALL).with_state(keys.clone()))
+        .route(KEY_OPTIONS, axum::routing::post(key_options).with_state(keys))
+}
+
+/// Returns `PublicKeyCredentialRequestOptionsJSON` (WebAuthn Level 3 §5.8.2).
+async fn key_options(
+    State(keys): State<SecurityKeys>,
+    ActiveSession { context, .. }: ActiveSession,
+) -> ApiResult<impl IntoResponse> {
+    Ok(Json(keys.begin_sign_in_authentication(&context).await?))
+}
+
+fn already_signed_in() -> Problem {
+    Problem::new(problems::SIGNED_IN, "This session is signed in. End it first.")
+}
+
+/// Start to sign in with a passkey
+///
+/// The challenge is single-use and valid for 5 minutes. A request without a valid session starts one; send the returned
+/// cookie with the next request.
+#[utoipa::path(
+    post,
+    path = "/api/v1/passkeys/authentication",
+    operation_id = "beginPasskeySignIn",
+    tag = TAG.name,
+    security((), ("session" = [])),
+    responses(
+        (status = OK, description = "The options for the browser.", body = RequestOptions,
+            headers(("Set-Cookie" = String, description = "The cookie of a new session."))),
+        ErrorResponses<(SessionRoute, SessionStart, StateChange, ChallengeRequest, VisitorOnly)>,
+    ),
+)]
+async fn begin(State(keys): State<SecurityKeys>, request: Parts) -> ApiResult<impl IntoResponse> {
+    let context = ActiveSession::extract(&request, StartSession::Always).await?.context;
+    if context.is_signed_in() {
+        return Err(already_signed_in());
+    }
+    Ok(Json(keys.begin_passkey_sign_in(&context).await?))
+}
+
+/// Sign in with a passkey
+///
+/// Verifies the assertion (WebAuthn §7.2), which must include a user handle and user verification. The session reaches
+/// assurance level 3 and its cookie is rotated.
+#[utoipa::path(
+    put,
+    path = "/api/v1/passkeys/authentication",
+    operation_id = "finishPasskeySignIn",
+    tag = TAG.name,
+    security(("session" = [])),
+    request_body(content = AuthenticationResponseJSON, description = "The response of the browser."),
+    responses(
+        (status = OK, description = "The session is signed in.", body = Verified,
+            headers(("Set-Cookie" = String, description = "The new cookie of the session."))),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, PasskeySignIn, KeyAssertion, VisitorOnly)>,
+    ),
+)]
+async fn finish(
+    State(keys): State<SecurityKeys>,
+    ActiveSession { context, current, .. }: ActiveSession,
+    Json(assertion): Json<AuthenticationResponse>,
+) -> ApiResult<impl IntoResponse> {
+    if context.is_signed_in() {
+        return Err(already_signed_in());
+    }
+    let (id, signed_in) = keys.sign_in_with_passkey(&context, &assertion).await?;
+    current.sign_in(signed_in).await?;
+    Ok(Json(Verified { status: true, id: id.to_string() }))
+}

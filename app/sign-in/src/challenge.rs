@@ -1,0 +1,228 @@
+//! The challenge for a factor in sign-in and step-up, with links to the account's other factors.
+
+use postern_core::engine::UseCaseError;
+use postern_core::factor::Factor;
+use postern_core::model::{FactorKind, FactorStrength, NextAttempt, Refusal, Timestamp};
+use postern_identity::i18n::{Message, support_contact};
+use postern_identity::users::{Choice, FactorAnswer};
+use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorCatalog, FactorModule};
+use postern_web::ui::prelude::*;
+
+use super::enter_code::remember_return_address;
+use super::service::SignIn;
+
+/// The scripts loaded by challenge pages.
+pub const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "security-key.js", "submit-code.js"];
+
+/// The query parameter and flash field that select the factor kind.
+pub const FACTOR_PARAM: &str = "with";
+
+/// The page that shows a challenge, and the paths that its form uses.
+#[derive(Clone, Copy)]
+pub struct Flow {
+    pub page: Page,
+    /// Returns the form action for a factor kind.
+    pub action: fn(FactorKind) -> String,
+    pub key_options: &'static str,
+}
+
+pub struct Challenge<'a> {
+    pub flow: Flow,
+    /// The available factors, strongest first.
+    pub choices: &'a [Choice],
+    /// The factor kind selected in the query string.
+    pub requested: Option<String>,
+    pub flash: &'a FlashMessage,
+    /// The trusted-browser duration in days, or `None` if the option is not offered.
+    pub trust_days: Option<u64>,
+    pub factors: FactorCatalog,
+    pub origin: &'a str,
+    pub support: Option<&'a str>,
+    pub now: Timestamp,
+}
+
+impl<'a> Challenge<'a> {
+    /// Returns the challenge for the current request.
+    pub fn new(request: &'a RequestContext, flow: Flow, choices: &'a [Choice], flash: &'a FlashMessage) -> Self {
+        let site = &request.app;
+        let factors = catalog();
+        let origin = &site.origin;
+        let support = site.support.as_deref();
+        Self {
+            flow,
+            choices,
+            requested: query(FACTOR_PARAM),
+            flash,
+            trust_days: None,
+            factors,
+            origin,
+            support,
+            now: site.now(),
+        }
+    }
+
+    pub fn view(&self) -> AnyView {
+        let contact = support_contact(self.support);
+        let Some(current) = self.current() else { return unsupported(&contact) };
+        let others: Vec<&Choice> = self.choices.iter().filter(|choice| choice.kind != current.kind).collect();
+        let form = self.form(current, others.iter().any(|choice| choice.next_attempt != NextAttempt::Never));
+        let links = (!others.is_empty()).then(|| {
+            view! {
+                <section class="methods" aria-labelledby="methods">
+                    <h2 id="methods">{t!("challenge-others")}</h2>
+                    <ul>{others.iter().map(|choice| self.link(choice)).collect_view()}</ul>
+                </section>
+            }
+        });
+        let Some(form) = form else { return (unsupported(&contact), links).into_any() };
+        if self.is_first_factor(current) {
+            return form;
+        }
+        let lost_device = (self.flow.page == Page::STEP_UP)
+            .then(|| view! { <ButtonLink label=t!("lost-title") href=Page::LOST_DEVICE.path() kind=Kind::Outlined /> });
+        view! {
+            {form}
+            {links}
+            <Disclosure summary=t!("challenge-no-factor")>
+                <p class="quiet">{t!("challenge-no-factor-text", contact = contact)}</p>
+                {lost_device}
+            </Disclosure>
+        }
+        .into_any()
+    }
+
+    /// Returns whether `choice` is the email factor, which is shown without a title or lost-factor help.
+    fn is_first_factor(&self, choice: &Choice) -> bool {
+        self.factors.get(&choice.kind).is_some_and(|factor| factor.strength() == FactorStrength::Mail)
+    }
+
+    /// Returns the factor kind of the last submitted form, taken from the flash message.
+    fn last_submitted_kind(&self) -> Option<String> {
+        let mut kinds = self.factors.iter().map(Factor::kind);
+        let posted = kinds.find(|kind| self.flash.is_from(&(self.flow.action)(kind.clone())));
+        posted.map(|kind| kind.to_string()).or_else(|| self.flash.echoed(FACTOR_PARAM).map(str::to_owned))
+    }
+
+    /// Picks the factor to show, in order of preference: requested, last submitted, first unlocked, first.
+    fn current(&self) -> Option<&Choice> {
+        let wanted = self.requested.clone().or_else(|| self.last_submitted_kind());
+        let wanted = self.choices.iter().find(|choice| Some(choice.kind.as_str()) == wanted.as_deref());
+        let unlocked = self.choices.iter().find(|choice| choice.next_attempt != NextAttempt::Never);
+        wanted.or(unlocked).or(self.choices.first())
+    }
+
+    /// Returns the flash message, unless the user has since switched to another factor.
+    fn current_flash(&self) -> Option<&FlashMessage> {
+        let kinds = self.requested.as_ref().zip(self.last_submitted_kind());
+        kinds.is_none_or(|(requested, submitted)| *requested == submitted).then_some(self.flash)
+    }
+
+    /// Renders the challenge form, or returns `None` if the factor kind is unsupported.
+    fn form(&self, choice: &Choice, has_alternatives: bool) -> Option<AnyView> {
+        if choice.next_attempt == NextAttempt::Never {
+            let text = if has_alternatives {
+                t!("challenge-locked", "text")
+            } else {
+                t!("challenge-locked", "only-factor", contact = support_contact(self.support))
+            };
+            return Some(
+                view! { <Note note=NoteView::refused(Message::new(t!("challenge-locked"), text)) /> }.into_any(),
+            );
+        }
+        let factor = self.factors.get(&choice.kind)?;
+        let ChallengeForm { note: banner, form } = factor.challenge(ChallengeRequest {
+            choice,
+            flash: self.current_flash(),
+            now: self.now,
+            action: (self.flow.action)(choice.kind.clone()),
+            key_options: self.flow.key_options,
+            origin: self.origin,
+            has_alternatives,
+            is_sign_in: self.flow.page == Page::SIGN_IN,
+            trust_days: self.trust_days,
+        });
+        if self.is_first_factor(choice) {
+            return Some((banner, form).into_any());
+        }
+        let title = factor.account_label().name;
+        let name = choice.name.clone().filter(|name| *name != title);
+        let card = view! {
+            <Card class="challenge">
+                <div class="challenge-head">
+                    <h2>{title}</h2>
+                    {name.map(|name| view! { <span class="quiet">{name}</span> })}
+                </div>
+                {form}
+            </Card>
+        };
+        Some((banner, card).into_any())
+    }
+
+    fn link(&self, choice: &Choice) -> AnyView {
+        let factor = self.factors.get(&choice.kind);
+        let label = factor.map_or_else(|| self.factors.label(&choice.kind), FactorModule::account_label);
+        let icon = factor.map_or(IconName::Lock, FactorModule::icon);
+        let is_locked = choice.next_attempt == NextAttempt::Never;
+        let name = choice.name.clone().filter(|name| *name != label.name);
+        let detail = if is_locked { t!("challenge-locked-label") } else { name.unwrap_or(label.requirement) };
+        let content = view! {
+            <Icon name=icon />
+            <span class="method-words">
+                <span class="method-name">{label.name}</span>
+                <span class="method-small">{detail}</span>
+            </span>
+        };
+        if is_locked {
+            return view! { <li><span class="method shut">{content}</span></li> }.into_any();
+        }
+        let href = with_return_address(&format!("{}?{FACTOR_PARAM}={}", self.flow.page, choice.kind));
+        view! { <li><a class="method" href=href>{content}</a></li> }.into_any()
+    }
+}
+
+fn unsupported(contact: &str) -> AnyView {
+    let message = Message::new(t!("challenge-unsupported"), t!("challenge-unsupported", "text", contact = contact));
+    view! { <Note note=NoteView::refused(message) /> }.into_any()
+}
+
+/// Mounts a verification route for each factor kind at or above `min_strength`, plus a send route for kinds that deliver
+/// codes. Both receive the [`FactorKind`] as context.
+pub fn verification_routes<F: postern_web::ui::ServerForm>(
+    factors: &FactorCatalog,
+    min_strength: FactorStrength,
+    page: Page,
+) -> Routes {
+    let routes = factors.iter().filter(|factor| factor.strength() >= min_strength).map(|factor| {
+        let mut routes = Routes::new().form_at::<F>(factor.kind(), page, &[]);
+        if factor.sender().is_some() {
+            let scope = action::<F>(factor.kind());
+            routes = routes.form_at::<SendChallenge>(scope.trim_start_matches("/forms/"), page, &[]).provide(page);
+        }
+        routes.provide(factor.kind())
+    });
+    routes.collect()
+}
+
+#[server(prefix = "/forms", endpoint = "{challenge}/send", protocol = HtmlForm)]
+async fn send_challenge() -> UiResult {
+    let (request, sign_in) = context::<SignIn>()?;
+    let page = expect_context::<Page>();
+    let kind = expect_context::<FactorKind>();
+    let sent = sign_in.send_challenge(&request.context, &kind).await;
+    if sent.is_ok() {
+        remember_return_address(&request, &sign_in, page).await;
+    }
+    let reply = match sent {
+        Ok(true) => Reply::done(Outcome::CodeResent, page),
+        Ok(false) => Reply::redirect(page),
+        Err(UseCaseError::Refused(refusal)) => Reply::flash(refusal, page),
+        Err(error) => return Err(error.into()),
+    };
+    Ok(reply.with(FACTOR_PARAM, kind.as_str()))
+}
+
+/// Reads the challenge response from `answer` (set by a script or the demo authenticator), or else the typed `code`.
+pub fn read_challenge_response(code: &Input, answer: &Input) -> Result<FactorAnswer, Refusal> {
+    let text = answer.or(code).optional().ok_or(Refusal::Missing)?;
+    Ok(FactorAnswer::new(expect_context(), text))
+}

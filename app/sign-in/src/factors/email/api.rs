@@ -1,0 +1,99 @@
+//! `/api/v1/otp`: email codes.
+
+use postern_core::engine::UseCaseError;
+use postern_core::model::Refusal;
+use postern_identity::email::CodeForm;
+use postern_web::api::prelude::*;
+
+use super::service::{EmailCodes, SendReceipt};
+use crate::factors::oath::api::{Otp, Status, is_correct};
+
+const TAG: Tag = Tag { name: "Email code", description: "Verify an email address with a one-time code.", position: 20 };
+
+pub(super) fn routes() -> ApiRouter<EmailCodes> {
+    ApiRouter::tagged(TAG).merge(routes!(send)).merge(routes!(verify))
+}
+
+/// The email address to verify.
+#[derive(Deserialize, ToSchema)]
+struct SendOtp {
+    /// An email address with an ASCII local part (RFC 5321, 4.1.2), without quoted strings.
+    #[schema(format = Email, max_length = 254, example = "ada@example.org")]
+    email: String,
+}
+
+/// The email was queued.
+#[derive(Serialize, ToSchema)]
+struct OtpSent {
+    /// The masked address: its first letter and its domain.
+    #[schema(example = "a…@example.org")]
+    sent_to: String,
+    /// Seconds until the code expires.
+    #[schema(minimum = 0, maximum = 300, example = 300)]
+    expires_in: u64,
+    /// Seconds until another code can be requested.
+    #[schema(minimum = 0, maximum = 30, example = 30)]
+    retry_after: u64,
+}
+
+/// Send a code by email
+///
+/// The code has 6 digits and is valid for 5 minutes and 5 attempts. It replaces the previous code. The response does
+/// not depend on whether there is an account for the address.
+#[utoipa::path(
+    post,
+    path = "/api/v1/otp",
+    operation_id = "sendEmailCode",
+    tag = TAG.name,
+    security(("session" = [])),
+    request_body(content = SendOtp, description = "The email address."),
+    responses(
+        (status = ACCEPTED, description = "The email was queued.", body = OtpSent),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, EmailRequest)>,
+    ),
+)]
+async fn send(
+    State(codes): State<EmailCodes>,
+    ActiveSession { context, .. }: ActiveSession,
+    Json(SendOtp { email }): Json<SendOtp>,
+) -> ApiResult<impl IntoResponse> {
+    let sent = codes.send(&context, CodeForm::ConfirmAddress, &email).await?;
+    let now = codes.backend.now();
+    let SendReceipt { to, expires_at, resend_at, .. } = sent;
+    let body = OtpSent {
+        sent_to: to.masked(),
+        expires_in: now.secs_until(expires_at),
+        retry_after: now.secs_until(resend_at),
+    };
+    Ok((StatusCode::ACCEPTED, Json(body)))
+}
+
+/// Verify a code from an email
+///
+/// A code is single-use. If the assurance level increases, the session cookie is rotated.
+#[utoipa::path(
+    post,
+    path = "/api/v1/otp/verify",
+    operation_id = "verifyEmailCode",
+    tag = TAG.name,
+    security(("session" = [])),
+    request_body(content = Otp, description = "The code from the email."),
+    responses(
+        (status = OK, description = "Whether the code was correct.", body = Status,
+            headers(("Set-Cookie" = String, description = "The new cookie of the session, if its level rose."))),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, CodeInput, EmailCodeAttempt)>,
+    ),
+)]
+async fn verify(
+    State(codes): State<EmailCodes>,
+    ActiveSession { context, .. }: ActiveSession,
+    Json(otp): Json<Otp>,
+) -> ApiResult<Json<Status>> {
+    let verified = codes.verify(&context, &otp.code()?).await;
+    // After the resend cooldown, a code with no attempts left is reported as missing.
+    if matches!(verified, Err(UseCaseError::Refused(Refusal::CodeVoid { resend_at })) if resend_at <= codes.backend.now())
+    {
+        return Err(Refusal::NoPendingCode.into());
+    }
+    Ok(Json(Status { status: is_correct(verified)? }))
+}

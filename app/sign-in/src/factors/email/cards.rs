@@ -1,0 +1,214 @@
+//! Components for pages that verify an email code: first the address, then the code.
+
+use std::fmt::Display;
+
+use postern_core::model::{Hint, NextAttempt, Refusal, Timestamp};
+use postern_identity::i18n::Message;
+use postern_identity::users::{Delivery, SentCode};
+use postern_web::ui::factor::{ChallengeForm, ChallengeRequest};
+use postern_web::ui::prelude::*;
+
+use super::demo::{inbox_panel, is_demo};
+
+/// View state for the email address form.
+#[derive(Clone, Debug, Default)]
+pub struct AddressForm {
+    /// The previous input, shown again after an error.
+    pub value: String,
+    pub note: Option<NoteView>,
+    /// Whether the email address failed validation.
+    pub is_invalid: bool,
+}
+
+impl AddressForm {
+    /// Builds the view state from the last flash message, which may come from a different form.
+    pub fn new(flash: Option<&FlashMessage>, now: Timestamp, wording: &dyn Wording) -> Self {
+        let input = flash.and_then(|flash| flash.echoed("address"));
+        let refusal = flash.and_then(FlashMessage::refusal);
+        Self {
+            value: input.unwrap_or_default().to_owned(),
+            note: refusal.map(|refusal| describe(refusal, now, wording)),
+            is_invalid: input.is_some() && refusal.is_some_and(Refusal::is_input_error),
+        }
+    }
+}
+
+/// View state for a pending email code.
+#[derive(Clone, Debug)]
+pub struct SentCodeView {
+    /// The recipient's email address. Not masked, because this user entered it or is signed in with it.
+    pub address: String,
+    /// The number of digits of the code.
+    pub digits: u8,
+    pub attempts_left: u32,
+    pub expires_at: Timestamp,
+    pub expires_in_secs: u64,
+    /// Seconds until another code can be sent; 0 if it can be sent immediately.
+    pub resend_in_secs: u64,
+    pub note: Option<NoteView>,
+    /// Whether the entered code was rejected.
+    pub is_invalid: bool,
+    /// Whether the code has expired or has no attempts left.
+    pub needs_resend: bool,
+}
+
+impl SentCodeView {
+    /// Builds the view state from the pending code and the last flash message.
+    pub fn new(code: &SentCode<impl Display>, flash: Option<&FlashMessage>, now: Timestamp) -> Self {
+        let info = match flash.and_then(FlashMessage::outcome) {
+            Some(Outcome::CodeResent) => Some(message!("email-code-new-code")),
+            Some(Outcome::CodeSentIfKnown) => Some(message!("email-code-only-if-invited")),
+            _ => None,
+        };
+        let refusal = if now >= code.expires_at {
+            Some(&Refusal::NoPendingCode)
+        } else if code.next_attempt == NextAttempt::Never {
+            Some(&Refusal::CodeVoid { resend_at: code.resend_at })
+        } else {
+            flash.and_then(FlashMessage::refusal)
+        };
+        let note = refusal.map(|refusal| describe(refusal, now, &CodeWording { digits: code.digits }));
+        Self {
+            address: code.to.to_string(),
+            digits: code.digits,
+            attempts_left: if let NextAttempt::Left(left) = code.next_attempt { left } else { 0 },
+            expires_at: code.expires_at,
+            expires_in_secs: now.secs_until(code.expires_at),
+            resend_in_secs: now.secs_until(code.resend_at),
+            note: note.or(info.map(NoteView::info)),
+            is_invalid: refusal.is_some_and(Refusal::is_input_error),
+            needs_resend: matches!(refusal, Some(Refusal::NoPendingCode | Refusal::CodeVoid { .. })),
+        }
+    }
+}
+
+/// The email address input and its submit button.
+#[component]
+pub fn AddressCard(
+    #[prop(into)] send: String,
+    form: AddressForm,
+    #[prop(default = t!("email-code-address"))] label: String,
+    #[prop(into)] hint: String,
+) -> impl IntoView {
+    let AddressForm { value: input, is_invalid: has_error, .. } = form;
+    view! {
+        <Card>
+            <PostForm once=true action=send>
+                <TextField
+                    label=label
+                    name="address"
+                    value=input
+                    kind="email"
+                    autocomplete="email"
+                    hint=hint
+                    refused=has_error
+                    autofocus=true
+                >
+                    <Submit label=t!("email-code-send") />
+                </TextField>
+            </PostForm>
+        </Card>
+    }
+}
+
+/// Returns the email step-up form, used for accounts without a second factor.
+pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
+    let send = request.send_action();
+    let (note, form) = match &request.choice.delivery {
+        Some(Delivery::Sent(code)) => {
+            let sent = SentCodeView::new(code, request.flash, request.now);
+            let intro = view! { <p class="quiet">{t!("email-code-sent-to", address = &sent.address)}</p> };
+            (sent.note.clone(), view! { {intro}<CodeEntryCard sent verify=request.action resend=send /> }.into_any())
+        }
+        Some(Delivery::NotSent { to }) => {
+            let intro = t!("challenge-email-goes-to", address = to);
+            let label = t!("challenge-email-send");
+            let card = view! { <Card><p>{intro}</p><ButtonForm once=true action=send label /></Card> };
+            (request.state(&DefaultWording).note, card.into_any())
+        }
+        None => (None, ().into_any()),
+    };
+    ChallengeForm { note: note.map(|note| view! { <Note note /> }).into_any(), form }
+}
+
+/// The code input, or just a resend button if the code is no longer valid.
+#[component]
+pub fn CodeEntryCard(
+    sent: SentCodeView,
+    #[prop(into)] verify: String,
+    #[prop(into)] resend: String,
+    /// The form action for switching to a different email address, if allowed.
+    #[prop(optional, into)]
+    another: Option<String>,
+) -> impl IntoView {
+    // Resend is the primary button only if a new code is needed and can be sent immediately.
+    let kind = if sent.needs_resend && sent.resend_in_secs == 0 { Kind::Filled } else { Kind::Outlined };
+    let countdown = view! { <Countdown text=countdown!("email-code-resend-in") secs=sent.resend_in_secs /> };
+    let buttons = view! {
+        <div class="actions">
+            <ButtonForm once=true action=resend label=t!("email-code-resend") kind />
+            {another.map(|action| view! { <ButtonForm action label=t!("sign-in-wrong-address") kind=Kind::Quiet /> })}
+        </div>
+    };
+    if sent.needs_resend {
+        return view! { <Card><p class="quiet">{countdown}</p>{buttons}</Card> }.into_any();
+    }
+    let tries_left = t!("email-code-attempts-left", count = sent.attempts_left);
+    let attempts =
+        if sent.is_invalid { view! { <strong>{tries_left}</strong> }.into_any() } else { tries_left.into_any() };
+    let hint = view! {
+        {t!("email-code-spaces")}
+        " "
+        {attempts}
+        " "
+        <Countdown text=countdown!("email-code-expires") secs=sent.expires_in_secs />
+    };
+    let inbox = inbox_panel(sent.expires_at, verify.clone());
+    let help = if is_demo() { message!("email-code-need-another") } else { message!("email-code-not-received") };
+    let form = view! {
+        <PostForm once=true action=verify>
+            <CodeField label=t!("email-code-code") digits=sent.digits refused=sent.is_invalid autofocus=true hint=hint.into_any()>
+                <Submit label=t!("email-code-confirm") />
+            </CodeField>
+        </PostForm>
+    };
+    view! {
+        <Card>
+            {with_demo_panel(form, inbox)}
+            <div class="aside">
+                <h2>{help.title}</h2>
+                <p class="quiet">{help.text}" "{countdown}</p>
+                {buttons}
+            </div>
+        </Card>
+    }
+    .into_any()
+}
+
+/// Error messages for the email address form.
+pub struct AddressWording;
+
+impl Wording for AddressWording {
+    fn missing(&self) -> Message {
+        message!("email-code-no-address")
+    }
+}
+
+/// Error messages for the email code form.
+struct CodeWording {
+    digits: u8,
+}
+
+impl Wording for CodeWording {
+    fn missing(&self) -> Message {
+        message!("email-code-no-code")
+    }
+
+    fn malformed(&self) -> Message {
+        Message::new(t!("email-code-malformed"), t!("email-code-malformed", "text", digits = self.digits))
+    }
+
+    fn wrong(&self, _hint: Option<&Hint>) -> Message {
+        message!("email-code-wrong")
+    }
+}

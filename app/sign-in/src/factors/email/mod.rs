@@ -1,0 +1,103 @@
+//! Email one-time codes: every account's first factor, also used for step-up until a second factor is enrolled.
+
+mod api;
+pub mod cards;
+pub mod demo;
+mod forms;
+mod page;
+mod service;
+
+use async_trait::async_trait;
+use postern_core::engine::Result;
+use postern_core::factor::email_code::{EmailFactor, Purpose, State};
+use postern_core::factor::{Factor, FactorWrapper};
+use postern_core::model::Refusal;
+use postern_identity::email::CodeForm;
+use postern_identity::users::{
+    ChallengeSender, Delivery, FactorMethod, Passed, Recipient, SentCode, Users, VerificationRequest,
+};
+use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
+use postern_web::ui::prelude::{FactorLabel, IconName, Page, Routes};
+
+pub use forms::{ResendCode, SendCode, UseAnotherAddress, VerifyCode, code_forms, forms};
+#[cfg(debug_assertions)]
+pub use page::samples;
+pub use service::{EmailCode, EmailCodes, SendReceipt};
+
+/// The factor module of email codes.
+pub(super) struct EmailModule;
+
+impl FactorWrapper for EmailModule {
+    fn factor(&self) -> &dyn Factor {
+        &EmailFactor
+    }
+}
+
+#[async_trait]
+impl FactorMethod for EmailModule {
+    fn sender(&self) -> Option<&dyn ChallengeSender> {
+        Some(self)
+    }
+
+    async fn verify_answer(&self, users: &Users, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
+        // Email cannot be used as the second factor at sign-in.
+        if request.new_session.is_some() {
+            return Err(Refusal::NotEnrolled.into());
+        }
+        let code = answer.parse().map_err(|_| Refusal::NotACode)?;
+        EmailCodes::new(users.clone()).verify(request.context, &code).await
+    }
+}
+
+#[async_trait]
+impl ChallengeSender for EmailModule {
+    async fn send(&self, users: &Users, to: Recipient<'_>) -> Result<()> {
+        let address = State::read(&to.factor.state)?.address.to_string();
+        EmailCodes::new(users.clone()).send(to.context, CodeForm::StepUp, &address).await.map(drop)
+    }
+
+    async fn status(&self, users: &Users, to: Recipient<'_>) -> Result<Delivery> {
+        Ok(match EmailCodes::new(users.clone()).pending(to.context, Purpose::Prove).await? {
+            Some(SentCode { to, digits, expires_at, resend_at, next_attempt: next }) => {
+                Delivery::Sent(SentCode { to: to.to_string(), digits, expires_at, resend_at, next_attempt: next })
+            }
+            None => Delivery::NotSent { to: State::read(&to.factor.state)?.address.to_string() },
+        })
+    }
+}
+
+impl FactorModule for EmailModule {
+    fn label(&self) -> FactorLabel {
+        FactorLabel {
+            name: t!("factor-email-code-name"),
+            technical: t!("factor-email-code-technical"),
+            summary: t!("factor-email-code-summary"),
+            requirement: t!("factor-email-code-requirement"),
+            set_up: t!("factor-email-code-set-up"),
+            continue_to: t!("factor-email-code-continue"),
+            after_removal: String::new(),
+        }
+    }
+
+    fn icon(&self) -> IconName {
+        IconName::Mail
+    }
+
+    fn page(&self) -> Option<Page> {
+        Some(page::PAGE)
+    }
+
+    /// An account has exactly one email address.
+    fn can_add(&self, _count: usize) -> bool {
+        false
+    }
+
+    fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
+        cards::challenge_form(request)
+    }
+
+    fn routes(&self, users: &Users) -> Routes {
+        let codes = EmailCodes::new(users.clone());
+        page::routes().provide(codes.clone()).api(api::routes().with_state(codes))
+    }
+}

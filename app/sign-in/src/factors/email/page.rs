@@ -1,0 +1,142 @@
+//! `/email-code`: asks for an address, then for the code, then shows the verified address.
+
+use postern_core::factor::email_code::{KIND, Purpose};
+use postern_core::model::{EmailAddress, Refusal, Timestamp};
+use postern_identity::email::CodeForm;
+use postern_web::ui::prelude::*;
+use postern_web::ui::{next_step, with_rail};
+
+use super::cards::{AddressCard, AddressForm, AddressWording, CodeEntryCard, SentCodeView};
+use super::forms::{ResendCode, SendCode, UseAnotherAddress, VerifyCode, forms};
+use super::service::{EmailCode, EmailCodes};
+
+pub(super) const PAGE: Page = Page::EMAIL_CODE;
+const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "submit-code.js"];
+const SCOPE: &str = "email-code";
+
+pub(super) fn routes() -> Routes {
+    forms(SCOPE, PAGE, CodeForm::ConfirmAddress).page(PAGE, load_page)
+}
+
+async fn load_page() -> UiResult {
+    let (request, codes) = context::<EmailCodes>()?;
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let state = request.state().await?;
+    let pending = codes.pending(&request.context, Purpose::Prove).await?;
+    let verified = state.address()?.zip(state.factor_by_kind(&KIND).and_then(|factor| factor.last_used_at));
+    let next = next_step(&request, &state, PAGE);
+    let done = flash.outcome();
+    let now = state.now;
+    let content = view! { <EmailCodePage pending verified flash next now /> };
+    Ok(Reply::page(t!("email-code-title"), SCRIPTS, with_rail(&state, PAGE, done, content.into_any())?))
+}
+
+#[component]
+fn EmailCodePage(
+    pending: Option<EmailCode>,
+    verified: Option<(EmailAddress, Timestamp)>,
+    flash: FlashMessage,
+    next: Option<NextStep>,
+    now: Timestamp,
+) -> impl IntoView {
+    let edits_address = flash.outcome() == Some(Outcome::AnotherAddress) || flash.echoed("address").is_some();
+    match (pending, verified, flash.refusal()) {
+        (Some(code), ..) if !edits_address => {
+            let sent = SentCodeView::new(&code, Some(&flash), now);
+            view! {
+                <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
+                {sent.note.clone().map(|note| view! { <Note note /> })}
+                <CodeEntryCard
+                    sent
+                    verify={action::<VerifyCode>(SCOPE)}
+                    resend={action::<ResendCode>(SCOPE)}
+                    another={action::<UseAnotherAddress>(SCOPE)}
+                />
+            }
+            .into_any()
+        }
+        // If the email address is verified, `NoPendingCode` means that another tab has already used the code.
+        (None, Some((address, at)), refusal @ (None | Some(Refusal::NoPendingCode))) if !edits_address => {
+            let note = match flash.outcome() {
+                Some(Outcome::AddressVerified) => Some(NoteView::done(message!("email-code-verified"))),
+                _ => refusal.map(|_| NoteView::info(message!("email-code-already-used"))),
+            };
+            verified_address(address.to_string(), at, note, next).into_any()
+        }
+        _ => {
+            let form = AddressForm::new(Some(&flash), now, &AddressWording);
+            view! {
+                <Heading title=t!("email-code-ask-heading") lede=t!("email-code-ask-intro") />
+                {form.note.clone().map(|note| view! { <Note note /> })}
+                <AddressCard send={action::<SendCode>(SCOPE)} form hint=t!("email-code-address-hint") />
+            }
+            .into_any()
+        }
+    }
+}
+
+fn verified_address(address: String, at: Timestamp, note: Option<NoteView>, next: Option<NextStep>) -> impl IntoView {
+    view! {
+        <Heading title=t!("email-code-verified-heading") lede=t!("email-code-verified-intro") />
+        {note.map(|note| view! { <Note note=note /> })}
+        <Card>
+            <Facts>
+                <Fact name=t!("email-code-verified-address")>
+                    <Address address=address />
+                </Fact>
+                <Fact name=t!("email-code-verified-at")>
+                    <TimeOfDay at=at />
+                </Fact>
+            </Facts>
+            <div class="actions">
+                {next.map(|next| view! { <NextStepButton next /> })}
+                <ButtonForm once=true action={action::<ResendCode>(SCOPE)} label=t!("email-code-again") kind=Kind::Outlined />
+                <ButtonForm action={action::<UseAnotherAddress>(SCOPE)} label=t!("email-code-another") kind=Kind::Quiet />
+            </div>
+        </Card>
+    }
+}
+
+#[cfg(debug_assertions)]
+pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    use crate::factors::samples::{factor_cards, next_step_link, session};
+    use FactorCardState::{Closed, Next, Passed};
+    use postern_core::model::{AddressError, NextAttempt, SendLimit};
+    use postern_web::ui::samples::at;
+
+    let after = |secs| at() + std::time::Duration::from_secs(secs);
+    let address = || "ada@example.org".parse::<EmailAddress>().expect("valid address");
+    let rate_limited = Refusal::TooManySends { until: after(2400), limit: SendLimit::Network };
+    let attempts = NextAttempt::Left(4);
+    for (name, attempts, flash) in [
+        ("ask", None, FlashMessage::default()),
+        ("ask-bad", None, FlashMessage::from(Refusal::NotAnAddress(AddressError::Malformed)).with("address", "ada@")),
+        ("ask-wait", None, FlashMessage::from(rate_limited).with("address", "ada@example.org")),
+        ("sent", Some(attempts), FlashMessage::default()),
+        ("sent-wrong", Some(attempts), Refusal::Wrong { next: attempts, hint: None }.into()),
+        ("sent-expired", Some(attempts), Refusal::NoPendingCode.into()),
+        ("sent-void", Some(NextAttempt::Never), FlashMessage::default()),
+        ("proved", None, Outcome::AddressVerified.into()),
+        ("proved-later", None, FlashMessage::default()),
+    ] {
+        let pending = attempts.map(|next| EmailCode {
+            to: address(),
+            digits: 6,
+            expires_at: after(272),
+            resend_at: after(18),
+            next_attempt: next,
+        });
+        let verified = name.starts_with("proved").then(|| (address(), at()));
+        let mut cards = if verified.is_some() {
+            factor_cards(Passed(at()), Next, Closed)
+        } else {
+            factor_cards(Next, Closed, Closed)
+        };
+        cards[0].just_passed = name == "proved";
+        let next = next_step_link(&cards, PAGE.path());
+        let session = session(verified.is_some().into());
+        samples.add(format!("email-code-{name}"), PAGE, || {
+            view! { <RailLayout cards session here=PAGE.path()><EmailCodePage pending verified flash next now=at() /></RailLayout> }
+        });
+    }
+}

@@ -1,0 +1,340 @@
+//! One-time codes by email: requesting, sending and verifying them. A session has one valid code for each purpose.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::engine::{self, InternalError, Result, Transaction, UseCaseError};
+use postern_core::factor::email_code::{KIND, PendingEmailCode, Purpose, STRENGTH, generate};
+use postern_core::model::{
+    Code, EmailAddress, EventKind, FactorId, NextAttempt, Proof, Refusal, Secret, SendLimit, SessionContext,
+    SessionHandle, Timestamp,
+};
+use postern_core::port::{Count, Expect, Lane, LoadedRecord, Window};
+use postern_core::rules::limits;
+use postern_core::rules::sign_up::SignUp;
+use postern_core::rules::throttle::Attempt;
+use postern_identity::backend::Backend;
+use postern_identity::email::{self, CodeForm, EmailQueue, Envelope};
+use postern_identity::users::{
+    AuthEvent, Passed, Privileges, SentCode, Users, has_address, log_result, set_address, tables,
+};
+
+/// Limits a session to one email every 30 seconds.
+const RESEND_LIMIT: Window = Window { limit: 1, span: Duration::from_secs(30) };
+
+/// The default code length. [`LONG_DIGITS`] applies after many failed attempts for an email address.
+const SHORT_DIGITS: u8 = 6;
+const LONG_DIGITS: u8 = 8;
+
+/// Details of a newly sent email code.
+#[derive(Clone, Debug)]
+pub struct SendReceipt {
+    pub to: EmailAddress,
+    pub expires_at: Timestamp,
+    pub resend_at: Timestamp,
+    /// Whether the network is over its limit, so that the code was sent only if the address has an account or
+    /// is on the allow list for sign-up.
+    pub is_for_known_addresses_only: bool,
+}
+
+/// A pending email code.
+pub type EmailCode = SentCode<EmailAddress>;
+
+/// Sends and verifies email codes.
+#[derive(Clone)]
+pub struct EmailCodes {
+    pub(super) backend: Arc<Backend>,
+    users: Users,
+    emails: EmailQueue,
+}
+
+impl EmailCodes {
+    pub fn new(users: Users) -> Self {
+        Self { backend: Arc::clone(users.backend()), emails: users.emails().clone(), users }
+    }
+
+    /// Sends a code to an address and invalidates the earlier one. The result does not reveal whether the address has
+    /// an account.
+    ///
+    /// # Errors
+    /// Fails if the address is invalid, a rate limit is hit, or a signed-in user tries to verify another address.
+    pub async fn send(&self, context: &SessionContext, form: CodeForm, address: &str) -> Result<SendReceipt> {
+        let outcome = self.try_send(context, form, address).await;
+        log_result(context, &KIND, AuthEvent::CodeRequested, outcome)
+    }
+
+    async fn try_send(&self, context: &SessionContext, form: CodeForm, address: &str) -> Result<SendReceipt> {
+        let purpose = form.purpose();
+        let to: EmailAddress = address.parse().map_err(Refusal::from)?;
+        let now = self.backend.now();
+        context.session.check_live(now)?;
+        self.check_may_request_code(context, form, &to, now).await?;
+        let is_for_known_addresses_only = match self.apply_rate_limits(context, purpose, &to, now).await {
+            Err(UseCaseError::Refused(Refusal::TooManySends {
+                limit: SendLimit::Network | SendLimit::Site, ..
+            })) if purpose == Purpose::SignIn && self.users.expects_known_addresses().await? => {
+                self.emails.count_known_address_send(&to, context.network, now).await.map(|()| true)
+            }
+            counted => counted.map(|()| false),
+        }?;
+        let guesses = self.backend.store.throttle_state(&self.users.code_failures_key(&to), now).await?;
+        let digits = if guesses.failures >= limits::FAILURES_FOR_LONG_CODES { LONG_DIGITS } else { SHORT_DIGITS };
+        let code = generate(digits, || self.random_u32());
+        let handle = context.session.handle;
+        let expires_at = context.session.expires_at.min(now + limits::EMAIL_CODE_LIFETIME);
+        let hash = Secret::new(self.code_hash(handle, purpose, code.expose()));
+        let pending = PendingEmailCode { address: to.clone(), hash, digits, sent_at: now, expires_at };
+        let is_withheld = is_for_known_addresses_only && !self.is_known_address(&to).await?;
+        if is_withheld {
+            // Takes as long as queueing the email would.
+            self.store_code(context, purpose, &pending, now).await?;
+        }
+        self.store_code(context, purpose, &pending, now).await?;
+        let envelope =
+            Envelope { to: to.clone(), created_at: now, ttl: now.until(expires_at), requested_by: Some(handle) };
+        let message = email::email_code(self.emails.sender(), envelope, form, code.expose());
+        if !is_withheld {
+            self.emails.enqueue(Lane::Urgent, &message).await?;
+        }
+        Ok(SendReceipt { to, expires_at, resend_at: now + RESEND_LIMIT.span, is_for_known_addresses_only })
+    }
+
+    /// Replaces the session's code, and resets its attempt counter.
+    async fn store_code(
+        &self,
+        context: &SessionContext,
+        purpose: Purpose,
+        pending: &PendingEmailCode,
+        now: Timestamp,
+    ) -> Result<(), InternalError> {
+        let handle = context.session.handle;
+        let mut tx = Transaction::new(&self.backend.records, now);
+        // The record outlives the code, so that the page can say that the code has expired.
+        tx.put(&tables::email_code(handle, purpose), pending, Some(context.session.expires_at))?;
+        tx.reset_attempts(tables::email_code_attempts(handle, purpose));
+        tx.commit_once().await
+    }
+
+    /// Makes the lookup in every case, so that the time taken reveals little.
+    async fn is_known_address(&self, address: &EmailAddress) -> Result<bool> {
+        let has_account = self.users.repository().find_by_address(address, self.backend.now()).await?.is_some();
+        let sign_up = &self.backend.settings.sign_up;
+        let is_listed = matches!(sign_up, SignUp::Listed(_)) && sign_up.allows(address);
+        Ok(has_account || is_listed)
+    }
+
+    /// Sends a new code to the previous recipient. For [`Purpose::Prove`], falls back to the user's verified email
+    /// address.
+    ///
+    /// # Errors
+    /// [`Refusal::NoPendingCode`] if there is no such address; otherwise as [`Self::send`].
+    pub async fn resend(&self, context: &SessionContext, form: CodeForm) -> Result<SendReceipt> {
+        let address = match self.pending(context, form.purpose()).await? {
+            Some(pending) => pending.to,
+            None if form.purpose() == Purpose::Prove => {
+                self.users.load_session_state(context).await?.address()?.ok_or(Refusal::NoPendingCode)?
+            }
+            None => return Err(Refusal::NoPendingCode.into()),
+        };
+        self.send(context, form, &address.to_string()).await
+    }
+
+    /// Returns the session's pending code for `purpose`, even if it has expired.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the record is corrupt.
+    pub async fn pending(&self, context: &SessionContext, purpose: Purpose) -> Result<Option<EmailCode>> {
+        let now = self.backend.now();
+        let handle = context.session.handle;
+        let pending = self.backend.records.load::<PendingEmailCode>(&tables::email_code(handle, purpose), now).await?;
+        let Some((pending, _)) = pending else { return Ok(None) };
+        let failures =
+            self.backend.store.throttle_state(&tables::email_code_attempts(handle, purpose), now).await?.failures;
+        let guesses =
+            self.backend.store.throttle_state(&self.users.code_failures_key(&pending.address), now).await?.failures;
+        let next = if is_too_short(&pending, guesses) { NextAttempt::Never } else { remaining_attempts(failures) };
+        let resend_at = resend_at(&pending, now);
+        let PendingEmailCode { address: to, digits, expires_at, .. } = pending;
+        Ok(Some(EmailCode { to, digits, expires_at, resend_at, next_attempt: next }))
+    }
+
+    /// Deletes the session's code, so that another address can be entered.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn cancel(&self, context: &SessionContext, purpose: Purpose) -> Result<()> {
+        let now = self.backend.now();
+        self.backend.store.remove(&tables::email_code(context.session.handle, purpose), now).await?;
+        Ok(())
+    }
+
+    /// Verifies an email code and records its recipient as the user's verified address.
+    ///
+    /// # Errors
+    /// Fails if the code is wrong, expired or out of attempts, or was not sent to the account's address.
+    pub async fn verify(&self, context: &SessionContext, code: &Code) -> Result<Passed> {
+        let outcome = match self.consume(context, Purpose::Prove, code).await {
+            Ok(address) => self.record_verified_address(context, address).await,
+            Err(error) => Err(error),
+        };
+        log_result(context, &KIND, AuthEvent::Verified, outcome)
+    }
+
+    /// Counts the attempt, verifies the code and consumes it. Returns the address that the code was sent to. An attempt
+    /// is refunded if an internal error prevented verifying or consuming it.
+    pub async fn consume(&self, context: &SessionContext, purpose: Purpose, code: &Code) -> Result<EmailAddress> {
+        let now = self.backend.now();
+        let handle = context.session.handle;
+        let key = tables::email_code(handle, purpose);
+        let attempts_key = tables::email_code_attempts(handle, purpose);
+        let (attempt, stored) = self.backend.store.attempt(&attempts_key, &limits::EMAIL_CODE, &key, now).await?;
+        let Attempt::Allowed(failures) = attempt else {
+            let exhausted = self.backend.records.load::<PendingEmailCode>(&key, now).await?;
+            let (pending, _) = exhausted.ok_or(Refusal::NoPendingCode)?;
+            return Err(Refusal::CodeVoid { resend_at: resend_at(&pending, now) }.into());
+        };
+        let stored = stored.ok_or(Refusal::NoPendingCode)?;
+        let verified = self.verify_and_delete_code(context, purpose, code, (failures, stored), now).await;
+        engine::refund_on_error(&*self.backend.store, &attempts_key, failures, verified, now).await
+    }
+
+    /// Verifies a code, and consumes it if it is correct.
+    ///
+    /// Attempts are counted per email address before comparing, so an attacker gets at most
+    /// [`limits::FAILURES_FOR_LONG_CODES`] guesses at short codes, however many were requested in advance. The code is
+    /// consumed with a compare-and-delete, so only one concurrent request can succeed.
+    async fn verify_and_delete_code(
+        &self,
+        context: &SessionContext,
+        purpose: Purpose,
+        code: &Code,
+        (failures, stored): (u32, LoadedRecord),
+        now: Timestamp,
+    ) -> Result<EmailAddress> {
+        let handle = context.session.handle;
+        let store = &*self.backend.store;
+        let key = tables::email_code(handle, purpose);
+        let (pending, revision) = self.backend.records.decrypt_stored::<PendingEmailCode>(&key, &stored)?;
+        if now >= pending.expires_at || pending.sent_at > now + limits::CLOCK_SKEW {
+            return Err(Refusal::NoPendingCode.into());
+        }
+        let guesses = self.users.code_failures_key(&pending.address);
+        // This only increments the counter: the store key holds no record, and the policy never throttles.
+        let (attempt, _) = store.attempt(&guesses, &limits::GUESSES, &guesses, now).await?;
+        let Attempt::Allowed(attempt_number) = attempt else { return Err(InternalError::Contended.into()) };
+        if is_too_short(&pending, attempt_number - 1) {
+            store.refund_attempt(&guesses, attempt_number, now).await?;
+            return Err(Refusal::CodeVoid { resend_at: resend_at(&pending, now) }.into());
+        }
+        if !pending.matches(&self.code_hash(handle, purpose, code.digits())) {
+            if purpose == Purpose::SignIn || context.is_signed_in() {
+                self.users.count_failure(context, &KIND, Some(&pending.address).filter(|_| purpose == Purpose::SignIn));
+            }
+            return Err(Refusal::Wrong { next: remaining_attempts(failures), hint: None }.into());
+        }
+        let deleted = store.delete(&key, Expect::Revision(revision), now).await.map_err(UseCaseError::from);
+        if engine::refund_on_error(store, &guesses, attempt_number, deleted, now).await?.is_conflict() {
+            store.refund_attempt(&guesses, attempt_number, now).await?;
+            return Err(Refusal::NoPendingCode.into());
+        }
+        // The code is already consumed, so do not fail now. At worst, this address switches to long codes early.
+        if let Err(error) = store.reset_attempts(&guesses).await {
+            tracing::warn!(%error, "failed to reset the failure count of an email address");
+        }
+        Ok(pending.address)
+    }
+
+    async fn record_verified_address(&self, context: &SessionContext, address: EmailAddress) -> Result<Passed> {
+        let handle = context.session.handle;
+        let new_id = self.backend.entropy.id::<FactorId>();
+        self.users
+            .update(context, |user, effects| {
+                let before = Privileges::for_session(user, handle, effects.now);
+                if user.account.is_some() && !has_address(user, &address)? {
+                    return Err(Refusal::AddressOfAccount.into());
+                }
+                let factor = set_address(user, &address, Some(handle), new_id, effects.now)?;
+                user.record_proof(handle, Proof::new(factor, STRENGTH, effects.now));
+                let after = Privileges::for_session(user, handle, effects.now);
+                let confirmed_now = factor == new_id;
+                let event = if confirmed_now { EventKind::Enrolled } else { EventKind::Passed };
+                effects.log(user, context, &KIND, event)?;
+                Ok(Passed { factor, confirmed_now, level: after.level, elevated: after.exceed(before) })
+            })
+            .await
+    }
+
+    /// Checks that the form's feature is open to a visitor, or that a signed-in user verifies their own address.
+    async fn check_may_request_code(
+        &self,
+        context: &SessionContext,
+        form: CodeForm,
+        to: &EmailAddress,
+        now: Timestamp,
+    ) -> Result<()> {
+        let features = self.backend.settings.features;
+        match form {
+            CodeForm::SignIn | CodeForm::ChangeAddress => return Ok(()),
+            _ if context.is_signed_in() => {}
+            CodeForm::ConfirmAddress | CodeForm::StepUp => return Ok(features.walkthrough.check(false)?),
+            CodeForm::ApiKeys | CodeForm::DisableApiKey => return Ok(features.clients.check(false)?),
+        }
+        let (user, _) = self.users.load(context, now).await?.ok_or(Refusal::NoSession)?;
+        if has_address(&user, to)? { Ok(()) } else { Err(Refusal::AddressOfAccount.into()) }
+    }
+
+    /// Applies the rate limits for sending a code email.
+    async fn apply_rate_limits(
+        &self,
+        context: &SessionContext,
+        purpose: Purpose,
+        to: &EmailAddress,
+        now: Timestamp,
+    ) -> Result<()> {
+        let sends_key = tables::email_code_sends(context.session.handle);
+        if let Count::Over(until) = self.backend.store.count(&sends_key, &RESEND_LIMIT, now).await? {
+            return Err(Refusal::SendTooSoon { until }.into());
+        }
+        let device = match context.browser.devices.as_slice() {
+            [] => None,
+            devices if purpose == Purpose::SignIn || context.is_signed_in() => {
+                self.users.repository().known_device(to, devices, now).await?
+            }
+            _ => None,
+        };
+        match device {
+            // Known browsers have a separate rate limit, so that an attacker cannot exhaust it.
+            Some(device) => self.emails.count_device_send(to, device, now).await,
+            None => self.emails.count_send(to, context.network, now).await,
+        }
+    }
+
+    fn code_hash(&self, handle: SessionHandle, purpose: Purpose, digits: &str) -> Vec<u8> {
+        let parts = [handle.as_bytes().as_slice(), purpose.name().as_bytes(), digits.as_bytes()];
+        self.backend.lookup.hash("mail code", &parts).to_vec()
+    }
+
+    fn random_u32(&self) -> u32 {
+        let mut bytes = [0; 4];
+        self.backend.entropy.fill(&mut bytes);
+        u32::from_ne_bytes(bytes)
+    }
+}
+
+/// Returns whether a short code is no longer acceptable because its email address has too many failed attempts.
+const fn is_too_short(pending: &PendingEmailCode, guesses: u32) -> bool {
+    guesses >= limits::FAILURES_FOR_LONG_CODES && pending.digits < LONG_DIGITS
+}
+
+/// Returns when the resend cooldown ends. A future `sent_at`, caused by clock skew, is clamped to `now`.
+fn resend_at(pending: &PendingEmailCode, now: Timestamp) -> Timestamp {
+    pending.sent_at.min(now) + RESEND_LIMIT.span
+}
+
+/// Returns the attempts remaining after `failures` wrong codes.
+fn remaining_attempts(failures: u32) -> NextAttempt {
+    match limits::EMAIL_CODE.blocked_at.saturating_sub(failures) {
+        0 => NextAttempt::Never,
+        left => NextAttempt::Left(left),
+    }
+}

@@ -1,0 +1,188 @@
+//! `/api/v1/hotp`: hardware tokens (HOTP).
+
+use postern_core::engine::Result;
+use postern_core::factor::hotp::Setting;
+use postern_core::model::SessionContext;
+use postern_identity::users::Passed;
+use postern_web::api::prelude::*;
+
+use super::service::HotpService;
+use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, code, is_correct, reject_secret};
+
+const TAG: Tag = Tag { name: "Hardware token", description: "Counter-based one-time codes (RFC 4226).", position: 40 };
+
+pub fn routes() -> ApiRouter<HotpService> {
+    ApiRouter::tagged(TAG).merge(routes!(begin, remove)).merge(routes!(verify)).merge(routes!(resync))
+}
+
+/// HOTP parameters (RFC 4226). Some authenticator apps ignore everything but the counter.
+#[derive(Deserialize, ToSchema)]
+struct BeginHotp {
+    /// The hash function of the HMAC. The default is SHA1.
+    #[schema(value_type = Option<Algorithm>)]
+    algorithm: Option<String>,
+    /// The code length, 6 or 8 digits. The default is 6.
+    #[schema(minimum = 6, maximum = 8, multiple_of = 2, example = 6)]
+    #[serde(default, deserialize_with = "optional_integer")]
+    digits: Option<u8>,
+    /// The initial counter value. The default is 0.
+    #[schema(minimum = 0, maximum = 9_223_372_036_854_775_807_i64, example = 0)]
+    #[serde(default, deserialize_with = "optional_integer")]
+    initial_count: Option<u64>,
+    /// How many codes can be skipped (RFC 4226, 7.4). The default is 10.
+    #[schema(minimum = 5, maximum = 10, example = 5)]
+    #[serde(default, deserialize_with = "optional_integer")]
+    resync_threshold: Option<u64>,
+    /// The account name that the app shows: 1 to 128 characters, without control characters or bidirectional overrides.
+    /// The default is the verified email address.
+    #[schema(
+        pattern = r"^\s*[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^:\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,126}[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
+        example = "ada@example.org"
+    )]
+    account: Option<String>,
+    #[schema(ignore)]
+    secret: Option<serde::de::IgnoredAny>,
+}
+
+/// A pending HOTP enrolment and its initial counter value.
+#[derive(Serialize, ToSchema)]
+#[schema(as = HotpEnrolment)]
+struct HotpEnrolmentResponse {
+    #[serde(flatten)]
+    enrolment: EnrolmentResponse,
+    /// The counter of the first code.
+    #[schema(minimum = 0, example = 0)]
+    counter: u64,
+}
+
+/// Set up a hardware token
+///
+/// Creates a secret. It has to be confirmed with a correct code within 10 minutes. A previous secret that was not
+/// confirmed is replaced.
+#[utoipa::path(
+    post,
+    path = "/api/v1/hotp",
+    operation_id = "beginHotp",
+    tag = TAG.name,
+    security(("session" = [])),
+    request_body(content = BeginHotp, description = "All members are optional, and so is the body. A `secret` is rejected."),
+    responses(
+        (status = CREATED, description = "The secret, to scan or type into an app.", body = HotpEnrolmentResponse),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, FactorCreation, UniqueFactor)>,
+    ),
+)]
+async fn begin(
+    State(service): State<HotpService>,
+    ActiveSession { context, .. }: ActiveSession,
+    Json(request): Json<BeginHotp>,
+) -> ApiResult<impl IntoResponse> {
+    let BeginHotp { algorithm, digits, initial_count, resync_threshold, account, secret } = request;
+    reject_secret(secret)?;
+    let setting = Setting::validate(algorithm.as_deref(), digits, initial_count, resync_threshold)?;
+    let enrolment = service.begin_enrolment(&context, setting, account.as_deref()).await?;
+    let body = HotpEnrolmentResponse {
+        enrolment: EnrolmentResponse::from(&enrolment.provisioning),
+        counter: enrolment.setting.initial_count,
+    };
+    Ok((StatusCode::CREATED, Json(body)))
+}
+
+/// Verify a code of the hardware token
+///
+/// The first correct code confirms the secret. Each code is single-use, and skipped codes are no longer accepted. If
+/// the assurance level increases, the session cookie is rotated.
+#[utoipa::path(
+    post,
+    path = "/api/v1/hotp/verify",
+    operation_id = "verifyHotp",
+    tag = TAG.name,
+    security(("session" = [])),
+    request_body(content = Otp, description = "The code that the token shows."),
+    responses(
+        (status = OK, description = "Whether the code was correct, and the next counter.", body = Status,
+            headers(("Set-Cookie" = String, description = "The new cookie of the session, if its level rose."))),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, CodeInput, FactorCreation, FactorAttempt, EnrolledFactor)>,
+    ),
+)]
+async fn verify(
+    State(service): State<HotpService>,
+    ActiveSession { context, .. }: ActiveSession,
+    Json(otp): Json<Otp>,
+) -> HotpResult {
+    respond(service.verify(&context, &otp.code()?).await, &service, &context).await
+}
+
+/// Two consecutive codes.
+#[derive(Deserialize, ToSchema)]
+struct TwoOtps {
+    /// 6 or 8 digits. Spaces and dashes are ignored.
+    #[schema(max_length = 64, pattern = r"^[\s-]*([0-9][\s-]*){6}(([0-9][\s-]*){2})?$", example = "755 224")]
+    otp: String,
+    /// The code that the token shows after `otp`.
+    #[schema(max_length = 64, pattern = r"^[\s-]*([0-9][\s-]*){6}(([0-9][\s-]*){2})?$", example = "287 082")]
+    next_otp: String,
+}
+
+/// Synchronize a hardware token
+///
+/// Searches the next 100 counter values for two consecutive codes (RFC 4226 §7.4). Counts as one attempt; a match also
+/// verifies the token.
+#[utoipa::path(
+    post,
+    path = "/api/v1/hotp/resync",
+    operation_id = "resyncHotp",
+    tag = TAG.name,
+    security(("session" = [])),
+    request_body(content = TwoOtps, description = "Two consecutive codes."),
+    responses(
+        (status = OK, description = "Whether the codes were correct, and the next counter.", body = Status,
+            headers(("Set-Cookie" = String, description = "The new cookie of the session, if its level rose."))),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, CodeInput, FactorCreation, FactorAttempt, EnrolledFactor)>,
+    ),
+)]
+async fn resync(
+    State(service): State<HotpService>,
+    ActiveSession { context, .. }: ActiveSession,
+    Json(TwoOtps { otp, next_otp }): Json<TwoOtps>,
+) -> HotpResult {
+    respond(service.resync(&context, &code(&otp)?, &code(&next_otp)?).await, &service, &context).await
+}
+
+/// The result of a verification, and the counter.
+#[derive(Serialize, ToSchema)]
+#[schema(as = HotpStatus)]
+struct Status {
+    /// Whether the code was correct and was not used before.
+    #[schema(example = true)]
+    status: bool,
+    /// The next counter.
+    #[schema(minimum = 0, example = 1)]
+    counter: u64,
+}
+
+type HotpResult = ApiResult<Json<Status>>;
+
+/// Responds with 200 for correct and wrong codes alike, with the next expected counter.
+async fn respond(verified: Result<Passed>, service: &HotpService, context: &SessionContext) -> HotpResult {
+    let status = is_correct(verified)?;
+    Ok(Json(Status { status, counter: service.counter(context).await? }))
+}
+
+/// Remove the hardware token
+///
+/// Removes the HOTP token, even if its enrolment is still pending.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/hotp",
+    operation_id = "removeHotp",
+    tag = TAG.name,
+    security(("session" = [])),
+    responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
+)]
+async fn remove(
+    State(service): State<HotpService>,
+    ActiveSession { context, .. }: ActiveSession,
+) -> ApiResult<StatusCode> {
+    service.remove(&context).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

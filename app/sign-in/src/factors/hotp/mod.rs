@@ -1,0 +1,74 @@
+//! Hardware tokens: codes that change with each press (HOTP, RFC 4226). [`postern_core::factor::hotp`] verifies the
+//! codes.
+
+mod api;
+mod page;
+mod resync;
+mod service;
+
+use postern_core::factor::hotp::{Hotp, Setting};
+use postern_core::factor::{Factor, FactorWrapper};
+use postern_identity::users::{FactorMethod, Users};
+use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
+use postern_web::ui::prelude::*;
+
+use super::oath;
+
+#[cfg(debug_assertions)]
+pub use page::samples;
+pub use service::{HotpEnrolment, HotpService, HotpStatus};
+
+/// The factor module of HOTP tokens.
+pub(super) struct HotpModule;
+
+impl FactorWrapper for HotpModule {
+    fn factor(&self) -> &dyn Factor {
+        &Hotp
+    }
+}
+
+impl FactorMethod for HotpModule {}
+
+impl FactorModule for HotpModule {
+    fn label(&self) -> FactorLabel {
+        FactorLabel {
+            name: t!("hotp-label-name"),
+            technical: t!("hotp-label-technical"),
+            summary: t!("hotp-label-summary"),
+            requirement: t!("hotp-label-requirement"),
+            set_up: t!("hotp-label-set-up"),
+            continue_to: t!("hotp-label-continue"),
+            after_removal: t!("hotp-label-after-removal"),
+        }
+    }
+
+    fn account_label(&self) -> FactorLabel {
+        FactorLabel { set_up: t!("hotp-label-use"), ..self.label() }
+    }
+
+    fn icon(&self) -> IconName {
+        IconName::Token
+    }
+
+    fn add_action(&self) -> Option<String> {
+        Some(oath::add::add_action::<Setting>())
+    }
+
+    fn page(&self) -> Option<Page> {
+        Some(Page::HOTP)
+    }
+
+    fn begin_action(&self) -> Option<&'static str> {
+        Some(page::Begin::PATH)
+    }
+
+    fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
+        oath::view::challenge(request, t!("hotp-challenge"), message!("hotp-wrong-challenge"))
+    }
+
+    fn routes(&self, users: &Users) -> Routes {
+        let api = api::routes().with_state(HotpService::new(users.clone()));
+        let walkthrough = oath::page::routes::<Setting>(page::forms(), users);
+        walkthrough.merge(oath::add::routes::<Setting>(users)).merge(resync::routes(users)).api(api)
+    }
+}

@@ -1,0 +1,73 @@
+//! `/account/resync`: resynchronises the hardware token of an account with two consecutive codes (RFC 4226 §7.4).
+
+use postern_core::factor::hotp::{KIND, Setting};
+use postern_core::model::{NextAttempt, Refusal, Timestamp};
+use postern_identity::users::Users;
+use postern_web::ui::factor::AnswerState;
+use postern_web::ui::prelude::*;
+
+use super::page::{ResyncFields, wording};
+use super::service::{HotpService, HotpStatus};
+use crate::factors::oath::page::{FormScope, after_verification};
+use crate::paths;
+
+const PAGE: Page = Page::RESYNC_TOKEN;
+
+pub(super) fn routes(users: &Users) -> Routes {
+    Routes::new()
+        .account_page(PAGE, load_page)
+        .sign_in_steps()
+        .form::<ResyncToken>(PAGE, &[])
+        .provide(FormScope { kind: KIND, page: Page::SECURITY, users: users.clone() })
+        .provide(HotpService::new(users.clone()))
+}
+
+async fn load_page() -> UiResult {
+    let (request, service) = context::<HotpService>()?;
+    let state = request.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
+    let status = service.status(&state)?;
+    let back = match status {
+        HotpStatus::None => return Ok(Reply::redirect(paths::ADD_TOKEN)),
+        HotpStatus::Pending(_) => paths::ADD_TOKEN,
+        HotpStatus::Enrolled(_) => Page::SECURITY,
+    };
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let next_attempt = service.users.next_attempt(&request.context, &KIND).await?;
+    let answer = answer_state(status.setting(), &flash, next_attempt, state.now);
+    Ok(Reply::page(t!("hotp-resync"), &["countdown.js"], view! { <ResyncPage answer back /> }))
+}
+
+#[server(prefix = "/forms", endpoint = "account/hotp/resync", protocol = HtmlForm)]
+async fn resync_token(code: Input, next_code: Input) -> UiResult {
+    let (request, service) = context::<HotpService>()?;
+    request.state().await?.account().ok_or(Refusal::NoSession)?;
+    let passed = service.resync(&request.context, &code.code()?, &next_code.code()?).await?;
+    after_verification(passed, Outcome::FactorResynced).await
+}
+
+fn answer_state(setting: Setting, flash: &FlashMessage, next_attempt: NextAttempt, now: Timestamp) -> AnswerState {
+    AnswerState::new(flash.refusal(), next_attempt, now, &wording(setting, message!("hotp-not-in-a-row")))
+}
+
+#[component]
+fn ResyncPage(answer: AnswerState, back: Page) -> impl IntoView {
+    let note = answer.note.clone().map(|note| view! { <Note note /> });
+    view! {
+        <CardPage>
+            <Emblem icon=IconName::Token />
+            <Heading title=t!("hotp-resync") lede=t!("hotp-resync-text") />
+            {note}
+            <ResyncFields action=ResyncToken::PATH answer autofocus=true kind=Kind::Filled />
+            <ButtonLink label=t!("add-factor-cancel") href=back.path() kind=Kind::Quiet />
+        </CardPage>
+    }
+}
+
+#[cfg(debug_assertions)]
+pub(super) fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    for (name, flash) in [("ask", FlashMessage::default()), ("wrong", crate::factors::oath::samples::wrong(2, None))] {
+        let answer = answer_state(Setting::default(), &flash, NextAttempt::Left(2), postern_web::ui::samples::at());
+        samples.add(format!("resync-{name}"), PAGE, || view! { <ResyncPage answer back=Page::SECURITY /> });
+    }
+}

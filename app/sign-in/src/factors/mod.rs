@@ -1,0 +1,31 @@
+//! One module per factor kind. The verification logic is in [`postern_core::factor`].
+//!
+//! To add a factor kind, implement [`FactorModule`] and register it in [`built_in`].
+
+mod code_hint;
+pub mod email;
+pub mod hotp;
+pub mod oath;
+pub mod recovery;
+#[cfg(debug_assertions)]
+pub mod samples;
+pub mod totp;
+pub mod webauthn;
+
+use std::sync::Arc;
+
+use postern_web::ui::factor::FactorCatalog;
+
+use postern_core::factor::totp::Totp;
+pub use postern_web::ui::factor::FactorModule;
+
+/// Returns the built-in factor kinds. `totp_skew` is the allowed clock drift in time steps, 0 or 1 (RFC 6238 §5.2).
+pub fn built_in(totp_skew: u64) -> FactorCatalog {
+    FactorCatalog::new(vec![
+        Arc::new(email::EmailModule),
+        Arc::new(totp::TotpModule(Totp { skew: totp_skew })),
+        Arc::new(hotp::HotpModule),
+        Arc::new(webauthn::WebAuthnModule),
+        Arc::new(recovery::RecoveryModule),
+    ])
+}

@@ -1,0 +1,160 @@
+//! `/account/add/app` and `/account/add/token`: the cards on which an account scans a QR code and enters the first code.
+
+use postern_core::factor::hotp;
+use postern_core::model::{FactorKind, Refusal};
+use postern_identity::i18n::Message;
+use postern_identity::users::{SessionState, Users};
+use postern_web::ui::factor::AnswerState;
+use postern_web::ui::prelude::*;
+
+use super::demo::authenticator_panel;
+use super::page::{Check, FormScope, OathPage, SCRIPTS};
+use super::service::{Enrolment, OathService, Status};
+use crate::factors::code_hint::code_hint;
+
+pub fn routes<S: OathPage>(users: &Users) -> Routes {
+    Routes::new()
+        .account_page(S::ADD_PAGE, load_page::<S>)
+        .sign_in_steps()
+        .form_at::<Check>(scope(&S::KIND), S::ADD_PAGE, &[])
+        .form_at::<BeginAdding>(scope(&S::KIND), S::ADD_PAGE, &[])
+        .with_summary(async |_: BeginAdding| Ok(ActionSummary::add_factor(t!("oath-show"))))
+        .provide(FormScope { kind: S::KIND, page: S::ADD_PAGE, users: users.clone() })
+        .provide(OathService::<S>::new(users.clone()))
+        .provide(Begin(|| Box::pin(begin::<S>())))
+}
+
+/// Returns the action of the form that creates a secret and leads to its QR code.
+pub fn add_action<S: OathPage>() -> String {
+    action::<BeginAdding>(scope(&S::KIND))
+}
+
+fn scope(kind: &FactorKind) -> String {
+    format!("account/{kind}")
+}
+
+/// Context with [`begin`] for the kind of the route, because a server function cannot be generic.
+#[derive(Clone, Copy)]
+struct Begin(fn() -> futures::future::BoxFuture<'static, UiResult>);
+
+#[server(prefix = "/forms", endpoint = "{kind}/begin", protocol = HtmlForm)]
+async fn begin_adding() -> UiResult {
+    let Begin(begin) = expect_context();
+    begin().await
+}
+
+async fn begin<S: OathPage>() -> UiResult {
+    let (request, service) = context::<OathService<S>>()?;
+    let state = request.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
+    // A secret that may have been scanned already is kept, for somebody who went back or has two tabs.
+    if !matches!(service.status(&state)?, Status::Pending(_)) {
+        let name = unused_name(&state, &S::default_name());
+        service.begin_named_enrolment(&request.context, S::default(), None, Some(&name)).await?;
+    }
+    Ok(Reply::redirect(S::ADD_PAGE))
+}
+
+/// Returns `name`, with a number if the account has a factor of that name.
+fn unused_name(state: &SessionState, name: &str) -> String {
+    let mut candidate = name.to_owned();
+    let mut number = 1;
+    while state.enrolled().chain(state.suspended()).any(|factor| factor.name == candidate) {
+        number += 1;
+        candidate = format!("{name} {number}");
+    }
+    candidate
+}
+
+async fn load_page<S: OathPage>() -> UiResult {
+    let (request, service) = context::<OathService<S>>()?;
+    let state = request.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
+    let flash = request.flash(S::ADD_PAGE).await?.unwrap_or_default();
+    let wording = S::default().enrolment_wording();
+    let page = if let Status::Pending(enrolment) = service.status(&state)? {
+        let next_attempt = service.users.next_attempt(&request.context, &S::KIND).await?;
+        let mut answer = AnswerState::new(flash.refusal(), next_attempt, state.now, &wording);
+        if flash.outcome() == Some(Outcome::OtherAppVerified) {
+            answer.note = Some(NoteView::refused(message!("totp-other-app")));
+        }
+        scan_card(&enrolment, answer)
+    } else {
+        // A code that was sent after the secret had expired is judged against the account's other factors.
+        let has_expired = flash.is_from(&action::<Check>(scope(&S::KIND))) || flash.outcome().is_some();
+        let refusal = if has_expired { Some(&Refusal::NotEnrolled) } else { flash.refusal() };
+        start_card::<S>(refusal.map(|refusal| describe(refusal, state.now, &wording)))
+    };
+    Ok(Reply::page(S::scan_message().title, SCRIPTS, page))
+}
+
+fn scan_card<S: OathPage>(enrolment: &Enrolment<S>, answer: AnswerState) -> AnyView {
+    let Message { title, text } = S::scan_message();
+    let uri = enrolment.provisioning.uri.expose().clone();
+    let key = enrolment.provisioning.key.expose().clone();
+    let digits = enrolment.setting.format().digits;
+    let has_error = answer.note.is_some();
+    let hint = code_hint(&answer, None);
+    let field = view! {
+        <CodeField label=t!("oath-code") digits refused=answer.is_invalid autofocus=has_error hint>
+            <Submit label=t!("oath-confirm") />
+        </CodeField>
+    };
+    let resync = (S::KIND == hotp::KIND)
+        .then(|| view! { <ButtonLink label=t!("hotp-resync") href=Page::RESYNC_TOKEN.path() kind=Kind::Quiet /> });
+    let qr_code = view! { <QrCode text=uri.clone() label=t!("oath-qr") /> };
+    view! {
+        <CardPage>
+            <Heading title lede=text />
+            {answer.note.map(|note| view! { <Note note /> })}
+            <div class="scan-card">{qr_code}</div>
+            <PostForm once=true action={action::<Check>(scope(&S::KIND))}>
+                {with_demo_panel(field, authenticator_panel(&S::KIND))}
+            </PostForm>
+            <Disclosure summary=t!("add-factor-cannot-scan")>
+                <ButtonLink label=t!("oath-open-in-app") href=uri kind=Kind::Outlined />
+                <KeyBox
+                    key
+                    label=t!("add-factor-enter-key")
+                    copy=t!("oath-copy")
+                    copied=t!("oath-copied")
+                    not_copied=t!("oath-not-copied")
+                />
+            </Disclosure>
+            <div class="links">{resync}{other_methods()}</div>
+        </CardPage>
+    }
+    .into_any()
+}
+
+/// The card for a session that has no secret to scan.
+fn start_card<S: OathPage>(note: Option<NoteView>) -> AnyView {
+    view! {
+        <CardPage>
+            <Heading title=S::scan_message().title />
+            {note.map(|note| view! { <Note note /> })}
+            <ButtonForm action={add_action::<S>()} label=t!("oath-show") />
+            <div class="links">{other_methods()}</div>
+        </CardPage>
+    }
+    .into_any()
+}
+
+fn other_methods() -> AnyView {
+    view! { <ButtonLink label=t!("add-factor-other") href=Page::ADD_FACTOR.path() kind=Kind::Quiet /> }.into_any()
+}
+
+#[cfg(debug_assertions)]
+pub fn samples<S: OathPage>(samples: &mut postern_web::ui::samples::Samples) {
+    use postern_core::model::NextAttempt;
+    use postern_web::ui::samples::at;
+
+    let enrolment = super::samples::enrolment(S::default());
+    let wording = S::default().enrolment_wording();
+    for (name, flash) in [("scan", FlashMessage::default()), ("scan-wrong", super::samples::wrong(4, None))] {
+        let answer = AnswerState::new(flash.refusal(), NextAttempt::Left(4), at(), &wording);
+        samples.add(format!("add-{}-{name}", S::KIND), S::ADD_PAGE, || scan_card(&enrolment, answer));
+    }
+    let expired = describe(&Refusal::NotEnrolled, at(), &wording);
+    samples.add(format!("add-{}-expired", S::KIND), S::ADD_PAGE, || start_card::<S>(Some(expired)));
+}

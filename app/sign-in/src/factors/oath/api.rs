@@ -1,0 +1,93 @@
+//! Types and functions shared by the routes that verify one-time codes.
+
+use postern_core::engine::{Result, UseCaseError};
+use postern_core::factor::otpauth::Provisioning;
+use postern_core::model::{Code, Refusal};
+use postern_identity::users::Passed;
+use postern_web::api::prelude::*;
+use serde::de::IgnoredAny;
+
+/// Rejects a `secret` member. Ignoring it like other unknown members would answer with a different secret.
+pub fn reject_secret(secret: Option<IgnoredAny>) -> ApiResult<()> {
+    let detail =
+        "The member \"secret\" is not supported: the server generates the secret. Send the request without it.";
+    secret.map_or(Ok(()), |_| Err(Problem::new(problem_kind::MALFORMED, detail)))
+}
+
+/// A one-time code.
+#[derive(Deserialize, ToSchema)]
+pub struct Otp {
+    /// 6 or 8 digits. White space, dashes and invisible characters (Unicode category Cf) are ignored, and decimal
+    /// digits of all scripts are accepted.
+    #[schema(max_length = 64, pattern = r"^[\s-]*([0-9][\s-]*){6}(([0-9][\s-]*){2})?$", example = "482 913")]
+    otp: String,
+}
+
+impl Otp {
+    pub fn code(&self) -> Result<Code> {
+        code(&self.otp)
+    }
+}
+
+pub fn code(input: &str) -> Result<Code> {
+    input.parse().map_err(|_| Refusal::NotACode.into())
+}
+
+/// A pending enrolment: the secret as an `otpauth:` URI, in base32 and as a QR code.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Enrolment)]
+pub struct EnrolmentResponse {
+    /// The `otpauth:` provisioning URI for authenticator apps.
+    #[schema(
+        format = "uri",
+        example = "otpauth://totp/Postern:ada%40example.org?secret=JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP&issuer=Postern"
+    )]
+    uri: String,
+    /// The shared secret in unpadded base32 (RFC 4648 §6).
+    #[schema(pattern = "^[A-Z2-7]+$", example = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP")]
+    secret: String,
+    /// The provisioning URI as an SVG QR code.
+    #[schema(example = "<svg xmlns=\"http://www.w3.org/2000/svg\">…</svg>")]
+    qr_svg: String,
+    /// Always false: the secret has to be confirmed with a code.
+    #[schema(example = false)]
+    confirmed: bool,
+}
+
+/// The hash function of the HMAC (RFC 6238, 1.2).
+#[derive(ToSchema)]
+#[expect(dead_code, reason = "schema only")]
+pub enum Algorithm {
+    SHA1,
+    SHA256,
+    SHA512,
+}
+
+/// The result of a verification.
+#[derive(Serialize, ToSchema)]
+#[schema(as = OtpStatus)]
+pub struct Status {
+    /// Whether the code was correct and was not used before.
+    #[schema(example = true)]
+    pub status: bool,
+}
+
+impl From<&Provisioning> for EnrolmentResponse {
+    fn from(provisioning: &Provisioning) -> Self {
+        Self {
+            uri: provisioning.uri.expose().clone(),
+            secret: provisioning.key.expose().clone(),
+            qr_svg: provisioning.qr_svg().expose().clone(),
+            confirmed: false,
+        }
+    }
+}
+
+/// Returns whether the code was correct.
+pub fn is_correct(verified: Result<Passed>) -> Result<bool> {
+    match verified {
+        Ok(_) => Ok(true),
+        Err(UseCaseError::Refused(Refusal::Wrong { .. } | Refusal::Replayed { .. })) => Ok(false),
+        Err(error) => Err(error),
+    }
+}

@@ -1,0 +1,90 @@
+//! Messages for rejected TOTP and HOTP codes.
+
+use postern_core::model::Hint;
+use postern_identity::i18n::{CountdownMessage, Message, time};
+use postern_web::ui::components::NoteText;
+use postern_web::ui::refusals::Wording;
+
+use super::service::CodeFormat;
+
+/// Error messages for OTP forms. `wrong` and `bad_setting` differ between TOTP and HOTP.
+pub struct CodeWording {
+    pub format: CodeFormat,
+    pub wrong: Message,
+    pub bad_setting: Message,
+}
+
+impl Wording for CodeWording {
+    fn missing(&self) -> Message {
+        message!("oath-missing")
+    }
+
+    fn malformed(&self) -> Message {
+        Message::new(t!("oath-malformed"), t!("oath-malformed", "text", digits = self.format.digits))
+    }
+
+    fn wrong(&self, hint: Option<&Hint>) -> Message {
+        match hint {
+            None => self.wrong.clone(),
+            Some(Hint::Clock { ahead_secs }) => {
+                let duration = time::duration(ahead_secs.unsigned_abs());
+                if *ahead_secs > 0 {
+                    Message::new(t!("oath-clock-ahead", duration = duration), t!("oath-clock-ahead", "text"))
+                } else {
+                    Message::new(t!("oath-clock-behind", duration = duration), t!("oath-clock-behind", "text"))
+                }
+            }
+            Some(Hint::Counter { app_at, expected }) => match app_at.checked_sub(*expected) {
+                Some(codes) => Message::new(t!("oath-ahead", codes = codes), t!("oath-ahead", "text")),
+                None => Message::new(
+                    t!("oath-counter-ignored", expected = expected.to_string()),
+                    t!("oath-counter-ignored", "text"),
+                ),
+            },
+            Some(Hint::Setting { algorithm, digits, period }) => {
+                let ignored = self.format.ignored_by_app(algorithm, *digits, *period);
+                let text = if self.format.period.is_some() {
+                    t!("oath-setting-ignored", "totp")
+                } else {
+                    t!("oath-setting-ignored", "hotp")
+                };
+                Message::new(t!("oath-setting-ignored", ignored = ignored), text)
+            }
+        }
+    }
+
+    fn used(&self, fresh_in_secs: Option<u64>) -> NoteText {
+        match fresh_in_secs {
+            Some(secs) => CountdownMessage { title: t!("oath-used"), text: countdown!("oath-used-wait"), secs }.into(),
+            None => message!("oath-used-or-skipped").into(),
+        }
+    }
+
+    fn throttled(&self, secs: u64) -> NoteText {
+        CountdownMessage { title: t!("oath-throttled"), text: countdown!("oath-throttled-wait"), secs }.into()
+    }
+
+    fn gone(&self) -> Message {
+        message!("oath-gone")
+    }
+
+    fn bad_setting(&self, member: &str) -> Message {
+        if member == postern_identity::users::FACTOR_NAME_FIELD {
+            message!("refusal-bad-name")
+        } else {
+            self.bad_setting.clone()
+        }
+    }
+}
+
+impl CodeFormat {
+    /// Lists the configured OTP parameters that the authenticator app ignored.
+    fn ignored_by_app(self, algorithm: &str, digits: u8, period: Option<u64>) -> String {
+        let ignored = [
+            (algorithm != self.algorithm.name()).then(|| self.algorithm.name().to_owned()),
+            (digits != self.digits).then(|| t!("oath-count-digits", count = self.digits)),
+            self.period.filter(|chosen| period != Some(*chosen)).map(|secs| t!("oath-count-seconds", count = secs)),
+        ];
+        ignored.into_iter().flatten().collect::<Vec<_>>().join(", ")
+    }
+}

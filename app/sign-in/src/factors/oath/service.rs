@@ -1,0 +1,203 @@
+//! Enrols, verifies and removes the shared secrets of TOTP and HOTP.
+
+use std::marker::PhantomData;
+
+use data_encoding::HEXUPPER;
+use postern_core::assurance::{self, AccountAction};
+use postern_core::engine::Result;
+use postern_core::factor::oath::Algorithm;
+use postern_core::factor::otpauth::{Provisioning, checked_label_name};
+use postern_core::factor::{Submission, email_code, hotp, totp};
+use postern_core::model::{
+    Code, FactorId, FactorKind, FactorRecord, FactorState, Refusal, Secret, SessionContext, Timestamp, User,
+};
+use postern_core::rules::limits;
+use postern_identity::users::{Passed, SessionState, Users, checked_name};
+
+/// TOTP or HOTP parameters, with conversion to and from the stored factor state.
+pub trait OathSetting: Copy + Default + Send + Sync + 'static {
+    const KIND: FactorKind;
+    /// How many factors of this kind an account may have.
+    const MAX_FACTORS: usize;
+
+    fn default_name() -> String;
+
+    fn format(self) -> CodeFormat;
+
+    fn new_state(self, secret: Secret<Vec<u8>>, account: String) -> FactorState;
+
+    /// Decodes a stored factor into its OTP parameters and provisioning data.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the state cannot be decoded.
+    fn read(state: &FactorState, issuer: &str) -> Result<(Self, Provisioning)>;
+}
+
+/// The OTP parameters that an authenticator app must support.
+#[derive(Clone, Copy, Debug)]
+pub struct CodeFormat {
+    pub algorithm: Algorithm,
+    pub digits: u8,
+    /// The TOTP time step in seconds; `None` for HOTP.
+    pub period: Option<u64>,
+}
+
+/// A pending enrolment.
+#[derive(Debug)]
+pub struct Enrolment<S> {
+    pub id: FactorId,
+    pub setting: S,
+    pub provisioning: Provisioning,
+    pub expires_at: Timestamp,
+}
+
+/// A user's enrolment status for one factor kind.
+#[derive(Debug)]
+pub enum Status<S> {
+    None,
+    Pending(Enrolment<S>),
+    /// The confirmed factors, oldest first. Never empty.
+    Enrolled(Vec<(FactorRecord, S)>),
+}
+
+impl<S: OathSetting> Status<S> {
+    /// Returns the OTP parameters of the pending enrolment or oldest factor, falling back to the defaults.
+    pub(crate) fn setting(&self) -> S {
+        match self {
+            Self::None => S::default(),
+            Self::Pending(enrolment) => enrolment.setting,
+            Self::Enrolled(factors) => factors.first().map(|(_, setting)| *setting).unwrap_or_default(),
+        }
+    }
+}
+
+#[derive(Clone)]
+pub struct OathService<S> {
+    pub(in crate::factors) users: Users,
+    setting: PhantomData<S>,
+}
+
+impl<S: OathSetting> OathService<S> {
+    pub(crate) fn new(users: Users) -> Self {
+        Self { users, setting: PhantomData }
+    }
+
+    /// Begins an enrolment with a random secret, replacing an unconfirmed one. `account` is the label in the
+    /// authenticator app. By default it is the email address, with an addition if another key could have that label.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the label is invalid, the session may not add factors, or the user is already enrolled.
+    pub async fn begin_enrolment(
+        &self,
+        context: &SessionContext,
+        setting: S,
+        account: Option<&str>,
+    ) -> Result<Enrolment<S>> {
+        self.begin_named_enrolment(context, setting, account, None).await
+    }
+
+    /// Like [`Self::begin_enrolment`], but a `name` allows up to [`OathSetting::MAX_FACTORS`] factors per account.
+    ///
+    /// # Errors
+    ///
+    /// Fails like [`Self::begin_enrolment`], or if `name` is invalid.
+    pub async fn begin_named_enrolment(
+        &self,
+        context: &SessionContext,
+        setting: S,
+        account: Option<&str>,
+        name: Option<&str>,
+    ) -> Result<Enrolment<S>> {
+        let limit = if context.is_signed_in() && name.is_some() { S::MAX_FACTORS } else { 1 };
+        let name = name.map_or_else(|| Ok(S::default_name()), checked_name)?;
+        let account = account.map(|account| checked_label_name("account", account)).transpose()?;
+        let secret = setting.format().algorithm.new_secret(|bytes| self.users.backend().entropy.fill(bytes));
+        let state = |user: &User| {
+            let account = account.clone().map_or_else(|| self.default_label(user, &name), Ok)?;
+            Ok(setting.new_state(secret.clone(), account))
+        };
+        self.read(&self.users.begin_enrolment(context, &S::KIND, limit, &name, state).await?)
+    }
+
+    /// Verifies a code. The first correct one confirms the enrolment.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the code is wrong or replayed, or the factor is missing, rate-limited or locked.
+    pub async fn verify(&self, context: &SessionContext, code: &Code) -> Result<Passed> {
+        self.users.verify(context.into(), &S::KIND, &Submission::Code(code)).await
+    }
+
+    /// Removes the factor that was added last, confirmed or not.
+    ///
+    /// # Errors
+    ///
+    /// Fails if no factor is enrolled or the session needs a step-up.
+    pub async fn remove(&self, context: &SessionContext) -> Result<()> {
+        let state = self.users.load_session_state(context).await?;
+        let newest = state.factors().filter(|factor| factor.kind == S::KIND).last();
+        self.users.remove_factor(context, newest.ok_or(Refusal::NotEnrolled)?.id).await
+    }
+
+    /// Returns the session's pending enrolment, or else the confirmed factors. An enrolment is hidden while it needs a
+    /// step-up, because a stale cookie must not read the secret that its owner is about to confirm.
+    ///
+    /// # Errors
+    ///
+    /// Fails if a stored factor cannot be decoded.
+    pub fn status(&self, state: &SessionState) -> Result<Status<S>> {
+        let mut confirmed = Vec::new();
+        let may_add = state.account().is_none()
+            || assurance::authorize(AccountAction::AddFactor, state.user(), state.session.handle, state.now).is_ok();
+        for record in state.factors().filter(|factor| factor.kind == S::KIND) {
+            let enrolment = self.read(record)?;
+            if record.confirmed_at.is_some() {
+                confirmed.push((record.clone(), enrolment.setting));
+            } else if may_add {
+                return Ok(Status::Pending(enrolment));
+            }
+        }
+        Ok(if confirmed.is_empty() { Status::None } else { Status::Enrolled(confirmed) })
+    }
+
+    /// Returns a label that no other key has, because some apps replace an entry that has the same label.
+    fn default_label(&self, user: &User, name: &str) -> Result<String> {
+        let owner = email_code::address_of(user)?.map_or_else(|| "visitor".to_owned(), |address| address.to_string());
+        if user.account.is_none() {
+            // The same person may have keys in an account, which this session cannot see.
+            let mut tag = [0; 2];
+            self.users.backend().entropy.fill(&mut tag);
+            return Ok(format!("{owner} ({})", HEXUPPER.encode(&tag)));
+        }
+        let taken = lowercase_labels(user)?;
+        // A label cannot contain a colon.
+        let name = name.replace(':', "");
+        let mut label = owner.clone();
+        let mut number = 1;
+        while taken.contains(&label.to_lowercase()) {
+            label = if number == 1 { format!("{owner} ({name})") } else { format!("{owner} ({name} {number})") };
+            number += 1;
+        }
+        Ok(label)
+    }
+
+    fn read(&self, record: &FactorRecord) -> Result<Enrolment<S>> {
+        let (setting, provisioning) = S::read(&record.state, self.users.backend().name())?;
+        Ok(Enrolment { id: record.id, setting, provisioning, expires_at: record.added_at + limits::ENROLMENT_LIFETIME })
+    }
+}
+
+/// Returns the labels of all TOTP and HOTP keys, including suspended ones.
+fn lowercase_labels(user: &User) -> Result<Vec<String>> {
+    let mut labels = Vec::new();
+    for factor in user.all_factors() {
+        if factor.kind == totp::KIND {
+            labels.push(totp::State::read(&factor.state)?.account.to_lowercase());
+        } else if factor.kind == hotp::KIND {
+            labels.push(hotp::State::read(&factor.state)?.account.to_lowercase());
+        }
+    }
+    Ok(labels)
+}

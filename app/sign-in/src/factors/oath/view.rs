@@ -1,0 +1,236 @@
+//! The components of `/totp` and `/hotp`, and the challenge in sign-in and step-up.
+
+use postern_core::factor::oath::Algorithm;
+use postern_core::model::{FactorKind, FactorRecord, Hint};
+use postern_identity::i18n::Message;
+use postern_web::ui::factor::{AnswerState, ChallengeForm, ChallengeRequest};
+use postern_web::ui::prelude::*;
+
+use super::demo::authenticator_panel;
+use super::explanation::ExplanationSection;
+use super::messages::CodeWording;
+use super::page::{Check, PageState, Remove, Rename, StartOver};
+use super::service::{CodeFormat, Enrolment, OathSetting};
+use crate::factors::code_hint::code_hint;
+
+/// The form that starts an enrolment. `children` are the TOTP- or HOTP-specific fields.
+#[component]
+pub fn SettingsCard(
+    page: PageState,
+    action: &'static str,
+    summary: String,
+    warning: String,
+    /// Whether any field in `children` has a non-default value.
+    is_customized: bool,
+    children: Children,
+) -> impl IntoView {
+    let algorithm = page.flash.echoed("algorithm").and_then(Algorithm::from_name).unwrap_or_default();
+    let digits = page.flash.echoed("digits").and_then(|digits| digits.parse().ok()).unwrap_or(6);
+    let is_open = is_customized || page.bad_setting().is_some() || algorithm != Algorithm::default() || digits != 6;
+    let algorithms =
+        Algorithm::ALL.map(|option| radio("algorithm", option.name().to_owned(), option == algorithm)).collect_view();
+    let lengths = [6, 8].map(|option: u8| radio("digits", option.to_string(), option == digits)).collect_view();
+    view! {
+        <Card>
+            <PostForm action=action class="stack">
+                <Submit label=t!("oath-show") />
+                <p class="quiet">{t!("oath-apps")}</p>
+                <Disclosure summary=summary open=is_open>
+                    <p class="quiet">{warning}</p>
+                    <div class="settings">
+                        <fieldset>
+                            <legend>{t!("oath-algorithm")}</legend>
+                            <div class="choices">{algorithms}</div>
+                        </fieldset>
+                        <fieldset>
+                            <legend>{t!("oath-digits")}</legend>
+                            <div class="choices">{lengths}</div>
+                        </fieldset>
+                        {children()}
+                    </div>
+                </Disclosure>
+            </PostForm>
+        </Card>
+    }
+}
+
+fn radio(name: &'static str, value: String, checked: bool) -> impl IntoView {
+    view! {
+        <label class="choice">
+            <input type="radio" name=name value=value.clone() checked=checked />
+            <span>{value}</span>
+        </label>
+    }
+}
+
+/// Shows a pending enrolment's QR code, secret and confirmation form.
+#[component]
+pub fn EnrolmentCard<S: OathSetting>(
+    page: PageState,
+    enrolment: Enrolment<S>,
+    answer: AnswerState,
+    /// A summary of the OTP parameters.
+    setting: String,
+    hint: AnyView,
+    #[prop(optional)] children: Option<Children>,
+) -> impl IntoView {
+    let uri = enrolment.provisioning.uri.expose().clone();
+    let key = enrolment.provisioning.key.expose().clone();
+    let digits = enrolment.setting.format().digits;
+    let expires_in_secs = page.now.secs_until(enrolment.expires_at);
+    let refused = answer.is_invalid;
+    let has_error = answer.note.is_some();
+    let hint = code_hint(&answer, Some(hint));
+    // If the authenticator app ignored an OTP parameter, the user must restart with the defaults.
+    let needs_new_setting = match page.hint() {
+        Some(Hint::Counter { app_at, expected }) => app_at < expected,
+        hint => matches!(hint, Some(Hint::Setting { .. })),
+    };
+    let qr_code = view! { <QrCode text=uri.clone() label=t!("oath-qr") /> };
+    let field = view! {
+        <CodeField label=t!("oath-code") digits refused autofocus=has_error hint>
+            <Submit label=t!("oath-confirm") />
+        </CodeField>
+    };
+    view! {
+        <Card>
+            <div class="scan-card">
+                <Enlarge>{qr_code}</Enlarge>
+                <div class="scan-side">
+                    <PostForm once=true action={action::<Check>(S::KIND)}>
+                        {with_demo_panel(field, authenticator_panel(&S::KIND))}
+                    </PostForm>
+                    <p><ButtonLink label=t!("oath-open-in-app") href=uri kind=Kind::Outlined /></p>
+                    <KeyBox
+                        key=key
+                        label=t!("oath-no-camera")
+                        copy=t!("oath-copy")
+                        copied=t!("oath-copied")
+                        not_copied=t!("oath-not-copied")
+                    />
+                    <p class="quiet small">{setting}</p>
+                </div>
+            </div>
+            {children.map(|children| children())}
+            <Disclosure summary=t!("oath-restart") open=needs_new_setting>
+                <p class="quiet"><Countdown text=countdown!("oath-key-expires") secs=expires_in_secs /></p>
+                <p class="quiet">{t!("oath-restart-text")}</p>
+                <ButtonForm action={action::<StartOver>(S::KIND)} label=t!("oath-start-over") kind=Kind::Outlined />
+            </Disclosure>
+        </Card>
+    }
+}
+
+/// The verify, rename and remove forms for enrolled factors. `children` show the factor details.
+#[component]
+pub fn ConfirmedCard(
+    page: PageState,
+    /// The name of the factor, unless there are several.
+    name: Option<String>,
+    /// The length of a code, if it is the same for all factors.
+    digits: Option<u8>,
+    answer: AnswerState,
+    hint: AnyView,
+    remove_label: String,
+    children: Children,
+) -> impl IntoView {
+    // A page has at most one primary button: the next step, or else the code form.
+    let kind = if page.next_step.is_some() { Kind::Outlined } else { Kind::Filled };
+    let refused = answer.is_invalid;
+    let has_error = answer.note.is_some();
+    let hint = code_hint(&answer, Some(hint));
+    let check = action::<Check>(&page.kind);
+    let panel = authenticator_panel(&page.kind);
+    let field = view! {
+        <CodeField label=t!("oath-code") digits refused autofocus=has_error hint>
+            <Submit label=t!("oath-verify") kind />
+        </CodeField>
+    };
+    let explanation = page.explanation.clone().map(|explanation| {
+        view! { <ExplanationSection explanation action=check.clone() code_field=field!(Check.code) /> }
+    });
+    let manage = match name {
+        Some(name) => {
+            let field = field!(Rename.name);
+            let value = page.value(field, name);
+            let refused = page.flash.echoed(field).is_some();
+            view! { <ManageForms kind=page.kind value refused remove_label /> }.into_any()
+        }
+        // Multiple factors are managed on the security page.
+        None => view! { <p><ButtonLink label=t!("oath-change") href=Page::SECURITY.path() kind=Kind::Outlined /></p> }
+            .into_any(),
+    };
+    view! {
+        {page.next_step.map(|next| view! { <div class="next-step"><NextStepButton next /></div> })}
+        <Card>
+            <PostForm once=true action=check>{with_demo_panel(field, panel)}</PostForm>
+            {explanation}
+            {children()}
+            {manage}
+        </Card>
+    }
+}
+
+#[component]
+pub fn FactorFacts(
+    record: FactorRecord,
+    setting: String,
+    #[prop(optional)] children: Option<Children>,
+) -> impl IntoView {
+    let last_used = match record.last_used_at.filter(|at| Some(*at) != record.confirmed_at) {
+        Some(at) => view! { <TimeOfDay at /> }.into_any(),
+        None => t!("oath-not-used").into_any(),
+    };
+    view! {
+        <Facts>
+            <Fact name=t!("oath-name")>{record.name}</Fact>
+            <Fact name=t!("oath-setting")>{setting}</Fact>
+            {children.map(|children| children())}
+            <Fact name=t!("oath-added")><TimeOfDay at=record.confirmed_at.unwrap_or(record.added_at) /></Fact>
+            <Fact name=t!("oath-last-used")>{last_used}</Fact>
+        </Facts>
+    }
+}
+
+/// The rename and remove forms, shown when exactly one factor is enrolled.
+#[component]
+fn ManageForms(kind: FactorKind, value: String, refused: bool, remove_label: String) -> impl IntoView {
+    let rename = action::<Rename>(&kind);
+    let remove = action::<Remove>(&kind);
+    let name = field!(Rename.name);
+    view! {
+        <Disclosure summary=t!("oath-rename") open=refused>
+            <PostForm once=true action=rename>
+                <TextField label=t!("oath-new-name") name value maxlength=40 refused autofocus=refused>
+                    <Submit label=t!("oath-save-name") kind=Kind::Outlined />
+                </TextField>
+            </PostForm>
+        </Disclosure>
+        <Disclosure summary=t!("oath-remove")>
+            <p class="quiet">{t!("oath-remove-text")}</p>
+            <ButtonForm once=true action=remove label=remove_label kind=Kind::Danger />
+        </Disclosure>
+    }
+}
+
+/// Renders the OTP challenge form. `wrong` is the error message for an incorrect code.
+pub fn challenge(request: ChallengeRequest<'_>, label: String, wrong: Message) -> ChallengeForm {
+    // Only the code length is disclosed here; the other parameters are placeholders.
+    let digits = request.choice.digits;
+    let format = CodeFormat { algorithm: Algorithm::default(), digits: digits.unwrap_or(6), period: None };
+    let answer = request.state(&CodeWording { format, wrong, bad_setting: message!("oath-bad-setting") });
+    let hint = code_hint(&answer, Some(t!("challenge-code-hint").into_any()));
+    let panel = authenticator_panel(&request.choice.kind);
+    let field = view! {
+        <CodeField label=label digits=digits refused=answer.is_invalid autofocus=true hint=hint>
+            <Submit label=t!("challenge-confirm") />
+        </CodeField>
+    };
+    let form = view! {
+        <PostForm once=true action=request.action>
+            <TrustBrowser days=request.trust_days />
+            {with_demo_panel(field, panel)}
+        </PostForm>
+    };
+    ChallengeForm { note: answer.note.map(|note| view! { <Note note=note /> }).into_any(), form: form.into_any() }
+}

@@ -1,0 +1,113 @@
+//! Recovery codes: ten codes for signing in without the other second factors. [`postern_core::factor::recovery_codes`]
+//! verifies them.
+
+mod page;
+mod service;
+
+use async_trait::async_trait;
+use postern_core::engine::Result;
+use postern_core::factor::recovery_codes::{RecoveryCode, RecoveryCodes};
+use postern_core::factor::{Factor, FactorWrapper};
+use postern_core::model::{Hint, Refusal};
+use postern_identity::i18n::Message;
+use postern_identity::users::{FactorMethod, Passed, Users, VerificationRequest};
+use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
+use postern_web::ui::prelude::*;
+
+use super::code_hint::code_hint;
+
+#[cfg(debug_assertions)]
+pub use page::samples;
+pub use page::{RecoverySheet, SHEET_SCRIPTS, after_setup};
+pub use service::{NewRecoveryCodes, RecoveryCodeService};
+
+/// The messages for rejected recovery codes.
+pub struct RecoveryWording;
+
+impl Wording for RecoveryWording {
+    fn missing(&self) -> Message {
+        message!("recovery-codes-missing")
+    }
+
+    fn malformed(&self) -> Message {
+        message!("recovery-codes-malformed")
+    }
+
+    fn wrong(&self, _hint: Option<&Hint>) -> Message {
+        message!("recovery-codes-wrong")
+    }
+
+    fn used(&self, _fresh_in_secs: Option<u64>) -> NoteText {
+        message!("recovery-codes-used").into()
+    }
+}
+
+/// The factor module of recovery codes.
+pub(super) struct RecoveryModule;
+
+impl FactorWrapper for RecoveryModule {
+    fn factor(&self) -> &dyn Factor {
+        &RecoveryCodes
+    }
+}
+
+#[async_trait]
+impl FactorMethod for RecoveryModule {
+    async fn verify_answer(&self, users: &Users, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
+        let code: RecoveryCode = answer.parse().map_err(|_| Refusal::NotARecoveryCode)?;
+        RecoveryCodeService::new(users.clone()).verify(request, &code).await
+    }
+}
+
+impl FactorModule for RecoveryModule {
+    fn label(&self) -> FactorLabel {
+        FactorLabel {
+            name: t!("recovery-codes-label-name"),
+            technical: t!("recovery-codes-label-technical"),
+            summary: t!("recovery-codes-label-summary"),
+            requirement: t!("recovery-codes-label-requirement"),
+            set_up: String::new(),
+            continue_to: String::new(),
+            after_removal: String::new(),
+        }
+    }
+
+    fn icon(&self) -> IconName {
+        IconName::FileText
+    }
+
+    /// Returns `false`, because recovery codes are created on the security page.
+    fn can_add(&self, _count: usize) -> bool {
+        false
+    }
+
+    /// Renders the form with an empty field. The entered text is not shown again, because it may be a valid code with a
+    /// typo.
+    fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
+        let answer = request.state(&RecoveryWording);
+        let attempts_hint = (answer.attempts_left.is_some() || answer.wait_secs.is_some())
+            .then(|| view! { <p class="hint">{code_hint(&answer, None)}</p> });
+        let form = view! {
+            <PostForm once=true action=request.action class="stacked-form">
+                <TextField
+                    label=t!("recovery-codes-label-name")
+                    name="code"
+                    autocomplete="off"
+                    maxlength=64
+                    mono=true
+                    hint=t!("recovery-codes-code-hint")
+                    refused=answer.is_invalid
+                    autofocus=true
+                >
+                    <Submit label=t!("challenge-confirm") />
+                </TextField>
+                {attempts_hint}
+            </PostForm>
+        };
+        ChallengeForm { note: answer.note.map(|note| view! { <Note note=note /> }).into_any(), form: form.into_any() }
+    }
+
+    fn routes(&self, users: &Users) -> Routes {
+        page::routes(users)
+    }
+}

@@ -1,0 +1,146 @@
+//! The page that shows new recovery codes once. The first set is created together with the first second factor, later
+//! ones from the security page.
+
+use postern_core::metrics;
+use postern_core::model::{FactorId, Refusal};
+use postern_identity::users::Users;
+use postern_web::ui::prelude::*;
+
+use super::service::{NewRecoveryCodes, RecoveryCodeService};
+
+/// The scripts behind the buttons of a [`RecoverySheet`].
+pub const SHEET_SCRIPTS: &[&str] = &["copy.js", "save.js"];
+
+pub fn routes(users: &Users) -> Routes {
+    Routes::new()
+        .form::<GenerateCodes>(Page::SECURITY, &[])
+        .with_summary(async |_: GenerateCodes| Ok(summary(t!("step-up-submit-recovery-codes"))))
+        .form::<ActivateCodes>(Page::SECURITY, &[field!(ActivateCodes.set)])
+        .with_summary(async |_: ActivateCodes| Ok(summary(t!("recovery-codes-saved"))))
+        .provide(RecoveryCodeService::new(users.clone()))
+}
+
+#[server(prefix = "/forms", endpoint = "account/recovery-codes", protocol = HtmlForm)]
+async fn generate_codes() -> UiResult {
+    let (request, service) = context::<RecoveryCodeService>()?;
+    show_new_codes(&request, &service, None).await
+}
+
+/// Activates the new recovery codes once the user confirms having saved them.
+#[server(prefix = "/forms", endpoint = "account/keep-codes", protocol = HtmlForm)]
+async fn activate_codes(set: Input) -> UiResult {
+    let (request, service) = context::<RecoveryCodeService>()?;
+    service.activate(&request.context, set.text().parse().map_err(|_| Refusal::NotConfirmed)?).await?;
+    Ok(Reply::done(Outcome::CodesRenewed, Page::SECURITY))
+}
+
+fn summary(label: String) -> ActionSummary {
+    ActionSummary::new(t!("step-up-intro-recovery-codes"), label)
+}
+
+/// Responds to a completed enrolment: shows initial recovery codes if there are none, or continues on the next page.
+pub async fn after_setup(request: &RequestContext, users: &Users, factor: FactorId) -> UiResult {
+    // Reload, because the state cached for this request predates the new factor.
+    let state = users.load_session_state(&request.context).await?;
+    let name = state.enrolled().find(|record| record.id == factor).map_or("", |record| &record.name);
+    let flash = FlashMessage::from(Outcome::FactorAdded).with("name", name);
+    metrics::best_effort("message", request.set_flash(next_page(), &flash).await);
+    if state.recovery_codes_left()?.is_none() {
+        // Best effort: the factor stays enrolled, and recovery codes can be generated later from the security page.
+        match show_new_codes(request, &RecoveryCodeService::new(users.clone()), Some(name.to_owned())).await {
+            Ok(page) => return Ok(page),
+            Err(UiError::Internal(error)) => _ = metrics::best_effort("recovery codes", Err::<(), _>(error)),
+            Err(_) => {}
+        }
+    }
+    Ok(Reply::redirect(next_page()))
+}
+
+async fn show_new_codes(request: &RequestContext, service: &RecoveryCodeService, added: Option<String>) -> UiResult {
+    let set = if added.is_some() {
+        service.generate_after_enrolment(&request.context).await?
+    } else {
+        service.generate(&request.context).await?
+    };
+    let address = request.state().await?.address()?.map(|address| address.to_string()).unwrap_or_default();
+    let page = view! { <RecoveryCodesPage set portal=site().name() origin=&site().origin address added /> };
+    Ok(Reply::page(t!("recovery-codes-title"), SHEET_SCRIPTS, page))
+}
+
+#[component]
+fn RecoveryCodesPage(
+    set: NewRecoveryCodes,
+    #[prop(into)] portal: String,
+    #[prop(into)] origin: String,
+    address: String,
+    /// The name of the second factor that was just added.
+    added: Option<String>,
+) -> impl IntoView {
+    let pending_set = set.pending_set;
+    let destination = if added.is_some() { next_page() } else { Page::SECURITY };
+    let lede = added
+        .map_or_else(|| t!("recovery-codes-intro"), |factor| t!("recovery-codes-intro-after-setup", factor = &factor));
+    let label = t!("recovery-codes-saved");
+    let next = match pending_set.map(|set| vec![(field!(ActivateCodes.set), set.to_string())]) {
+        Some(hidden) => view! { <ButtonForm once=true action=ActivateCodes::PATH label hidden /> }.into_any(),
+        None => view! { <p class="next-step"><ButtonLink label href=destination.path() /></p> }.into_any(),
+    };
+    view! {
+        <CardPage class="codes-page">
+            <Emblem icon=IconName::FileText />
+            <Heading title=t!("recovery-codes-heading") lede=lede />
+            {pending_set.map(|_| view! { <p><strong>{t!("recovery-codes-old-ones-work")}</strong></p> })}
+            <RecoverySheet set portal origin address />
+            {next}
+        </CardPage>
+    }
+}
+
+/// The codes, to copy, download or print. Elements marked `data-line` are included in the downloaded file.
+#[component]
+pub fn RecoverySheet(set: NewRecoveryCodes, portal: String, origin: String, address: String) -> impl IntoView {
+    let NewRecoveryCodes { codes, created_at, .. } = set;
+    let items =
+        codes.iter().map(|code| view! { <li><code data-line="">{code.expose().clone()}</code></li> }).collect_view();
+    let not_copied = t!("recovery-codes-not-copied");
+    let copied = t!("recovery-codes-copied");
+    view! {
+        <Card class="sheet">
+            <div class="sheet-head">
+                <Mark />
+                <div>
+                    <p class="sheet-title" data-line="">{t!("recovery-codes-sheet-title", portal = &portal)}</p>
+                    <p class="quiet" data-line="">{t!("recovery-codes-of-account", address = &address)}</p>
+                    <Created origin=origin on=created_at />
+                </div>
+            </div>
+            <ol class="codes" id="codes" aria-label=t!("recovery-codes-list")>{items}</ol>
+            <p class="sheet-for" data-line="">{t!("recovery-codes-purpose")}</p>
+            <div class="keeping">
+                <p class="copy" hidden=true data-copy="codes" data-copied=copied data-not-copied=not_copied>
+                    <button type="button" class="button outlined small">{t!("recovery-codes-copy")}</button>
+                    <span class="copy-said" role="status"></span>
+                </p>
+                <p hidden=true data-download=t!("recovery-codes-file") data-of="page">
+                    <button type="button" class="button outlined small">{t!("recovery-codes-download")}</button>
+                </p>
+                <p hidden=true data-print="">
+                    <button type="button" class="button outlined small">{t!("recovery-codes-print")}</button>
+                </p>
+            </div>
+        </Card>
+    }
+}
+
+#[cfg(debug_assertions)]
+pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    for (name, added) in [("recovery-codes", None), ("recovery-codes-first", Some("Authenticator app".to_owned()))] {
+        let codes = (0..10).map(|n| format!("k{n}qm-x3fp-9t2w-hc4v-b8n{n}").into()).collect();
+        let pending_set = added.is_none().then(|| [0; 16].into());
+        let set = NewRecoveryCodes { codes, created_at: postern_web::ui::samples::at(), pending_set };
+        let origin = "http://localhost:3000";
+        let address = "ada@example.org".to_owned();
+        let page = || view! { <RecoveryCodesPage set portal="Postern" origin address added /> };
+        samples.add(name, "/account/recovery-codes", page);
+    }
+}

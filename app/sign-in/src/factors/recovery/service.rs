@@ -1,0 +1,192 @@
+//! Recovery code generation and verification.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::assurance::{self, AccountAction};
+use postern_core::engine::{self, Result};
+use postern_core::factor::recovery_codes::{KIND, NextSet, RecoveryCode, State, generate_code_set};
+use postern_core::factor::{self, Submission};
+use postern_core::model::{
+    EventKind, FactorId, FactorRecord, FactorStrength, Refusal, Secret, SessionContext, SessionHandle, Timestamp, User,
+};
+use postern_core::port::{Count, Window, WorkOrder, WorkPriority};
+use postern_core::rules::limits;
+use postern_core::seal::hash_secret;
+use postern_identity::email::AccountChange;
+use postern_identity::users::{AuthEvent, Passed, Users, VerificationRequest, log, tables};
+
+/// Per-account rate limit on regenerating recovery codes, which costs ten Argon2 hashes.
+const REGENERATION_RATE_LIMIT: Window = Window { limit: 10, span: Duration::from_hours(1) };
+
+/// How long after an enrolment its email also covers the first recovery codes. Hashing them may have to wait.
+const ENROLMENT_PERIOD: Duration = Duration::from_mins(1);
+
+/// A set of codes, to be shown once.
+#[derive(Debug)]
+pub struct NewRecoveryCodes {
+    pub codes: Vec<Secret<String>>,
+    pub created_at: Timestamp,
+    /// Identifies the set for [`RecoveryCodeService::activate`]. Until then the previous codes stay valid. `None` for a
+    /// first set, which is valid immediately.
+    pub pending_set: Option<FactorId>,
+}
+
+/// Generates and verifies recovery codes.
+#[derive(Clone)]
+pub struct RecoveryCodeService {
+    users: Users,
+}
+
+impl RecoveryCodeService {
+    pub fn new(users: Users) -> Self {
+        Self { users }
+    }
+
+    /// Generates new recovery codes. Existing codes stay valid until the user confirms having saved the new ones.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the account has no second factor, a step-up is needed, or the rate limit is hit.
+    pub async fn generate(&self, context: &SessionContext) -> Result<NewRecoveryCodes> {
+        self.generate_set(context, false).await
+    }
+
+    /// Like [`Self::generate`], in the request that has enrolled a second factor. A first set sends no email of its
+    /// own: the one about the factor mentions the codes, and its "This wasn't me" link suspends them too.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::generate`].
+    pub async fn generate_after_enrolment(&self, context: &SessionContext) -> Result<NewRecoveryCodes> {
+        self.generate_set(context, true).await
+    }
+
+    async fn generate_set(&self, context: &SessionContext, follows_enrolment: bool) -> Result<NewRecoveryCodes> {
+        let state = self.users.load_session_state(context).await?;
+        state.account().ok_or(Refusal::NoSession)?;
+        // Check early to avoid needless hashing. The transaction checks again.
+        self.users.authorize(AccountAction::Manage, context, state.user(), state.now)?;
+        if !state.has_second_factor() {
+            return Err(Refusal::SecondFactorNeeded.into());
+        }
+        self.check_regeneration_rate_limit(context, state.now).await?;
+        let entropy = Arc::clone(&self.users.backend().entropy);
+        let now = state.now;
+        let work = move || {
+            let generated = generate_code_set(|bytes| entropy.fill(bytes));
+            let codes = generated.codes().map(RecoveryCode::grouped).collect();
+            generated.state(hash_secret, now).map(|state| (codes, state))
+        };
+        let (codes, state): (Vec<_>, State) =
+            self.users.backend().blocking_pool.execute(work_order(context, WorkPriority::Creation), work).await??;
+        let set_id: FactorId = self.users.backend().entropy.id();
+        let pending_set = self.users.update(context, |user, effects| {
+            let strength = self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
+            if user.suspended().any(|factor| factor.kind == KIND) {
+                return Err(Refusal::Suspended.into());
+            }
+            if !factor::has_second_factor(user) {
+                return Err(Refusal::SecondFactorNeeded.into());
+            }
+            if let Some(record) = user.find_by_kind_mut(&KIND) {
+                let mut current = State::read(&record.state)?;
+                let next = NextSet { id: set_id, shown_to: context.session.handle, set: state.clone() };
+                current.next = Some(Box::new(next));
+                record.state = current.write();
+                return Ok(Some(set_id));
+            }
+            let is_notified = follows_enrolment && has_just_enrolled(user, context.session.handle, effects.now);
+            assurance::add_factor(
+                user,
+                record(set_id, &state, effects.now),
+                strength,
+                context.session.handle,
+                effects.now,
+            );
+            effects.log(user, context, &KIND, EventKind::CodesRenewed)?;
+            if !is_notified {
+                effects.notify(user, context, &AccountChange::CodesRenewed)?;
+            }
+            Ok(None)
+        });
+        let pending_set = pending_set.await?;
+        log(context, &KIND, if pending_set.is_some() { AuthEvent::CodesGenerated } else { AuthEvent::CodesRenewed });
+        Ok(NewRecoveryCodes { codes, created_at: now, pending_set })
+    }
+
+    /// Replaces the previous codes with a set that the owner has saved.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::NotConfirmed`] if the set has expired or was shown to another session.
+    pub async fn activate(&self, context: &SessionContext, set: FactorId) -> Result<()> {
+        self.users
+            .update(context, |user, effects| {
+                let current = user.find_by_kind(&KIND).ok_or(Refusal::NotConfirmed)?;
+                let next = State::read(&current.state)?.next.filter(|next| {
+                    let matches = next.id == set && next.shown_to == context.session.handle;
+                    matches && effects.now < next.set.created_at + limits::UNSAVED_CODES_LIFETIME
+                });
+                let next = next.ok_or(Refusal::NotConfirmed)?;
+                // Keep the factor ID, so that sessions authenticated with an old recovery code stay valid.
+                let renewed = record(current.id, &next.set, effects.now);
+                let strength = self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
+                assurance::add_factor(user, renewed, strength, context.session.handle, effects.now);
+                effects.record(user, context, &KIND, &AccountChange::CodesRenewed)
+            })
+            .await?;
+        log(context, &KIND, AuthEvent::CodesRenewed);
+        Ok(())
+    }
+
+    async fn check_regeneration_rate_limit(&self, context: &SessionContext, now: Timestamp) -> Result<()> {
+        let key = tables::recovery_renewals(context.session.user);
+        match self.users.backend().store.count(&key, &REGENERATION_RATE_LIMIT, now).await? {
+            Count::Within(_) => Ok(()),
+            Count::Over(until) => Err(Refusal::TooManyRenewals { until }.into()),
+        }
+    }
+
+    /// Counts the attempt, then hashes, verifies and consumes a recovery code.
+    pub(super) async fn verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Result<Passed> {
+        let outcome = self.try_verify(request, code).await;
+        self.users.log_verification(request.context, &KIND, outcome)
+    }
+
+    async fn try_verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Result<Passed> {
+        let now = self.users.backend().now();
+        // Reserve a worker slot first, so that a full queue does not count as a failed attempt.
+        let permit =
+            self.users.backend().blocking_pool.reserve(work_order(request.context, WorkPriority::Verification))?;
+        let verification = self.users.verification(request);
+        let attempt = engine::count_attempt(&verification, &KIND, now).await?;
+        let hashing = async {
+            let user = attempt.user(&verification)?;
+            let record = user.as_ref().and_then(|user| user.find_by_kind(&KIND));
+            let Some(state) = record.map(|record| State::read(&record.state)).transpose()? else { return Ok(None) };
+            let unhashed = state.hash_input(code);
+            Ok(Some(permit.execute(move || unhashed.hash_with(hash_secret)).await??))
+        };
+        let hashed = engine::refund_if_unverified(&verification, &KIND, &attempt, hashing.await, now).await?;
+        let Some(hashed) = hashed else {
+            return engine::reject_not_enrolled(&verification, &KIND).await;
+        };
+        self.users.verify_attempt(request, &KIND, &Submission::Recovery(&hashed), attempt, now).await
+    }
+}
+
+/// Returns whether the session has proved a second factor that was enrolled a moment ago.
+fn has_just_enrolled(user: &User, session: SessionHandle, now: Timestamp) -> bool {
+    let proofs = user.proofs(session).iter().filter(|proof| proof.strength > FactorStrength::Mail);
+    proofs.filter_map(|proof| user.factor(proof.factor)?.confirmed_at).any(|at| now < at + ENROLMENT_PERIOD)
+}
+
+/// Returns the blocking pool's scheduling parameters for this user's hashing job.
+fn work_order(context: &SessionContext, priority: WorkPriority) -> WorkOrder {
+    WorkOrder::new(priority, context.network).for_subject(format!("user {}", context.session.user))
+}
+
+fn record(id: FactorId, state: &State, now: Timestamp) -> FactorRecord {
+    FactorRecord::confirmed(id, KIND, t!("recovery-codes-title"), state.write(), now)
+}

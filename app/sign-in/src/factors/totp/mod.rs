@@ -1,0 +1,77 @@
+//! Authenticator apps: codes that change with time (TOTP, RFC 6238). [`postern_core::factor::totp`] verifies the codes.
+
+mod api;
+mod page;
+mod service;
+
+use postern_core::factor::totp::{Setting, Totp};
+use postern_core::factor::{Factor, FactorWrapper};
+use postern_core::rules::limits;
+use postern_identity::users::{FactorMethod, Users};
+use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
+use postern_web::ui::prelude::*;
+
+use super::oath;
+
+#[cfg(debug_assertions)]
+pub use page::samples;
+pub use service::{TotpEnrolment, TotpService, TotpStatus};
+
+/// The factor module of authenticator apps.
+pub(super) struct TotpModule(pub Totp);
+
+impl FactorWrapper for TotpModule {
+    fn factor(&self) -> &dyn Factor {
+        &self.0
+    }
+}
+
+impl FactorMethod for TotpModule {}
+
+impl FactorModule for TotpModule {
+    fn label(&self) -> FactorLabel {
+        FactorLabel {
+            name: t!("totp-label-name"),
+            technical: t!("totp-label-technical"),
+            summary: t!("totp-label-summary"),
+            requirement: t!("totp-label-requirement"),
+            set_up: t!("totp-label-set-up"),
+            continue_to: t!("totp-label-continue"),
+            after_removal: t!("totp-label-after-removal"),
+        }
+    }
+
+    fn account_label(&self) -> FactorLabel {
+        FactorLabel { set_up: t!("totp-label-use"), ..self.label() }
+    }
+
+    fn icon(&self) -> IconName {
+        IconName::Smartphone
+    }
+
+    fn add_action(&self) -> Option<String> {
+        Some(oath::add::add_action::<Setting>())
+    }
+
+    fn page(&self) -> Option<Page> {
+        Some(Page::TOTP)
+    }
+
+    fn can_add(&self, count: usize) -> bool {
+        count < limits::MAX_APPS
+    }
+
+    fn begin_action(&self) -> Option<&'static str> {
+        Some(page::Begin::PATH)
+    }
+
+    fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
+        oath::view::challenge(request, t!("totp-challenge"), message!("totp-wrong"))
+    }
+
+    fn routes(&self, users: &Users) -> Routes {
+        let api = api::routes().with_state(TotpService::new(users.clone()));
+        let walkthrough = oath::page::routes::<Setting>(page::forms(), users).provide(page::Skew(self.0.skew));
+        walkthrough.merge(oath::add::routes::<Setting>(users)).api(api)
+    }
+}

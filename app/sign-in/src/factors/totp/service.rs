@@ -1,0 +1,35 @@
+//! TOTP as an instance of the shared OATH service.
+
+use postern_core::engine::Result;
+use postern_core::factor::otpauth::Provisioning;
+use postern_core::factor::totp::{KIND, Setting, State};
+use postern_core::model::{FactorKind, FactorState, Secret};
+use postern_core::rules::limits::MAX_APPS;
+
+use crate::factors::oath::{CodeFormat, Enrolment, OathService, OathSetting, Status};
+
+pub type TotpService = OathService<Setting>;
+pub type TotpEnrolment = Enrolment<Setting>;
+pub type TotpStatus = Status<Setting>;
+
+impl OathSetting for Setting {
+    const KIND: FactorKind = KIND;
+    const MAX_FACTORS: usize = MAX_APPS;
+
+    fn default_name() -> String {
+        t!("totp-label-name")
+    }
+
+    fn format(self) -> CodeFormat {
+        CodeFormat { algorithm: self.algorithm, digits: self.digits, period: Some(self.period) }
+    }
+
+    fn new_state(self, secret: Secret<Vec<u8>>, account: String) -> FactorState {
+        State::new(self, secret, account).write()
+    }
+
+    fn read(state: &FactorState, issuer: &str) -> Result<(Self, Provisioning)> {
+        let state = State::read(state)?;
+        Ok((state.setting(), Provisioning::for_totp(&state, issuer)))
+    }
+}

@@ -1,0 +1,298 @@
+//! `/api/v1/security-keys`: the security keys of a session.
+
+use postern_core::factor::security_key::{AuthenticationResponse, Bytes, RegistrationResponse};
+use postern_core::rules::features::Availability;
+use postern_web::api::prelude::*;
+
+use super::schemas::{AuthenticationResponseJSON, CreationOptions, RegistrationResponseJSON, RequestOptions};
+use super::service::{KeyAdded, SecurityKeys, parse_id};
+
+pub const TAG: Tag = Tag {
+    name: "Security keys",
+    description: "Security keys and passkeys for this portal (WebAuthn Level 3).",
+    position: 50,
+};
+
+pub(super) fn routes(vault: Availability) -> ApiRouter<SecurityKeys> {
+    let routes = ApiRouter::tagged(TAG)
+        .merge(routes!(begin_registration, finish_registration))
+        .merge(routes!(begin_authentication, finish_authentication))
+        .merge(routes!(rename, remove));
+    if vault == Availability::Off { routes } else { routes.merge(routes!(list_vault_keys, store_vault_id)) }
+}
+
+/// The name of the new key.
+#[derive(Deserialize, ToSchema)]
+struct BeginRegistration {
+    /// 1 to 40 characters, without control characters or bidirectional overrides. By default, the passkey provider.
+    #[schema(
+        pattern = r"^\s*[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,38}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
+        example = "Blue key"
+    )]
+    name: Option<String>,
+}
+
+/// Start to register a security key
+///
+/// The challenge is single-use and valid for 5 minutes. Several registrations can run at the same time.
+#[utoipa::path(
+    post,
+    path = "/api/v1/security-keys/registration",
+    operation_id = "beginKeyRegistration",
+    tag = TAG.name,
+    security(("session" = [])),
+    request_body(content = BeginRegistration, description = "All members are optional, and so is the body."),
+    responses(
+        (status = OK, description = "The options for the browser.", body = CreationOptions),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, FactorCreation, KeyCapacity, ChallengeRequest)>,
+    ),
+)]
+async fn begin_registration(
+    State(keys): State<SecurityKeys>,
+    ActiveSession { context, .. }: ActiveSession,
+    Json(BeginRegistration { name }): Json<BeginRegistration>,
+) -> ApiResult<impl IntoResponse> {
+    let options = keys.begin_registration(&context, name.as_deref()).await?;
+    Ok(Json(options))
+}
+
+/// A security key.
+#[derive(Serialize, ToSchema)]
+#[schema(as = SecurityKey)]
+struct KeySummary {
+    /// The id of the factor: 128 random bits in unpadded base64url.
+    #[schema(pattern = "^[A-Za-z0-9_-]{22}$", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")]
+    id: String,
+    #[schema(min_length = 1, max_length = 40, example = "Blue key")]
+    name: String,
+}
+
+/// Register a security key
+///
+/// Checks the registration (WebAuthn Level 3, 7.1). In a session without an account, the key still has to be verified.
+/// If the assurance level increases, the session cookie is rotated.
+#[utoipa::path(
+    put,
+    path = "/api/v1/security-keys/registration",
+    operation_id = "finishKeyRegistration",
+    tag = TAG.name,
+    security(("session" = [])),
+    request_body(content = RegistrationResponseJSON, description = "The response of the browser."),
+    responses(
+        (status = CREATED, description = "The key was registered.", body = KeySummary,
+            headers(("Set-Cookie" = String, description = "The new cookie of the session, if its level rose."))),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, FactorCreation, KeyRegistration)>,
+    ),
+)]
+async fn finish_registration(
+    State(keys): State<SecurityKeys>,
+    ActiveSession { context, .. }: ActiveSession,
+    Json(response): Json<RegistrationResponse>,
+) -> ApiResult<impl IntoResponse> {
+    let KeyAdded { id, name, .. } = keys.finish_registration(&context, &response, None).await?;
+    Ok((StatusCode::CREATED, Json(KeySummary { id: id.to_string(), name })))
+}
+
+/// Start to verify a security key
+///
+/// The challenge is single-use and valid for 5 minutes.
+#[utoipa::path(
+    post,
+    path = "/api/v1/security-keys/authentication",
+    operation_id = "beginKeyAuthentication",
+    tag = TAG.name,
+    security(("session" = [])),
+    responses(
+        (status = OK, description = "The options for the browser.", body = RequestOptions),
+        ErrorResponses<(SessionRoute, StateChange, EnrolledFactor, ChallengeRequest)>,
+    ),
+)]
+async fn begin_authentication(
+    State(keys): State<SecurityKeys>,
+    ActiveSession { context, .. }: ActiveSession,
+) -> ApiResult<impl IntoResponse> {
+    Ok(Json(keys.begin_authentication(&context).await?))
+}
+
+/// The verified key.
+#[derive(Serialize, ToSchema)]
+#[schema(as = KeyPassed)]
+pub struct Verified {
+    /// Always true: a failed verification is an error.
+    #[schema(example = true)]
+    pub status: bool,
+    /// The id of the key.
+    #[schema(pattern = "^[A-Za-z0-9_-]{22}$", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")]
+    pub id: String,
+}
+
+/// Verify a security key
+///
+/// Verifies the assertion (WebAuthn §7.2). The user is notified if the security key may be cloned. If the assurance
+/// level increases, the session cookie is rotated.
+#[utoipa::path(
+    put,
+    path = "/api/v1/security-keys/authentication",
+    operation_id = "finishKeyAuthentication",
+    tag = TAG.name,
+    security(("session" = [])),
+    request_body(content = AuthenticationResponseJSON, description = "The response of the browser."),
+    responses(
+        (status = OK, description = "The key was verified.", body = Verified,
+            headers(("Set-Cookie" = String, description = "The new cookie of the session, if its level rose."))),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, EnrolledFactor, FactorAttempt, KeyAssertion)>,
+    ),
+)]
+async fn finish_authentication(
+    State(keys): State<SecurityKeys>,
+    ActiveSession { context, .. }: ActiveSession,
+    Json(response): Json<AuthenticationResponse>,
+) -> ApiResult<impl IntoResponse> {
+    let passed = keys.finish_authentication(&context, &response).await?;
+    Ok(Json(Verified { status: true, id: passed.factor.to_string() }))
+}
+
+/// The new name of a key.
+#[derive(Deserialize, ToSchema)]
+#[schema(as = RenameKey)]
+struct Rename {
+    /// 1 to 40 characters, without control characters or bidirectional overrides.
+    #[schema(
+        pattern = r"^\s*[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,38}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
+        example = "Green key"
+    )]
+    name: String,
+}
+
+/// Rename a security key
+#[utoipa::path(
+    patch,
+    path = "/api/v1/security-keys/{id}",
+    operation_id = "renameKey",
+    tag = TAG.name,
+    security(("session" = [])),
+    params(("id" = String, Path, description = "The factor's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
+    request_body(content = Rename, description = "The new name."),
+    responses(
+        (status = OK, description = "The renamed key.", body = KeySummary),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, FactorChange, EnrolledFactor, FactorRename)>,
+    ),
+)]
+async fn rename(
+    State(keys): State<SecurityKeys>,
+    ActiveSession { context, .. }: ActiveSession,
+    Path(id): Path<String>,
+    Json(Rename { name }): Json<Rename>,
+) -> ApiResult<impl IntoResponse> {
+    let id = parse_id(&id)?;
+    let name = keys.rename(&context, id, &name).await?;
+    Ok(Json(KeySummary { id: id.to_string(), name }))
+}
+
+/// Remove a security key
+///
+/// Ends other sessions authenticated with this security key. The current session's assurance level may drop.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/security-keys/{id}",
+    operation_id = "removeKey",
+    tag = TAG.name,
+    security(("session" = [])),
+    params(("id" = String, Path, description = "The factor's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
+    responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
+)]
+async fn remove(
+    State(keys): State<SecurityKeys>,
+    ActiveSession { context, .. }: ActiveSession,
+    Path(id): Path<String>,
+) -> ApiResult<StatusCode> {
+    keys.remove(&context, parse_id(&id)?).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// The security keys of an account.
+#[derive(Serialize, ToSchema)]
+struct VaultKeys {
+    /// Empty if the session is not signed in.
+    keys: Vec<VaultKey>,
+}
+
+/// A security key and the vault it can unlock.
+#[derive(Serialize, ToSchema)]
+struct VaultKey {
+    /// The credential's id, as unpadded base64url.
+    #[schema(value_type = String, pattern = "^[A-Za-z0-9_-]+$", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")]
+    credential_id: Bytes,
+    /// The authenticator transports (WebAuthn §5.8.4).
+    #[schema(example = json!(["usb"]))]
+    transports: Vec<String>,
+    /// The ID of a vault, encrypted by the browser, as unpadded base64url. Null if the key opens no vault.
+    #[schema(value_type = Option<String>, pattern = "^[A-Za-z0-9_-]{85}[AQgw]$")]
+    wrapped_vault_id: Option<Bytes>,
+}
+
+/// List the keys that can open a vault
+#[utoipa::path(
+    get,
+    path = "/api/v1/security-keys/vault-ids",
+    operation_id = "listVaultKeys",
+    tag = TAG.name,
+    security(("session" = [])),
+    responses((status = OK, description = "The keys.", body = VaultKeys), ErrorResponses<(SessionRoute,)>),
+)]
+async fn list_vault_keys(
+    State(keys): State<SecurityKeys>,
+    ActiveSession { context, .. }: ActiveSession,
+) -> ApiResult<impl IntoResponse> {
+    let keys = keys.vault_keys(&context).await?.into_iter().map(|key| VaultKey {
+        credential_id: Bytes(key.credential_id),
+        transports: key.transports,
+        wrapped_vault_id: key.wrapped_vault_id.map(|wrapped| Bytes(wrapped.to_vec())),
+    });
+    Ok(Json(VaultKeys { keys: keys.collect() }))
+}
+
+/// A request to link a vault to a security key.
+#[derive(Deserialize, ToSchema)]
+struct StoreVaultId {
+    /// The credential's id, as unpadded base64url.
+    #[schema(
+        value_type = String,
+        pattern = "^([A-Za-z0-9_-]{4})+([A-Za-z0-9_-][AQgw]|[A-Za-z0-9_-]{2}[AEIMQUYcgkosw048])?$",
+        example = "p9Qmdm3yT0mXcJ9mUuVZ1g"
+    )]
+    credential_id: Bytes,
+    /// The encrypted ID of the vault: 64 bytes as unpadded base64url.
+    #[schema(
+        value_type = String,
+        pattern = "^[A-Za-z0-9_-]{85}[AQgw]$",
+        example = "wqDaFqL6-UMfw2LBAMqau_8MEALTs67OZwIxP1GywMxHkHwZMrXk4-006FTjWga2JXeNqA5WCX8yOGA_a2JeiA"
+    )]
+    wrapped_vault_id: Bytes,
+}
+
+/// Let a key open a vault
+///
+/// Stores a vault secret, encrypted in the browser with the security key's PRF output. Removing the key deletes it.
+#[utoipa::path(
+    put,
+    path = "/api/v1/security-keys/vault-ids",
+    operation_id = "storeVaultId",
+    tag = TAG.name,
+    security(("session" = [])),
+    request_body(content = StoreVaultId, description = "A key of the account, and the encrypted ID."),
+    responses(
+        (status = NO_CONTENT, description = "The encrypted ID was stored."),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor)>,
+    ),
+)]
+async fn store_vault_id(
+    State(keys): State<SecurityKeys>,
+    ActiveSession { context, .. }: ActiveSession,
+    Json(StoreVaultId { credential_id, wrapped_vault_id }): Json<StoreVaultId>,
+) -> ApiResult<StatusCode> {
+    let wrapped = wrapped_vault_id.0.try_into();
+    let wrapped = wrapped.map_err(|_| Problem::invalid("wrapped_vault_id", "64 bytes long"))?;
+    keys.store_vault_id(&context, &credential_id.0, wrapped).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

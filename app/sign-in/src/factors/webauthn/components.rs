@@ -1,0 +1,217 @@
+//! The markup that `public/security-key.js` and `public/passkeys.js` work with, and the challenge forms built from it.
+
+use postern_core::model::{FactorId, Refusal, Timestamp};
+use postern_identity::i18n::Message;
+use postern_web::ui::factor::{ChallengeForm, ChallengeRequest};
+use postern_web::ui::prelude::*;
+
+use super::service::PasskeyDetails;
+
+/// Returns the form that asks for a key at sign-in and step-up.
+pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
+    let note = request.state(&KeyWording { key_name: request.choice.name.clone(), in_challenge: true }).note;
+    let text =
+        if request.has_alternatives { t!("webauthn-no-scripts-others") } else { t!("webauthn-no-scripts-alone") };
+    let advice = match (request.has_alternatives, request.is_sign_in) {
+        (true, _) => t!("webauthn-challenge-unsupported", "others"),
+        (false, true) => t!("webauthn-challenge-unsupported", "sign-in"),
+        // A step-up may need a key, so that another factor would not help.
+        (false, false) => t!("webauthn-challenge-unsupported", "step-up"),
+    };
+    let unsupported = Message::new(t!("webauthn-challenge-unsupported"), advice);
+    let banner = view! {
+        <NoScript>{text}</NoScript>
+        <ScriptNotes note origin=request.origin unsupported />
+    };
+    let form = view! {
+        <CeremonyForm action=request.action options=request.key_options ceremony="get">
+            <TrustBrowser days=request.trust_days />
+            <Submit label=t!("webauthn-challenge") icon=IconName::Key />
+        </CeremonyForm>
+    };
+    ChallengeForm { note: banner.into_any(), form: form.into_any() }
+}
+
+/// Returns the passkey sign-in form. `removed` is the credential id, in unpadded base64url, of a passkey that the
+/// browser may delete.
+pub fn passkey_form(
+    note: Option<NoteView>,
+    removed: Option<&str>,
+    action: &'static str,
+    origin: &str,
+) -> ChallengeForm {
+    let removed = removed.map(|id| view! { <template data-removed-passkey=id.to_owned()></template> });
+    let banner = view! {
+        <ScriptNotes note origin />
+        {removed}
+    };
+    let form = view! {
+        <CeremonyForm action options="/api/v1/passkeys/authentication" ceremony="get" autofill=true>
+            <Submit label=t!("webauthn-passkey") icon=IconName::Key />
+        </CeremonyForm>
+    };
+    ChallengeForm { note: banner.into_any(), form: form.into_any() }
+}
+
+/// Returns a form that registers a passkey under a generated name. `flash` says how the previous attempt went.
+pub fn create_passkey_form(flash: &FlashMessage, action: String, origin: &str, now: Timestamp) -> ChallengeForm {
+    let note = match (flash.outcome(), flash.refusal()) {
+        (Some(Outcome::SubmitAgain), _) => Some(NoteView::done(message!("step-up-confirmed"))),
+        // A registration needs no existing key, so this is about another factor.
+        (_, Some(gone @ Refusal::NotEnrolled)) => Some(describe(gone, now, &DefaultWording)),
+        (_, refusal) => refusal.map(|it| describe(it, now, &KeyWording { key_name: None, in_challenge: false })),
+    };
+    let banner = view! {
+        <NoScript>{t!("passkey-no-scripts")}</NoScript>
+        <ScriptNotes note origin registers=true />
+    };
+    let form = view! {
+        <CeremonyForm action options="/api/v1/security-keys/registration" ceremony="create">
+            <WithoutPasskey />
+            <Submit label=t!("passkey-create") icon=IconName::Key />
+        </CeremonyForm>
+    };
+    ChallengeForm { note: banner.into_any(), form: form.into_any() }
+}
+
+/// An option that the script shows after a failure: some browsers cannot register a key without a PIN if a passkey is
+/// preferred.
+#[component]
+pub(super) fn WithoutPasskey() -> impl IntoView {
+    view! {
+        <p hidden=true data-without-passkey="">
+            <label class="tick">
+                <input type="checkbox" />
+                <span>{t!("webauthn-without-passkey")}</span>
+            </label>
+        </p>
+    }
+}
+
+/// The script that reads [`Passkeys`].
+pub const PASSKEYS_SCRIPT: &str = "passkeys.js";
+
+/// Embeds the account's name and its removed passkeys, which the client script passes on to password managers.
+#[component]
+pub fn Passkeys(details: Option<PasskeyDetails>) -> impl IntoView {
+    details.map(|PasskeyDetails { user, name, removed }| {
+        view! { <template data-removed-passkeys=removed.join(" ") data-user=user data-name=name></template> }
+    })
+}
+
+/// A WebAuthn form. It stays hidden until JavaScript, which fills in the response, reveals it.
+#[component]
+pub fn CeremonyForm(
+    #[prop(into)] action: String,
+    /// The URL from which the client script fetches the WebAuthn options.
+    #[prop(into)]
+    options: String,
+    /// The `navigator.credentials` method to call: `create` or `get`.
+    ceremony: &'static str,
+    /// Whether to enable passkey autofill (conditional mediation).
+    #[prop(optional)]
+    autofill: bool,
+    children: Children,
+) -> impl IntoView {
+    view! {
+        <form
+            method="post"
+            action=with_return_address(&action)
+            class="ceremony"
+            novalidate=true
+            hidden=true
+            data-ceremony=ceremony
+            data-options=options
+            data-offered=autofill.then_some("")
+        >
+            {submission_token()}
+            <input type="hidden" name="answer" value="" />
+            {children()}
+        </form>
+    }
+}
+
+/// The status banner, plus templates for the messages that the client script can show in its place.
+#[component]
+pub fn ScriptNotes(
+    note: Option<NoteView>,
+    #[prop(into)] origin: String,
+    /// Whether to include the registration-only error messages.
+    #[prop(optional)]
+    registers: bool,
+    /// What a browser without WebAuthn shows, such as the web view of an app.
+    #[prop(default = message!("webauthn-browser-unsupported"))]
+    unsupported: Message,
+) -> impl IntoView {
+    let wrong_origin = t!("webauthn-browser-elsewhere", "text", origin = origin);
+    let mut errors = vec![
+        ("cancelled", message!("webauthn-browser-cancelled")),
+        ("pin", message!("webauthn-browser-pin")),
+        ("elsewhere", Message::new(t!("webauthn-browser-elsewhere"), wrong_origin)),
+        ("unsupported", unsupported),
+        ("often", message!("webauthn-browser-rate-limited")),
+        ("away", message!("webauthn-browser-unavailable")),
+        ("failed", message!("webauthn-browser-failed")),
+    ];
+    if registers {
+        errors.push(("cancelled-new", message!("webauthn-browser-cancelled-new")));
+        errors.push(("already", message!("webauthn-already-registered")));
+    }
+    view! {
+        <div class="says" data-says="">{note.map(|note| view! { <Note note /> })}</div>
+        <NoteTemplate when="waiting" note=NoteView::info(message!("webauthn-browser-waiting")) />
+        {errors.into_iter().map(|(when, text)| view! { <NoteTemplate when note=NoteView::refused(text) /> }).collect_view()}
+    }
+}
+
+/// The note for browsers without JavaScript.
+#[component]
+pub fn NoScript(children: Children) -> impl IntoView {
+    view! {
+        <noscript>
+            <div class="note wait">
+                <p class="note-title">{t!("webauthn-no-scripts")}</p>
+                <p>{children()}</p>
+            </div>
+        </noscript>
+    }
+}
+
+/// Error messages for security key forms.
+pub(super) struct KeyWording {
+    /// The name of the security key used, if known.
+    pub key_name: Option<String>,
+    /// Whether the page is sign-in or step-up, where keys cannot be registered or removed.
+    pub in_challenge: bool,
+}
+
+impl Wording for KeyWording {
+    fn missing(&self) -> Message {
+        message!("webauthn-missing")
+    }
+
+    fn locked(&self) -> Message {
+        message!("webauthn-locked", contact = contact())
+    }
+
+    fn gone(&self) -> Message {
+        message!("webauthn-gone")
+    }
+
+    fn exists(&self) -> Message {
+        message!("webauthn-already-registered")
+    }
+
+    fn unknown_key(&self) -> Message {
+        if self.in_challenge { message!("webauthn-unknown-key-in-challenge") } else { message!("webauthn-unknown-key") }
+    }
+
+    fn cloned(&self, _factor: FactorId) -> Message {
+        let key = self.key_name.clone().unwrap_or_else(|| t!("webauthn-this-key"));
+        if self.in_challenge {
+            Message::new(t!("webauthn-cloned-in-challenge", key = key), t!("webauthn-cloned-in-challenge", "text"))
+        } else {
+            Message::new(t!("webauthn-cloned", key = key), t!("webauthn-cloned", "text"))
+        }
+    }
+}

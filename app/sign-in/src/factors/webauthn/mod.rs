@@ -1,0 +1,87 @@
+//! Security keys and passkeys (WebAuthn Level 3). [`postern_core::factor::security_key`] runs the ceremonies.
+
+pub(crate) mod api;
+mod components;
+mod page;
+pub mod schemas;
+mod service;
+
+use async_trait::async_trait;
+use postern_core::engine::Result;
+use postern_core::factor::security_key::{AuthenticationResponse, SecurityKey};
+use postern_core::factor::{Factor, FactorWrapper};
+use postern_core::model::Refusal;
+use postern_core::rules::limits;
+use postern_identity::users::{FactorMethod, Passed, Users, VerificationRequest};
+use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
+use postern_web::ui::prelude::{FactorLabel, IconName, Page, Routes};
+
+pub use components::{
+    CeremonyForm, NoScript, PASSKEYS_SCRIPT, Passkeys, ScriptNotes, create_passkey_form, passkey_form,
+};
+#[cfg(debug_assertions)]
+pub use page::samples;
+pub use service::default_name;
+pub use service::{Key, KeyAdded, PasskeyDetails, SecurityKeys};
+
+/// The factor module of security keys and passkeys.
+pub(super) struct WebAuthnModule;
+
+impl FactorWrapper for WebAuthnModule {
+    fn factor(&self) -> &dyn Factor {
+        &SecurityKey
+    }
+}
+
+#[async_trait]
+impl FactorMethod for WebAuthnModule {
+    /// `answer` is the `AuthenticationResponseJSON` of the browser (WebAuthn Level 3 §5.1).
+    async fn verify_answer(&self, users: &Users, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
+        let answer = AuthenticationResponse::parse(answer).map_err(Refusal::BadAssertion)?;
+        SecurityKeys::new(users.clone()).verify_key(request, &answer).await
+    }
+}
+
+impl FactorModule for WebAuthnModule {
+    fn label(&self) -> FactorLabel {
+        FactorLabel {
+            name: t!("webauthn-label-name"),
+            technical: t!("webauthn-label-technical"),
+            summary: t!("webauthn-label-summary"),
+            requirement: t!("webauthn-label-requirement"),
+            set_up: t!("webauthn-label-set-up"),
+            continue_to: t!("webauthn-label-continue"),
+            after_removal: t!("webauthn-label-after-removal"),
+        }
+    }
+
+    fn account_label(&self) -> FactorLabel {
+        FactorLabel { name: t!("passkey-label-name"), requirement: t!("passkey-label-requirement"), ..self.label() }
+    }
+
+    fn walkthrough_label(&self) -> FactorLabel {
+        FactorLabel { name: t!("webauthn-label-walkthrough-name"), ..self.label() }
+    }
+
+    fn icon(&self) -> IconName {
+        IconName::Key
+    }
+
+    fn page(&self) -> Option<Page> {
+        Some(page::PAGE)
+    }
+
+    fn can_add(&self, count: usize) -> bool {
+        count < limits::MAX_KEYS
+    }
+
+    fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
+        components::challenge_form(request)
+    }
+
+    fn routes(&self, users: &Users) -> Routes {
+        let keys = SecurityKeys::new(users.clone());
+        let pages = page::routes().provide(users.clone()).provide(keys.clone());
+        pages.api(api::routes(users.backend().settings.features.vault).with_state(keys))
+    }
+}

@@ -1,0 +1,435 @@
+//! Security key registration, authentication and management. Pending WebAuthn ceremonies are stored per session.
+
+use std::sync::Arc;
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::assurance::{self, AccountAction};
+use postern_core::engine::ceremony::{self, CeremonyKind, KeyAttempt};
+use postern_core::engine::{self, InternalError, Result, UseCaseError};
+use postern_core::factor::Submission;
+use postern_core::factor::security_key::{
+    self, AuthenticationCeremony, AuthenticationResponse, CreationChallengeResponse, KIND, RegistrationCeremony,
+    RegistrationResponse, RelyingParty, RequestChallengeResponse, State, UserEntity, WrappedVaultId, all_credentials,
+};
+use postern_core::model::{
+    FactorId, FactorRecord, KeyResponseError, Proof, Refusal, SessionContext, Timestamp, User, UserId,
+};
+use postern_core::rules::limits;
+use postern_identity::backend::Backend;
+use postern_identity::email::AccountChange;
+use postern_identity::users::{
+    AuthEvent, FoundAccount, Passed, Privileges, SessionState, SignedIn, Users, VerificationRequest, checked_name,
+    log_result,
+};
+use serde::{Deserialize, Serialize};
+
+/// A registered security key with its decoded state.
+#[derive(Clone, Debug)]
+pub struct Key {
+    pub record: FactorRecord,
+    pub state: State,
+}
+
+/// The result of registering a security key.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct KeyAdded {
+    pub id: FactorId,
+    pub name: String,
+    /// Whether the assurance level increased, which requires rotating the session ID.
+    pub elevated: bool,
+}
+
+/// A pending registration and the name requested for the security key.
+#[derive(Serialize, Deserialize)]
+struct NamedRegistration {
+    ceremony: RegistrationCeremony,
+    name: Option<String>,
+}
+
+/// The data that password managers need to sync their passkeys with an account (WebAuthn Level 3, 5.1.10).
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PasskeyDetails {
+    /// The account's WebAuthn user handle, in unpadded base64url.
+    pub user: String,
+    /// The user name shown in password managers: the account's email address.
+    pub name: String,
+    /// The credential ids of the keys that were removed last, in unpadded base64url.
+    pub removed: Vec<String>,
+}
+
+/// Registers and verifies security keys and passkeys.
+#[derive(Clone)]
+pub struct SecurityKeys {
+    backend: Arc<Backend>,
+    users: Users,
+}
+
+impl SecurityKeys {
+    pub fn new(users: Users) -> Self {
+        Self { backend: Arc::clone(users.backend()), users }
+    }
+
+    /// Begins the registration of a key (WebAuthn Level 3 §7.1, step 1). `name` is stored with the ceremony.
+    ///
+    /// # Errors
+    /// Fails if the name is invalid, a step-up is needed, or there are too many security keys or challenges.
+    pub async fn begin_registration(
+        &self,
+        context: &SessionContext,
+        name: Option<&str>,
+    ) -> Result<CreationChallengeResponse> {
+        let name = name.map(checked_name).transpose()?;
+        let state = self.users.load_session_state(context).await?;
+        self.users.authorize(AccountAction::AddFactor, context, state.user(), state.now)?;
+        // Registering again would overwrite a suspended passkey on its authenticator, so those are excluded too.
+        let keys = all_credentials(state.user())?;
+        if keys.len() >= limits::max_keys(context.is_signed_in()) {
+            return Err(Refusal::TooManyKeys.into());
+        }
+        let user_name = state.address()?.map_or_else(|| "visitor".to_owned(), |address| address.to_string());
+        let entity = UserEntity {
+            handle: self.user_handle(context.session.user),
+            name: user_name.clone(),
+            display_name: user_name,
+        };
+        let (ceremony, options) = RegistrationCeremony::begin(self.relying_party(), entity, &keys)?;
+        let hash = ceremony.challenge_hash();
+        let registration = NamedRegistration { ceremony, name };
+        let scope = (&*context.session.handle.to_string(), CeremonyKind::Registration);
+        ceremony::store(&self.backend.records, scope, &hash, &registration, state.now).await?;
+        Ok(options)
+    }
+
+    /// Completes a security key registration. `name` overrides the name given at the start; if neither is set, the
+    /// key is named after its provider.
+    ///
+    /// For signed-in users, registration also counts as verification; otherwise adding the first key would lock the
+    /// session out. Forging a response gains nothing, since the attacker could register their own key anyway. Anonymous
+    /// users must verify separately, because registration without attestation does not prove possession.
+    ///
+    /// # Errors
+    /// Fails if the response or name is invalid, a step-up is needed, or the key is a duplicate or over the limit.
+    pub async fn finish_registration(
+        &self,
+        context: &SessionContext,
+        response: &RegistrationResponse,
+        name: Option<&str>,
+    ) -> Result<KeyAdded> {
+        let outcome = self.register(context, response, name).await;
+        log_result(context, &KIND, AuthEvent::Enrolled, outcome)
+    }
+
+    async fn register(
+        &self,
+        context: &SessionContext,
+        response: &RegistrationResponse,
+        name: Option<&str>,
+    ) -> Result<KeyAdded> {
+        // Validate the name before consuming the challenge, so that fixing it does not require touching the key again.
+        let name = name.map(checked_name).transpose()?;
+        let now = self.backend.now();
+        let hash = response.challenge_hash().map_err(Refusal::BadRegistration)?;
+        let scope = (&*context.session.handle.to_string(), CeremonyKind::Registration);
+        let stored = ceremony::take(&self.backend.records, scope, &hash, now).await?;
+        let NamedRegistration { ceremony, name: initial_name } =
+            stored.ok_or(Refusal::BadRegistration(KeyResponseError::NoCeremony))?;
+        let state = security_key::verify_registration(&ceremony, response)
+            .map_err(|error| UseCaseError::from_key_error(error, Refusal::BadRegistration))?;
+        let id = self.backend.entropy.id::<FactorId>();
+        let name = name.or(initial_name);
+        let added = self.users.update(context, |user, effects| {
+            let authorized_by = self.users.authorize(AccountAction::AddFactor, context, user, effects.now)?;
+            let name = check_new_key(user, &state, name.as_deref())?;
+            let handle = context.session.handle;
+            let before = Privileges::for_session(user, handle, effects.now);
+            let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), effects.now);
+            let strength = assurance::add_factor(user, key, authorized_by, handle, effects.now);
+            if user.account.is_some() {
+                user.record_proof(handle, Proof::new(id, strength, effects.now));
+            }
+            let elevated = Privileges::for_session(user, handle, effects.now).exceed(before);
+            effects.record(user, context, &KIND, &AccountChange::enrolment(user, name.clone(), state.provider()))?;
+            Ok(KeyAdded { id, name, elevated })
+        });
+        added.await
+    }
+
+    /// Starts an authentication with any of the user's security keys (WebAuthn §7.2, step 1).
+    ///
+    /// # Errors
+    /// [`Refusal::NotEnrolled`] without a key; [`Refusal::TooManyChallenges`].
+    pub async fn begin_authentication(&self, context: &SessionContext) -> Result<RequestChallengeResponse> {
+        self.create_challenge(context, self.users.load_session_state(context).await?.user()).await
+    }
+
+    /// Starts a security key authentication for the pending sign-in.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSignIn`] if none is pending; otherwise as [`Self::begin_authentication`].
+    pub async fn begin_sign_in_authentication(&self, context: &SessionContext) -> Result<RequestChallengeResponse> {
+        let (user, _) = self.users.account_of_pending_sign_in(context).await?;
+        self.create_challenge(context, &user).await
+    }
+
+    async fn create_challenge(&self, context: &SessionContext, user: &User) -> Result<RequestChallengeResponse> {
+        let keys = security_key::usable_credentials(user)?;
+        if keys.is_empty() {
+            return Err(Refusal::NotEnrolled.into());
+        }
+        let (ceremony, options) = AuthenticationCeremony::begin(self.relying_party(), &keys)?;
+        self.store_authentication(context, &ceremony).await?;
+        Ok(options)
+    }
+
+    async fn store_authentication(&self, context: &SessionContext, ceremony: &AuthenticationCeremony) -> Result<()> {
+        let scope = (&*context.session.handle.to_string(), CeremonyKind::Authentication);
+        ceremony::store(&self.backend.records, scope, &ceremony.challenge_hash(), ceremony, self.backend.now()).await
+    }
+
+    /// Counts the attempt, consumes the ceremony and verifies the assertion.
+    ///
+    /// # Errors
+    /// Fails if the assertion is invalid, the key appears cloned, or a backoff or lockout is active.
+    pub async fn finish_authentication(
+        &self,
+        context: &SessionContext,
+        response: &AuthenticationResponse,
+    ) -> Result<Passed> {
+        self.verify_key(context.into(), response).await
+    }
+
+    pub(super) async fn verify_key(
+        &self,
+        request: VerificationRequest<'_>,
+        response: &AuthenticationResponse,
+    ) -> Result<Passed> {
+        let outcome = self.authenticate(request, response).await;
+        self.users.log_verification(request.context, &KIND, outcome)
+    }
+
+    async fn authenticate(
+        &self,
+        request: VerificationRequest<'_>,
+        response: &AuthenticationResponse,
+    ) -> Result<Passed> {
+        let context = request.context;
+        let now = self.backend.now();
+        let bad_assertion = Refusal::BadAssertion;
+        let hash = response.challenge_hash().map_err(bad_assertion)?;
+        let scope = (&*context.session.handle.to_string(), CeremonyKind::Authentication);
+        let attempt =
+            ceremony::begin_key_attempt(&self.users.verification(request), scope, &hash, |_| true, now).await?;
+        let KeyAttempt::<AuthenticationCeremony> { attempt: counted, keys, ceremony } = attempt;
+        let key = keys.iter().find(|key| key.credential_id == response.credential_id());
+        let key = key.ok_or(bad_assertion(KeyResponseError::UnknownKey))?;
+        let assertion = security_key::verify_assertion(&ceremony, key, response)
+            .map_err(|error| UseCaseError::from_key_error(error, bad_assertion))?;
+        self.users.verify_attempt(request, &KIND, &Submission::Assertion(&assertion), counted, now).await
+    }
+
+    /// Starts a usernameless passkey sign-in (WebAuthn §7.2, step 1).
+    ///
+    /// # Errors
+    /// [`Refusal::TooManyChallenges`] if the session has reached its limit.
+    pub async fn begin_passkey_sign_in(&self, context: &SessionContext) -> Result<RequestChallengeResponse> {
+        let (ceremony, options) = AuthenticationCeremony::begin_with_passkey(self.relying_party())?;
+        self.store_authentication(context, &ceremony).await?;
+        Ok(options)
+    }
+
+    /// Verifies a passkey assertion and signs the user in. Also returns the passkey's factor ID.
+    ///
+    /// # Errors
+    /// Fails if the assertion is invalid or lacks user verification, or the passkey is unknown, removed, suspended or
+    /// cloned.
+    pub async fn sign_in_with_passkey(
+        &self,
+        context: &SessionContext,
+        response: &AuthenticationResponse,
+    ) -> Result<(FactorId, SignedIn)> {
+        let outcome = self.verify_passkey(context, response).await;
+        self.users.audit_failure(context, &KIND, &outcome);
+        match outcome {
+            Ok((account_context, factor, signed_in)) => {
+                log_result(&account_context, &KIND, AuthEvent::Verified, Ok((factor, signed_in)))
+            }
+            Err(error) => log_result(context, &KIND, AuthEvent::Verified, Err(error)),
+        }
+    }
+
+    /// Anybody can send an assertion, so nothing is counted or written for the account before the signature is
+    /// verified.
+    async fn verify_passkey(
+        &self,
+        context: &SessionContext,
+        response: &AuthenticationResponse,
+    ) -> Result<(SessionContext, FactorId, SignedIn)> {
+        let bad_assertion = Refusal::BadAssertion;
+        let now = self.backend.now();
+        let hash = response.challenge_hash().map_err(bad_assertion)?;
+        let (found, key) = self.find_passkey(response, now).await?;
+        let scope = (&*context.session.handle.to_string(), CeremonyKind::Authentication);
+        let ceremony = ceremony::take(&self.backend.records, scope, &hash, now).await?;
+        let assertion = security_key::verify_assertion(
+            &ceremony.ok_or(bad_assertion(KeyResponseError::NoCeremony))?,
+            &key.state,
+            response,
+        )
+        .map_err(|error| UseCaseError::from_key_error(error, bad_assertion))?;
+        if found.user.factor(key.record.id).is_none() {
+            return Err(Refusal::Suspended.into());
+        }
+        if !assertion.verified || !assurance::allows_passkey_sign_in(&key.record)? {
+            return Err(bad_assertion(KeyResponseError::UserNotVerified).into());
+        }
+        let (account_context, new_session) = self.users.prepare_passkey_session(context, &found, now).await?;
+        let request = VerificationRequest::for_sign_in(&account_context, &new_session);
+        let loaded = engine::load_uncounted(&self.users.verification(request), now).await?;
+        let passed = self.users.verify_attempt(request, &KIND, &Submission::Assertion(&assertion), loaded, now).await?;
+        let signed_in = self.users.complete_sign_in(context, &account_context, new_session.device, now).await;
+        Ok((account_context, passed.factor, signed_in))
+    }
+
+    /// Looks up an assertion's credential and account, and checks the user handle (WebAuthn §7.2, step 6).
+    async fn find_passkey(&self, response: &AuthenticationResponse, now: Timestamp) -> Result<(FoundAccount, Key)> {
+        let bad_assertion = Refusal::BadAssertion;
+        let id = response.credential_id();
+        let user_handle = response.user_handle().ok_or(bad_assertion(KeyResponseError::NoUser))?;
+        let Some(found) = self.users.repository().find_by_credential(id, now).await? else {
+            let is_removed = self.users.repository().is_removed(id, now).await?;
+            let error = if is_removed { KeyResponseError::RemovedKey } else { KeyResponseError::UnknownKey };
+            return Err(bad_assertion(error).into());
+        };
+        let mut keys = decode_keys(found.user.all_factors())?.into_iter();
+        let key = keys.find(|key| key.state.credential_id == id && key.state.user_handle == user_handle);
+        Ok((found, key.ok_or(bad_assertion(KeyResponseError::UserHandleMismatch))?))
+    }
+
+    /// Returns the account's security keys. Empty for anonymous users, whose keys expire with the session.
+    pub(super) async fn vault_keys(&self, context: &SessionContext) -> Result<Vec<State>> {
+        if !context.is_signed_in() {
+            return Ok(Vec::new());
+        }
+        Ok(security_key::usable_credentials(self.users.load_session_state(context).await?.user())?)
+    }
+
+    /// Stores a vault secret encrypted with a security key's PRF output (WebAuthn §10.1.4). Fails with
+    /// [`Refusal::NotEnrolled`] unless the key belongs to the signed-in account.
+    pub(super) async fn store_vault_id(
+        &self,
+        context: &SessionContext,
+        credential_id: &[u8],
+        wrapped: WrappedVaultId,
+    ) -> Result<()> {
+        self.users
+            .update(context, |user, _| {
+                let is_account = user.account.is_some();
+                for factor in user.factors.iter_mut().filter(|factor| is_account && factor.kind == KIND) {
+                    let state = State::read(&factor.state)?;
+                    if state.credential_id == credential_id {
+                        factor.state = State { wrapped_vault_id: Some(wrapped), ..state }.write();
+                        return Ok(());
+                    }
+                }
+                Err(Refusal::NotEnrolled.into())
+            })
+            .await
+    }
+
+    /// Renames a security key and returns the normalised name.
+    ///
+    /// # Errors
+    /// Fails if the security key is unknown, the name is invalid, or a step-up is needed.
+    pub async fn rename(&self, context: &SessionContext, id: FactorId, name: &str) -> Result<String> {
+        let state = self.users.load_session_state(context).await?;
+        // Check this first, so that non-renamable factors report `FixedName` rather than `NotEnrolled`.
+        if state.factors().any(|factor| factor.id == id && !self.users.is_renamable(&factor.kind)) {
+            return Err(Refusal::FixedName.into());
+        }
+        ensure_key_exists(&state, id)?;
+        self.users.rename_factor(context, id, name).await
+    }
+
+    /// Removes a security key.
+    ///
+    /// # Errors
+    /// Fails if the security key is unknown or a step-up is needed.
+    pub async fn remove(&self, context: &SessionContext, id: FactorId) -> Result<()> {
+        ensure_key_exists(&self.users.load_session_state(context).await?, id)?;
+        self.users.remove_factor(context, id).await
+    }
+
+    /// Returns the user's security keys, oldest first.
+    ///
+    /// # Errors
+    /// Fails if a stored key is corrupt.
+    pub fn list(&self, state: &SessionState) -> Result<Vec<Key>> {
+        Ok(decode_keys(state.factors())?)
+    }
+
+    /// Returns the WebAuthn relying party for this server's origin.
+    pub fn relying_party(&self) -> RelyingParty {
+        RelyingParty::from_origin(self.backend.name(), &self.backend.settings.origin)
+    }
+
+    /// Returns the details of an account's passkeys; `None` for a visitor.
+    ///
+    /// # Errors
+    /// Fails if a stored factor is corrupt.
+    pub fn passkey_details(&self, state: &SessionState) -> Result<Option<PasskeyDetails>, InternalError> {
+        let Some(account) = state.account() else { return Ok(None) };
+        let Some(address) = state.address()? else { return Ok(None) };
+        Ok(Some(PasskeyDetails {
+            user: BASE64URL_NOPAD.encode(&self.user_handle(state.session.user)),
+            name: address.to_string(),
+            removed: account.removed_credentials().map(|id| BASE64URL_NOPAD.encode(id)).collect(),
+        }))
+    }
+
+    /// Returns the WebAuthn user handle: a stable, opaque keyed hash of the user ID.
+    pub fn user_handle(&self, user: UserId) -> Vec<u8> {
+        self.backend.lookup.hash("user handle", &[user.as_bytes()]).to_vec()
+    }
+}
+
+/// Fails with [`Refusal::NotEnrolled`] if the factor does not exist or is not a security key.
+fn ensure_key_exists(state: &SessionState, id: FactorId) -> Result<(), Refusal> {
+    let exists = state.factors().any(|factor| factor.id == id && factor.kind == KIND);
+    if exists { Ok(()) } else { Err(Refusal::NotEnrolled) }
+}
+
+/// Returns the security keys among `factors`.
+fn decode_keys<'f>(factors: impl IntoIterator<Item = &'f FactorRecord>) -> Result<Vec<Key>, InternalError> {
+    let keys = factors.into_iter().filter(|factor| factor.kind == KIND);
+    keys.map(|record| Ok(Key { state: State::read(&record.state)?, record: record.clone() })).collect()
+}
+
+/// Rejects duplicate credentials, enforces the security key limit and returns the new key's name. Uniqueness across
+/// accounts is enforced by the credential index. Anonymous users' keys are not indexed, as they expire within an hour.
+fn check_new_key(user: &User, new: &State, name: Option<&str>) -> Result<String> {
+    let keys = decode_keys(user.all_factors())?;
+    if keys.iter().any(|key| key.state.credential_id == new.credential_id) {
+        return Err(Refusal::AlreadyEnrolled.into());
+    }
+    if keys.len() >= limits::max_keys(user.account.is_some()) {
+        return Err(Refusal::TooManyKeys.into());
+    }
+    Ok(name.map_or_else(|| default_name(&keys, new), str::to_owned))
+}
+
+/// Names a new key after its provider, or else after its type. A name that is taken gets the first free number from 2.
+pub fn default_name(keys: &[Key], new: &State) -> String {
+    let base = match new.provider() {
+        Some(provider) => provider.to_owned(),
+        None if new.is_hardware_key() => t!("webauthn-default-name"),
+        None => t!("webauthn-default-name", "passkey"),
+    };
+    let numbered = (2..=keys.len() + 1).map(|number| format!("{base} {number}"));
+    let is_free = |name: &String| keys.iter().all(|key| key.record.name != *name);
+    std::iter::once(base.clone()).chain(numbered).find(is_free).unwrap_or_default()
+}
+
+/// Parses a security key's factor ID. Malformed IDs are treated as unknown.
+pub(super) fn parse_id(id: &str) -> Result<FactorId, Refusal> {
+    id.parse().map_err(|_| Refusal::NotEnrolled)
+}

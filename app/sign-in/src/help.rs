@@ -1,0 +1,33 @@
+//! `/sign-in/help`: what to do if signing in does not work.
+
+use postern_identity::i18n::Message;
+use postern_web::ui::prelude::*;
+
+use crate::paths;
+
+pub fn routes() -> Routes {
+    Routes::new().public_page(paths::HELP, load_page).sign_in_steps()
+}
+
+async fn load_page() -> UiResult {
+    Ok(Reply::page(t!("sign-in-help"), &[], view! { <HelpPage contact=contact() /> }))
+}
+
+#[component]
+pub fn HelpPage(contact: String) -> impl IntoView {
+    let topics = [
+        message!("sign-in-help-no-passkey"),
+        message!("sign-in-help-no-email"),
+        message!("sign-in-help-lost"),
+        Message::new(t!("sign-in-help-locked-out"), t!("sign-in-help-locked-out", "text", contact = contact)),
+    ];
+    let topic = |Message { title, text }| view! { <section><h2>{title}</h2><p class="quiet">{text}</p></section> };
+    view! {
+        <CardPage>
+            <Emblem icon=IconName::LifeBuoy />
+            <Heading title=t!("sign-in-help") />
+            {topics.map(topic)}
+            <ButtonLink label=t!("sign-in-help-back") href=Page::SIGN_IN.path() />
+        </CardPage>
+    }
+}

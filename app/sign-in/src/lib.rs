@@ -1,0 +1,53 @@
+//! The [`factors`] with their pages and API, signing in and out, step-up, and recovery links.
+//!
+//! May use `postern-core`, `postern-identity` and `postern-web`.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `service` | the use cases |
+//! | `challenge` | the request for a factor, which sign-in and step-up share |
+//! | `page`, `enter_code`, `step_up`, `recovery_link`, `help` | one page each, with its forms |
+//! | `session` | the sign-out page, and the forms that begin and end sessions |
+//! | `api` | passkeys and security key options as JSON |
+
+// Leptos view types nest deeper than the default limit.
+#![recursion_limit = "256"]
+#![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
+
+#[macro_use]
+extern crate postern_identity;
+
+mod api;
+mod challenge;
+mod enter_code;
+pub mod factors;
+mod help;
+mod page;
+pub mod paths;
+mod problems;
+mod recovery_link;
+#[cfg(debug_assertions)]
+mod samples;
+mod service;
+mod session;
+mod step_up;
+
+use postern_web::ui::Routes;
+use postern_web::ui::factor::FactorCatalog;
+
+use crate::factors::webauthn::SecurityKeys;
+
+#[cfg(debug_assertions)]
+pub use samples::samples;
+pub use service::{InvitationOffer, PendingSignInState, SignIn, SignInOutcome};
+
+translations!();
+
+pub fn routes(sign_in: SignIn, keys: SecurityKeys, factors: &FactorCatalog) -> Routes {
+    let with_keys = page::routes(factors).provide(keys.clone());
+    Routes::from_iter([with_keys, enter_code::routes(), step_up::routes(factors), recovery_link::routes()])
+        .provide(sign_in)
+        .merge(session::routes())
+        .merge(help::routes())
+        .merge(api::routes(keys))
+}

@@ -1,0 +1,377 @@
+//! `/sign-in`: asks for an email address, then for the code that was sent to it, then for a second factor.
+
+use data_encoding::BASE64URL_NOPAD;
+use http::header;
+use http::request::Parts;
+use postern_core::engine::{InternalError, UseCaseError};
+use postern_core::factor::email_code::Purpose;
+use postern_core::factor::security_key::AuthenticationResponse;
+use postern_core::factor::{is_second_factor, recovery_codes};
+use postern_core::model::{FactorStrength, KeyResponseError, Refusal, SessionContext, Timestamp};
+use postern_identity::email::CodeForm;
+use postern_identity::i18n::{Message, support_contact};
+use postern_identity::users::SignedIn;
+use postern_web::session::address_cookie;
+use postern_web::ui::factor::FactorCatalog;
+use postern_web::ui::prelude::*;
+use postern_web::ui::refusals::sign_up_closed;
+use postern_web::ui::{Destination, ReturnAddress, ReturnApplication, return_application};
+
+use super::api::KEY_OPTIONS;
+use super::challenge::{Challenge, Flow, SCRIPTS, read_challenge_response, verification_routes};
+use super::enter_code::remember_return_address;
+use super::service::{SignIn, SignInOutcome};
+use crate::factors::email::SendReceipt;
+use crate::factors::email::cards::{AddressForm, CodeEntryCard, SentCodeView};
+use crate::factors::webauthn::{SecurityKeys, passkey_form};
+use crate::paths;
+
+const PAGE: Page = Page::SIGN_IN;
+
+/// The name under which a flash message carries the credential id of a removed passkey.
+pub(super) const REMOVED_PASSKEY: &str = "removed-passkey";
+
+pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(kind), key_options: KEY_OPTIONS };
+
+pub fn routes(factors: &FactorCatalog) -> Routes {
+    verification_routes::<VerifyFactor>(factors, FactorStrength::Code, PAGE)
+        .page(PAGE, load_page)
+        .sign_in_steps()
+        .form::<SendCode>(PAGE, &[field!(SendCode.address)])
+        .form::<VerifyCode>(PAGE, &[])
+        .form::<ResendCode>(PAGE, &[])
+        .form::<Cancel>(PAGE, &[])
+        .form::<VerifyPasskey>(PAGE, &[])
+        .without_expiry()
+}
+
+async fn load_page() -> UiResult {
+    let (request, sign_in) = context::<SignIn>()?;
+    if request.context.is_signed_in() {
+        return Ok(Reply::redirect(next_page()));
+    }
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let application = return_application();
+    if let Some(step) = load_later_step(&request, &sign_in, &flash).await? {
+        return Ok(Reply::page(t!("sign-in-title"), SCRIPTS, view! { <SignInPage application step /> }));
+    }
+    // Every day, this is all that somebody with a passkey loads.
+    let scripts = if flash.refusal().is_some() { SCRIPTS } else { &["security-key.js"] };
+    let is_blank = flash.echoed(field!(SendCode.address)).is_none() && flash.refusal().is_none();
+    let step = FirstStep {
+        flash: match login_hint().filter(|_| is_blank) {
+            Some(hint) => flash.with(field!(SendCode.address), hint),
+            None => flash,
+        },
+        application,
+        remembered: remembered_address(&request, &sign_in).await?,
+        can_sign_up: sign_in.is_sign_up_open(),
+        has_factors: request.state().await?.enrolled().any(is_second_factor),
+    };
+    Ok(Reply::page(t!("sign-in-title"), scripts, step.view(&request.app.origin, request.app.now())))
+}
+
+/// Returns the step of a sign-in that has begun, if there is one.
+async fn load_later_step(
+    request: &RequestContext,
+    sign_in: &SignIn,
+    flash: &FlashMessage,
+) -> UiResult<Option<AnyView>> {
+    let support = request.app.support.as_deref();
+    if let Some(pending) = sign_in.pending(&request.context).await? {
+        if pending.needs_recovery {
+            let text = t!("recovery-ask-for-link", contact = support_contact(support));
+            return Ok(Some(view! { <Heading title=t!("recovery-link-needed") /><SignInBlocked text /> }.into_any()));
+        }
+        let mut challenge = Challenge::new(request, FLOW, &pending.choices, flash);
+        challenge.trust_days = sign_in.browser_trust_days();
+        return Ok(Some(second_factor_step(&pending.address.to_string(), &challenge)));
+    }
+    let address = flash.echoed(field!(SendCode.address));
+    if let (Some(Refusal::SignUpClosed), Some(address)) = (flash.refusal(), address) {
+        return Ok(Some(no_account(address, support)));
+    }
+    let code = sign_in.email_codes.pending(&request.context, Purpose::SignIn).await?.filter(|_| address.is_none());
+    Ok(code.map(|code| code_step(SentCodeView::new(&code, Some(flash), request.app.now()))))
+}
+
+/// Returns the address that the application expects, if one has sent the browser here.
+fn login_hint() -> Option<String> {
+    let Destination::Authorization(pending) = ReturnAddress::current()?.destination else { return None };
+    pending.login_hint().map(|address| address.to_string())
+}
+
+/// Returns the address with which this browser last signed in, as long as that account knows the browser.
+async fn remembered_address(request: &RequestContext, sign_in: &SignIn) -> Result<Option<String>, InternalError> {
+    let records = request.app.records();
+    let https = request.app.is_https();
+    let address = with_context(|parts: &Parts| address_cookie::read(records, &parts.headers, https)).flatten();
+    let Some(address) = address else { return Ok(None) };
+    // A damaged account must not keep this browser from signing in to another one.
+    let is_known = sign_in.knows_browser(&request.context, &address).await;
+    InternalError::skip_unreadable(is_known.map(|is_known| is_known.then(|| address.to_string())))
+}
+
+/// Sends a sign-in code. If posted from a stale tab, the session may already be signed in or have a pending sign-in.
+#[server(prefix = "/forms", endpoint = "sign-in/send", protocol = HtmlForm)]
+async fn send_code(address: Input) -> UiResult {
+    let (request, sign_in) = context::<SignIn>()?;
+    if request.context.is_signed_in() {
+        return Ok(already_signed_in());
+    }
+    let address = address.required()?;
+    let mut context = request.context.clone();
+    if context.session.pending.is_some() {
+        context.session = sign_in.cancel(&context).await?;
+        request.session.update(&context.session).await?;
+    }
+    let receipt = request_code(&request, &sign_in, &context, Some(address)).await?;
+    Ok(if receipt.is_for_known_addresses_only {
+        Reply::done(Outcome::CodeSentIfKnown, PAGE)
+    } else {
+        Reply::redirect(PAGE)
+    })
+}
+
+#[server(prefix = "/forms", endpoint = "sign-in/resend", protocol = HtmlForm)]
+async fn resend_code() -> UiResult {
+    let (request, sign_in) = context::<SignIn>()?;
+    let receipt = request_code(&request, &sign_in, &request.context, None).await?;
+    Ok(Reply::done(
+        if receipt.is_for_known_addresses_only { Outcome::CodeSentIfKnown } else { Outcome::CodeResent },
+        PAGE,
+    ))
+}
+
+/// Sends a code to `address`, or else to where the last one went, in a session that lasts long enough to enter it.
+async fn request_code(
+    request: &RequestContext,
+    sign_in: &SignIn,
+    context: &SessionContext,
+    address: Option<&str>,
+) -> UiResult<SendReceipt> {
+    let context = sign_in.users.with_time_to_sign_in(context);
+    let receipt = match address {
+        Some(address) => sign_in.email_codes.send(&context, CodeForm::SignIn, address).await?,
+        None => sign_in.email_codes.resend(&context, CodeForm::SignIn).await?,
+    };
+    request.session.update(&context.session).await?;
+    remember_return_address(request, sign_in, PAGE).await;
+    Ok(receipt)
+}
+
+/// Returns to an empty address field.
+#[server(prefix = "/forms", endpoint = "sign-in/another", protocol = HtmlForm)]
+async fn cancel() -> UiResult {
+    let (request, sign_in) = context::<SignIn>()?;
+    request.session.update(&sign_in.cancel(&request.context).await?).await?;
+    Ok(Reply::redirect(PAGE).header(header::SET_COOKIE, address_cookie::removal(request.app.is_https()).to_string()))
+}
+
+#[server(prefix = "/forms", endpoint = "sign-in/check", protocol = HtmlForm)]
+async fn verify_code(code: Input) -> UiResult {
+    let (request, sign_in) = context::<SignIn>()?;
+    let code = code.code()?;
+    let sent = sign_in.email_codes.pending(&request.context, Purpose::SignIn).await?;
+    match (sign_in.verify_email_code(&request.context, &code).await, sent) {
+        (Ok(SignInOutcome::SecondFactorRequired(session)), _) => {
+            request.session.update(&session).await?;
+            Ok(Reply::redirect(PAGE))
+        }
+        (Ok(SignInOutcome::SignedIn(signed_in)), _) => {
+            complete_sign_in(&request, signed_in.is_new.then_some(Outcome::AccountCreated), signed_in).await
+        }
+        (Err(UseCaseError::Refused(Refusal::SignUpClosed)), Some(sent)) => {
+            Ok(Reply::flash(Refusal::SignUpClosed, PAGE).with(field!(SendCode.address), sent.to.to_string()))
+        }
+        (Err(error), _) => Err(error.into()),
+    }
+}
+
+#[server(prefix = "/forms", endpoint = "sign-in/{kind}", protocol = HtmlForm)]
+async fn verify_factor(code: Input, answer: Input, trust: Input) -> UiResult {
+    let (request, sign_in) = context::<SignIn>()?;
+    let answer = read_challenge_response(&code, &answer)?;
+    let signed_in = sign_in.verify_second_factor(&request.context, &answer, trust.is_checked()).await?;
+    complete_sign_in(&request, (answer.kind == recovery_codes::KIND).then_some(Outcome::RecoveryUsed), signed_in).await
+}
+
+#[server(prefix = "/forms", endpoint = "sign-in/passkey", protocol = HtmlForm)]
+async fn verify_passkey(answer: Input) -> UiResult {
+    let (request, keys) = context::<SecurityKeys>()?;
+    if request.context.is_signed_in() {
+        return Ok(already_signed_in());
+    }
+    let answer = AuthenticationResponse::parse(answer.text()).map_err(Refusal::BadAssertion)?;
+    match keys.sign_in_with_passkey(&request.context, &answer).await {
+        Ok((_, signed_in)) => complete_sign_in(&request, None, signed_in).await,
+        Err(UseCaseError::Refused(refusal @ Refusal::BadAssertion(KeyResponseError::RemovedKey))) => {
+            Ok(Reply::flash(refusal, PAGE).with(REMOVED_PASSKEY, BASE64URL_NOPAD.encode(answer.credential_id())))
+        }
+        Err(error) => Err(error.into()),
+    }
+}
+
+/// Completes sign-in and redirects to the return address. Somebody who has used a recovery code has probably lost a
+/// device, and is shown how to replace it first.
+async fn complete_sign_in(request: &RequestContext, outcome: Option<Outcome>, signed_in: SignedIn) -> UiResult {
+    let offers_passkey = signed_in.offers_passkey;
+    request.session.sign_in(signed_in).await?;
+    Ok(match (outcome, next_page()) {
+        _ if offers_passkey => Reply::redirect(Page::PASSKEY_OFFER),
+        (Some(outcome @ Outcome::RecoveryUsed), _) => Reply::done(outcome, Page::LOST_DEVICE),
+        (Some(outcome), Page::ACCOUNT) => Reply::done(outcome, Page::ACCOUNT),
+        (_, next) => Reply::redirect(next),
+    })
+}
+
+/// Answers a form from a tab that was left open while the user signed in elsewhere.
+fn already_signed_in() -> Reply {
+    match next_page() {
+        Page::ACCOUNT => Reply::done(Outcome::AlreadySignedIn, Page::ACCOUNT),
+        page => Reply::redirect(page),
+    }
+}
+
+/// The card around every step but the first. `application` is the one that redirected here, if any.
+#[component]
+pub fn SignInPage(application: Option<ReturnApplication>, step: AnyView) -> impl IntoView {
+    let application = application.map(|ReturnApplication { name, .. }| {
+        let text = t!("sign-in-to-open", name = &name);
+        view! { <p class="destination"><Monogram name />{text}</p> }
+    });
+    view! { <CardPage class="sign-in">{application} {step}</CardPage> }
+}
+
+/// The view model of the card that offers a passkey and asks for an email address.
+pub struct FirstStep {
+    pub flash: FlashMessage,
+    /// The application that redirected here.
+    pub application: Option<ReturnApplication>,
+    /// The address with which this browser last signed in.
+    pub remembered: Option<String>,
+    pub can_sign_up: bool,
+    /// Whether the visitor has set up second factors in the walkthrough.
+    pub has_factors: bool,
+}
+
+impl FirstStep {
+    pub fn view(self, origin: &str, now: Timestamp) -> AnyView {
+        let heading = self.heading();
+        let Self { flash, remembered, can_sign_up, has_factors, .. } = self;
+        let AddressForm { value, note, is_invalid } = AddressForm::new(Some(&flash), now, &SignInWording);
+        let remembered = remembered.filter(|_| value.is_empty() && !is_invalid);
+        let forget = remembered.is_some().then(not_you);
+        let value = remembered.unwrap_or(value);
+        let note = match flash.outcome() {
+            Some(Outcome::SignedOut) => Some(NoteView::done(message!("sign-in-signed-out"))),
+            Some(Outcome::AccountDeleted) => Some(NoteView::done(message!("sign-in-account-deleted"))),
+            Some(Outcome::AddressRestored) => Some(NoteView::done(message!("recovery-address-restored"))),
+            _ => note,
+        };
+        let passkey = passkey_form(note, flash.echoed(REMOVED_PASSKEY), VerifyPasskey::PATH, origin);
+        let save = (can_sign_up && has_factors).then(|| {
+            view! {
+                <Note note=NoteView::info(message!("sign-in-not-saved")) />
+                <ButtonLink label=t!("save-account-heading") href=Page::SAVE_SESSION.path() kind=Kind::Outlined />
+            }
+        });
+        view! {
+            <CardPage class="sign-in">
+                {heading}
+                {passkey.note}
+                {save}
+                {passkey.form}
+                <p class="or">{t!("sign-in-or")}</p>
+                <PostForm once=true action=SendCode::PATH>
+                    <TextField
+                        label=t!("email-code-address")
+                        name=field!(SendCode.address)
+                        value
+                        kind="email"
+                        autocomplete="username webauthn"
+                        refused=is_invalid
+                    >
+                        <Submit label=t!("sign-in-send") kind=Kind::Outlined />
+                    </TextField>
+                </PostForm>
+                <noscript><p class="footnote">{t!("sign-in-no-scripts")}</p></noscript>
+                <div class="links">
+                    {forget}
+                    <ButtonLink label=t!("sign-in-help") href=paths::HELP.path() kind=Kind::Quiet />
+                </div>
+            </CardPage>
+        }
+        .into_any()
+    }
+
+    fn heading(&self) -> AnyView {
+        let Some(ReturnApplication { name, host, .. }) = self.application.clone() else {
+            let title = if self.can_sign_up { t!("sign-in-heading", "or-sign-up") } else { t!("sign-in-heading") };
+            return view! { <Heading title /> }.into_any();
+        };
+        let title = t!("sign-in-heading", "application", name = &name);
+        let heading = match host.filter(|host| *host != name) {
+            Some(lede) => view! { <Heading title lede /> }.into_any(),
+            None => view! { <Heading title /> }.into_any(),
+        };
+        view! { <Monogram name />{heading} }.into_any()
+    }
+}
+
+pub fn code_step(sent: SentCodeView) -> AnyView {
+    view! {
+        <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
+        {sent.note.clone().map(|note| view! { <Note note /> })}
+        <CodeEntryCard sent verify=VerifyCode::PATH resend=ResendCode::PATH another=Cancel::PATH />
+    }
+    .into_any()
+}
+
+pub fn second_factor_step(address: &str, challenge: &Challenge<'_>) -> AnyView {
+    view! {
+        <Heading title=t!("sign-in-second-heading") lede=t!("sign-in-second-intro", address = address) />
+        {challenge.view()}
+        <div class="links">{not_you()}</div>
+    }
+    .into_any()
+}
+
+fn not_you() -> AnyView {
+    view! { <ButtonForm action=Cancel::PATH label=t!("sign-in-not-you") kind=Kind::Quiet /> }.into_any()
+}
+
+/// The email code was correct, but the address has no account and sign-up is closed.
+pub fn no_account(address: &str, support: Option<&str>) -> AnyView {
+    view! {
+        <Heading title=t!("sign-in-no-account-heading") lede=t!("sign-in-no-account-intro", address = address) />
+        <SignInBlocked text=sign_up_closed(support).text />
+    }
+    .into_any()
+}
+
+#[component]
+fn SignInBlocked(text: String) -> impl IntoView {
+    view! {
+        <Card>
+            <p>{text}</p>
+            <ButtonForm action=Cancel::PATH label=t!("sign-in-other-address") kind=Kind::Outlined />
+        </Card>
+    }
+}
+
+struct SignInWording;
+
+impl Wording for SignInWording {
+    fn missing(&self) -> Message {
+        message!("email-code-no-address")
+    }
+
+    fn address_taken(&self) -> Message {
+        message!("sign-in-address-taken")
+    }
+
+    fn unknown_key(&self) -> Message {
+        message!("sign-in-unknown-passkey", contact = contact())
+    }
+}

@@ -1,0 +1,274 @@
+//! Sample pages for sign-in and step-up.
+
+use std::time::Duration;
+
+use postern_core::factor::{email_code, hotp, recovery_codes, security_key, totp};
+use postern_core::model::{AddressError, FactorId, FactorKind, KeyResponseError, NextAttempt, Refusal, SendLimit};
+use postern_identity::email::CodeForm;
+use postern_identity::users::{Choice, Delivery, SentCode};
+use postern_web::ui::prelude::*;
+use postern_web::ui::samples::{Samples, at};
+use postern_web::ui::{RefusedForm, ReturnApplication, SignOutPage};
+
+use super::challenge::{Challenge, Flow};
+use super::enter_code::OtherBrowserPage;
+use super::help::HelpPage;
+use super::page::{self, FirstStep, SignInPage, code_step, no_account, second_factor_step};
+use super::step_up::{self, StepUpPage, challenge_step, confirmed_step};
+use crate::factors::email::EmailCode;
+use crate::factors::email::cards::SentCodeView;
+use crate::paths;
+
+const ADDRESS: &str = "ada@example.org";
+const ORIGIN: &str = "http://localhost:3000";
+const PHONE: &str = "Ada\u{2019}s phone";
+const SUPPORT: Option<&str> = Some("the front desk, extension 12");
+const UNTHROTTLED: NextAttempt = NextAttempt::Left(3);
+const WRONG_CODE: Option<Refusal> = Some(Refusal::Wrong { next: UNTHROTTLED, hint: None });
+
+pub fn samples(samples: &mut Samples) {
+    first_steps(samples);
+    second_steps(samples);
+    step_ups(samples);
+    samples.add("sign-in-help", paths::HELP, || view! { <HelpPage contact="it@example.org".to_owned() /> });
+    samples.add("enter-code", paths::ENTER_CODE, || view! { <OtherBrowserPage form=CodeForm::SignIn /> });
+    samples.add("sign-out", Page::SIGN_OUT, || view! { <SignOutPage address=Some(ADDRESS.to_owned()) /> });
+    samples.add("sign-out-done", Page::SIGN_OUT, || view! { <SignOutPage address=None /> });
+}
+
+fn wiki() -> ReturnApplication {
+    ReturnApplication { name: "Wiki".to_owned(), host: Some("wiki.example.org".to_owned()), page: Page::GATE }
+}
+
+fn add(samples: &mut Samples, name: &str, step: impl FnOnce() -> AnyView) {
+    let application = (name == "sent").then(wiki);
+    samples.add(format!("sign-in-{name}"), Page::SIGN_IN, || view! { <SignInPage application step=step() /> });
+}
+
+fn first_steps(samples: &mut Samples) {
+    let echoed = |address: &str, refusal: Refusal| FlashMessage::from(refusal).with("address", address);
+    for (name, flash, can_sign_up) in [
+        ("ask", FlashMessage::default(), true),
+        ("ask-remembered", FlashMessage::default(), true),
+        ("ask-unsaved", FlashMessage::default(), true),
+        ("unknown-passkey", Refusal::BadAssertion(KeyResponseError::UnknownKey).into(), false),
+        (
+            "removed-passkey",
+            FlashMessage::from(Refusal::BadAssertion(KeyResponseError::RemovedKey))
+                .with(super::page::REMOVED_PASSKEY, "3q2-7w"),
+            false,
+        ),
+        ("unverified-passkey", echoed("", Refusal::BadAssertion(KeyResponseError::UserNotVerified)), true),
+        ("ask-bad", echoed("ada@", NOT_AN_ADDRESS), true),
+        ("ask-wait", echoed(ADDRESS, too_many_sends()), true),
+        ("signed-out", Outcome::SignedOut.into(), false),
+        ("deleted", Outcome::AccountDeleted.into(), false),
+        ("ran-out", echoed("", Refusal::NoSignIn), true),
+        ("busy", echoed("", Refusal::AddressTaken), true),
+    ] {
+        let remembered = (name == "ask-remembered").then(|| ADDRESS.to_owned());
+        let application = (name == "ask").then(wiki);
+        let step = FirstStep { flash, application, remembered, can_sign_up, has_factors: name == "ask-unsaved" };
+        samples.add(format!("sign-in-{name}"), Page::SIGN_IN, || step.view(ORIGIN, at()));
+    }
+    let resent =
+        SentCodeView { attempts_left: 5, note: Some(NoteView::info(message!("email-code-new-code"))), ..sent(None) };
+    add(samples, "sent", || code_step(sent(None)));
+    add(samples, "sent-fresh", || code_step(resent));
+    add(samples, "sent-wrong", || code_step(sent(Some(wrong_code()))));
+    add(samples, "sent-void", || code_step(exhausted_code()));
+    add(samples, "no-account", || no_account(ADDRESS, SUPPORT));
+    add(samples, "no-account-alone", || no_account(ADDRESS, None));
+}
+
+/// Renders the challenge for `kind` with an optional error, for an account with `kind_count` factor kinds.
+fn challenge(flow: Flow, kind: &FactorKind, refusal: Option<Refusal>, kind_count: usize) -> AnyView {
+    let choice = |kind, name: Option<&str>, next| Choice {
+        kind,
+        name: name.map(str::to_owned),
+        digits: Some(6),
+        delivery: None,
+        next_attempt: next,
+    };
+    let next = match refusal {
+        Some(Refusal::Throttled { until }) => NextAttempt::At(until),
+        Some(Refusal::Blocked) => NextAttempt::Never,
+        _ => UNTHROTTLED,
+    };
+    let mut choices = vec![
+        choice(security_key::KIND, None, UNTHROTTLED),
+        choice(totp::KIND, Some(PHONE), UNTHROTTLED),
+        choice(hotp::KIND, Some("The grey token"), NextAttempt::Never),
+        choice(recovery_codes::KIND, None, UNTHROTTLED),
+    ];
+    choices.retain(|other| other.kind != *kind);
+    choices.insert(0, choice(kind.clone(), (*kind == security_key::KIND).then_some("Security key 1"), next));
+    render(flow, &choices[..kind_count], refusal)
+}
+
+fn render(flow: Flow, choices: &[Choice], refusal: Option<Refusal>) -> AnyView {
+    let is_sign_in = flow.page == Page::SIGN_IN;
+    let challenge = Challenge {
+        flow,
+        choices,
+        requested: choices.first().map(|choice| choice.kind.to_string()),
+        flash: &refusal.map(FlashMessage::from).unwrap_or_default(),
+        trust_days: is_sign_in.then_some(30),
+        factors: crate::factors::built_in(1),
+        origin: ORIGIN,
+        support: SUPPORT.filter(|_| !choices.is_empty()),
+        now: at(),
+    };
+    if is_sign_in { second_factor_step(ADDRESS, &challenge) } else { challenge.view() }
+}
+
+fn second_steps(samples: &mut Samples) {
+    let soon = at() + Duration::from_secs(30);
+    let used = |fresh_at| Some(Refusal::Replayed { fresh_at, next: UNTHROTTLED });
+    let throttled = || Some(Refusal::Throttled { until: soon });
+    let invalid = |reason| Some(Refusal::BadAssertion(reason));
+    let app = totp::KIND;
+    let token = hotp::KIND;
+    let recovery = recovery_codes::KIND;
+    let key = security_key::KIND;
+    for (name, kind, refusal) in [
+        ("app", &app, None),
+        ("app-missing", &app, Some(Refusal::Missing)),
+        ("app-malformed", &app, Some(Refusal::NotACode)),
+        ("app-wrong", &app, WRONG_CODE),
+        ("app-replayed", &app, used(Some(soon))),
+        ("app-throttled", &app, throttled()),
+        ("app-locked", &app, Some(Refusal::Blocked)),
+        ("token", &token, None),
+        ("token-wrong", &token, WRONG_CODE),
+        ("token-spent", &token, used(None)),
+        ("token-throttled", &token, throttled()),
+        ("recovery", &recovery, None),
+        ("recovery-missing", &recovery, Some(Refusal::Missing)),
+        ("recovery-malformed", &recovery, Some(Refusal::NotARecoveryCode)),
+        ("recovery-wrong", &recovery, WRONG_CODE),
+        ("recovery-used", &recovery, used(None)),
+        ("recovery-throttled", &recovery, throttled()),
+        ("recovery-locked", &recovery, Some(Refusal::Blocked)),
+        ("key", &key, None),
+        ("key-missing", &key, Some(Refusal::Missing)),
+        ("key-late", &key, invalid(KeyResponseError::NoCeremony)),
+        ("key-elsewhere", &key, invalid(KeyResponseError::OriginMismatch)),
+        ("key-unknown", &key, invalid(KeyResponseError::UnknownKey)),
+        ("key-untouched", &key, invalid(KeyResponseError::UserNotPresent)),
+        ("key-malformed", &key, invalid(KeyResponseError::Malformed)),
+        ("key-signature", &key, invalid(KeyResponseError::Signature)),
+        ("key-cloned", &key, Some(Refusal::Cloned { factor: FactorId::from([1; 16]) })),
+        ("key-often", &key, Some(Refusal::TooManyChallenges { until: soon })),
+        ("key-throttled", &key, throttled()),
+        ("key-locked", &key, Some(Refusal::Blocked)),
+    ] {
+        add(samples, &format!("second-{name}"), || challenge(page::FLOW, kind, refusal, 4));
+    }
+    add(samples, "second-app-alone", || challenge(page::FLOW, &app, None, 1));
+    add(samples, "second-app-alone-locked", || challenge(page::FLOW, &app, Some(Refusal::Blocked), 1));
+    add(samples, "second-key-alone", || challenge(page::FLOW, &key, None, 1));
+    add(samples, "second-unsupported", || challenge(page::FLOW, &app, None, 0));
+}
+
+fn interrupted_form(path: &str) -> RefusedForm {
+    let summary = match path {
+        "add" => ActionSummary::add_factor(t!("totp-label-set-up")),
+        "export" => ActionSummary::new(t!("step-up-intro-export"), t!("step-up-submit-export")),
+        "recovery-codes" => ActionSummary::new(t!("step-up-intro-recovery-codes"), t!("step-up-submit-recovery-codes")),
+        "address/send" => {
+            let label = t!("step-up-submit-send-code", address = "ada@example.net");
+            ActionSummary::new(t!("step-up-intro-change-address"), label)
+        }
+        "delete" => ActionSummary::new(t!("step-up-intro-delete-account"), t!("step-up-submit-delete-account")),
+        "rename" => ActionSummary::rename_factor(PHONE, "Work phone"),
+        "end-others" => {
+            ActionSummary::new(t!("step-up-intro-end-other-sessions"), t!("step-up-submit-end-other-sessions"))
+        }
+        "role" => ActionSummary::new(t!("step-up-intro-admin"), t!("admin-grant-role"))
+            .detail(t!("admin-action"), t!("admin-grant-role"))
+            .detail(t!("admin-account"), "grace.hopper@example.org (grace.hopper)")
+            .detail(t!("admin-role"), t!("role-help-desk")),
+        _ => ActionSummary::new(t!("step-up-intro-remove-factor"), t!("step-up-submit-remove-factor", name = PHONE))
+            .destructive(),
+    };
+    RefusedForm {
+        path: format!("/forms/account/{path}"),
+        has_submission_token: true,
+        has_all_fields: true,
+        page: Page::ACCOUNT,
+        query: String::new(),
+        echoed: vec![("factor".into(), "1".to_owned())],
+        summary: Some(summary),
+    }
+}
+
+fn step_ups(samples: &mut Samples) {
+    let mut add = |name: &str, step: &dyn Fn() -> AnyView| {
+        samples.add(
+            format!("step-up-{name}"),
+            Page::ACCOUNT,
+            || view! { <StepUpPage back=Page::ACCOUNT.path() step=step() /> },
+        );
+    };
+    let ask = |path, challenge| challenge_step(Some(&interrupted_form(path)), false, challenge);
+    let factor = |kind, refusal| challenge(step_up::FLOW, &kind, refusal, 4);
+    let email = |is_sent, refusal| {
+        let to = ADDRESS.to_owned();
+        let expires_at = at() + Duration::from_secs(272);
+        let resend_at = at() + Duration::from_secs(18);
+        let delivery = Some(if is_sent {
+            Delivery::Sent(SentCode { to, digits: 6, expires_at, resend_at, next_attempt: NextAttempt::Left(4) })
+        } else {
+            Delivery::NotSent { to }
+        });
+        render(
+            step_up::FLOW,
+            &[Choice { kind: email_code::KIND, name: None, digits: None, delivery, next_attempt: UNTHROTTLED }],
+            refusal,
+        )
+    };
+    add("mail", &|| ask("add", email(false, None)));
+    add("mail-wait", &|| ask("export", email(false, Some(too_many_sends()))));
+    add("mail-sent", &|| ask("recovery-codes", email(true, None)));
+    add("mail-wrong", &|| ask("address/send", email(true, Some(wrong_code()))));
+    add("app", &|| ask("delete", factor(totp::KIND, None)));
+    add("rename", &|| ask("rename", factor(totp::KIND, None)));
+    add("role", &|| ask("role", factor(security_key::KIND, None)));
+    add("key", &|| ask("end-others", factor(security_key::KIND, None)));
+    add("app-wrong", &|| ask("remove", factor(totp::KIND, WRONG_CODE)));
+    add("confirmed", &|| confirmed_step(interrupted_form("address/send")));
+    add("confirmed-role", &|| confirmed_step(interrupted_form("role")));
+    add("confirmed-remove", &|| confirmed_step(interrupted_form("remove")));
+}
+
+/// Returns the view state for a pending email code, with an optional error.
+fn sent(refusal: Option<Refusal>) -> SentCodeView {
+    let flash = refusal.map(FlashMessage::from);
+    SentCodeView::new(&pending_code(NextAttempt::Left(4)), flash.as_ref(), at())
+}
+
+/// Returns the view state for an email code with no attempts left.
+fn exhausted_code() -> SentCodeView {
+    SentCodeView::new(&pending_code(NextAttempt::Never), None, at())
+}
+
+const fn wrong_code() -> Refusal {
+    Refusal::Wrong { next: NextAttempt::Left(4), hint: None }
+}
+
+fn pending_code(next: NextAttempt) -> EmailCode {
+    EmailCode {
+        to: "ada@example.org".parse().expect("valid address"),
+        digits: 6,
+        expires_at: at() + Duration::from_secs(272),
+        resend_at: at() + Duration::from_secs(18),
+        next_attempt: next,
+    }
+}
+
+const NOT_AN_ADDRESS: Refusal = Refusal::NotAnAddress(AddressError::Malformed);
+
+fn too_many_sends() -> Refusal {
+    Refusal::TooManySends { until: at() + Duration::from_mins(40), limit: SendLimit::Network }
+}

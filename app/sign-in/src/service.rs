@@ -1,0 +1,551 @@
+//! Sign-in: an email code, then a second factor if the account has one. In between, the anonymous session holds a
+//! pending sign-in, which grants no access.
+
+use std::sync::Arc;
+
+use postern_core::assurance;
+use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
+use postern_core::factor::email_code::{KIND as EMAIL, Purpose, STRENGTH};
+use postern_core::factor::{recovery_codes, security_key};
+use postern_core::model::{
+    Code, DeviceHandle, EmailAddress, EventKind, FactorKind, FactorRecord, FactorStrength, PendingSignIn, Proof,
+    Refusal, Session, SessionContext, SessionEntry, SessionOrigin, Timestamp, User, UserId,
+};
+use postern_core::rules::limits;
+use postern_core::rules::sign_up::SignUp;
+use postern_identity::backend::Backend;
+use postern_identity::email::{AccountChange, CodeForm};
+use postern_identity::users::records::{InvitationTicket, RecoveryTicket};
+use postern_identity::users::{
+    AuthEvent, Choice, Delivery, FactorAnswer, FactorMethod, FoundAccount, NewAccountSession, Passed, RECOVER,
+    Recipient, SessionState, SignInDevice, SignedIn, UserEdit, UserRepository, Users, VerificationRequest,
+    accept_invitation, address_factor, address_of, check_invitation_link, has_address, inviter_address, is_upheld,
+    log_result, restored_address, session_origin, tables,
+};
+use postern_web::session::Notes;
+
+use crate::factors::email::{EmailCodes, SendReceipt};
+
+/// The result of a correct email code.
+#[derive(Debug)]
+pub enum SignInOutcome {
+    SignedIn(SignedIn),
+    /// A second factor is required. The caller must save this session, with its pending sign-in, under a new ID.
+    SecondFactorRequired(Session),
+}
+
+/// A pending sign-in and the factors that can complete it.
+#[derive(Debug)]
+pub struct PendingSignInState {
+    pub address: EmailAddress,
+    pub expires_at: Timestamp,
+    pub choices: Vec<Choice>,
+    /// Whether the account has no usable second factor, so that sign-in requires a recovery link.
+    pub needs_recovery: bool,
+}
+
+/// What the link in an invitation offers.
+pub struct InvitationOffer {
+    pub address: EmailAddress,
+    pub display_name: Option<String>,
+    /// The inviter's address. `None` for the command line.
+    pub inviter: Option<String>,
+    pub expires_at: Timestamp,
+    pub user: User,
+}
+
+/// How a sign-in without a second factor has proved the mailbox.
+enum MailboxProof {
+    Code,
+    CodeAndRecoveryLink(RecoveryTicket),
+    InvitationLink(InvitationTicket),
+}
+
+/// A sign-in to an existing account that has proved its mailbox.
+struct EmailSignIn<'a> {
+    /// The context after the sign-in.
+    context: &'a SessionContext,
+    address: &'a EmailAddress,
+    /// The account's `sign_in_epoch` when the mailbox was proved.
+    epoch: u64,
+    device: SignInDevice,
+    proof: MailboxProof,
+}
+
+/// Handles sign-in, step-up, recovery links and the links in invitations.
+#[derive(Clone)]
+pub struct SignIn {
+    backend: Arc<Backend>,
+    pub(super) users: Users,
+    repository: UserRepository,
+    pub(super) email_codes: EmailCodes,
+    pub(super) notes: Notes,
+    methods: Arc<[Arc<dyn FactorMethod>]>,
+}
+
+impl SignIn {
+    pub fn new(
+        backend: Arc<Backend>,
+        users: Users,
+        repository: UserRepository,
+        email_codes: EmailCodes,
+        notes: Notes,
+        methods: Arc<[Arc<dyn FactorMethod>]>,
+    ) -> Self {
+        Self { backend, users, repository, email_codes, notes, methods }
+    }
+
+    fn method(&self, kind: &FactorKind) -> Result<&dyn FactorMethod, Refusal> {
+        self.methods.iter().find(|method| method.kind() == *kind).map(AsRef::as_ref).ok_or(Refusal::NotEnrolled)
+    }
+
+    /// Sends a code for the pending sign-in or for a step-up. Returns whether it replaces an earlier one.
+    pub(super) async fn send_challenge(&self, context: &SessionContext, kind: &FactorKind) -> Result<bool> {
+        let sender = self.method(kind)?.sender().ok_or(Refusal::NotEnrolled)?;
+        let now = self.backend.now();
+        let (account, user) = if context.is_signed_in() {
+            (context.session.user, self.users.load_session_state(context).await?.user().clone())
+        } else {
+            let (pending, user) = self.pending_account(context, now).await?.ok_or(Refusal::NoSignIn)?;
+            (pending.user, user)
+        };
+        let factor = confirmed_factors(&user, kind).next().ok_or(Refusal::NotEnrolled)?;
+        let to = Recipient { context, factor, account };
+        let previous = sender.status(&self.users, to).await?;
+        sender.send(&self.users, to).await?;
+        Ok(matches!(previous, Delivery::Sent(_)))
+    }
+
+    /// Returns the pending sign-in and its account, with only the factors that can complete it.
+    async fn pending_account(&self, context: &SessionContext, now: Timestamp) -> Result<Option<(PendingSignIn, User)>> {
+        let Some((pending, mut user)) = self.users.pending_sign_in(context, now).await? else { return Ok(None) };
+        let former = restored_address(pending, &user, now);
+        user.factors.retain(|factor| {
+            factor.kind != EMAIL && former.as_ref().is_none_or(|former| assurance::can_restore(factor, former))
+        });
+        Ok(Some((pending.clone(), user)))
+    }
+
+    /// Dispatches a challenge response to the verifier for its factor kind.
+    async fn verify_factor(&self, request: VerificationRequest<'_>, answer: &FactorAnswer) -> Result<Passed> {
+        self.method(&answer.kind)?.verify_answer(&self.users, request, answer.text.expose()).await
+    }
+
+    /// Verifies the email code of a sign-in. Without a second factor this completes the sign-in. If there is no
+    /// account, creates one where the sign-up policy allows it.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the code is wrong or expired, with [`Refusal::SignUpClosed`] if the address may not sign up, and with
+    /// [`Refusal::InvitationExpired`] if its account is invited, but no longer validly.
+    pub async fn verify_email_code(&self, context: &SessionContext, code: &Code) -> Result<SignInOutcome> {
+        let outcome = match self.email_codes.consume(context, Purpose::SignIn, code).await {
+            Ok(address) => {
+                let outcome = self.sign_in(context, address.clone()).await;
+                if let Err(UseCaseError::Refused(Refusal::AccountDisabled | Refusal::InvitationExpired)) = outcome {
+                    self.users.count_failure(context, &EMAIL, Some(&address));
+                }
+                outcome
+            }
+            Err(error) => Err(error),
+        };
+        log_result(context, &EMAIL, AuthEvent::Verified, outcome)
+    }
+
+    async fn sign_in(&self, context: &SessionContext, address: EmailAddress) -> Result<SignInOutcome> {
+        let now = self.backend.now();
+        let Some(found) = self.repository.find_by_address(&address, now).await? else {
+            return self.sign_up(context, address, now).await.map(SignInOutcome::SignedIn);
+        };
+        if found.user.is_disabled() {
+            return Err(Refusal::AccountDisabled.into());
+        }
+        let link = self.presented_recovery_link(context, &found).await?;
+        if assurance::requires_second_factor(&found.user)
+            && link.is_none()
+            && !self.trusts_browser(&found.user, context, now)
+        {
+            let epoch = found.user.sign_in_epoch().unwrap_or_default();
+            let expires_at = context.session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
+            let pending =
+                Some(PendingSignIn { user: found.id, address, proved_at: now, epoch, expires_at, restores: None });
+            return Ok(SignInOutcome::SecondFactorRequired(Session { pending, ..context.session.clone() }));
+        }
+        let proof = link.map_or(MailboxProof::Code, MailboxProof::CodeAndRecoveryLink);
+        self.sign_in_by_mailbox(context, &found, address, proof, now).await.map(SignInOutcome::SignedIn)
+    }
+
+    /// Completes a sign-in that needs no second factor.
+    async fn sign_in_by_mailbox(
+        &self,
+        context: &SessionContext,
+        found: &FoundAccount,
+        address: EmailAddress,
+        proof: MailboxProof,
+        now: Timestamp,
+    ) -> Result<SignedIn> {
+        let epoch = found.user.sign_in_epoch().unwrap_or_default();
+        let signed_in_context = self.users.account_context(context, found.id, now);
+        let device = self.users.new_device(found.id, &found.user, &context.browser).await?;
+        let attempt = EmailSignIn { context: &signed_in_context, address: &address, epoch, device, proof };
+        let mut tx = self.backend.begin();
+        let is_new = loop {
+            let mut edit = self.users.edit(&mut tx, found.id).await?.ok_or(Refusal::NoSignIn)?;
+            let is_new = self.open_session(&mut tx, &mut edit, &attempt).await?;
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await?.is_done() {
+                break is_new;
+            }
+        };
+        let signed_in = self.users.complete_sign_in(context, &signed_in_context, device, now).await;
+        Ok(SignedIn { address: Some(address), is_new, ..signed_in })
+    }
+
+    /// Opens the session of a sign-in that needs no second factor. Returns whether it is the account's first.
+    async fn open_session(
+        &self,
+        tx: &mut Transaction<'_>,
+        UserEdit { user, effects, .. }: &mut UserEdit<'_>,
+        attempt: &EmailSignIn<'_>,
+    ) -> Result<bool> {
+        let context = attempt.context;
+        let device = attempt.device.handle;
+        let is_recovery = match &attempt.proof {
+            MailboxProof::Code => false,
+            MailboxProof::CodeAndRecoveryLink(ticket) => is_valid_link(tx, ticket, user).await?,
+            MailboxProof::InvitationLink(ticket) => {
+                check_invitation_link(tx, ticket, user).await?;
+                false
+            }
+        };
+        let is_remembered = assurance::requires_second_factor(user) && !is_recovery;
+        let origin = Some(SessionOrigin { is_remembered, is_recovery, ..session_origin(context, device) });
+        let entry = SessionEntry { origin, ..session_entry(context, device, user.find_by_kind(&EMAIL), tx.now)? };
+        let new_session = NewAccountSession::new(entry, attempt.epoch, attempt.device);
+        // Recheck, because a second factor may have been added or the email address changed concurrently.
+        let may_sign_in = !is_remembered || self.trusts_browser(user, context, tx.now);
+        if !may_sign_in || !has_address(user, attempt.address)? || !new_session.is_valid(user) {
+            return Err(Refusal::NoSignIn.into());
+        }
+        let account = user.account.as_mut().ok_or(Refusal::NoSignIn)?;
+        let is_first = accept_invitation(tx, account).await?;
+        if is_first {
+            account.language = context.browser.language;
+        }
+        if is_recovery {
+            assurance::redeem_recovery_link(user, tx.now);
+        }
+        self.users.open_session(user, context, &new_session, effects)?;
+        if is_first {
+            // The invitation has announced the account, and every browser is new to it.
+            effects.drop_new_browser_notification();
+            effects.log(user, context, &EMAIL, EventKind::AccountMade)?;
+        } else if is_recovery {
+            effects.drop_new_browser_notification();
+            effects.record(user, context, &EMAIL, &AccountChange::RecoveryLinkRedeemed)?;
+        } else {
+            effects.log(user, context, &EMAIL, EventKind::SignedIn)?;
+        }
+        Ok(is_first)
+    }
+
+    /// Creates an account for an address whose email code was verified.
+    async fn sign_up(&self, context: &SessionContext, address: EmailAddress, now: Timestamp) -> Result<SignedIn> {
+        let id: UserId = self.backend.entropy.id();
+        let signed_in_context = self.users.account_context(context, id, now);
+        let device = self.users.new_device(id, &User::default(), &context.browser).await?;
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.users.create(&mut tx, id);
+            let UserEdit { user, effects, .. } = &mut edit;
+            user.account = Some(self.users.admit(&mut tx, id, &address, context.browser.language).await?);
+            user.factors.push(address_factor(&address, self.backend.entropy.id(), now));
+            let entry = session_entry(&signed_in_context, device.handle, user.find_by_kind(&EMAIL), now)?;
+            self.users.open_session(user, &signed_in_context, &NewAccountSession::new(entry, 0, device), effects)?;
+            effects.drop_new_browser_notification();
+            effects.record(user, &signed_in_context, &EMAIL, &AccountChange::Created)?;
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await?.is_done() {
+                break;
+            }
+        }
+        let signed_in = self.users.complete_sign_in(context, &signed_in_context, device, now).await;
+        Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
+    }
+
+    /// Returns the pending sign-in of this session, if there is one.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable or a factor cannot be decoded.
+    pub async fn pending(&self, context: &SessionContext) -> Result<Option<PendingSignInState>> {
+        let now = self.backend.now();
+        let Some((pending, user)) = self.pending_account(context, now).await? else { return Ok(None) };
+        let needs_recovery = assurance::kinds_with_strength(&user, FactorStrength::Code).is_empty();
+        let choices = self.choices(context, pending.user, &user, now).await?;
+        let PendingSignIn { address, expires_at, .. } = pending;
+        Ok(Some(PendingSignInState { address, expires_at, choices, needs_recovery }))
+    }
+
+    /// Verifies the second factor of a pending sign-in. One atomic write consumes the response, creates the session
+    /// and, if `trusts_browser` is set, marks the browser as trusted.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::NoSignIn`] if no sign-in is pending, or the factor's verification error.
+    pub async fn verify_second_factor(
+        &self,
+        context: &SessionContext,
+        answer: &FactorAnswer,
+        trusts_browser: bool,
+    ) -> Result<SignedIn> {
+        let now = self.backend.now();
+        let (pending, user) = self.users.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
+        let signed_in_context = self.users.account_context(context, pending.user, now);
+        let device = self.users.new_device(pending.user, &user, &context.browser).await?;
+        let restores = restored_address(pending, &user, now);
+        let email = restores.as_ref().map(|former| &former.record).or(user.find_by_kind(&EMAIL));
+        let entry = session_entry(&signed_in_context, device.handle, email, pending.proved_at)?;
+        // After a recovery code, replacing the lost device is more urgent.
+        let offers_passkey = answer.kind != recovery_codes::KIND && restores.is_none() && should_offer_passkey(&user);
+        let new_session = NewAccountSession {
+            trusts_browser,
+            offers_passkey,
+            restored_address: restores,
+            ..NewAccountSession::new(entry, pending.epoch, device)
+        };
+        self.verify_factor(
+            VerificationRequest { context: &signed_in_context, new_session: Some(&new_session) },
+            answer,
+        )
+        .await?;
+        let signed_in = self.users.complete_sign_in(context, &signed_in_context, device, now).await;
+        Ok(SignedIn { address: Some(pending.address.clone()), offers_passkey, ..signed_in })
+    }
+
+    /// Cancels the pending sign-in and returns the updated session for the caller to save.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn cancel(&self, context: &SessionContext) -> Result<Session> {
+        self.email_codes.cancel(context, Purpose::SignIn).await?;
+        Ok(Session { pending: None, ..context.session.clone() })
+    }
+
+    /// Returns the factors available for step-up: the account's second factors, or email if it has none or if
+    /// `needs_email` is set.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable or a factor cannot be decoded.
+    pub async fn step_up_choices(
+        &self,
+        context: &SessionContext,
+        state: &SessionState,
+        needs_email: bool,
+    ) -> Result<Vec<Choice>> {
+        let id = state.session.user;
+        let user = state.user();
+        if state.has_second_factor() && !needs_email {
+            return self.choices(context, id, user, state.now).await;
+        }
+        Ok(Vec::from_iter(self.choice(context, id, user, EMAIL, state.now).await?))
+    }
+
+    /// Verifies a factor for step-up authentication.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::NotEnrolled`] if no factor of this kind is enrolled, or the factor's verification error.
+    pub async fn step_up(&self, context: &SessionContext, answer: &FactorAnswer) -> Result<Passed> {
+        self.verify_factor(context.into(), answer).await
+    }
+
+    /// Returns the kinds of second factor that an account has, the strongest first.
+    async fn choices(
+        &self,
+        context: &SessionContext,
+        account: UserId,
+        user: &User,
+        now: Timestamp,
+    ) -> Result<Vec<Choice>> {
+        let mut choices = Vec::new();
+        for method in self.users.factors().by_strength() {
+            choices.extend(self.choice(context, account, user, method.kind(), now).await?);
+        }
+        Ok(choices)
+    }
+
+    async fn choice(
+        &self,
+        context: &SessionContext,
+        account: UserId,
+        user: &User,
+        kind: FactorKind,
+        now: Timestamp,
+    ) -> Result<Option<Choice>> {
+        let method = self.method(&kind)?;
+        let factors = confirmed_factors(user, &kind).collect::<Vec<_>>();
+        let [factor, others @ ..] = factors.as_slice() else { return Ok(None) };
+        let name = (others.is_empty() && method.is_renamable()).then(|| factor.name.clone());
+        let digits = method.code_digits(&factor.state)?;
+        let digits =
+            digits.filter(|_| others.iter().all(|other| method.code_digits(&other.state).ok() == Some(digits)));
+        let delivery = match method.sender() {
+            Some(sender) => Some(sender.status(&self.users, Recipient { context, factor, account }).await?),
+            None => None,
+        };
+        let next = self.users.next_attempt_for_user(account, &kind, now).await?;
+        Ok(Some(Choice { kind, name, digits, delivery, next_attempt: next }))
+    }
+
+    /// Returns whether the request comes from one of the account's trusted browsers.
+    fn trusts_browser(&self, user: &User, context: &SessionContext, now: Timestamp) -> bool {
+        self.users.trusted_browsers(user, now).iter().any(|browser| context.browser.devices.contains(&browser.device))
+    }
+
+    /// Returns whether an account has this address and remembers the browser. A browser is forgotten by a report, by
+    /// "End other sessions" and by an operator.
+    pub(super) async fn knows_browser(
+        &self,
+        context: &SessionContext,
+        address: &EmailAddress,
+    ) -> Result<bool, InternalError> {
+        let found = self.repository.find_by_address(address, self.backend.now()).await?;
+        let account = found.and_then(|found| found.user.account);
+        Ok(account.is_some_and(|account| context.browser.devices.iter().any(|device| account.is_known_device(*device))))
+    }
+
+    /// Returns the trusted-browser duration in days, or `None` if the feature is disabled.
+    pub(super) fn browser_trust_days(&self) -> Option<u64> {
+        self.backend.settings.browser_trust.map(|ttl| ttl.as_secs() / (24 * 60 * 60))
+    }
+
+    /// Returns whether anybody can create an account by signing in.
+    pub(super) fn is_sign_up_open(&self) -> bool {
+        matches!(self.backend.settings.sign_up, SignUp::Open)
+    }
+
+    /// Returns what the link in an invitation offers, without using it up. `text` is the link's `ticket` parameter.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::LinkUsed`] if the account has signed in since, and [`Refusal::LinkExpired`] if the link is malformed,
+    /// replaced or expired, or its invitation was revoked.
+    pub async fn read_invitation(&self, text: &str) -> Result<InvitationOffer> {
+        let (ticket, user) = self.load_invited(text).await?;
+        let mut tx = self.backend.begin();
+        let invitation = check_invitation_link(&mut tx, &ticket, &user).await?;
+        Ok(InvitationOffer {
+            address: address_of(&user)?.ok_or(Refusal::LinkExpired)?,
+            display_name: user.account.as_ref().and_then(|account| account.display_name.clone()),
+            inviter: inviter_address(&mut tx, invitation).await?,
+            expires_at: invitation.expires_at,
+            user,
+        })
+    }
+
+    /// Signs an invited person in with the link in their invitation, which stands in for the first email code. One
+    /// commit uses the link up and opens the session. `context` must not be signed in.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::read_invitation`].
+    pub async fn accept_invitation(&self, context: &SessionContext, text: &str) -> Result<SignedIn> {
+        let outcome = async {
+            let (ticket, user) = self.load_invited(text).await?;
+            let address = address_of(&user)?.ok_or(Refusal::LinkExpired)?;
+            let found = FoundAccount { id: ticket.user, user };
+            let proof = MailboxProof::InvitationLink(ticket);
+            self.sign_in_by_mailbox(context, &found, address, proof, self.backend.now()).await
+        };
+        log_result(context, &EMAIL, AuthEvent::Verified, outcome.await)
+    }
+
+    /// Returns whether the link in an invitation belongs to the account that `context` is signed in to.
+    pub fn is_own_invitation(&self, context: &SessionContext, text: &str) -> bool {
+        let ticket = self.backend.open_link(&tables::invitation_ticket(), text);
+        context.is_signed_in() && ticket.is_some_and(|ticket| ticket.user == context.session.user)
+    }
+
+    /// Decrypts the link in an invitation and loads its user, which is empty if the account was deleted.
+    async fn load_invited(&self, text: &str) -> Result<(InvitationTicket, User)> {
+        let ticket = self.backend.open_link(&tables::invitation_ticket(), text).ok_or(Refusal::LinkExpired)?;
+        let user = self.repository.load_or_default(ticket.user, self.backend.now()).await?;
+        Ok((ticket, user))
+    }
+
+    /// Validates a recovery link and returns the account's email address.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::LinkExpired`] if the link is invalid, used, replaced or expired.
+    pub async fn read_recovery_link(&self, text: &str) -> Result<EmailAddress> {
+        let ticket = self.backend.open_link(&tables::recovery_ticket(), text).ok_or(Refusal::LinkExpired)?;
+        let user = self.repository.load_or_default(ticket.user, self.backend.now()).await?;
+        if !is_valid_link(&mut self.backend.begin(), &ticket, &user).await? {
+            return Err(Refusal::LinkExpired.into());
+        }
+        Ok(address_of(&user)?.ok_or(Refusal::LinkExpired)?)
+    }
+
+    /// Emails a sign-in code to the account being recovered. Entering the code in this session redeems the link.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::read_recovery_link`] and `EmailCodes::send`.
+    pub async fn begin_recovery(&self, context: &SessionContext, text: &str) -> Result<SendReceipt> {
+        let address = self.read_recovery_link(text).await?;
+        self.notes.put_with_ttl(context, RECOVER, &text, limits::VISITOR_SESSION_LIFETIME).await?;
+        self.email_codes.send(context, CodeForm::SignIn, &address.to_string()).await
+    }
+
+    /// Returns the recovery link token stored in this session, if it is valid for the account.
+    async fn presented_recovery_link(
+        &self,
+        context: &SessionContext,
+        found: &FoundAccount,
+    ) -> Result<Option<RecoveryTicket>, InternalError> {
+        if found.user.account.as_ref().is_none_or(|account| account.recovery_link.is_none()) {
+            return Ok(None);
+        }
+        let text: Option<String> = self.notes.get(context, RECOVER).await?;
+        let ticket = text.and_then(|text| self.backend.open_link(&tables::recovery_ticket(), &text));
+        let Some(ticket) = ticket.filter(|ticket| ticket.user == found.id) else { return Ok(None) };
+        Ok(is_valid_link(&mut self.backend.begin(), &ticket, &found.user).await?.then_some(ticket))
+    }
+}
+
+/// Returns whether a recovery link is the account's current one, and its issuer has not withdrawn it.
+async fn is_valid_link(tx: &mut Transaction<'_>, ticket: &RecoveryTicket, user: &User) -> Result<bool, InternalError> {
+    Ok(ticket.is_current(user, tx.now) && is_upheld(tx, ticket.link.issuer).await?)
+}
+
+/// Builds the session entry for the account record, marking the email factor as verified.
+fn session_entry(
+    signed_in_context: &SessionContext,
+    device: DeviceHandle,
+    email: Option<&FactorRecord>,
+    proved_at: Timestamp,
+) -> Result<SessionEntry, Refusal> {
+    let email = email.ok_or(Refusal::NoSignIn)?;
+    let origin = Some(session_origin(signed_in_context, device));
+    Ok(SessionEntry {
+        handle: signed_in_context.session.handle,
+        proofs: vec![Proof::new(email.id, STRENGTH, proved_at)],
+        origin,
+    })
+}
+
+/// Returns whether to offer a passkey after a sign-in by code. Accounts that need an approved key are left out, because
+/// a code would add only an unapproved one, and so are accounts with suspended factors to review.
+fn should_offer_passkey(user: &User) -> bool {
+    user.account.as_ref().is_some_and(|account| !account.was_offered_passkey && account.suspended.is_empty())
+        && assurance::required_strength(user) == FactorStrength::Code
+        && confirmed_factors(user, &security_key::KIND).next().is_none()
+}
+
+fn confirmed_factors<'h>(user: &'h User, kind: &FactorKind) -> impl Iterator<Item = &'h FactorRecord> {
+    user.factors.iter().filter(move |factor| factor.kind == *kind && factor.confirmed_at.is_some())
+}

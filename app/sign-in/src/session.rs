@@ -1,0 +1,52 @@
+//! `/sign-out`, and the form handlers that start and end sessions, used by the header, the sidebar and the error pages.
+
+use http::StatusCode;
+use postern_web::ui::prelude::*;
+use postern_web::ui::{ErrorPage, ReturnAddress, SignOutPage, after_sign_out, current_session};
+
+use crate::paths;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page_with(SessionPolicy::StartOrTransient, Page::SIGN_OUT, load_sign_out_page)
+        .sign_in_steps()
+        .public_page(paths::SESSION_ENDED, || async { Ok(ErrorPage::Ended.reply(StatusCode::OK, &site(), "/")) })
+        .form::<SignOut>(Page::SIGN_IN, &[])
+        .for_sign_out()
+        .form_with::<BeginSession>(SessionPolicy::Optional)
+        .form::<EndSession>(paths::SESSION_ENDED, &[])
+}
+
+/// Asks for confirmation, because any site can link here.
+async fn load_sign_out_page() -> UiResult {
+    let request = request()?;
+    let address = if request.context.is_signed_in() { request.state().await?.address()? } else { None };
+    let address = address.map(|address| address.to_string());
+    let has_timed_out = address.is_none() && request.has_earlier_sign_ins().await?;
+    Ok(Reply::page(t!("layout-sign-out"), &[], view! { <SignOutPage address has_timed_out /> }))
+}
+
+/// Starts a new session for a browser with a stale session cookie.
+#[server(prefix = "/forms", endpoint = "session/begin", protocol = HtmlForm)]
+async fn begin_session(#[server(rename = "sign-in")] sign_in: Option<String>) -> UiResult {
+    let page = if sign_in.is_some() || ReturnAddress::current().is_some() { Page::SIGN_IN } else { Page::OVERVIEW };
+    match current_session().await?.resume_or_begin().await {
+        Ok(_) => Ok(Reply::redirect(page)),
+        Err(error) => Ok(postern_web::ui::error_reply(&error, &site(), &with_return_address(page.path()))),
+    }
+}
+
+#[server(prefix = "/forms", endpoint = "session/end", protocol = HtmlForm)]
+async fn end_session() -> UiResult {
+    let request = request()?;
+    request.session.end(&request.context).await?;
+    Ok(Reply::redirect(paths::SESSION_ENDED))
+}
+
+#[server(prefix = "/forms", endpoint = "sign-out", protocol = HtmlForm)]
+async fn sign_out() -> UiResult {
+    let request = request()?;
+    request.session.end_earlier_sign_ins(&request.context, None).await?;
+    request.sign_out().await?;
+    Ok(after_sign_out(&request).signed_out())
+}

@@ -1,0 +1,176 @@
+//! `/step-up`: re-authenticates the user before a sensitive change, then offers to resubmit the interrupted form.
+
+use postern_core::factor::{email_code, security_key};
+use postern_core::metrics;
+use postern_core::model::{FactorKind, FactorStrength, Refusal};
+use postern_identity::users::SessionState;
+use postern_web::ui::factor::FactorCatalog;
+use postern_web::ui::flash::{FlashContent, FormRefusal};
+use postern_web::ui::prelude::*;
+use postern_web::ui::{PendingStepUp, RefusedForm, ReturnAddress, ReturnApplication, return_application};
+
+use super::challenge::{Challenge, FACTOR_PARAM, Flow, SCRIPTS, read_challenge_response, verification_routes};
+use super::service::SignIn;
+
+const PAGE: Page = Page::STEP_UP;
+
+pub const FLOW: Flow = Flow {
+    page: PAGE,
+    action: |kind| action::<VerifyFactor>(kind),
+    key_options: "/api/v1/security-keys/authentication",
+};
+
+pub fn routes(factors: &FactorCatalog) -> Routes {
+    verification_routes::<VerifyFactor>(factors, FactorStrength::Mail, PAGE)
+        .account_page(PAGE, load_page)
+        .sign_in_steps()
+}
+
+async fn load_page() -> UiResult {
+    let (request, sign_in) = context::<SignIn>()?;
+    let pending = PendingStepUp::load(&request).await?;
+    let state = request.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
+    let (form, kinds, is_confirmed) =
+        pending.map(|pending| (Some(pending.form), pending.accepted_kinds, pending.is_confirmed)).unwrap_or_default();
+    // Tabs share the form. If another tab has used or replaced it, the application's page decides again what this tab
+    // needs.
+    if let Some(ReturnApplication { name, page, .. }) = return_application()
+        && form.as_ref().is_none_or(|form| form.page.opens_application() && form.echoed("host") != Some(name.as_str()))
+    {
+        return Ok(Reply::redirect(page));
+    }
+    // An enrolment is cancelled to where it began.
+    let origin = ReturnAddress::current().map(|address| address.page());
+    let origin = origin.filter(|page| !page.opens_application()).map(|page| page.to_string());
+    let form_page = form.as_ref().filter(|form| !form.page.opens_application()).map(RefusedForm::page_url);
+    let back = origin.or(form_page).unwrap_or_else(|| Page::ACCOUNT.to_string());
+    let step = match form {
+        Some(form) if is_confirmed && sign_in.users.check_may_manage(&request.context, &state).is_ok() => {
+            confirmed_step(form)
+        }
+        form => {
+            let has_unapproved_key = state.enrolled().any(|factor| factor.provenance.needs_approval);
+            let challenge = load_challenge(&request, &sign_in, &state, &kinds).await?;
+            challenge_step(form.as_ref(), has_unapproved_key && kinds == [security_key::KIND], challenge)
+        }
+    };
+    Ok(Reply::page(t!("step-up-title"), SCRIPTS, view! { <StepUpPage back step /> }))
+}
+
+/// Renders a challenge restricted to the given factor kinds. An empty `kinds` allows any factor.
+async fn load_challenge(
+    request: &RequestContext,
+    sign_in: &SignIn,
+    state: &SessionState,
+    kinds: &[FactorKind],
+) -> UiResult<AnyView> {
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let mut choices = sign_in.step_up_choices(&request.context, state, kinds == [email_code::KIND]).await?;
+    choices.retain(|choice| kinds.is_empty() || kinds.contains(&choice.kind));
+    Ok(Challenge::new(request, FLOW, &choices, &flash).view())
+}
+
+#[server(prefix = "/forms", endpoint = "step-up/{kind}", protocol = HtmlForm)]
+async fn verify_factor(code: Input, answer: Input) -> UiResult {
+    let (request, sign_in) = context::<SignIn>()?;
+    let result = async {
+        sign_in.step_up(&request.context, &read_challenge_response(&code, &answer)?).await?;
+        Ok(resume(&request).await)
+    };
+    show_refusal_on_page(result.await, &expect_context())
+}
+
+/// Shows errors on the step-up page. The default handler could overwrite the saved, interrupted form.
+fn show_refusal_on_page(result: UiResult, kind: &FactorKind) -> UiResult {
+    let Err(UiError::Refused(FormRefusal::Shared(refusal))) = result else { return result };
+    Ok(Reply::flash(refusal, PAGE).with(FACTOR_PARAM, kind.as_str()))
+}
+
+/// Offers to resubmit the interrupted form. Returns to its page if some fields were not saved, or if it has no summary.
+async fn resume(request: &RequestContext) -> Reply {
+    let Some(mut pending) = metrics::best_effort("intent", PendingStepUp::load(request).await).flatten() else {
+        return continue_without_form();
+    };
+    if pending.form.has_all_fields && pending.form.summary.is_some() {
+        pending.is_confirmed = true;
+        metrics::best_effort("intent", pending.save(request).await);
+        return Reply::redirect(PAGE);
+    }
+    metrics::best_effort("intent", pending.delete(request).await);
+    let outcome = if pending.form.is_page() { Outcome::SteppedUp } else { Outcome::SubmitAgain };
+    let RefusedForm { path, page, query, echoed, .. } = pending.form;
+    if page.opens_application() {
+        return continue_without_form();
+    }
+    let mut flash = FlashMessage::new(FlashContent::Done(outcome), echoed);
+    flash.form = Some(path);
+    Reply::flash(flash, page).with_query(&query)
+}
+
+fn continue_without_form() -> Reply {
+    match return_application() {
+        Some(application) => Reply::redirect(application.page),
+        None => Reply::done(Outcome::SteppedUp, Page::ACCOUNT),
+    }
+}
+
+#[component]
+pub fn StepUpPage(#[prop(into)] back: String, step: AnyView) -> impl IntoView {
+    view! {
+        <CardPage class="step-up">
+            <Emblem icon=IconName::ShieldCheck />
+            {step}
+            <p class="links"><a class=Kind::Quiet.class() href=back>{t!("step-up-back")}</a></p>
+        </CardPage>
+    }
+}
+
+pub fn challenge_step(form: Option<&RefusedForm>, needs_approved_key: bool, challenge: AnyView) -> AnyView {
+    let lede = match form {
+        Some(RefusedForm { summary: Some(summary), .. }) => summary.intro.clone(),
+        Some(form) if form.page.opens_application() => {
+            t!("step-up-intro-application", host = form.echoed("host").unwrap_or_default())
+        }
+        Some(form) if form.page.is_admin() => t!("step-up-intro-admin"),
+        _ => t!("step-up-intro-change"),
+    };
+    let details = form.and_then(|form| details(form.summary.as_ref()?));
+    view! {
+        <Heading title=t!("step-up-heading") lede />
+        {details.map(|details| view! { <Card>{details}</Card> })}
+        {needs_approved_key.then(|| view! { <p>{t!("recovery-use-approved-key")}</p> })}
+        {challenge}
+    }
+    .into_any()
+}
+
+pub fn confirmed_step(form: RefusedForm) -> AnyView {
+    let hidden = |(name, value)| view! { <input type="hidden" name=name value=value /> };
+    let fields = form.resubmitted_fields().into_iter().map(hidden);
+    let resubmit = form.summary.map(|summary| {
+        let details = details(&summary);
+        let kind = if summary.is_destructive { Kind::Danger } else { Kind::Filled };
+        view! {
+            <Card>
+                {details}
+                <PostForm once=form.has_submission_token action=form.path class="one-button">
+                    {fields.collect_view()}
+                    <Submit label=summary.label kind />
+                </PostForm>
+            </Card>
+        }
+    });
+    view! {
+        <Heading title=t!("step-up-confirmed-heading") lede=t!("step-up-confirmed-intro") />
+        {resubmit}
+    }
+    .into_any()
+}
+
+/// Lists what an interrupted form acts on.
+fn details(summary: &ActionSummary) -> Option<AnyView> {
+    let facts = summary.details.iter().cloned().map(|(name, value)| view! { <Fact name>{value}</Fact> });
+    let facts: Vec<_> = facts.collect();
+    (!facts.is_empty()).then(|| view! { <div class="action-summary"><Facts>{facts}</Facts></div> }.into_any())
+}

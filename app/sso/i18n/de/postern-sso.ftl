@@ -1,0 +1,109 @@
+## Page layout
+
+layout-sign-in = Anmelden
+layout-sign-out = Abmelden
+
+## Refused forms
+
+refusal-bad-name = Dieser Name kann nicht verwendet werden.
+    .text = Verwenden Sie 1 bis 40 Zeichen in einer Zeile, ohne Zeichen, die die Schreibrichtung ändern.
+
+## Step-up
+
+step-up-intro-create-app-password = Sie möchten ein App-Passwort erstellen. { step-up-reason }
+step-up-reason = Liegt Ihre letzte Bestätigung mehr als 10 Minuten zurück, fragen wir noch einmal nach.
+step-up-yes = Ja
+step-up-submit-create-app-password = App-Passwort „{ $name }“ erstellen
+
+## Account
+
+account-program = Programm
+    .on = Programm unter { $system }
+
+## App password
+
+app-password-created = erstellt am { $time }
+app-password-create = App-Passwort erstellen
+app-password-heading = App-Passwort erstellen
+app-password-intro = Verwenden Sie für jedes Programm ein eigenes. Dann können Sie es entfernen, ohne dass es die anderen betrifft.
+app-password-name = Name
+app-password-name-hint = Zum Beispiel das Programm und das Gerät.
+app-password-applications = Anwendungen, die das Programm öffnen darf
+app-password-protected = Auch geschützte Bereiche öffnen
+app-password-protected-hint = Einige Teile dieser Anwendungen verlangen einen zweiten Faktor oder einen Sicherheitsschlüssel. Wählen Sie das nur aus, wenn das Programm sie braucht.
+app-password-duration = Gültig für
+app-password-duration-30-days = 30 Tage
+app-password-duration-90-days = 90 Tage
+app-password-duration-1-year = 1 Jahr
+app-password-duration-unlimited = Unbegrenzt
+app-password-back = Abbrechen
+app-password-no-application = Es gibt keine Anwendung, die Sie mit einem App-Passwort öffnen können.
+    .text = Einige Anwendungen verlangen einen Sicherheitsschlüssel oder einen kürzlich bestätigten Faktor.
+app-password-created-heading = App-Passwort für { $name }
+app-password-created-intro = Geben Sie es im Programm ein, wo es nach einem Passwort fragt.
+app-password-shown-once = Dieses App-Passwort wird nur einmal angezeigt.
+    .text = Kopieren Sie es jetzt. Verlieren Sie es, entfernen Sie es aus Ihrem Konto und erstellen Sie ein neues.
+app-password-password = App-Passwort
+app-password-copy = App-Passwort kopieren
+app-password-copied = Kopiert.
+app-password-not-copied = Ihr Browser hat das Kopieren nicht erlaubt. Markieren Sie den Text und kopieren Sie ihn selbst.
+app-password-user = Benutzername
+app-password-any-user = Beliebig, zum Beispiel Ihre E-Mail-Adresse
+app-password-opens = Öffnet
+app-password-saved = Ich habe es gespeichert
+app-password-choose-applications = Wählen Sie die Anwendungen aus.
+    .text = Das Programm kann 1 bis 10 Anwendungen öffnen.
+app-password-choose-duration = Wählen Sie aus, wie lange es gültig ist.
+    .text = Es gibt vier Möglichkeiten.
+
+## Gate
+
+gate-opening = Sie sind angemeldet
+gate-opens = { $host } öffnet sich von selbst. Wenn nicht, folgen Sie dem Link.
+gate-open = { $host } öffnen
+gate-try-again = Noch einmal versuchen
+gate-account = Zu Ihren Anwendungen
+gate-home = Zur Startseite
+gate-expired = Öffnen Sie die Anwendung noch einmal
+gate-expired-text = Dieser Link ist zu alt oder unvollständig. Öffnen Sie die Anwendung über ihre eigene Adresse. Wenn Sie sich anmelden müssen, kommen Sie hierher zurück.
+gate-not-allowed = Sie haben keinen Zugang zu { $host }
+gate-ask-for-access = Ihr Konto steht nicht auf der Zugriffsliste für diese Seite von { $host }. Wenden Sie sich für den Zugang an { $contact }.
+    .group = Diese Seite ist für Mitglieder der Gruppe { $group }, und Ihr Konto gehört nicht dazu. Wenden Sie sich für den Zugang an { $contact }.
+    .groups = Diese Seite ist für Mitglieder der Gruppen { $groups }, und Ihr Konto gehört zu keiner davon. Wenden Sie sich für den Zugang an { $contact }.
+gate-signed-in-as = Sie sind als { $address } angemeldet.
+gate-switch-account = Anderes Konto verwenden
+gate-form-not-sent = Ihr Formular wurde nicht gesendet
+gate-form-needs = Für { $host } müssen Sie zuerst Ihre Identität bestätigen.
+    .key = Für { $host } müssen Sie zuerst einen Sicherheitsschlüssel oder Passkey bestätigen.
+    .sign-in = Für { $host } müssen Sie sich zuerst anmelden. Ihre Sitzung ist möglicherweise abgelaufen.
+gate-form-resend = Lassen Sie diesen Tab offen: Die Schaltfläche öffnet einen neuen. Kehren Sie danach hierher zurück und laden Sie diese Seite neu, um das Formular erneut zu senden.
+gate-form-foreign = Das Formular stammt möglicherweise von einer anderen Website. Senden Sie es nur dann erneut, wenn Sie es selbst ausgefüllt haben.
+gate-verify = Identität bestätigen
+gate-key-not-approved = { $host } braucht einen freigegebenen Schlüssel
+    .text = Ihr neuer Schlüssel wartet auf die Freigabe. Wenden Sie sich an { $contact } und lesen Sie seinen Fingerabdruck vor.
+gate-show-key = Meine Schlüssel anzeigen
+gate-no-rule = Diese Seite ist nicht verfügbar
+gate-no-rule-text = Keine Regel erlaubt diese Anfrage an { $host }. Wenn Sie die Seite brauchen, wenden Sie sich an { $contact }.
+    .no-contact = Keine Regel erlaubt diese Anfrage an { $host }. Wenn Sie die Seite brauchen, wenden Sie sich an den Betreiber von { $host }.
+gate-ambiguous-path = Die Adresse enthält Zeichen, die Programme verschieden lesen. Prüfen Sie sie auf Tippfehler.
+gate-cookie-missing = { $host } erkennt Sie nicht
+gate-without-https = Sie sind angemeldet, aber { $host } wurde ohne https geöffnet, und Browser senden das Cookie für die Anmeldung nur über https. Öffnen Sie die Adresse mit https. Wenn Sie das getan haben, meldet der Reverse Proxy das falsche Schema.
+gate-other-cookie = Sie sind angemeldet, aber eine andere Anwendung hat ein Cookie mit demselben Namen gesetzt. Löschen Sie in Ihrem Browser die Cookies dieser Domain und versuchen Sie es noch einmal.
+gate-cookie-refused = Sie sind angemeldet, aber Ihr Browser hat das Cookie für die Anmeldung nicht behalten. Erlauben Sie Cookies und versuchen Sie es noch einmal. Sind sie erlaubt, nehmen Browser für die Domain, die der Betreiber eingestellt hat (gate.cookie_domains), keine Cookies an.
+gate-cookie-not-verified-on = Sie sind angemeldet, und Ihr Browser hat das Cookie für die Anmeldung, aber es kommt nicht an. Der Reverse Proxy von { $host } muss die Kopfzeile Cookie weitergeben, wenn er dieses Portal fragt.
+
+## OpenID Connect: what people see
+
+oidc-returning = Zurück zu { $name }
+    .text = Wenn nichts passiert, verwenden Sie die Schaltfläche.
+oidc-completed = Sie sind angemeldet
+    .text = Sie haben sich bereits bei { $name } angemeldet.
+oidc-confirm = Bei { $name } anmelden?
+    .program = Ein Programm auf diesem Gerät möchte Ihr Konto verwenden. Fahren Sie nur fort, wenn Sie diese Anmeldung gerade selbst in { $name } begonnen haben.
+    .continue = Weiter als { $address }
+oidc-bad-request = Dieser Anmeldelink funktioniert nicht
+    .text = Die Anwendung, die Sie hierher geschickt hat, ist nicht richtig eingerichtet, oder der Link ist unvollständig. Wenn das wieder passiert, wenden Sie sich an { $contact } und nennen Sie diesen Fehler: { $error }.
+
+## OpenID Connect: what operators see
+
+admin-applications = Anwendungen

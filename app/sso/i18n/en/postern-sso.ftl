@@ -1,0 +1,109 @@
+## Page layout
+
+layout-sign-in = Sign in
+layout-sign-out = Sign out
+
+## Refused forms
+
+refusal-bad-name = That name can’t be used.
+    .text = Use 1 to 40 characters on one line, without characters that change the direction of text.
+
+## Step-up
+
+step-up-intro-create-app-password = You are about to create an app password. { step-up-reason }
+step-up-reason = We ask again when you last confirmed it’s you more than 10 minutes ago.
+step-up-yes = Yes
+step-up-submit-create-app-password = Create app password “{ $name }”
+
+## Account
+
+account-program = Program
+    .on = Program on { $system }
+
+## App password
+
+app-password-created = created { $time }
+app-password-create = Create app password
+app-password-heading = Create an app password
+app-password-intro = Use a separate one for each program. Then you can remove it without affecting the others.
+app-password-name = Name
+app-password-name-hint = For example the program and the device.
+app-password-applications = Applications that the program can open
+app-password-protected = Also open protected areas
+app-password-protected-hint = Some parts of these applications need a second factor or a security key. Select this only if the program needs them.
+app-password-duration = Valid for
+app-password-duration-30-days = 30 days
+app-password-duration-90-days = 90 days
+app-password-duration-1-year = 1 year
+app-password-duration-unlimited = No end date
+app-password-back = Cancel
+app-password-no-application = There is no application that you can open with an app password.
+    .text = Some applications need a security key, or a factor that you confirmed recently.
+app-password-created-heading = App password for { $name }
+app-password-created-intro = Enter it in the program where that asks for a password.
+app-password-shown-once = This app password is shown only once.
+    .text = Copy it now. If you lose it, remove it from your account and create another one.
+app-password-password = App password
+app-password-copy = Copy app password
+app-password-copied = Copied.
+app-password-not-copied = Your browser did not allow copying. Select the text and copy it yourself.
+app-password-user = User name
+app-password-any-user = Any, for example your email address
+app-password-opens = Opens
+app-password-saved = I’ve saved it
+app-password-choose-applications = Choose the applications.
+    .text = Select between 1 and 10 that the program can open.
+app-password-choose-duration = Choose how long it is valid.
+    .text = Select one of the four durations.
+
+## Gate
+
+gate-opening = You are signed in
+gate-opens = { $host } opens by itself. If it does not, use the link.
+gate-open = Open { $host }
+gate-try-again = Try again
+gate-account = Go to your applications
+gate-home = Go to the home page
+gate-expired = Open the application again
+gate-expired-text = This link is too old or incomplete. Open the application by its own address. You will come back here if you have to sign in.
+gate-not-allowed = You do not have access to { $host }
+gate-ask-for-access = Your account is not on the access list for this page of { $host }. To get access, contact { $contact }.
+    .group = This page is for members of the group { $group }, and your account is not in it. To get access, contact { $contact }.
+    .groups = This page is for members of the groups { $groups }, and your account is in none of them. To get access, contact { $contact }.
+gate-signed-in-as = You are signed in as { $address }.
+gate-switch-account = Use a different account
+gate-form-not-sent = Your form was not sent
+gate-form-needs = { $host } needs you to confirm it’s you first.
+    .key = { $host } needs you to confirm a security key or passkey first.
+    .sign-in = { $host } needs you to sign in first. Your session may have ended.
+gate-form-resend = Keep this tab open: the button opens a new one. When you are done there, come back and reload this page to send the form again.
+gate-form-foreign = The form may have come from another site. Do not send it again unless you filled it in yourself.
+gate-verify = Confirm it is you
+gate-key-not-approved = { $host } needs an approved key
+    .text = Your new key is waiting for approval. Contact { $contact } and read its fingerprint to them.
+gate-show-key = Show my keys
+gate-no-rule = This page is not available
+gate-no-rule-text = No rule allows this request to { $host }. If you need the page, contact { $contact }.
+    .no-contact = No rule allows this request to { $host }. If you need the page, contact the operator of { $host }.
+gate-ambiguous-path = The address has characters that programs read in different ways. Check it for mistakes.
+gate-cookie-missing = { $host } does not recognise you
+gate-without-https = You are signed in, but { $host } was opened without https, and browsers send the cookie for the sign-in only over https. Open the address with https. If you did, its reverse proxy reports the wrong scheme.
+gate-other-cookie = You are signed in, but another application has set a cookie with the same name. Delete the cookies of this domain in your browser and try again.
+gate-cookie-refused = You are signed in, but your browser did not keep the cookie for the sign-in. Allow cookies and try again. If they are allowed, browsers accept no cookies for the domain that the operator configured (gate.cookie_domains).
+gate-cookie-not-verified-on = You are signed in and your browser has the cookie for the sign-in, but it does not arrive. The reverse proxy of { $host } has to pass on the Cookie header when it asks this portal.
+
+## OpenID Connect: what people see
+
+oidc-returning = Returning to { $name }
+    .text = If nothing happens, use the button.
+oidc-completed = You are signed in
+    .text = You have already signed in to { $name }.
+oidc-confirm = Sign in to { $name }?
+    .program = A program on this device asks to use your account. Continue only if you have just started this sign-in in { $name } yourself.
+    .continue = Continue as { $address }
+oidc-bad-request = This sign-in link does not work
+    .text = The application that sent you here is not set up correctly, or the link is incomplete. If this happens again, contact { $contact } and quote this error: { $error }.
+
+## OpenID Connect: what operators see
+
+admin-applications = Applications

@@ -1,0 +1,109 @@
+## Page layout
+
+layout-sign-in = Se connecter
+layout-sign-out = Se déconnecter
+
+## Refused forms
+
+refusal-bad-name = Ce nom ne peut pas être utilisé.
+    .text = Utilisez 1 à 40 caractères sur une seule ligne, sans caractère modifiant le sens d’écriture.
+
+## Step-up
+
+step-up-intro-create-app-password = Vous allez créer un mot de passe d’application. { step-up-reason }
+step-up-reason = Une confirmation vous est redemandée si la dernière remonte à plus de 10 minutes.
+step-up-yes = Oui
+step-up-submit-create-app-password = Créer le mot de passe d’application « { $name } »
+
+## Account
+
+account-program = Programme
+    .on = Programme sur { $system }
+
+## App password
+
+app-password-created = créé le { $time }
+app-password-create = Créer un mot de passe d’application
+app-password-heading = Créer un mot de passe d’application
+app-password-intro = Utilisez-en un par programme. Vous pourrez ainsi le supprimer sans toucher aux autres.
+app-password-name = Nom
+app-password-name-hint = Par exemple, le programme et l’appareil.
+app-password-applications = Applications que le programme peut ouvrir
+app-password-protected = Ouvrir aussi les zones protégées
+app-password-protected-hint = Certaines parties de ces applications exigent un second facteur ou une clé de sécurité. Ne cochez cette case que si le programme en a besoin.
+app-password-duration = Durée de validité
+app-password-duration-30-days = 30 jours
+app-password-duration-90-days = 90 jours
+app-password-duration-1-year = 1 an
+app-password-duration-unlimited = Illimitée
+app-password-back = Annuler
+app-password-no-application = Vous ne pouvez ouvrir aucune application avec un mot de passe d’application.
+    .text = Certaines applications exigent une clé de sécurité ou un facteur confirmé récemment.
+app-password-created-heading = Mot de passe d’application pour { $name }
+app-password-created-intro = Saisissez-le lorsque le programme demande un mot de passe.
+app-password-shown-once = Ce mot de passe d’application ne s’affiche qu’une fois.
+    .text = Copiez-le maintenant. Si vous le perdez, supprimez-le de votre compte et créez-en un autre.
+app-password-password = Mot de passe d’application
+app-password-copy = Copier le mot de passe
+app-password-copied = Copié.
+app-password-not-copied = Votre navigateur n’a pas autorisé la copie. Sélectionnez le texte et copiez-le vous-même.
+app-password-user = Nom d’utilisateur
+app-password-any-user = Au choix, par exemple votre adresse e-mail
+app-password-opens = Donne accès à
+app-password-saved = Je l’ai enregistré
+app-password-choose-applications = Choisissez les applications.
+    .text = Sélectionnez 1 à 10 applications que le programme pourra ouvrir.
+app-password-choose-duration = Choisissez la durée de validité.
+    .text = Sélectionnez l’une des quatre durées.
+
+## Gate
+
+gate-opening = Connexion réussie
+gate-opens = { $host } va s’ouvrir automatiquement. Sinon, utilisez le lien.
+gate-open = Ouvrir { $host }
+gate-try-again = Réessayer
+gate-account = Aller à vos applications
+gate-home = Aller à l’accueil
+gate-expired = Rouvrez l’application
+gate-expired-text = Ce lien est trop ancien ou incomplet. Ouvrez l’application à sa propre adresse. Vous reviendrez ici si vous devez vous connecter.
+gate-not-allowed = Vous n’avez pas accès à { $host }
+gate-ask-for-access = Votre compte ne figure pas sur la liste d’accès de cette page de { $host }. Pour y accéder, contactez { $contact }.
+    .group = Cette page est réservée aux membres du groupe { $group }, dont votre compte ne fait pas partie. Pour y accéder, contactez { $contact }.
+    .groups = Cette page est réservée aux membres des groupes { $groups }, dont votre compte ne fait pas partie. Pour y accéder, contactez { $contact }.
+gate-signed-in-as = Vous utilisez le compte { $address }.
+gate-switch-account = Utiliser un autre compte
+gate-form-not-sent = Votre formulaire n’a pas été envoyé
+gate-form-needs = { $host } exige que vous confirmiez d’abord votre identité.
+    .key = { $host } exige que vous confirmiez d’abord une clé de sécurité ou une clé d’accès.
+    .sign-in = { $host } exige que vous vous connectiez d’abord. Votre session a peut-être pris fin.
+gate-form-resend = Gardez cet onglet ouvert, car le bouton en ouvre un autre. Revenez ensuite ici et actualisez cette page pour renvoyer le formulaire.
+gate-form-foreign = Le formulaire provient peut-être d’un autre site. Ne le renvoyez que si vous l’avez rempli vous-même.
+gate-verify = Confirmer votre identité
+gate-key-not-approved = { $host } nécessite une clé approuvée
+    .text = Votre nouvelle clé attend son approbation. Contactez { $contact } et lisez-lui son empreinte.
+gate-show-key = Afficher mes clés
+gate-no-rule = Cette page n’est pas disponible
+gate-no-rule-text = Aucune règle n’autorise cette requête vers { $host }. Si vous avez besoin de cette page, contactez { $contact }.
+    .no-contact = Aucune règle n’autorise cette requête vers { $host }. Si vous avez besoin de cette page, contactez l’administrateur de { $host }.
+gate-ambiguous-path = L’adresse contient des caractères dont l’interprétation varie selon les programmes. Vérifiez qu’elle est correcte.
+gate-cookie-missing = { $host } ne vous reconnaît pas
+gate-without-https = Votre session est active, mais { $host } a été ouvert sans https. Or, les navigateurs n’envoient le cookie de connexion qu’en https. Ouvrez l’adresse en https. Si c’était déjà le cas, son proxy inverse indique le mauvais protocole.
+gate-other-cookie = Votre session est active, mais une autre application a déposé un cookie du même nom. Supprimez les cookies de ce domaine dans votre navigateur et réessayez.
+gate-cookie-refused = Votre session est active, mais votre navigateur n’a pas conservé le cookie de connexion. Autorisez les cookies et réessayez. S’ils le sont déjà, c’est que les navigateurs les refusent pour le domaine configuré par l’administrateur (gate.cookie_domains).
+gate-cookie-not-verified-on = Votre session est active et votre navigateur a bien le cookie de connexion, mais celui-ci ne nous parvient pas. Le proxy inverse de { $host } doit transmettre l’en-tête Cookie lorsqu’il interroge ce portail.
+
+## OpenID Connect: what people see
+
+oidc-returning = Retour vers { $name }
+    .text = Si rien ne se passe, utilisez le bouton.
+oidc-completed = Connexion réussie
+    .text = Votre connexion à { $name } est déjà établie.
+oidc-confirm = Se connecter à { $name } ?
+    .program = Un programme de cet appareil demande à utiliser votre compte. Ne continuez que si vous venez de lancer vous-même cette connexion dans { $name }.
+    .continue = Continuer avec { $address }
+oidc-bad-request = Ce lien de connexion ne fonctionne pas
+    .text = L’application d’où vous venez n’est pas configurée correctement, ou le lien est incomplet. Si cela se reproduit, contactez { $contact } en indiquant cette erreur : { $error }.
+
+## OpenID Connect: what operators see
+
+admin-applications = Applications

@@ -1,0 +1,31 @@
+//! Decides when somebody on the way to an application is asked for a factor that a stricter level will require.
+
+use std::time::Duration;
+
+use postern_core::metrics;
+use postern_core::port::{Count, Window};
+use postern_identity::applications::{Application, Catalog};
+use postern_identity::backend::Backend;
+use postern_identity::users::SessionState;
+
+use super::service::principal_of;
+use super::tables;
+
+/// How often an account is asked, on all its devices together.
+const PROMPTS: Window = Window { limit: 1, span: Duration::from_hours(24) };
+
+/// Returns whether to ask now, and counts that. `is_opened` selects the applications that the person is about to get
+/// access to. If the store fails, nobody is asked.
+pub(crate) async fn claim_level_prompt(
+    backend: &Backend,
+    catalog: &Catalog,
+    state: &SessionState,
+    is_opened: impl Fn(&Application) -> bool,
+) -> bool {
+    let Ok(principal) = principal_of(state, catalog, &backend.settings) else { return false };
+    if !catalog.upcoming_levels(&principal, state.now).iter().any(|(application, _)| is_opened(application)) {
+        return false;
+    }
+    let count = backend.store.count(&tables::level_prompts(state.session.user), &PROMPTS, state.now).await;
+    matches!(metrics::best_effort("level prompt", count), Some(Count::Within(_)))
+}

@@ -1,0 +1,31 @@
+//! The gate: forward auth for applications behind a reverse proxy. Browsers authenticate with the gate cookie (`Pass`),
+//! issued at `/gate`. Other clients send an app password.
+
+pub mod api;
+mod app_password_page;
+mod app_passwords;
+mod error;
+mod level_prompt;
+mod page;
+mod problems;
+mod service;
+mod tables;
+mod token_service;
+mod tokens;
+
+#[cfg(debug_assertions)]
+pub use app_password_page::samples;
+pub use app_passwords::{AppPasswordRequest, OfferedHost};
+pub use error::{AppPasswordRefusal, GateRefusal, PassState, Result, UseCaseError};
+pub(crate) use level_prompt::claim_level_prompt;
+pub(crate) use page::{RefusalPage, expired_link};
+pub use service::{Gate, GateRequest, Identity};
+pub(crate) use service::{RefusedUser, check_session, principal_of};
+pub use tokens::{COOKIE, PassCookie};
+
+use postern_web::ui::Routes;
+
+/// Returns the pages. The server mounts [`api::routes`] separately, because they depend on its proxies.
+pub fn routes(gate: Gate) -> Routes {
+    page::routes().merge(app_password_page::routes()).provide(gate)
+}

@@ -1,0 +1,245 @@
+//! `/gate`: returns a browser to the application that it came from, after a sign-in or step-up if the rule requires
+//! one.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use http::StatusCode;
+use http::request::Parts;
+use postern_core::assurance;
+use postern_core::factor::email_code;
+use postern_core::model::{FactorStrength, Refusal, SessionContext};
+use postern_core::rules::gate::{Method, Shortfall, Target, Unmatched};
+use postern_identity::applications::Application;
+use postern_identity::i18n::support_contact;
+use postern_identity::users::SessionState;
+use postern_web::session::{Notes, cookies};
+use postern_web::ui::prelude::*;
+use postern_web::ui::{
+    ApplicationRequest, Destination, Follow, Notice, RefusedForm, ReturnAddress, SignedInAs, Site, handle_refusal,
+    return_application,
+};
+
+use super::error::{GateRefusal, PassState, UseCaseError};
+use super::level_prompt::claim_level_prompt;
+use super::service::{Gate, RefusedUser};
+use super::tokens::{COOKIE, PassCookie};
+
+const PAGE: Page = Page::GATE;
+
+/// How often a browser is sent back to the same URL before this counts as a redirect loop. More than once, because
+/// tabs that open together all arrive before the first of them has the gate cookie.
+const MAX_RETURNS: u8 = 5;
+
+/// Returns that are further apart than this are not part of a redirect loop.
+const REDIRECT_LOOP_WINDOW: Duration = Duration::from_secs(30);
+
+pub fn routes() -> Routes {
+    // An expired session is replaced silently: the sign-in page explains the redirect.
+    Routes::new().page_with(SessionPolicy::Start, PAGE, load_page)
+}
+
+async fn load_page() -> UiResult {
+    let site = site();
+    let (request, gate) = context::<Gate>()?;
+
+    // A ticket comes from the proxy, a return address from another page of the portal.
+    let ticket = query("ticket").and_then(|text| gate.tokens.read_ticket(&text));
+    // Returning with a valid cookie is a step-up, not a redirect loop.
+    let failed_pass = ticket.as_ref().map(|ticket| ticket.pass).filter(|pass| *pass != PassState::Valid);
+    if let Some(ticket) = ticket {
+        ReturnAddress::new(&site, Destination::Application(ticket.request))?.set_current();
+    }
+    let Some((address, Interrupted { return_to, target, method, nonce })) = ReturnAddress::current()
+        .and_then(|address| Interrupted::parse(&address).map(|interrupted| (address, interrupted)))
+    else {
+        return Ok(expired_link(&site));
+    };
+    if !request.context.is_signed_in() {
+        return Ok(Reply::redirect(Page::SIGN_IN));
+    }
+    let host = target.host();
+    let name = return_application().map_or_else(|| host.to_owned(), |application| application.name);
+    let state = request.state().await?;
+    let pass = match gate.issue_pass(&target, &method, &state, request.context.network).await {
+        Ok(pass) => pass,
+        Err(UseCaseError::InternalError(error)) => return Err(error.into()),
+        Err(UseCaseError::Refused(GateRefusal::SignIn(_))) => return Ok(Reply::redirect(Page::SIGN_IN)),
+        Err(UseCaseError::Refused(GateRefusal::Unmatched(unmatched))) => return Ok(no_rule(&site, unmatched, host)),
+        Err(UseCaseError::Refused(refusal)) => {
+            let user = gate.refused_user(&target, &method, &state);
+            let page = RefusalPage { site: &site, host: &name, user: user.as_ref(), address: &address };
+            return page.resolve(&request, &state, refusal).await;
+        }
+    };
+    if let Some(failed_pass) = failed_pass
+        && count_return(&gate, &request.context, &return_to).await? > MAX_RETURNS
+    {
+        let has_cookie = cookies::values(&expect_context::<Parts>().headers, COOKIE).next().is_some();
+        return Ok(redirect_loop(&return_to, failed_pass, has_cookie).reply(&site));
+    }
+    // One gate cookie opens all applications behind the proxy, so this is the only chance to ask for the others.
+    let is_behind_proxy = |application: &Application| application.proxy().is_some();
+    if claim_level_prompt(&gate.backend, &gate.registry.last_known(), &state, is_behind_proxy).await {
+        return Ok(Reply::redirect(Page::UPCOMING_LEVEL));
+    }
+    let (href, cookie) = match pass {
+        Some(pass) if !gate.is_own_domain(&pass.domain) => {
+            (gate.tokens.issue_code(&return_to, pass, nonce.unwrap_or_default()).await?, None)
+        }
+        pass => (return_to.to_string(), pass.and_then(PassCookie::header)),
+    };
+    // Use a refresh page, because CSP `form-action` blocks cross-origin redirects after a form submission.
+    let notice = Notice::new(t!("gate-opening"), t!("gate-opens", host = &name), t!("gate-open", host = &name), href);
+    Ok(Notice { follow: Follow::Automatically, ..notice }.reply(&site).cookie(cookie))
+}
+
+/// Renders the page for a return address that is missing or cannot be decrypted.
+pub fn expired_link(site: &Site) -> Reply {
+    let home = format!("{}{}", site.origin, Page::OVERVIEW);
+    Notice::new(t!("gate-expired"), t!("gate-expired-text"), t!("gate-home"), home).reply(site).status(StatusCode::GONE)
+}
+
+/// A parsed [`ApplicationRequest`].
+struct Interrupted {
+    return_to: Target,
+    /// The request whose access rule the session must meet.
+    target: Target,
+    method: Method,
+    nonce: Option<String>,
+}
+
+impl Interrupted {
+    fn parse(address: &ReturnAddress) -> Option<Self> {
+        let Destination::Application(ApplicationRequest { url, form_action, nonce, .. }) = &address.destination else {
+            return None;
+        };
+        let (target, method) = form_action.as_ref().map_or((url, Method::get()), |action| (action, Method::post()));
+        Some(Self { return_to: url.parse().ok()?, target: target.parse().ok()?, method, nonce: nonce.clone() })
+    }
+}
+
+/// Counts a return to `url` and returns the count, which starts again once it has exceeded [`MAX_RETURNS`]. URLs share
+/// 256 counters, so that a session cannot create more records than that.
+async fn count_return(gate: &Gate, context: &SessionContext, url: &Target) -> UiResult<u8> {
+    let [bucket, ..] = gate.backend.lookup.hash("gate return", &[url.to_string().as_bytes()]);
+    let notes = Notes::new(Arc::clone(&gate.backend));
+    let key = format!("{PAGE}/returns/{bucket}");
+    let count = notes.get::<u8>(context, &key).await?.filter(|count| *count <= MAX_RETURNS).unwrap_or(0) + 1;
+    notes.put_with_ttl(context, &key, &count, REDIRECT_LOOP_WINDOW).await?;
+    Ok(count)
+}
+
+/// Redirects to step-up authentication, or to the page that adds the missing factor.
+async fn step_up(
+    request: &RequestContext,
+    state: &SessionState,
+    refusal: GateRefusal,
+    page: &RefusalPage<'_>,
+) -> UiResult {
+    let host = page.host;
+    let required_strength = required_strength(refusal);
+    let with = match refusal {
+        GateRefusal::Session(Shortfall::Mailbox) => vec![email_code::KIND],
+        _ => assurance::kinds_with_strength(state.user(), required_strength),
+    };
+    if !with.is_empty() {
+        let form = RefusedForm::for_page(page.address.page(), vec![("host".into(), host.to_owned())]);
+        return Ok(handle_refusal(request, form, Refusal::StepUp { with }.into()).await?);
+    }
+    if required_strength != FactorStrength::Key {
+        return Ok(Reply::redirect(Page::ADD_FACTOR));
+    }
+    if !state.enrolled().any(|factor| factor.provenance.needs_approval) {
+        return Ok(Reply::redirect(Page::ADD_PASSKEY));
+    }
+    let link = (t!("gate-show-key"), Page::SECURITY);
+    let text = t!("gate-key-not-approved", "text", contact = support_contact(page.site.support.as_deref()));
+    let notice = page.notice(t!("gate-key-not-approved", host = host), text, link);
+    Ok(notice.reply(page.site).status(StatusCode::FORBIDDEN))
+}
+
+const fn required_strength(refusal: GateRefusal) -> FactorStrength {
+    match refusal {
+        GateRefusal::Session(Shortfall::Level(3)) => FactorStrength::Key,
+        GateRefusal::Session(Shortfall::Fresh(strength)) => strength,
+        _ => FactorStrength::Code,
+    }
+}
+
+/// Renders the pages for a request that does not meet its access rule. Proxies also serve them on the application's
+/// host.
+pub struct RefusalPage<'a> {
+    pub site: &'a Site,
+    /// The host or the name of the application.
+    pub host: &'a str,
+    pub user: Option<&'a RefusedUser>,
+    pub address: &'a ReturnAddress,
+}
+
+impl RefusalPage<'_> {
+    /// Leads a signed-in user to what the session lacks, or says that the account has no access.
+    pub async fn resolve(&self, request: &RequestContext, state: &SessionState, refusal: GateRefusal) -> UiResult {
+        if refusal.is_resolvable() { step_up(request, state, refusal, self).await } else { Ok(self.not_allowed()) }
+    }
+
+    /// Renders the 403 page for an account that the rule excludes.
+    pub fn not_allowed(&self) -> Reply {
+        let host = self.host;
+        let contact = support_contact(self.site.support.as_deref());
+        let text = match self.user.map(|user| user.missing_groups.as_slice()).unwrap_or_default() {
+            [] => t!("gate-ask-for-access", host = host, contact = contact),
+            [group] => t!("gate-ask-for-access", "group", group = group.as_str(), contact = contact),
+            groups => t!("gate-ask-for-access", "groups", groups = groups.join(", "), contact = contact),
+        };
+        let notice = self.notice(t!("gate-not-allowed", host = host), text, (t!("gate-account"), Page::ACCOUNT));
+        notice.reply(self.site).status(StatusCode::FORBIDDEN)
+    }
+
+    /// Renders the 401 page for a form that needs a sign-in or step-up. The browser still has the form's data, and sends
+    /// it again on reload. Suggesting that for a form from another origin would assist CSRF.
+    pub fn form_not_sent(&self, refusal: GateRefusal, is_same_origin: bool) -> Reply {
+        let host = self.host;
+        let (reason, link) = match (refusal, required_strength(refusal)) {
+            (GateRefusal::SignIn(_), _) => (t!("gate-form-needs", "sign-in", host = host), t!("layout-sign-in")),
+            (_, FactorStrength::Key) => (t!("gate-form-needs", "key", host = host), t!("gate-verify")),
+            _ => (t!("gate-form-needs", host = host), t!("gate-verify")),
+        };
+        let (advice, follow) = if is_same_origin {
+            (t!("gate-form-resend"), Follow::NewTab)
+        } else {
+            (t!("gate-form-foreign"), Follow::SameTab)
+        };
+        let notice = self.notice(t!("gate-form-not-sent"), format!("{reason} {advice}"), (link, PAGE));
+        Notice { follow, ..notice }.reply(self.site).status(StatusCode::UNAUTHORIZED)
+    }
+
+    fn notice(&self, heading: String, text: String, (link, page): (String, Page)) -> Notice {
+        let url = |page: Page| format!("{}{}", self.site.origin, self.address.append_to(page.path()));
+        let account = self.user.map(|user| SignedInAs { address: user.address.clone(), sign_out: url(Page::SIGN_OUT) });
+        Notice { account, ..Notice::new(heading, text, link, url(page)) }
+    }
+}
+
+/// Renders the 403 page for a request that matches no rule. The host may be anyone's, so the page names no account.
+pub fn no_rule(site: &Site, unmatched: Unmatched, host: &str) -> Reply {
+    let text = match (unmatched, site.support.as_deref()) {
+        (Unmatched::AmbiguousPath, _) => t!("gate-ambiguous-path"),
+        (Unmatched::NoRule, Some(contact)) => t!("gate-no-rule-text", host = host, contact = contact),
+        (Unmatched::NoRule, None) => t!("gate-no-rule-text", "no-contact", host = host),
+    };
+    let notice = Notice::new(t!("gate-no-rule"), text, t!("gate-account"), format!("{}{}", site.origin, Page::ACCOUNT));
+    notice.reply(site).status(StatusCode::FORBIDDEN)
+}
+
+/// Builds the redirect loop error page, with the likely reason why the gate cookie is not arriving.
+fn redirect_loop(target: &Target, state: PassState, has_cookie: bool) -> Notice {
+    let host = target.host();
+    let text = match state {
+        _ if !target.is_https() => t!("gate-without-https", host = host),
+        PassState::Several | PassState::Invalid => t!("gate-other-cookie"),
+        _ if has_cookie => t!("gate-cookie-not-verified-on", host = host),
+        _ => t!("gate-cookie-refused"),
+    };
+    Notice::new(t!("gate-cookie-missing", host = host), text, t!("gate-try-again"), target.to_string())
+}

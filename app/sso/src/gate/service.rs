@@ -1,0 +1,277 @@
+//! Evaluates forward auth access rules.
+
+use std::sync::Arc;
+
+use postern_core::engine::InternalError;
+use postern_core::model::{GroupName, Network, Timestamp, User};
+use postern_core::rules::gate::{Method, Requirement, Target, Unmatched, is_within};
+use postern_core::rules::level::Level;
+use postern_core::rules::limits::CLOCK_SKEW;
+use postern_identity::applications::{Catalog, Monitor, Principal, Registry, RemoteUser, Source};
+use postern_identity::audit::{ActorKind, AuditedApplication};
+use postern_identity::backend::{Backend, Settings};
+use postern_identity::users::{ApplicationAccess, SessionState, UserRepository, Users};
+
+use super::error::{GateRefusal, PassState, Result, UseCaseError};
+use super::token_service::Tokens;
+use super::tokens::{Pass, PassCookie};
+
+/// The forward auth service.
+#[derive(Clone)]
+pub struct Gate {
+    pub(super) backend: Arc<Backend>,
+    pub(super) users: Arc<Users>,
+    pub(super) repository: UserRepository,
+    pub(super) registry: Registry,
+    pub(super) monitor: Monitor,
+    pub(super) tokens: Arc<Tokens>,
+}
+
+/// The original request that a reverse proxy wants authorized.
+#[derive(Clone, Copy, Debug)]
+pub struct GateRequest<'a> {
+    pub target: &'a Target,
+    pub method: &'a Method,
+    /// The values of all cookies with the name [`COOKIE`](super::COOKIE).
+    pub passes: &'a [&'a str],
+    /// The client's IP network.
+    pub network: Network,
+}
+
+/// The authenticated user, as passed to the application. All strings are empty for public requests.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Identity {
+    /// The account id or email address, depending on [`RemoteUser`].
+    pub user: String,
+    /// The normalised email address, unique among accounts.
+    pub email: String,
+    /// The display name in UTF-8, or else the email address in its original spelling.
+    pub name: String,
+    pub groups: Vec<GroupName>,
+    pub level: u8,
+}
+
+/// The signed-in user whose request was refused.
+pub(crate) struct RefusedUser {
+    pub address: String,
+    /// The groups named by the first rule that excludes the user. The addresses in a rule are never disclosed.
+    pub missing_groups: Vec<String>,
+}
+
+impl RefusedUser {
+    /// Returns `None` unless the session has an account. `excluding` is the requirement that does not list it.
+    pub fn new(state: &SessionState, excluding: Option<&Requirement>) -> Option<Self> {
+        let groups = excluding.into_iter().flat_map(Requirement::groups).map(ToString::to_string);
+        Some(Self { address: state.address().ok()??.to_string(), missing_groups: groups.collect() })
+    }
+}
+
+/// Checks all access requirements. On failure, prefers an error that step-up cannot resolve.
+pub(super) fn check_each(requirements: &[&Requirement], check: impl Fn(&Requirement) -> Result<()>) -> Result<()> {
+    let worst = requirements.iter().copied().map(check).min_by_key(|result| match result {
+        Ok(()) => 2,
+        Err(UseCaseError::Refused(refusal)) if refusal.is_resolvable() => 1,
+        Err(_) => 0,
+    });
+    worst.ok_or(GateRefusal::Unmatched(Unmatched::NoRule))?
+}
+
+impl Gate {
+    pub fn new(
+        backend: Arc<Backend>,
+        users: Users,
+        repository: UserRepository,
+        registry: Registry,
+        monitor: Monitor,
+    ) -> Self {
+        let tokens = Arc::new(Tokens::new(Arc::clone(&backend)));
+        Self { backend, users: Arc::new(users), repository, registry, monitor, tokens }
+    }
+
+    /// Returns the catalog that decides about a host. The rules file stays in force while the store is unavailable.
+    pub(super) async fn catalog_for(&self, target: &Target) -> Result<Arc<Catalog>, InternalError> {
+        let last_known = self.registry.last_known();
+        if last_known.gate().rules.covers(target.host()) { Ok(last_known) } else { self.registry.current().await }
+    }
+
+    /// Returns what a proxy's request must meet, as [`Catalog::requirements`] does, and notes it for its application.
+    pub(super) async fn receive<'c>(
+        &self,
+        catalog: &'c Catalog,
+        request: GateRequest<'_>,
+    ) -> Result<Option<(Vec<&'c Requirement>, &'c str)>, GateRefusal> {
+        let requirements = catalog.requirements(request.target, request.method).map_err(GateRefusal::Unmatched);
+        if let Some(application) = catalog.application_at(request.target.host()) {
+            self.monitor.note_request(&application.id);
+        }
+        if let Err(refusal) = requirements {
+            self.record_refusal(catalog, request, refusal, None).await;
+        }
+        requirements
+    }
+
+    /// Authorizes a request using its gate cookie. Costs at most one store read, and one write a minute per session.
+    ///
+    /// # Errors
+    ///
+    /// The [`GateRefusal`] of the rule that the request does not meet.
+    pub async fn check(&self, request: GateRequest<'_>) -> Result<Identity> {
+        let catalog = self.catalog_for(request.target).await?;
+        let Some((requirements, domain)) = self.receive(&catalog, request).await? else {
+            return Ok(Identity::default());
+        };
+        let (pass, mut state) = self.load_session(domain, request).await?;
+        // A stolen gate cookie must not gain privileges from a later step-up.
+        let level = state.level.min(pass.level);
+        let principal = self.admit(&catalog, request, &requirements, &state, level, pass.issued_at).await?;
+        let application = &audited_application(&catalog, request.target);
+        let handle = state.session.handle;
+        let access = ApplicationAccess { application, by: ActorKind::Session, level, network: request.network };
+        let remember =
+            |user: &mut User| user.opened_applications(handle).is_some_and(|it| it.insert(&application.name));
+        self.users.record_access(&mut state, access, remember).await?;
+        Ok(identity(&catalog, &state, level, principal))
+    }
+
+    /// Checks a browser's session, with this level and its proofs up to `until`. Records a refusal that the person
+    /// cannot overcome with the factors that they have.
+    async fn admit(
+        &self,
+        catalog: &Catalog,
+        request: GateRequest<'_>,
+        requirements: &[&Requirement],
+        state: &SessionState,
+        level: Level,
+        until: Timestamp,
+    ) -> Result<Principal> {
+        let principal = principal_of(state, catalog, &self.backend.settings)?;
+        let checked = check_each(requirements, |it| check_session(it, &principal, state, level, until));
+        if let Err(UseCaseError::Refused(refusal)) = checked
+            && refusal.is_final_for(&principal)
+        {
+            self.record_refusal(catalog, request, refusal, Some(state)).await;
+        }
+        checked.map(|()| principal)
+    }
+
+    /// Keeps a refusal for operators, if the host belongs to an application.
+    pub(super) async fn record_refusal(
+        &self,
+        catalog: &Catalog,
+        request: GateRequest<'_>,
+        refusal: GateRefusal,
+        state: Option<&SessionState>,
+    ) {
+        let Some(application) = catalog.application_at(request.target.host()) else { return };
+        let refusal = refusal.to_record(state, Some(request.target.path()), self.backend.now());
+        Box::pin(self.monitor.record_refusal(&application.id, refusal, request.network)).await;
+    }
+
+    async fn load_session(&self, domain: &str, request: GateRequest<'_>) -> Result<(Pass, SessionState)> {
+        let pass = self.tokens.read_pass(domain, request.passes).map_err(GateRefusal::SignIn)?;
+        let session_ended = GateRefusal::SignIn(PassState::Invalid);
+        let admitted = self.users.touch_session(&pass.context(request.network)).await;
+        let state = admitted.map_err(|error| error.map_refusal(|_| session_ended))?.ok_or(session_ended)?;
+        Ok((pass, state))
+    }
+
+    /// Describes the user of a request that [`check`](Self::check) has refused. Returns `None` if nobody is signed in,
+    /// no rule matches, or the account cannot be read.
+    pub(super) async fn find_refused_user(&self, request: GateRequest<'_>) -> Option<RefusedUser> {
+        let catalog = self.registry.last_known();
+        let (_, domain) = catalog.requirements(request.target, request.method).ok()??;
+        let (_, state) = self.load_session(domain, request).await.ok()?;
+        self.refused_user(request.target, request.method, &state)
+    }
+
+    /// Like [`find_refused_user`](Self::find_refused_user), for a session that is already loaded.
+    pub(super) fn refused_user(&self, target: &Target, method: &Method, state: &SessionState) -> Option<RefusedUser> {
+        let catalog = self.registry.last_known();
+        let (requirements, _) = catalog.requirements(target, method).ok()??;
+        let Principal { address, groups, .. } = principal_of(state, &catalog, &self.backend.settings).ok()?;
+        RefusedUser::new(state, requirements.into_iter().find(|it| it.for_account(&address, &groups).is_none()))
+    }
+
+    /// Issues a gate cookie if the session may access `target`. Returns `None` if `target` is public.
+    ///
+    /// # Errors
+    ///
+    /// The [`GateRefusal`] of the rule that the session does not meet.
+    pub async fn issue_pass(
+        &self,
+        target: &Target,
+        method: &Method,
+        state: &SessionState,
+        network: Network,
+    ) -> Result<Option<PassCookie>> {
+        let catalog = self.catalog_for(target).await?;
+        let Some((requirements, domain)) = catalog.requirements(target, method).map_err(GateRefusal::Unmatched)? else {
+            return Ok(None);
+        };
+        let request = GateRequest { target, method, passes: &[], network };
+        self.admit(&catalog, request, &requirements, state, state.level, state.now).await?;
+        Ok(Some(self.tokens.issue_pass(domain, state)?))
+    }
+
+    /// Returns the name of the stored application at a host. Those of the rules file have only hosts.
+    pub(super) fn application_name(&self, host: &str) -> Option<String> {
+        let catalog = self.registry.last_known();
+        let application = catalog.application_at(host).filter(|it| it.source == Source::Store)?;
+        Some(application.name.clone())
+    }
+
+    /// Returns the domain of the gate cookie for a host.
+    pub(super) fn cookie_domain(&self, host: &str) -> Option<String> {
+        self.registry.last_known().gate().cookie_domain(host).map(str::to_owned)
+    }
+
+    /// Returns whether the portal can set cookies for a domain.
+    pub(super) fn is_own_domain(&self, domain: &str) -> bool {
+        is_within(self.registry.last_known().portal_host(), domain)
+    }
+
+    /// Returns whether a `Host` header names the portal itself.
+    pub(super) fn is_portal(&self, host: &str) -> bool {
+        Target::new("https", host, "/").is_ok_and(|target| target.host() == self.registry.last_known().portal_host())
+    }
+}
+
+/// Returns the application under which the audit log lists a request. A wildcard of the rules file stands for many
+/// applications, so there the name is the host.
+pub(super) fn audited_application(catalog: &Catalog, target: &Target) -> AuditedApplication {
+    match catalog.application_at(target.host()) {
+        Some(stored) if stored.source == Source::Store => stored.audited(),
+        other => AuditedApplication { id: other.map(|it| it.id.clone()), name: target.host().to_owned() },
+    }
+}
+
+pub(super) fn identity(catalog: &Catalog, state: &SessionState, level: Level, principal: Principal) -> Identity {
+    let email = principal.address.normalized();
+    let user = match catalog.gate().remote_user {
+        RemoteUser::Id => state.session.user.to_string(),
+        RemoteUser::Email => email.clone(),
+    };
+    let name = state.account().and_then(|account| account.display_name.clone());
+    let name = name.unwrap_or_else(|| principal.address.to_punycode());
+    Identity { user, email, name, groups: principal.groups, level: level.number() }
+}
+
+/// Returns the account of a session. Fails with [`GateRefusal::SignIn`] for a visitor.
+pub(crate) fn principal_of(state: &SessionState, catalog: &Catalog, settings: &Settings) -> Result<Principal> {
+    Ok(Principal::of(state.user(), catalog.groups(), settings)?.ok_or(GateRefusal::SignIn(PassState::Invalid))?)
+}
+
+/// Checks a session of `principal` against an access requirement. Verifications after `until` are ignored.
+pub(crate) fn check_session(
+    requirement: &Requirement,
+    principal: &Principal,
+    state: &SessionState,
+    level: Level,
+    until: Timestamp,
+) -> Result<()> {
+    let mut proofs = state.user().proofs(state.session.handle).to_vec();
+    // Allow for clock skew between instances.
+    proofs.retain(|proof| proof.at <= until + CLOCK_SKEW);
+    principal.check(requirement, level, &proofs, state.now).map_err(GateRefusal::Session)?;
+    if state.must_enrol { Err(GateRefusal::SecondFactorNeeded.into()) } else { Ok(()) }
+}

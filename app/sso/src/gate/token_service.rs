@@ -1,0 +1,105 @@
+//! Encrypts, stores and reads the gate's [tokens](super::tokens).
+
+use std::cmp::Reverse;
+use std::sync::Arc;
+use std::time::Duration;
+
+use data_encoding::BASE64URL_NOPAD;
+use http::HeaderMap;
+use postern_core::engine::{InternalError, RecordKey};
+use postern_core::model::Session;
+use postern_core::rules::gate::Target;
+use postern_identity::backend::Backend;
+use postern_identity::users::{RecordCache, SessionState};
+use postern_web::session::cookies;
+use postern_web::ui::ApplicationRequest;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use super::error::PassState;
+use super::tables;
+use super::tokens::{CODE_PATH, Grant, NONCE_COOKIE, Pass, PassCookie, Ticket};
+
+const CODE_TTL: Duration = Duration::from_mins(2);
+
+/// Issues and validates gate cookies, return URL tokens and one-time codes.
+pub struct Tokens {
+    backend: Arc<Backend>,
+    passes: RecordCache<Pass>,
+}
+
+impl Tokens {
+    pub fn new(backend: Arc<Backend>) -> Self {
+        Self { backend, passes: RecordCache::default() }
+    }
+
+    pub fn issue_pass(&self, domain: &str, state: &SessionState) -> Result<PassCookie, InternalError> {
+        let Session { handle, user, started_at, expires_at, .. } = state.session;
+        let pass = Pass { user, handle, started_at, expires_at, level: state.level, issued_at: state.now };
+        let value = self.encrypt(&tables::pass(domain), &pass)?;
+        Ok(PassCookie { value, domain: domain.to_owned(), max_age_secs: state.now.secs_until(expires_at) })
+    }
+
+    /// Decrypts the gate cookie. Any subdomain can set a cookie with the same name, so all values are checked and the
+    /// request is rejected if they belong to different sessions.
+    pub fn read_pass(&self, domain: &str, values: &[&str]) -> Result<Pass, PassState> {
+        let open = |value: &&str| {
+            let key = tables::cached_pass(domain, value);
+            self.passes.get_or_open(&key, Vec::new(), |_| self.decrypt(&tables::pass(domain), value)).ok()
+        };
+        let mut passes: Vec<Pass> = values.iter().filter_map(open).collect();
+        // Keep only the newest cookie for each session.
+        passes.sort_by_key(|pass| (pass.handle, Reverse(pass.issued_at)));
+        passes.dedup_by_key(|pass| pass.handle);
+        match (passes.pop(), passes.is_empty(), values.is_empty()) {
+            (Some(pass), true, _) => Ok(pass),
+            (Some(_), false, _) => Err(PassState::Several),
+            (None, _, true) => Err(PassState::Missing),
+            (None, _, false) => Err(PassState::Invalid),
+        }
+    }
+
+    pub fn issue_ticket(&self, request: ApplicationRequest, pass: PassState) -> Result<String, InternalError> {
+        self.encrypt(&tables::ticket(), &Ticket { request, pass })
+    }
+
+    pub fn read_ticket(&self, text: &str) -> Option<Ticket> {
+        self.decrypt(&tables::ticket(), text).ok()
+    }
+
+    /// Returns the nonce from the request's cookie, or generates a new one.
+    pub fn nonce(&self, headers: &HeaderMap) -> String {
+        let is_valid = |value: &&str| BASE64URL_NOPAD.decode(value.as_bytes()).is_ok_and(|bytes| bytes.len() == 16);
+        cookies::values(headers, NONCE_COOKIE).find(is_valid).map_or_else(|| self.random(), str::to_owned)
+    }
+
+    /// Issues a one-time code for the gate cookie and returns its redemption URL. The URL is always HTTPS, since an
+    /// attacker who chose the nonce could otherwise intercept and redeem the code.
+    pub async fn issue_code(&self, target: &Target, pass: PassCookie, nonce: String) -> Result<String, InternalError> {
+        let code = self.random();
+        let now = self.backend.now();
+        let records = &self.backend.records;
+        let key = tables::code(&self.backend.lookup, &code);
+        let grant = Grant { nonce, pass, return_to: target.to_string() };
+        records.create(&key, &grant, Some(now + CODE_TTL), now).await?;
+        Ok(target.clone().with_path(&format!("{CODE_PATH}{code}")).with_https().to_string())
+    }
+
+    /// Consumes a code. Only a browser that passes [`Grant::is_for`] may receive the cookie.
+    pub async fn redeem_code(&self, code: &str) -> Result<Option<Grant>, InternalError> {
+        self.backend.records.take(&tables::code(&self.backend.lookup, code), self.backend.now()).await
+    }
+
+    fn encrypt<T: Serialize>(&self, purpose: &RecordKey<T>, value: &T) -> Result<String, InternalError> {
+        Ok(BASE64URL_NOPAD.encode(&self.backend.records.seal(purpose, value)?))
+    }
+
+    fn decrypt<T: DeserializeOwned>(&self, purpose: &RecordKey<T>, text: &str) -> Result<T, InternalError> {
+        // Text that is not base64 fails like any other forgery.
+        self.backend.records.open(purpose, &BASE64URL_NOPAD.decode(text.as_bytes()).unwrap_or_default())
+    }
+
+    fn random(&self) -> String {
+        BASE64URL_NOPAD.encode(&self.backend.entropy.id::<[u8; 16]>())
+    }
+}

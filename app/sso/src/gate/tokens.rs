@@ -1,0 +1,122 @@
+//! Tokens that the gate issues to browsers.
+//!
+//! - A *pass* is an encrypted cookie for all hosts of a domain. It identifies a session, to the gate only.
+//! - A *ticket* carries the return address to the portal, encrypted, so that anonymous requests cause no writes. It
+//!   grants nothing, so it does not expire.
+//! - A one-time *code* is exchanged for the pass on domains for which the portal cannot set cookies.
+
+use std::time::Duration;
+
+use http::{HeaderMap, HeaderValue};
+use postern_core::model::{Browser, Network, Session, SessionContext, SessionHandle, SessionKind, Timestamp, UserId};
+use postern_core::rules::level::Level;
+use postern_web::session::cookies;
+use postern_web::ui::ApplicationRequest;
+use serde::{Deserialize, Serialize};
+
+use super::error::PassState;
+
+/// Name of the gate cookie. The `__Secure-` prefix restricts it to HTTPS (RFC 6265bis §4.1.3.1).
+pub const COOKIE: &str = "__Secure-postern-gate";
+
+/// Name of the cookie that binds a one-time code to the browser, preventing login CSRF. The `__Host-` prefix stops
+/// sibling subdomains from setting it (RFC 6265bis §4.1.3.2).
+pub const NONCE_COOKIE: &str = "__Host-postern-gate-start";
+
+/// Path prefix on protected hosts where a one-time code is exchanged for the gate cookie.
+pub const CODE_PATH: &str = "/postern-gate/pass/";
+
+const NONCE_TTL: Duration = Duration::from_hours(1);
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Pass {
+    pub user: UserId,
+    pub handle: SessionHandle,
+    pub started_at: Timestamp,
+    pub expires_at: Timestamp,
+    /// The session's assurance level when the cookie was issued.
+    pub level: Level,
+    pub issued_at: Timestamp,
+}
+
+/// The gate cookie's encrypted value and attributes.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PassCookie {
+    pub value: String,
+    pub domain: String,
+    /// The maximum remaining lifetime of the session.
+    pub max_age_secs: u64,
+}
+
+impl Pass {
+    /// Builds a [`SessionContext`] for the cookie's session, without checking that the session is still active.
+    pub fn context(&self, network: Network) -> SessionContext {
+        let session = Session {
+            handle: self.handle,
+            user: self.user,
+            kind: SessionKind::Account,
+            started_at: self.started_at,
+            expires_at: self.expires_at,
+            pending: None,
+            generation: Session::ANY_GENERATION,
+        };
+        SessionContext::new(session, network, Browser::default())
+    }
+}
+
+impl PassCookie {
+    pub(super) fn header(self) -> Option<HeaderValue> {
+        let mut cookie = cookies::build(COOKIE, self.value, Duration::from_secs(self.max_age_secs), true);
+        cookie.set_domain(self.domain);
+        cookie.to_string().try_into().ok()
+    }
+}
+
+pub fn nonce_cookie(nonce: String) -> Option<HeaderValue> {
+    cookies::build(NONCE_COOKIE, nonce, NONCE_TTL, true).to_string().try_into().ok()
+}
+
+/// Returns the `Cookie` header to forward upstream, with the gate's own cookies removed.
+pub fn without_pass(headers: &HeaderMap) -> HeaderValue {
+    cookies::without(headers, &[COOKIE, NONCE_COOKIE])
+}
+
+#[derive(Serialize, Deserialize)]
+pub struct Ticket {
+    pub request: ApplicationRequest,
+    pub pass: PassState,
+}
+
+/// The stored data for which a one-time code is exchanged.
+#[derive(Serialize, Deserialize)]
+pub struct Grant {
+    pub nonce: String,
+    pub pass: PassCookie,
+    pub return_to: String,
+}
+
+impl Grant {
+    /// Returns whether the code was issued for the browser that sent these headers.
+    pub fn is_for(&self, headers: &HeaderMap) -> bool {
+        cookies::values(headers, NONCE_COOKIE).any(|nonce| nonce == self.nonce)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use http::header;
+
+    use super::*;
+
+    #[test]
+    fn only_gate_cookie_is_stripped() {
+        let mut headers = HeaderMap::new();
+        for line in
+            [b"a=\xeb; __Secure-postern-gate=1;b".as_slice(), b" __Secure-postern-gate = 2; c=__Secure-postern-gate"]
+        {
+            headers.append(header::COOKIE, HeaderValue::from_bytes(line).expect("valid header"));
+        }
+        assert_eq!(without_pass(&headers).as_bytes(), b"a=\xeb; b; c=__Secure-postern-gate");
+        assert_eq!(without_pass(&HeaderMap::new()), "");
+    }
+}

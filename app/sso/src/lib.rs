@@ -1,0 +1,22 @@
+//! Forward auth, OpenID Connect and RADIUS.
+//!
+//! May use `postern-core`, `postern-identity` and `postern-web`.
+//!
+//! | module | contents |
+//! |---|---|
+//! | [`gate`] | forward auth for other applications, app passwords |
+//! | [`oidc`] | the OpenID provider |
+//! | [`radius`] | codes over RADIUS, for SSH servers and VPNs |
+
+// Leptos view types nest deeper than the default limit.
+#![recursion_limit = "256"]
+#![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
+
+#[macro_use]
+extern crate postern_identity;
+
+pub mod gate;
+pub mod oidc;
+pub mod radius;
+
+translations!();

@@ -1,0 +1,228 @@
+//! Decides authorization requests, by the same check as the gate's rules.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::assurance;
+use postern_core::engine::InternalError;
+use postern_core::model::{Network, Secret, SessionContext, Timestamp};
+use postern_core::port::{Count, Expect, Window};
+use postern_core::rules::gate::Requirement;
+use postern_core::rules::step_up::MAX_PROOF_AGE;
+use postern_identity::applications::{OpenIdApplication, Principal, Scope};
+use postern_identity::audit::Action;
+use postern_identity::users::SessionState;
+use postern_web::ui::PendingId;
+
+use super::claims::Authentication;
+use super::error::ErrorCode::{InvalidClient, InvalidRequest};
+use super::error::Result;
+use super::grant::{CODE_LIFETIME, Code, Grant};
+use super::grants::Grants;
+use super::provider::Provider;
+use super::request::{AuthorizationRequest, Callback, Confirmation, Parameters};
+use super::tables;
+use super::token::{Token, TokenKind};
+use crate::gate::{self, GateRefusal, PassState, check_session, principal_of};
+
+/// How many authorization codes a browser gets. Any site can make it ask for one, and each is a write.
+const CODES_PER_DEVICE: Window = Window { limit: 100, span: Duration::from_mins(5) };
+/// Higher than [`CODES_PER_DEVICE`], so that one browser cannot block the others.
+const CODES_PER_ACCOUNT: Window = Window { limit: 200, span: Duration::from_mins(5) };
+
+/// The answer to an authorization request whose session meets all requirements.
+#[derive(Debug)]
+pub enum Authorization {
+    Code(Secret<String>),
+    /// The request comes from a native program, and is not [confirmed](AuthorizationRequest::confirm).
+    NeedsConfirmation,
+    RateLimited {
+        until: Timestamp,
+    },
+}
+
+impl Provider {
+    /// Returns the application of an authorization request, and where its response goes.
+    ///
+    /// # Errors
+    /// Fails if the application is unknown or the redirect URI is not registered. Nothing may then be redirected.
+    pub async fn find_callback(
+        &self,
+        parameters: &Parameters,
+        network: Network,
+    ) -> Result<(Arc<OpenIdApplication>, Callback)> {
+        let application = self.registry.find_client(parameters.required("client_id")?).await?;
+        let application = application.ok_or_else(|| InvalidClient.because("client_id is not registered"))?;
+        self.monitor.note_request(&application.id);
+        let callback = Callback::parse(parameters, &application).map_err(Into::into);
+        Ok((application.clone(), self.record_if_refused(&application, network, callback).await?))
+    }
+
+    /// Validates the other parameters of an authorization request.
+    ///
+    /// # Errors
+    /// The error to send to the `callback`.
+    pub async fn read_request(
+        &self,
+        parameters: &Parameters,
+        application: &OpenIdApplication,
+        callback: &Callback,
+    ) -> Result<AuthorizationRequest> {
+        let mut request = AuthorizationRequest::parse(parameters, application, callback, self.issuer())?;
+        if let Some(token) = parameters.optional("id_token_hint")? {
+            let hint = self.read_hint(token).await?.filter(|hint| hint.aud == application.id);
+            request.subject = Some(hint.ok_or_else(|| InvalidRequest.because("id_token_hint is invalid"))?.sub);
+        }
+        Ok(request)
+    }
+
+    /// Issues an authorization code if the session meets what the application and its request demand. `state` is that of
+    /// the session, and `requested_at` is when the request first arrived.
+    ///
+    /// # Errors
+    /// The [`GateRefusal`] that says what the session lacks.
+    pub async fn authorize(
+        &self,
+        context: &SessionContext,
+        state: &SessionState,
+        application: &OpenIdApplication,
+        request: &AuthorizationRequest,
+        requested_at: Timestamp,
+    ) -> gate::Result<Authorization> {
+        let signed_out =
+            |error: postern_core::engine::UseCaseError| error.map_refusal(|_| GateRefusal::SignIn(PassState::Invalid));
+        let user = state.user();
+        let session = &context.session;
+        let (Some(account), Some(origin)) = (state.account(), user.session_origin(session.handle)) else {
+            return Err(GateRefusal::SignIn(PassState::Invalid).into());
+        };
+        // The requirement and the account's groups must be of one moment, because a group can be renamed.
+        let catalog = self.registry.current().await?;
+        let mut requirement = catalog.client(&application.id)?.map_or(Requirement::NOBODY, |it| it.requirement.clone());
+        let principal = principal_of(state, &catalog, &self.backend.settings)?;
+        let mut scopes = request.scopes.clone();
+        // A refresh token would let the application go on without the fresh factor that it needs.
+        scopes.retain(|scope| *scope != Scope::OfflineAccess || requirement.max_age.is_none());
+        // A program's grant survives the browser's sign-out, so a stolen session must not be enough to get one.
+        let is_program = request.is_native() && scopes.contains(&Scope::OfflineAccess);
+        if is_program {
+            requirement.max_age = Some(MAX_PROOF_AGE);
+        }
+        let authentication = authenticate(state, &principal, &requirement, request, requested_at);
+        // The request may ask for more than the application does, which says nothing about the account.
+        if authentication.is_err()
+            && let Err(gate::UseCaseError::Refused(refusal)) =
+                check_session(&requirement, &principal, state, state.level, state.now)
+            && refusal.is_final_for(&principal)
+        {
+            let refusal = refusal.to_record(Some(state), None, state.now);
+            self.monitor.record_refusal(&application.id, refusal, context.network).await;
+        }
+        let mut authentication = authentication?;
+        if is_program {
+            let fresh = assurance::fresh_strength(user, session.handle, state.now).unwrap_or_default();
+            authentication.level = authentication.level.limited_to(fresh);
+        }
+        if request.confirmation == Confirmation::Needed {
+            return Ok(Authorization::NeedsConfirmation);
+        }
+        // The device comes first, so that what it is refused does not count for the account.
+        for (key, window) in [
+            (tables::device_authorizations(session.user, origin.device), CODES_PER_DEVICE),
+            (tables::authorizations(session.user), CODES_PER_ACCOUNT),
+        ] {
+            let count = self.backend.store.count(&key, &window, state.now).await;
+            if let Count::Over(until) = count.map_err(InternalError::from)? {
+                return Ok(Authorization::RateLimited { until });
+            }
+        }
+        if !account.has_grants || !origin.opened.contains(&application.audit_name()) {
+            self.record_first_access(context, application).await.map_err(signed_out)?;
+        }
+        let entropy = &*self.backend.entropy;
+        let secret = Secret::new(entropy.id::<[u8; 16]>());
+        let code = Token { kind: TokenKind::Code, user: session.user, grant: entropy.id(), secret };
+        let grant = Grant {
+            id: code.grant,
+            client_id: application.id.clone(),
+            browser: origin.device,
+            browser_name: origin.browser.clone(),
+            network: context.network.to_string(),
+            is_program,
+            session: session.handle,
+            session_started_at: origin.at,
+            epoch: account.sign_in_epoch,
+            trust_epoch: origin.is_remembered.then_some(account.trust_epoch),
+            authentication,
+            scopes,
+            nonce: request.nonce.clone(),
+            pending_id: request.pending_id,
+            code: Code { hash: code.hash(), redirect_uri: request.redirect_uri, challenge: request.challenge },
+            last_exchange: None,
+            access_tokens: Vec::new(),
+            refresh_token: None,
+            expires_at: state.now + CODE_LIFETIME,
+        };
+        let mut tx = self.backend.begin();
+        Grants::put(&mut tx, session.user, &grant, Expect::Anything)?;
+        tx.commit_once().await?;
+        Ok(Authorization::Code(code.to_text(&self.backend.lookup)))
+    }
+
+    /// Returns whether the application has redeemed a code for a pending request of the account that is signed in.
+    pub(super) async fn is_completed(
+        &self,
+        context: &SessionContext,
+        application: &OpenIdApplication,
+        id: PendingId,
+    ) -> Result<bool, InternalError> {
+        let grants = self.grants.list(context.session.user, Some(&application.id)).await?;
+        Ok(grants.iter().any(|grant| grant.pending_id == Some(id)))
+    }
+
+    /// Notes that the account has grants, and audits the session's first access to the application.
+    async fn record_first_access(
+        &self,
+        context: &SessionContext,
+        application: &OpenIdApplication,
+    ) -> postern_core::engine::Result<()> {
+        let name = application.audit_name();
+        let recorded = self.users.update(context, |user, effects| {
+            if let Some(account) = &mut user.account {
+                account.has_grants = true;
+            }
+            if user.opened_applications(context.session.handle).is_some_and(|opened| opened.insert(&name)) {
+                let event = self.users.session_event(Action::ApplicationOpened, user, context);
+                effects.audit.push(event.application(application.audited()));
+            }
+            Ok(())
+        });
+        recorded.await
+    }
+}
+
+/// Checks the session against the application's requirement, which the request can only raise. Reports the first level
+/// in `acr_values` that the session meets, because clients compare `acr` with the value that they asked for. Without
+/// `acr_values`, reports the highest.
+fn authenticate(
+    state: &SessionState,
+    principal: &Principal,
+    minimum: &Requirement,
+    request: &AuthorizationRequest,
+    requested_at: Timestamp,
+) -> gate::Result<Authentication> {
+    // `max_age` counts back from the request, or `max_age=0` could never be met. The time that the sign-in takes is
+    // added only up to the age at which any proof stops being fresh.
+    let waited = requested_at.until(state.now);
+    let max_age = request.max_age.map(|age| age.saturating_add(waited).min(age.max(MAX_PROOF_AGE)));
+    let max_age = [max_age, minimum.max_age].into_iter().flatten().min();
+    let check = |level: u8| -> gate::Result<Authentication> {
+        let requirement = Requirement { level: level.max(minimum.level), max_age, ..minimum.clone() };
+        check_session(&requirement, principal, state, state.level, state.now)?;
+        Ok(Authentication::new(state, level, requirement.level)?)
+    };
+    let levels = if request.levels.is_empty() { &[3, 2, 1][..] } else { &request.levels };
+    // If none is met, the lowest says what the session lacks.
+    let lowest = levels.iter().copied().min().unwrap_or(minimum.level);
+    levels.iter().find_map(|level| check(*level).ok()).map_or_else(|| check(lowest), Ok)
+}

@@ -1,0 +1,93 @@
+//! The claims about a person and their authentication.
+
+use std::collections::BTreeSet;
+
+use postern_core::engine::InternalError;
+use postern_core::factor::{email_code, security_key};
+use postern_core::model::{FactorId, FactorStrength, Proof, Timestamp, User, UserId};
+use postern_core::rules::level::Level;
+use postern_identity::applications::{Groups, Scope, Scopes};
+use postern_identity::users::{SessionState, address_of};
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value, json};
+
+const ACR_PREFIX: &str = "urn:postern:level:";
+
+/// The members of an ID token or a userinfo response.
+pub type Claims = Map<String, Value>;
+
+/// Returns the `acr` value of a level.
+pub fn acr(level: u8) -> String {
+    format!("{ACR_PREFIX}{level}")
+}
+
+/// Returns the claims about an account that the scopes cover (OpenID Connect Core §5.4).
+pub(super) fn about(id: UserId, user: &User, groups: &Groups, scopes: &Scopes) -> Result<Claims, InternalError> {
+    let mut claims = Claims::new();
+    let mut add = |name: &str, value: Value| claims.insert(name.to_owned(), value);
+    add("sub", json!(id));
+    let Some(account) = &user.account else { return Ok(claims) };
+    if scopes.contains(&Scope::Profile) {
+        add("name", json!(account.name()));
+        add("preferred_username", json!(account.user_name));
+    }
+    if scopes.contains(&Scope::Email)
+        && let Some(address) = address_of(user)?
+    {
+        add("email", json!(address.normalized()));
+        // An address that an operator has set is unverified until its first email code.
+        let is_verified = user.find_by_kind(&email_code::KIND).is_some_and(|email| email.last_used_at.is_some());
+        add("email_verified", json!(is_verified));
+    }
+    if scopes.contains(&Scope::Groups) {
+        add("groups", json!(groups.names(&account.groups)));
+    }
+    Ok(claims)
+}
+
+/// How a session was authenticated when an application was granted access. A refresh does not change it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Authentication {
+    /// The level of the session, or for a program that of its fresh proof.
+    pub level: Level,
+    /// The level that `acr` names, which the session meets.
+    pub reported_level: u8,
+    /// `auth_time`: when a factor that supports the reported level was last verified.
+    pub at: Timestamp,
+    /// `amr` (RFC 8176 §2).
+    pub methods: BTreeSet<String>,
+    /// The factors that the session has verified, also after the grant. Removing one of them ends the grant.
+    pub factors: Vec<FactorId>,
+}
+
+impl Authentication {
+    /// `required_level` is the level that the session was checked for: at least `reported_level`.
+    pub fn new(state: &SessionState, reported_level: u8, required_level: u8) -> Result<Self, InternalError> {
+        let user = state.user();
+        let mut methods = Vec::new();
+        let proofs = user.proofs(state.session.handle);
+        for proof in proofs {
+            let key = user.factor(proof.factor).filter(|factor| factor.kind == security_key::KIND);
+            match key.map(|key| security_key::State::read(&key.state)).transpose()? {
+                // A phisher can add a key that is not approved, so applications must not take it for one.
+                Some(_) if proof.strength < FactorStrength::Key => {}
+                Some(key) => methods.push(if key.backup_eligible { "swk" } else { "hwk" }),
+                None => methods.push("otp"),
+            }
+        }
+        // A trusted browser has level 2, but has verified only an email code.
+        let has_email = proofs.iter().any(|proof| proof.strength == FactorStrength::Mail);
+        if proofs.iter().any(|proof| proof.is_passkey_sign_in || (has_email && proof.strength > FactorStrength::Mail)) {
+            methods.push("mfa");
+        }
+        let strength = FactorStrength::for_level(required_level);
+        let latest = proofs.iter().max_by_key(|proof: &&Proof| (proof.strength >= strength, proof.at));
+        Ok(Self {
+            level: state.level,
+            reported_level,
+            at: latest.map_or(state.session.started_at, |proof| proof.at),
+            methods: methods.into_iter().map(str::to_owned).collect(),
+            factors: proofs.iter().map(|proof| proof.factor).collect(),
+        })
+    }
+}

@@ -1,0 +1,372 @@
+//! The use cases of the token, userinfo and revocation endpoints. A request that is refused changes nothing, unless it
+//! replays a code or a refresh token.
+
+use std::sync::Arc;
+
+use data_encoding::BASE64URL_NOPAD;
+use percent_encoding::percent_decode_str;
+use postern_core::model::{Network, Secret, Timestamp, User};
+use postern_core::port::Expect;
+use postern_identity::applications::{Groups, OpenIdApplication, Scope, Scopes};
+use postern_identity::audit::{Action, Actor};
+use postern_identity::users;
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use super::claims::{self, Claims, acr};
+use super::error::ErrorCode::{
+    InvalidClient, InvalidGrant, InvalidRequest, InvalidScope, InvalidToken, UnsupportedGrantType,
+};
+use super::error::{OAuthError, Result};
+use super::grant::{AccessToken, Exchange, Grant, REFRESH_GRACE, TOKEN_LIFETIME};
+use super::grants::{Grants, LoadedGrant};
+use super::keys::{JwtType, KeyRing};
+use super::provider::Provider;
+use super::request::Parameters;
+use super::token::{Hash, Token, TokenKind};
+
+/// The lengths of a PKCE verifier (RFC 7636 §4.1).
+const VERIFIER_LEN: std::ops::RangeInclusive<usize> = 43..=128;
+
+/// How many access tokens of a grant work at once. The instances of a confidential client may each have their own.
+const MAX_ACCESS_TOKENS: usize = 10;
+/// The same for a public client: the newest and its predecessor, which requests in flight may still carry.
+const MAX_PUBLIC_ACCESS_TOKENS: usize = 2;
+
+/// How a request authenticates its client.
+#[derive(Clone, Copy, Debug)]
+pub struct ClientCredentials<'a> {
+    /// The user name and password of HTTP Basic authentication.
+    pub basic: Option<(&'a str, &'a str)>,
+    /// The form, which may have `client_id` and `client_secret`.
+    pub form: &'a Parameters,
+    pub network: Network,
+}
+
+/// A successful response of the token endpoint (RFC 6749 §5.1).
+#[derive(Debug, Serialize)]
+pub struct TokenResponse {
+    pub access_token: Secret<String>,
+    token_type: &'static str,
+    /// In seconds.
+    pub expires_in: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub refresh_token: Option<Secret<String>>,
+    pub id_token: String,
+    pub scope: String,
+}
+
+/// A code or a refresh token, and what its request says about it.
+enum Presented {
+    Code { redirect_uri: Hash, verifier: Option<Hash> },
+    RefreshToken { scopes: Option<Scopes> },
+}
+
+/// What a request does to its grant.
+enum Decision {
+    Issue(Scopes),
+    /// The response to the last refresh was lost, or stolen. Its tokens become void, and new ones are issued.
+    Replace(Scopes),
+    /// The last refresh is repeated, and gets the same tokens.
+    Repeat,
+    /// Two parties have the token, so the grant is revoked (RFC 6749 §4.1.2, RFC 9700 §4.14.2).
+    Replay,
+}
+
+impl Presented {
+    fn parse(form: &Parameters) -> Result<(Self, TokenKind, &str), OAuthError> {
+        match form.required("grant_type")? {
+            "authorization_code" => {
+                let code = form.required("code")?;
+                let redirect_uri = Hash::of(form.required("redirect_uri")?);
+                let verifier = form.optional("code_verifier")?;
+                if verifier.is_some_and(|verifier| !VERIFIER_LEN.contains(&verifier.len())) {
+                    return Err(InvalidGrant.because("code_verifier must have 43 to 128 characters"));
+                }
+                Ok((Self::Code { redirect_uri, verifier: verifier.map(Hash::of) }, TokenKind::Code, code))
+            }
+            "refresh_token" => {
+                Ok((Self::RefreshToken { scopes: form.scopes() }, TokenKind::Refresh, form.required("refresh_token")?))
+            }
+            _ => Err(UnsupportedGrantType.because("grant_type must be authorization_code or refresh_token")),
+        }
+    }
+
+    fn decide(
+        &self,
+        hash: Hash,
+        grant: &Grant,
+        application: &OpenIdApplication,
+        now: Timestamp,
+    ) -> Result<Decision, OAuthError> {
+        let refuse = |description: &str| Err(InvalidGrant.because(description));
+        match self {
+            Self::Code { .. } if hash != grant.code.hash => refuse("the code is invalid"),
+            Self::Code { redirect_uri, .. } if *redirect_uri != grant.code.redirect_uri => {
+                refuse("redirect_uri differs from that of the authorization request")
+            }
+            Self::Code { verifier, .. } if *verifier != grant.code.challenge => {
+                refuse("code_verifier does not match the code_challenge of the authorization request")
+            }
+            Self::Code { .. } if grant.is_redeemed() => Ok(Decision::Replay),
+            Self::Code { .. } => Ok(Decision::Issue(grant.scopes.clone())),
+            Self::RefreshToken { .. } if grant.refresh_token.is_none() => refuse("the refresh token is revoked"),
+            Self::RefreshToken { .. } if !grant.can_refresh(application, now) => refuse("the refresh token is expired"),
+            Self::RefreshToken { .. } if application.requirement.max_age.is_some() => {
+                refuse("the application requires a fresh factor")
+            }
+            Self::RefreshToken { scopes: Some(scopes) } if !scopes.is_subset(&grant.scopes) => {
+                Err(InvalidScope.because("scope exceeds what was granted"))
+            }
+            Self::RefreshToken { scopes } => {
+                let scopes = scopes.clone().unwrap_or_else(|| grant.scopes.clone());
+                let decide = if application.connection.is_public() { decide_rotating } else { decide_fixed };
+                Ok(decide(hash, scopes, grant, now))
+            }
+        }
+    }
+}
+
+/// Decides on the refresh token of a public client. It can be presented again until its successor is used.
+fn decide_rotating(hash: Hash, scopes: Scopes, grant: &Grant, now: Timestamp) -> Decision {
+    if grant.refresh_token == Some(hash) {
+        return Decision::Issue(scopes);
+    }
+    match grant.last_exchange.filter(|last| last.presented == hash) {
+        Some(last) if now < last.at + REFRESH_GRACE => Decision::Repeat,
+        Some(_) => Decision::Replace(scopes),
+        None => Decision::Replay,
+    }
+}
+
+/// Decides on the refresh token of a confidential client, which does not rotate. Parallel requests get one response.
+fn decide_fixed(hash: Hash, scopes: Scopes, grant: &Grant, now: Timestamp) -> Decision {
+    if grant.refresh_token != Some(hash) {
+        return Decision::Replay;
+    }
+    let recent = grant.last_exchange.filter(|last| last.presented == hash && now < last.at + REFRESH_GRACE);
+    match (recent, grant.access_tokens.first()) {
+        (Some(last), Some(newest)) if newest.hash == last.access_token && newest.scopes == scopes => Decision::Repeat,
+        _ => Decision::Issue(scopes),
+    }
+}
+
+impl Provider {
+    /// Redeems a code or a refresh token (RFC 6749 §4.1.3 and §6).
+    ///
+    /// # Errors
+    /// Fails if the client is not authenticated, or the code or token is invalid, used, revoked or another client's.
+    pub async fn issue_tokens(&self, client: ClientCredentials<'_>) -> Result<TokenResponse> {
+        let application = self.authenticate_client(client).await?;
+        self.record_if_refused(&application, client.network, self.exchange(&application, client).await).await
+    }
+
+    async fn exchange(&self, application: &OpenIdApplication, client: ClientCredentials<'_>) -> Result<TokenResponse> {
+        let (presented, kind, text) = Presented::parse(client.form)?;
+        let invalid = || InvalidGrant.because("the code or token is invalid, expired or revoked");
+        let token = Token::parse(kind, text, &self.backend.lookup).ok_or_else(invalid)?;
+        // Loaded first, so that a failure uses nothing up.
+        let keys = self.keys.load().await?;
+        let catalog = self.registry.current().await?;
+        let mut tx = self.backend.begin();
+        let now = tx.now;
+        loop {
+            let loaded = self.grants.load(token.user, token.grant).await?.ok_or_else(invalid)?;
+            let LoadedGrant { user, user_revision, grant: stored, revision } = loaded;
+            let is_valid = stored.client_id == application.id
+                && stored.is_valid(&user, &catalog, &self.backend.settings, now)?
+                && (stored.is_redeemed() || stored.has_session(&user));
+            if !is_valid {
+                return Err(invalid().into());
+            }
+            let mut grant = Grant::clone(&stored);
+            let decision = presented.decide(token.hash(), &grant, application, now)?;
+            let is_replay = matches!(decision, Decision::Replay);
+            match decision {
+                Decision::Issue(scopes) => self.add_tokens(&mut grant, application, &token, scopes, now),
+                Decision::Replace(scopes) => {
+                    let void = stored.last_exchange.map(|last| last.access_token);
+                    grant.access_tokens.retain(|token| Some(token.hash) != void);
+                    self.add_tokens(&mut grant, application, &token, scopes, now);
+                }
+                Decision::Repeat => {}
+                Decision::Replay => grant.revoke_tokens(),
+            }
+            if !stored.is_redeemed() {
+                // A sign-out or a new proof thus either comes first, or finds the grant in the index.
+                tx.expect(&users::tables::user(token.user), Expect::Revision(user_revision));
+                grant.add_factors(user.proofs(grant.session).iter().map(|proof| proof.factor));
+                self.grants.register(&mut tx, token.user, &grant).await?;
+            }
+            if grant != *stored {
+                if grant.is_program {
+                    grant.network = client.network.to_string();
+                }
+                Grants::put(&mut tx, token.user, &grant, Expect::Revision(revision))?;
+                if is_replay && kind == TokenKind::Refresh {
+                    let event = self.audit.event(Action::RefreshTokenReused, Actor::ANONYMOUS, Some(client.network));
+                    let event = event.application(application.audited());
+                    self.audit.stage(&mut tx, event.about(token.user, &user))?;
+                }
+                if tx.commit().await?.is_conflict() {
+                    continue;
+                }
+            }
+            if is_replay {
+                return Err(InvalidGrant.because("the code or token was used before; its grant is revoked").into());
+            }
+            let response = self.token_response(&keys, application, &token, &grant, &user, catalog.groups())?;
+            return response.ok_or_else(|| invalid().into());
+        }
+    }
+
+    fn add_tokens(
+        &self,
+        grant: &mut Grant,
+        application: &OpenIdApplication,
+        presented: &Token,
+        scopes: Scopes,
+        now: Timestamp,
+    ) {
+        let salt: [u8; 16] = self.backend.entropy.id();
+        let hash = |kind| presented.successor(kind, &salt, &self.backend.lookup).hash();
+        let access_token = hash(TokenKind::Access);
+        grant.access_tokens.retain(|token| now < token.expires_at);
+        grant.access_tokens.insert(0, AccessToken { hash: access_token, scopes, expires_at: now + TOKEN_LIFETIME });
+        grant.access_tokens.truncate(if application.connection.is_public() {
+            MAX_PUBLIC_ACCESS_TOKENS
+        } else {
+            MAX_ACCESS_TOKENS
+        });
+        if application.connection.is_public() || presented.kind == TokenKind::Code {
+            grant.refresh_token = grant.scopes.contains(&Scope::OfflineAccess).then(|| hash(TokenKind::Refresh));
+        }
+        grant.last_exchange = Some(Exchange { presented: presented.hash(), salt, access_token, at: now });
+        grant.expires_at = now + grant.retention(application);
+    }
+
+    /// Returns the tokens of the grant's last exchange, or `None` if they were revoked.
+    fn token_response(
+        &self,
+        keys: &KeyRing,
+        application: &OpenIdApplication,
+        presented: &Token,
+        grant: &Grant,
+        user: &User,
+        groups: &Groups,
+    ) -> Result<Option<TokenResponse>> {
+        let lookup = &self.backend.lookup;
+        let now = self.backend.now();
+        let Some(Exchange { salt, .. }) = grant.last_exchange else { return Ok(None) };
+        let [access_token, successor] =
+            [TokenKind::Access, TokenKind::Refresh].map(|kind| presented.successor(kind, &salt, lookup));
+        let Some(stored) = grant.access_tokens.iter().find(|it| it.hash == access_token.hash()) else {
+            return Ok(None);
+        };
+        let access_token = access_token.to_text(lookup);
+        let authentication = &grant.authentication;
+        // OpenID Connect Core §2 and §3.1.3.6.
+        let mut id_token = json!({
+            "iss": self.issuer(),
+            "aud": application.id,
+            "iat": now.unix_secs(),
+            "exp": stored.expires_at.unix_secs(),
+            "auth_time": authentication.at.unix_secs(),
+            "acr": acr(authentication.reported_level),
+            "amr": authentication.methods,
+            "sid": grant.sid(),
+            "at_hash": BASE64URL_NOPAD.encode(&Hash::of(access_token.expose()).as_bytes()[..16]),
+        });
+        let nonce = grant.nonce.clone().map(|nonce| ("nonce".to_owned(), Value::from(nonce)));
+        for (name, value) in claims::about(presented.user, user, groups, &stored.scopes)?.into_iter().chain(nonce) {
+            id_token[name] = value;
+        }
+        Ok(Some(TokenResponse {
+            access_token,
+            token_type: "Bearer",
+            expires_in: now.secs_until(stored.expires_at),
+            refresh_token: grant
+                .refresh_token
+                .map(|hash| if hash == presented.hash() { presented } else { &successor }.to_text(lookup)),
+            id_token: keys.sign(JwtType::IdToken, application.connection.algorithm, &id_token, now)?,
+            scope: stored.scopes.iter().map(|scope| scope.name()).collect::<Vec<_>>().join(" "),
+        }))
+    }
+
+    /// Returns the current claims about the account of an access token (OpenID Connect Core §5.3).
+    ///
+    /// # Errors
+    /// Fails if the token is invalid, expired or revoked, or the application no longer admits the account.
+    pub async fn userinfo(&self, access_token: &str) -> Result<Claims> {
+        let invalid = || InvalidToken.because("the access token is invalid, expired or revoked");
+        let token = Token::parse(TokenKind::Access, access_token, &self.backend.lookup).ok_or_else(invalid)?;
+        let LoadedGrant { user, grant, .. } = self.grants.load(token.user, token.grant).await?.ok_or_else(invalid)?;
+        let now = self.backend.now();
+        let hash = token.hash();
+        let stored =
+            grant.access_tokens.iter().find(|it| it.hash == hash && now < it.expires_at).ok_or_else(invalid)?;
+        let catalog = self.registry.current().await?;
+        if !grant.is_valid(&user, &catalog, &self.backend.settings, now)? {
+            return Err(invalid().into());
+        }
+        self.monitor.note_request(&grant.client_id);
+        Ok(claims::about(token.user, &user, catalog.groups(), &stored.scopes)?)
+    }
+
+    /// Revokes an access token, or a refresh token with all tokens of its grant. A token that is invalid or belongs to
+    /// another client is ignored (RFC 7009 §2.2).
+    ///
+    /// # Errors
+    /// Fails if the client is not authenticated, or `token` is missing.
+    pub async fn revoke(&self, client: ClientCredentials<'_>) -> Result<()> {
+        let application = self.authenticate_client(client).await?;
+        let text = client.form.required("token")?;
+        let parse = |kind| Token::parse(kind, text, &self.backend.lookup);
+        let Some(token) = parse(TokenKind::Refresh).or_else(|| parse(TokenKind::Access)) else { return Ok(()) };
+        let revoked = self.grants.update(token.user, token.grant, |grant| {
+            if grant.client_id == application.id {
+                match token.kind {
+                    TokenKind::Refresh => grant.revoke_tokens(),
+                    _ => grant.access_tokens.retain(|stored| stored.hash != token.hash()),
+                }
+            }
+        });
+        Ok(revoked.await?)
+    }
+
+    /// Accepts the client id and secret in the header, in the form, or in both if they agree (RFC 6749 §2.3.1).
+    async fn authenticate_client(&self, client: ClientCredentials<'_>) -> Result<Arc<OpenIdApplication>> {
+        let form_id = client.form.optional("client_id")?;
+        let form_secret = client.form.optional("client_secret")?;
+        let basic_id = client.basic.map(|(id, _)| form_decode(id));
+        let id = match (basic_id.as_ref().map(|id| id.expose().as_str()), form_id) {
+            (Some(basic), Some(form)) if basic != form => {
+                return Err(InvalidRequest.because("client_id differs from the Authorization header").into());
+            }
+            (basic, form) => basic.or(form).unwrap_or_default(),
+        };
+        let application = self.registry.find_client(id).await?;
+        let application = application.ok_or_else(|| InvalidClient.because("client_id is missing or not registered"))?;
+        self.monitor.note_request(&application.id);
+        // Not every client encodes its secret in the header.
+        let basic_secret = client.basic.map(|(_, secret)| secret).filter(|secret| !secret.is_empty());
+        let is_basic_right = |secret| {
+            application.connection.has_secret(secret) || application.connection.has_secret(form_decode(secret).expose())
+        };
+        let has_secret = basic_secret.is_some() || form_secret.is_some();
+        let are_right = basic_secret.is_none_or(is_basic_right)
+            && form_secret.is_none_or(|secret| application.connection.has_secret(secret));
+        let result = match (application.connection.is_public(), has_secret) {
+            (true, true) => Err("a public client has no secret"),
+            (false, false) => Err("the client secret is missing"),
+            (false, true) if !are_right => Err("the client secret is wrong"),
+            _ => Ok(()),
+        };
+        let result = result.map_err(|description| InvalidClient.because(description).into());
+        self.record_if_refused(&application, client.network, result).await.map(|()| application)
+    }
+}
+
+fn form_decode(text: &str) -> Secret<String> {
+    Secret::new(percent_decode_str(&text.replace('+', " ")).decode_utf8_lossy().into_owned())
+}

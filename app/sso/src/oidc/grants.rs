@@ -1,0 +1,308 @@
+//! Stores each grant in a record of its own, keeps the account's index of them, and deletes those that have ended.
+//!
+//! Revocation does not depend on that deletion: every use of a grant checks it against the account.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use postern_core::engine::{InternalError, Transaction};
+use postern_core::metrics;
+use postern_core::model::{FactorId, GrantId, SessionHandle, User, UserId};
+use postern_core::port::{Expect, MAX_COMMIT_SIZE, Revision};
+use postern_identity::applications::{Catalog, OpenIdApplication, Registry};
+use postern_identity::backend::Backend;
+use postern_identity::users::{self, RecordCache, UserRepository, Users};
+
+use super::grant::Grant;
+use super::logout::LogoutQueue;
+use super::tables::{self, LogoutJob};
+
+/// One commit can delete this many grants and queue their logouts.
+const MAX_PER_ACCOUNT: usize = 300;
+const MAX_PER_DEVICE: usize = 100;
+/// The limit for one application on one device, which may have several tabs.
+const MAX_PER_APPLICATION: usize = 20;
+/// The number of client ids in an index above which those of removed applications are dropped.
+const MAX_CLIENT_IDS: usize = 1_000;
+
+/// A grant and its account, as they were read together.
+pub(super) struct LoadedGrant {
+    pub user: User,
+    pub user_revision: Revision,
+    pub grant: Arc<Grant>,
+    pub revision: Revision,
+}
+
+pub(super) struct Grants {
+    backend: Arc<Backend>,
+    users: Users,
+    repository: UserRepository,
+    registry: Registry,
+    logouts: LogoutQueue,
+    cache: RecordCache<Arc<Grant>>,
+}
+
+impl Grants {
+    pub fn new(
+        backend: Arc<Backend>,
+        users: Users,
+        repository: UserRepository,
+        registry: Registry,
+        logouts: LogoutQueue,
+    ) -> Self {
+        Self { backend, users, repository, registry, logouts, cache: RecordCache::default() }
+    }
+
+    /// Loads a grant and its account in one round trip. Returns `None` if either is missing.
+    pub async fn load(&self, account: UserId, id: GrantId) -> Result<Option<LoadedGrant>, InternalError> {
+        let user_key = users::tables::user(account);
+        let key = tables::grant(account, id);
+        let keys = [user_key.untyped(), key.untyped()];
+        let mut records = self.backend.store.load_each(&keys, self.backend.now()).await?.into_iter();
+        let (Some(Some(user)), Some(Some(grant))) = (records.next(), records.next()) else { return Ok(None) };
+        let open = |ciphertext: &[u8]| self.backend.records.open(&key, ciphertext).map(Arc::new);
+        Ok(Some(LoadedGrant {
+            user: self.repository.decrypt(&user_key, user.value)?,
+            user_revision: user.revision,
+            grant: self.cache.get_or_open(&key, grant.value, open)?,
+            revision: grant.revision,
+        }))
+    }
+
+    /// Returns the redeemed grants of an account, for one application or for all. They may be invalid.
+    pub async fn list(&self, account: UserId, client_id: Option<&str>) -> Result<Vec<Grant>, InternalError> {
+        let ids = self.repository.grant_index(account).await?.select(None, client_id);
+        let (grants, _) = self.load_each(account, &ids).await?;
+        Ok(grants)
+    }
+
+    /// Loads grants and their revisions. Expired ones are left out, and so are corrupt ones, which are logged.
+    async fn load_each(&self, account: UserId, ids: &[GrantId]) -> Result<(Vec<Grant>, Vec<Revision>), InternalError> {
+        let mut grants = (Vec::new(), Vec::new());
+        if ids.is_empty() {
+            return Ok(grants);
+        }
+        let keys: Vec<_> = ids.iter().map(|id| tables::grant(account, *id).untyped()).collect();
+        for (id, record) in ids.iter().zip(self.backend.store.load_each(&keys, self.backend.now()).await?) {
+            let Some(record) = record else { continue };
+            let grant = self.backend.records.open(&tables::grant(account, *id), &record.value);
+            grants.extend(InternalError::skip_unreadable(grant.map(Some))?.map(|grant| (grant, record.revision)));
+        }
+        Ok(grants)
+    }
+
+    /// Adds a grant to a transaction, on a condition for its record.
+    pub fn put(tx: &mut Transaction<'_>, account: UserId, grant: &Grant, expect: Expect) -> Result<(), InternalError> {
+        let key = tables::grant(account, grant.id);
+        tx.expect(&key, expect);
+        tx.put(&key, grant, Some(grant.expires_at))
+    }
+
+    /// Applies `change` to a grant, again after a conflict. Writes nothing if it is missing or stays unchanged.
+    pub async fn update(&self, account: UserId, id: GrantId, change: impl Fn(&mut Grant)) -> Result<(), InternalError> {
+        let mut tx = self.backend.begin();
+        while let Some(stored) = tx.get(&tables::grant(account, id)).await? {
+            let mut grant = stored.clone();
+            change(&mut grant);
+            if grant == stored {
+                break;
+            }
+            tx.put(&tables::grant(account, id), &grant, Some(grant.expires_at))?;
+            if tx.commit().await?.is_done() {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// Adds a grant that is being redeemed to the index. Where it exceeds a limit, another one ends.
+    pub async fn register(&self, tx: &mut Transaction<'_>, account: UserId, new: &Grant) -> Result<(), InternalError> {
+        let key = users::tables::grant_index(account);
+        let mut index = tx.get(&key).await?.unwrap_or_default();
+        let device = Some(new.device());
+        for (limit, device, client_id) in [
+            (MAX_PER_APPLICATION, device, Some(new.client_id.as_str())),
+            (MAX_PER_DEVICE, device, None),
+            (MAX_PER_ACCOUNT, None, None),
+        ] {
+            let ids = index.select(device, client_id);
+            if ids.len() >= limit {
+                let kept = self.evict(tx, account, &ids, limit - 1, new).await?;
+                index.retain(|id| kept.contains(id) || !ids.contains(id));
+            }
+        }
+        if index.client_ids.len() >= MAX_CLIENT_IDS && !index.client_ids.contains(&new.client_id) {
+            let catalog = self.registry.current().await?;
+            index.client_ids.retain(|id| known_client(&catalog, id).is_some());
+        }
+        index.insert(new.device(), &new.client_id, new.id);
+        tx.put(&key, &index, None)
+    }
+
+    /// Ends all but `room` of the grants, and returns the rest. Those without a working token go first, and then the
+    /// least recently used.
+    async fn evict(
+        &self,
+        tx: &mut Transaction<'_>,
+        account: UserId,
+        ids: &[GrantId],
+        room: usize,
+        new: &Grant,
+    ) -> Result<Vec<GrantId>, InternalError> {
+        let now = tx.now;
+        let (mut grants, _) = self.load_each(account, ids).await?;
+        let catalog = self.registry.current().await?;
+        grants.sort_by_cached_key(|grant| {
+            let can_refresh = known_client(&catalog, &grant.client_id).is_some_and(|it| grant.can_refresh(&it, now));
+            (can_refresh || grant.access_tokens.iter().any(|token| now < token.expires_at), grant.last_used_at())
+        });
+        let (evicted, kept) = grants.split_at(grants.len().saturating_sub(room));
+        // Without its last grant, an application's session could not be ended later.
+        let heirs: Vec<_> = kept.iter().chain([new]).collect();
+        self.delete(tx, account, evicted, &heirs, &catalog)?;
+        Ok(kept.iter().map(|grant| grant.id).collect())
+    }
+
+    /// Deletes grants. The same commit queues their back-channel logouts.
+    pub async fn end(&self, account: UserId, grants: &[Grant]) -> Result<(), InternalError> {
+        if grants.is_empty() {
+            return Ok(());
+        }
+        let key = users::tables::grant_index(account);
+        let catalog = self.registry.current().await?;
+        let mut tx = self.backend.begin();
+        while let Some(mut index) = tx.get(&key).await? {
+            index.retain(|id| grants.iter().all(|grant| grant.id != *id));
+            tx.put(&key, &index, None)?;
+            self.delete(&mut tx, account, grants, &[], &catalog)?;
+            if tx.commit().await?.is_done() {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// Deletes the grants that are no longer valid. The same commit queues their back-channel logouts, and lets the
+    /// account forget its signed-out devices. First, the grants of each session in `new_proofs` get its factor.
+    pub async fn end_invalid(
+        &self,
+        account: UserId,
+        new_proofs: &[(SessionHandle, FactorId)],
+    ) -> Result<(), InternalError> {
+        let key = users::tables::grant_index(account);
+        let mut tx = self.backend.begin();
+        let now = tx.now;
+        loop {
+            let stored = tx.get(&key).await?.unwrap_or_default();
+            let (grants, revisions) = self.load_each(account, &stored.select(None, None)).await?;
+            // The account is read last, so that it is at least as new as every grant.
+            let (mut user, user_revision) = match self.repository.load(account, now).await? {
+                Some((user, revision)) => (user, Expect::Revision(revision)),
+                None => (User::default(), Expect::Absent),
+            };
+            // A grant may have been made under a change that this instance has not seen yet.
+            let catalog = self.registry.refresh().await?;
+            let mut has_changes = false;
+            let mut valid = Vec::new();
+            let mut ended = Vec::new();
+            for (mut grant, revision) in grants.into_iter().zip(revisions) {
+                let session = grant.session;
+                let is_extended = grant.add_factors(new_proofs.iter().filter(|it| it.0 == session).map(|it| it.1));
+                // An application that this process does not know may be in the configuration file of another.
+                let is_valid = match known_client(&catalog, &grant.client_id) {
+                    Some(_) => grant.is_valid(&user, &catalog, &self.backend.settings, now)?,
+                    None => grant.is_upheld(&user),
+                };
+                if is_valid && is_extended {
+                    Self::put(&mut tx, account, &grant, Expect::Revision(revision))?;
+                    has_changes = true;
+                }
+                if is_valid {
+                    valid.push(grant);
+                } else {
+                    ended.push(grant);
+                }
+            }
+            self.delete(&mut tx, account, &ended, &[], &catalog)?;
+            let mut index = stored.clone();
+            index.retain(|id| valid.iter().any(|grant| grant.id == *id));
+            if index != stored {
+                tx.put(&key, &index, None)?;
+                has_changes = true;
+            }
+            if let Some(owner) = user.account.as_mut().filter(|owner| !owner.signed_out_devices.is_empty()) {
+                owner.signed_out_devices.clear();
+                tx.expect(&users::tables::user(account), user_revision);
+                self.users.save_without_refusal(&mut tx, self.users.edit_of(account, user, now)).await?;
+                has_changes = true;
+            }
+            if !has_changes || tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Deletes the invalid grants of all accounts. A failure for one account is only logged.
+    pub async fn sweep(&self) -> Result<(), InternalError> {
+        for slot in self.backend.store.slots(users::tables::GRANT_INDEX, self.backend.now()).await? {
+            if let Some(id) = users::tables::owner_of_slot(&slot) {
+                metrics::best_effort("grant sweep", self.end_invalid(id, &[]).await);
+            }
+        }
+        Ok(())
+    }
+
+    /// Queues a logout without `sid` for every application that the account has ever signed in to. If the account is
+    /// deleted, then deletes its index.
+    pub async fn log_out_everywhere(&self, account: UserId) -> Result<(), InternalError> {
+        let client_ids = self.repository.grant_index(account).await?.client_ids;
+        let catalog = self.registry.refresh().await?;
+        let client_ids = client_ids.into_iter().filter(|client_id| takes_logouts(&catalog, client_id));
+        let jobs: Vec<_> = client_ids.map(|client_id| LogoutJob { client_id, account, sid: None }).collect();
+        for chunk in jobs.chunks(MAX_COMMIT_SIZE) {
+            let mut tx = self.backend.begin();
+            chunk.iter().try_for_each(|job| self.logouts.enqueue(&mut tx, job))?;
+            tx.commit_once().await?;
+        }
+        let now = self.backend.now();
+        if self.repository.load(account, now).await?.is_none() {
+            self.backend.store.remove(&users::tables::grant_index(account), now).await?;
+        }
+        Ok(())
+    }
+
+    /// Deletes the `ended` grants, and queues a logout for each `sid` of an application that none of `heirs` has.
+    fn delete(
+        &self,
+        tx: &mut Transaction<'_>,
+        account: UserId,
+        ended: &[Grant],
+        heirs: &[&Grant],
+        catalog: &Catalog,
+    ) -> Result<(), InternalError> {
+        let mut sign_ins = BTreeSet::new();
+        for grant in ended {
+            tx.delete(&tables::grant(account, grant.id));
+            sign_ins.insert((grant.client_id.clone(), grant.sid()));
+        }
+        for grant in heirs {
+            sign_ins.remove(&(grant.client_id.clone(), grant.sid()));
+        }
+        for (client_id, sid) in sign_ins {
+            if takes_logouts(catalog, &client_id) {
+                self.logouts.enqueue(tx, &LogoutJob { client_id, account, sid: Some(sid) })?;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Returns `None` for an application that is unknown or corrupt.
+pub(super) fn known_client(catalog: &Catalog, client_id: &str) -> Option<Arc<OpenIdApplication>> {
+    catalog.client(client_id).ok().flatten()
+}
+
+/// An application that this process does not know may be in the configuration file of another.
+fn takes_logouts(catalog: &Catalog, client_id: &str) -> bool {
+    known_client(catalog, client_id).is_none_or(|application| application.connection.backchannel_logout_uri.is_some())
+}

@@ -1,0 +1,174 @@
+//! The durable queue of back-channel logouts (OpenID Connect Back-Channel Logout 1.0). The server delivers them.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::engine::{InternalError, Transaction};
+use postern_core::model::Network;
+use postern_core::port::{JobId, Lane, LeasedJob, NewJob};
+use postern_identity::applications::{Monitor, OpenIdApplication, Registry};
+use postern_identity::backend::Backend;
+use serde_json::json;
+use tokio::sync::Notify;
+
+use super::error::ErrorCode;
+use super::keys::{JwtType, SigningKeys};
+use super::tables::{self, LogoutJob};
+
+const EVENT: &str = "http://schemas.openid.net/event/backchannel-logout";
+/// The lifetime that §2.4 recommends. Each attempt gets a new token.
+const TOKEN_LIFETIME: Duration = Duration::from_mins(2);
+/// How long delivery is attempted.
+const JOB_LIFETIME: Duration = Duration::from_hours(24);
+/// How long a job is hidden from other instances. Longer than an attempt.
+const LEASE: Duration = Duration::from_secs(30);
+const MAX_BACKOFF: Duration = Duration::from_mins(10);
+/// The longest wait of a logout that was not attempted, because its application was busy.
+const MAX_POSTPONEMENT: Duration = Duration::from_mins(1);
+/// With the back-off, a logout waits for about a quarter of an hour for an instance that knows its application.
+const MAX_LEASES_WHILE_UNKNOWN: u32 = 10;
+
+/// A logout that is due.
+#[derive(Debug)]
+pub struct Logout {
+    /// The application's back-channel logout URI.
+    pub uri: String,
+    subject: LogoutJob,
+    application: Arc<OpenIdApplication>,
+    job: JobId,
+    lease_count: u32,
+}
+
+impl Logout {
+    pub fn client_id(&self) -> &str {
+        &self.application.id
+    }
+}
+
+fn backoff(lease_count: u32) -> Duration {
+    Duration::from_secs(2_u64.saturating_pow(lease_count))
+}
+
+/// Why a logout was not delivered.
+#[derive(Debug)]
+pub struct DeliveryFailure {
+    /// The status or the network error, for the application's page.
+    pub reason: String,
+    /// Whether the application has refused the token, so that another attempt would not help.
+    pub is_permanent: bool,
+}
+
+#[derive(Clone)]
+pub struct LogoutQueue {
+    backend: Arc<Backend>,
+    registry: Registry,
+    monitor: Monitor,
+    keys: Arc<SigningKeys>,
+    queued: Arc<Notify>,
+}
+
+impl LogoutQueue {
+    pub(super) fn new(backend: Arc<Backend>, registry: Registry, monitor: Monitor, keys: Arc<SigningKeys>) -> Self {
+        Self { backend, registry, monitor, keys, queued: Arc::default() }
+    }
+
+    /// Adds a logout to a transaction.
+    pub(super) fn enqueue(&self, tx: &mut Transaction<'_>, job: &LogoutJob) -> Result<(), InternalError> {
+        let value = self.backend.records.seal(&tables::logout_job(), job)?;
+        let now = tx.now;
+        tx.enqueue(NewJob { lane: Lane::Logout, value, due: now, expires_at: now + JOB_LIFETIME });
+        let queued = Arc::clone(&self.queued);
+        tx.after_commit(async move { queued.notify_one() });
+        Ok(())
+    }
+
+    /// Waits until this process has queued a logout.
+    pub async fn wait(&self) {
+        self.queued.notified().await;
+    }
+
+    /// Leases the next logout that is due. Pass the result of its delivery to [`Self::record_attempt`].
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn lease(&self) -> Result<Option<Logout>, InternalError> {
+        let store = &self.backend.store;
+        let now = self.backend.now();
+        while let Some(leased) = store.lease(Lane::Logout, now + LEASE, now).await? {
+            let job = self.backend.records.open(&tables::logout_job(), &leased.value);
+            let Some(subject) = InternalError::skip_unreadable(job.map(Some))? else {
+                store.finish(leased.id).await?;
+                continue;
+            };
+            let LeasedJob { id: job, lease_count, .. } = leased;
+            match self.registry.find_client(&subject.client_id).await? {
+                Some(application) => match application.connection.backchannel_logout_uri.clone() {
+                    Some(uri) => return Ok(Some(Logout { uri, subject, application, job, lease_count })),
+                    None => store.finish(job).await?,
+                },
+                // Another instance may have reloaded its configuration file earlier.
+                None if lease_count < MAX_LEASES_WHILE_UNKNOWN => {
+                    store.postpone(job, now + backoff(lease_count)).await?;
+                }
+                None => store.finish(job).await?,
+            }
+        }
+        Ok(None)
+    }
+
+    /// Returns the value of `logout_token` for an attempt that begins now.
+    ///
+    /// # Errors
+    /// Fails if the signing keys cannot be loaded.
+    pub async fn sign(&self, logout: &Logout) -> Result<String, InternalError> {
+        let LogoutJob { client_id, account, sid } = &logout.subject;
+        let now = self.backend.now();
+        let mut claims = json!({
+            "iss": self.backend.settings.origin,
+            "aud": client_id,
+            "sub": account,
+            "iat": now.unix_secs(),
+            "exp": (now + TOKEN_LIFETIME).unix_secs(),
+            "jti": BASE64URL_NOPAD.encode(&self.backend.entropy.id::<[u8; 16]>()),
+            "events": { EVENT: {} },
+        });
+        if let Some(sid) = sid {
+            claims["sid"] = json!(sid);
+        }
+        self.keys.load().await?.sign(JwtType::LogoutToken, logout.application.connection.algorithm, &claims, now)
+    }
+
+    /// Returns a logout to the queue without an attempt.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable. The logout is then due when its lease ends.
+    pub async fn postpone(&self, logout: Logout) -> Result<(), InternalError> {
+        let due = self.backend.now() + backoff(logout.lease_count).min(MAX_POSTPONEMENT);
+        Ok(self.backend.store.postpone(logout.job, due).await?)
+    }
+
+    /// Removes a logout that was delivered. After a failure that may pass, schedules another attempt.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable. The logout is then sent again.
+    pub async fn record_attempt(
+        &self,
+        logout: Logout,
+        delivery: Result<(), DeliveryFailure>,
+    ) -> Result<(), InternalError> {
+        if let Err(failure) = &delivery {
+            let error = if failure.is_permanent {
+                ErrorCode::ServerError.because("the application refused a back-channel logout")
+            } else {
+                ErrorCode::TemporarilyUnavailable.because("a back-channel logout failed and will be retried")
+            };
+            error.with_value(&failure.reason).record(&self.monitor, &logout.application.id, Network::LOCAL).await;
+        }
+        if matches!(delivery, Ok(()) | Err(DeliveryFailure { is_permanent: true, .. })) {
+            return Ok(self.backend.store.finish(logout.job).await?);
+        }
+        let delay = backoff(logout.lease_count).min(MAX_BACKOFF);
+        Ok(self.backend.store.postpone(logout.job, self.backend.now() + delay).await?)
+    }
+}

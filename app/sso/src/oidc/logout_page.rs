@@ -1,0 +1,176 @@
+//! The logout endpoint (OpenID Connect RP-Initiated Logout 1.0).
+
+use std::sync::Arc;
+
+use postern_core::engine::InternalError;
+use postern_core::model::Network;
+use postern_identity::applications::OpenIdApplication;
+use postern_identity::users::SessionState;
+use postern_web::ui::prelude::*;
+use postern_web::ui::{SignOutPage, after_sign_out};
+
+use super::error::ErrorCode::InvalidRequest;
+use super::grant::Grant;
+use super::page::{query_parameters, redirect_post, return_notice};
+use super::path::LOGOUT;
+use super::provider::{IdTokenHint, Provider};
+use super::request::{Parameters, with_query};
+
+const PARAMETERS: [&str; 4] = ["id_token_hint", "client_id", "post_logout_redirect_uri", "state"];
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page_with(SessionPolicy::StartOrTransient, LOGOUT, load_page)
+        .route(LOGOUT, redirect_post(LOGOUT))
+        .form::<Confirm>(Page::SIGN_IN, &[])
+        .for_sign_out()
+}
+
+/// A logout request that an application has verifiably sent, or that leads only to one of its own pages.
+struct LogoutRequest {
+    application: Arc<OpenIdApplication>,
+    hint: Option<IdTokenHint>,
+    /// The registered `post_logout_redirect_uri`, with `state`.
+    location: Option<String>,
+}
+
+/// Signs out without asking only if the request has an ID token of this very browser, because any site can link here.
+async fn load_page() -> UiResult {
+    let (request, provider) = context::<Provider>()?;
+    let parameters = query_parameters();
+    let logout = provider.read_logout(&parameters, request.context.network).await?;
+    // A program is a device of its own, and only borrows the browser for this request.
+    if let Some(LogoutRequest { application, hint: Some(hint), location }) = &logout
+        && provider.hinted_grants(hint).await?.iter().any(|grant| grant.is_program)
+    {
+        provider.end_hinted_sign_in(application, hint, request.context.network).await?;
+        return Ok(location.as_deref().map_or_else(|| Reply::redirect(Page::SIGN_OUT), Reply::redirect_to));
+    }
+    let state = request.state().await?;
+    let is_signed_in = request.context.is_signed_in();
+    let has_timed_out = !is_signed_in && request.has_earlier_sign_ins().await?;
+    let is_own = match logout.as_ref().and_then(|logout| logout.hint.as_ref()) {
+        Some(hint) => provider.is_from_browser(hint, &request, &state).await?,
+        None => false,
+    };
+    if is_own || !(is_signed_in || has_timed_out) {
+        return sign_out(&request, &provider, logout, |_, location| Reply::redirect_to(&location)).await;
+    }
+    let field = |name| Some((name, parameters.optional(name).ok()??.to_owned()));
+    let hidden = PARAMETERS.into_iter().filter(|_| logout.is_some()).filter_map(field).collect();
+    let address = state.address()?.map(|address| address.to_string());
+    Ok(Reply::page(
+        t!("layout-sign-out"),
+        &[],
+        view! { <SignOutPage address has_timed_out action=Confirm::PATH hidden /> },
+    ))
+}
+
+#[server(prefix = "/forms", endpoint = "oidc/logout", protocol = HtmlForm)]
+async fn confirm(id_token_hint: Input, client_id: Input, post_logout_redirect_uri: Input, state: Input) -> UiResult {
+    let (request, provider) = context::<Provider>()?;
+    let values = [&id_token_hint, &client_id, &post_logout_redirect_uri, &state].map(Input::text);
+    let logout = provider.read_logout(&PARAMETERS.into_iter().zip(values).collect(), request.context.network).await?;
+    sign_out(&request, &provider, logout, |name, location| return_notice(name, location).reply(&site())).await
+}
+
+/// Signs the browser out, and ends what is left of the request's sign-in. `leave` leads to the application of that name.
+async fn sign_out(
+    request: &RequestContext,
+    provider: &Provider,
+    logout: Option<LogoutRequest>,
+    leave: fn(&str, String) -> Reply,
+) -> UiResult {
+    let was_signed_in = request.context.is_signed_in();
+    let had_accounts = !request.context.browser.accounts.is_empty();
+    let application = logout.as_ref().map(|logout| logout.application.audited());
+    request.session.end_earlier_sign_ins(&request.context, application.as_ref()).await?;
+    if was_signed_in {
+        request.sign_out().await?;
+    }
+    if let Some(LogoutRequest { application, hint: Some(hint), .. }) = &logout {
+        provider.end_hinted_sign_in(application, hint, request.context.network).await?;
+    }
+    let reply = match logout {
+        Some(LogoutRequest { application, location: Some(location), .. }) => leave(&application.name, location),
+        _ => after_sign_out(request),
+    };
+    Ok(if was_signed_in || had_accounts { reply.signed_out() } else { reply })
+}
+
+impl Provider {
+    /// Validates a logout request. If any part of it is invalid, all of it is ignored (§4).
+    async fn read_logout(
+        &self,
+        parameters: &Parameters,
+        network: Network,
+    ) -> Result<Option<LogoutRequest>, InternalError> {
+        let [Ok(token), Ok(client_id), Ok(uri), Ok(state)] = PARAMETERS.map(|name| parameters.optional(name)) else {
+            return Ok(None);
+        };
+        let hint = match token {
+            Some(token) => self.read_hint(token).await?,
+            None => None,
+        };
+        let audience = hint.as_ref().map(|hint| hint.aud.as_str());
+        let Some(application) = self.registry.find_client(client_id.or(audience).unwrap_or_default()).await? else {
+            return Ok(None);
+        };
+        let error = match uri {
+            _ if token.is_some() && audience != Some(&application.id) => {
+                InvalidRequest.because("id_token_hint is invalid")
+            }
+            Some(uri) if !application.connection.allows(&application.connection.post_logout_redirect_uris, uri) => {
+                InvalidRequest
+                    .because("post_logout_redirect_uri is not registered for this application")
+                    .with_value(uri)
+            }
+            _ => {
+                let location = uri.map(|uri| with_query(uri, state.map(|state| ("state", state))));
+                return Ok(Some(LogoutRequest { application, hint, location }));
+            }
+        };
+        error.record(&self.monitor, &application.id, network).await;
+        Ok(None)
+    }
+
+    /// Returns the grants that an ID token names, as far as their account upholds them.
+    async fn hinted_grants(&self, hint: &IdTokenHint) -> Result<Vec<Grant>, InternalError> {
+        let mut grants = self.grants.list(hint.sub, Some(&hint.aud)).await?;
+        let user = self.repository.load_or_default(hint.sub, self.backend.now()).await?;
+        grants.retain(|grant| grant.sid() == hint.sid && grant.is_upheld(&user));
+        Ok(grants)
+    }
+
+    /// Returns whether an ID token names the current session, or a grant that was authorised in this browser.
+    async fn is_from_browser(
+        &self,
+        hint: &IdTokenHint,
+        request: &RequestContext,
+        state: &SessionState,
+    ) -> Result<bool, InternalError> {
+        if hint.sub == state.session.user && Grant::session_of(&hint.sid, state.user()) == Some(state.session.handle) {
+            return Ok(true);
+        }
+        let accounts = &request.context.browser.accounts;
+        Ok(self.hinted_grants(hint).await?.iter().any(|grant| accounts.contains(&(hint.sub, grant.browser))))
+    }
+
+    /// Ends what the browser's sign-out has left of the sign-in that an ID token names: a program, or the grants of
+    /// the application in another browser.
+    async fn end_hinted_sign_in(
+        &self,
+        application: &OpenIdApplication,
+        hint: &IdTokenHint,
+        network: Network,
+    ) -> Result<(), InternalError> {
+        let grants = self.hinted_grants(hint).await?;
+        match grants.iter().find(|grant| grant.is_program) {
+            Some(program) => {
+                let application = application.audited();
+                self.users.sign_out_without_session(hint.sub, program.device(), network, Some(&application)).await
+            }
+            None => self.grants.end(hint.sub, &grants).await,
+        }
+    }
+}

@@ -1,0 +1,54 @@
+//! The OpenID provider (OpenID Connect Core 1.0, following RFC 9700). It is off until an application is registered.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `request`, `authorization` | validating an authorization request, and deciding it by the gate's rules |
+//! | `grant`, `grants`, `token` | what an application was granted, how that ends, and its opaque tokens |
+//! | `devices` | an account's sessions and grants, grouped by browser or program |
+//! | `exchange`, `claims`, `keys` | the token, userinfo and revocation use cases; ID tokens and their signatures |
+//! | `logout`, `logout_page` | back-channel and RP-initiated logout |
+//! | `page`, `api` | the endpoints for browsers and for programs |
+//! | `tables` | what is stored |
+
+mod api;
+mod authorization;
+mod claims;
+mod devices;
+mod error;
+mod exchange;
+mod grant;
+mod grants;
+mod keys;
+mod logout;
+mod logout_page;
+mod page;
+pub mod path;
+mod provider;
+mod request;
+mod tables;
+mod token;
+
+pub use authorization::Authorization;
+pub use claims::Claims;
+pub use claims::acr;
+pub use devices::{Device, DeviceView};
+pub use error::{ErrorCode, OAuthError, Result, UseCaseError};
+pub use exchange::{ClientCredentials, TokenResponse};
+pub use logout::{DeliveryFailure, Logout, LogoutQueue};
+pub use provider::Provider;
+pub use request::with_query;
+pub use request::{AuthorizationRequest, Callback, Parameters};
+
+use postern_web::ui::Routes;
+
+/// Returns all endpoints.
+pub fn routes(provider: Provider) -> Routes {
+    Routes::from_iter([page::routes(), logout_page::routes()])
+        .provide(provider.clone())
+        .api(api::routes().with_state(provider))
+}
+
+#[cfg(debug_assertions)]
+pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    page::samples(samples);
+}

@@ -1,0 +1,333 @@
+//! The authorization endpoint, and `/oidc/continue`, where a request goes on after a sign-in, step-up or enrolment.
+
+use std::time::Duration;
+
+use axum::body::Bytes;
+use axum::response::{IntoResponse as _, Redirect};
+use axum::routing::{MethodRouter, post};
+use http::request::Parts;
+use http::{HeaderMap, StatusCode, header};
+use postern_core::model::{Secret, Timestamp};
+use postern_core::rules::gate::Shortfall;
+use postern_identity::applications::OpenIdApplication;
+use postern_identity::i18n::support_contact;
+use postern_identity::users::SessionState;
+use postern_web::api::media_type;
+use postern_web::session::address_cookie;
+use postern_web::ui::path::{self, MAX_URL_LEN};
+use postern_web::ui::prelude::*;
+use postern_web::ui::{Destination, ErrorPage, Follow, Notice, PendingAuthorization, PendingId, ReturnAddress, Site};
+use url::form_urlencoded;
+
+use super::authorization::Authorization;
+use super::error::ErrorCode::{
+    AccessDenied, ConsentRequired, InteractionRequired, LoginRequired, TemporarilyUnavailable,
+};
+use super::error::{OAuthError, UseCaseError};
+use super::path::AUTHORIZE;
+use super::provider::Provider;
+use super::request::{AuthorizationRequest, Callback, Parameters, with_query};
+use crate::gate::{self, GateRefusal, PassState, RefusalPage, RefusedUser};
+
+/// How long an application is expected to wait for the response. After that it has probably forgotten its `state`.
+const REQUEST_LIFETIME: Duration = Duration::from_hours(1);
+
+const NEEDS_CONFIRMATION: &str = "the person must confirm each request of a native application";
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page_with(SessionPolicy::Start, AUTHORIZE, begin)
+        .route(AUTHORIZE, redirect_post(AUTHORIZE))
+        .page(Page::AUTHORIZATION, || resume(false))
+        .form::<Proceed>(Page::AUTHORIZATION, &[])
+        .form::<SwitchAccount>(Page::AUTHORIZATION, &[])
+        .without_expiry()
+}
+
+/// Turns a `POST` into a `GET`, because browsers send no session cookie with a `POST` from another site.
+pub(super) fn redirect_post(path: &'static str) -> MethodRouter<Site> {
+    post(async move |headers: HeaderMap, body: Bytes| {
+        if !media_type::is(&headers, media_type::FORM) {
+            return StatusCode::UNSUPPORTED_MEDIA_TYPE.into_response();
+        }
+        let query =
+            form_urlencoded::Serializer::new(String::new()).extend_pairs(form_urlencoded::parse(&body)).finish();
+        let location = format!("{path}?{query}");
+        if location.len() > MAX_URL_LEN {
+            return StatusCode::PAYLOAD_TOO_LARGE.into_response();
+        }
+        Redirect::to(&location).into_response()
+    })
+}
+
+/// Returns the parameters in the URL of the current request.
+pub(super) fn query_parameters() -> Parameters {
+    Parameters::parse(expect_context::<Parts>().uri.query().unwrap_or_default().as_bytes())
+}
+
+async fn begin() -> UiResult {
+    handle(&query_parameters(), None, false).await
+}
+
+/// `account` is the one that the page has shown. Another may have signed in since.
+#[server(prefix = "/forms", endpoint = "oidc/continue", protocol = HtmlForm)]
+async fn proceed(account: Input) -> UiResult {
+    let context = request()?.context;
+    resume(context.is_signed_in() && account.text().parse() == Ok(context.session.user)).await
+}
+
+/// Ends only the portal's session, so that other applications stay signed in to the account.
+#[server(prefix = "/forms", endpoint = "oidc/switch-account", protocol = HtmlForm)]
+async fn switch_account() -> UiResult {
+    let (request, provider) = context::<Provider>()?;
+    if request.context.is_signed_in() {
+        provider.users.switch_account(&request.context).await?;
+        request.replace_with_visitor_session().await?;
+    }
+    let removal = address_cookie::removal(request.app.is_https());
+    Ok(Reply::redirect(Page::AUTHORIZATION).header(header::SET_COOKIE, removal.to_string()).signed_out())
+}
+
+/// The parameters come from the encrypted return address, so the browser cannot have changed them. A confirmation is
+/// never kept there, because the program that sent the request could then make one for itself.
+async fn resume(is_confirmed: bool) -> UiResult {
+    match ReturnAddress::current().map(|address| address.destination) {
+        Some(Destination::Authorization(pending)) => {
+            handle(&Parameters::parse(pending.query.as_bytes()), Some(pending), is_confirmed).await
+        }
+        _ => Ok(gate::expired_link(&site())),
+    }
+}
+
+async fn handle(parameters: &Parameters, resumed: Option<PendingAuthorization>, is_confirmed: bool) -> UiResult {
+    let (request, provider) = context::<Provider>()?;
+    let (application, callback) = match provider.find_callback(parameters, request.context.network).await {
+        Ok(found) => found,
+        Err(UseCaseError::Refused(error)) => return Ok(error_page(&request.app, &error)),
+        Err(UseCaseError::InternalError(error)) => return Err(error.into()),
+    };
+    let now = request.app.now();
+    let requested_at = resumed.as_ref().map_or(now, |pending| pending.requested_at);
+    let is_account_selected = resumed.as_ref().is_some_and(|pending| pending.is_account_selected);
+    let pending_id = resumed.map(|pending| pending.id);
+    if let Some(id) = pending_id
+        && request.context.is_signed_in()
+        && provider.is_completed(&request.context, &application, id).await?
+    {
+        return Ok(completed_page(&request.app, &application));
+    }
+    // The application then sends a new request. A native application has no page to go to, and gets its response.
+    if let Some(url) = application.start_url().filter(|_| now >= requested_at + REQUEST_LIFETIME) {
+        return Ok(return_notice(&application.name, url).reply(&request.app));
+    }
+    let flow =
+        Flow { request: &request, provider: &provider, application: &application, callback, requested_at, pending_id };
+    let authorization = provider.read_request(parameters, &application, &flow.callback).await;
+    match provider.record_if_refused(&application, request.context.network, authorization).await {
+        Ok(mut authorization) => {
+            authorization.pending_id = pending_id;
+            authorization.selects_account &= !is_account_selected;
+            if is_confirmed {
+                authorization.confirm();
+            }
+            flow.decide(parameters, &authorization).await
+        }
+        Err(UseCaseError::Refused(error)) => Ok(flow.respond(Err(error))),
+        Err(UseCaseError::InternalError(error)) => Err(error.into()),
+    }
+}
+
+/// An authorization request with a registered redirect URI.
+struct Flow<'a> {
+    request: &'a RequestContext,
+    provider: &'a Provider,
+    application: &'a OpenIdApplication,
+    callback: Callback,
+    requested_at: Timestamp,
+    /// Set if one of the portal's pages led here.
+    pending_id: Option<PendingId>,
+}
+
+impl Flow<'_> {
+    async fn decide(&self, parameters: &Parameters, authorization: &AuthorizationRequest) -> UiResult {
+        let context = &self.request.context;
+        if context.is_signed_in() && authorization.selects_account {
+            return self.ask(parameters, authorization).await;
+        }
+        if context.is_signed_in() && authorization.subject.is_some_and(|subject| subject != context.session.user) {
+            return Ok(
+                self.respond(Err(LoginRequired.because("another account than that of id_token_hint is signed in")))
+            );
+        }
+        let authorized = if context.is_signed_in() {
+            let state = self.request.state().await?;
+            if !authorization.is_silent && self.claim_level_prompt(&state).await {
+                self.set_return_address(parameters, true)?;
+                return Ok(Reply::redirect(Page::UPCOMING_LEVEL));
+            }
+            self.provider.authorize(context, &state, self.application, authorization, self.requested_at).await
+        } else {
+            Err(GateRefusal::SignIn(PassState::Invalid).into())
+        };
+        let refusal = match authorized {
+            Ok(Authorization::Code(code)) => return Ok(self.respond(Ok(code))),
+            Ok(Authorization::NeedsConfirmation) => return self.ask(parameters, authorization).await,
+            Ok(Authorization::RateLimited { until }) => return Ok(self.rate_limited(authorization, until)),
+            Err(gate::UseCaseError::Refused(refusal)) => refusal,
+            Err(gate::UseCaseError::InternalError(error)) => return Err(error.into()),
+        };
+        let error = match refusal {
+            GateRefusal::Session(Shortfall::Fresh(_)) if authorization.is_native() => {
+                ConsentRequired.because(NEEDS_CONFIRMATION)
+            }
+            GateRefusal::SignIn(_) => LoginRequired.because("nobody is signed in"),
+            GateRefusal::Session(Shortfall::Fresh(_)) => LoginRequired.because("the last authentication is too old"),
+            _ if refusal.is_resolvable() => InteractionRequired.because("the session needs another factor"),
+            _ => AccessDenied.because("the account may not use this application"),
+        };
+        if authorization.is_silent { Ok(self.respond(Err(error))) } else { self.interact(parameters, refusal).await }
+    }
+
+    async fn claim_level_prompt(&self, state: &SessionState) -> bool {
+        let catalog = self.provider.registry.last_known();
+        self.application.upcoming_level.is_some()
+            && gate::claim_level_prompt(&self.provider.backend, &catalog, state, |it| it.id == self.application.id)
+                .await
+    }
+
+    /// Makes the pages that follow lead back to this request.
+    fn set_return_address(&self, parameters: &Parameters, is_account_selected: bool) -> UiResult<ReturnAddress> {
+        let pending = PendingAuthorization {
+            id: self.pending_id.unwrap_or_else(|| self.provider.backend.entropy.id()),
+            application: self.application.name.clone(),
+            query: parameters.authorization_query(),
+            requested_at: self.requested_at,
+            is_account_selected,
+        };
+        let address = ReturnAddress::new(&self.request.app, Destination::Authorization(pending))?;
+        address.clone().set_current();
+        Ok(address)
+    }
+
+    /// Asks the person to confirm the application and the account.
+    async fn ask(&self, parameters: &Parameters, authorization: &AuthorizationRequest) -> UiResult {
+        if authorization.is_silent {
+            return Ok(self.respond(Err(ConsentRequired.because(NEEDS_CONFIRMATION))));
+        }
+        self.set_return_address(parameters, !authorization.selects_account)?;
+        let state = self.request.state().await?;
+        let name = self.application.name.clone();
+        let title = t!("oidc-confirm", name = &name);
+        let account = state.session.user.to_string();
+        let address = state.account_address()?.to_string();
+        let is_native = authorization.is_native();
+        Ok(Reply::page(title, &[], view! { <ConfirmationPage name account address is_native /> }))
+    }
+
+    fn rate_limited(&self, authorization: &AuthorizationRequest, until: Timestamp) -> Reply {
+        if authorization.is_silent {
+            return self.respond(Err(TemporarilyUnavailable.because("the account has sent too many requests")));
+        }
+        let site = &self.request.app;
+        let page = ErrorPage::RateLimited { wait_secs: site.now().secs_until(until) };
+        page.reply(StatusCode::TOO_MANY_REQUESTS, site, path::target(&expect_context::<Parts>().uri))
+    }
+
+    /// Leads to the sign-in, a step-up or an enrolment, or says that the account has no access.
+    async fn interact(&self, parameters: &Parameters, refusal: GateRefusal) -> UiResult {
+        let site = &self.request.app;
+        // Either the account has been selected, or the sign-in will select it.
+        let address = self.set_return_address(parameters, true)?;
+        if let GateRefusal::SignIn(_) = refusal {
+            return Ok(Reply::redirect(Page::SIGN_IN));
+        }
+        let state = self.request.state().await?;
+        let refused = RefusedUser::new(&state, Some(&self.application.requirement));
+        let page = RefusalPage { site, host: &self.application.name, user: refused.as_ref(), address: &address };
+        page.resolve(self.request, &state, refusal).await
+    }
+
+    /// Sends the browser back with a code or an error (RFC 6749 §4.1.2, RFC 9207).
+    fn respond(&self, result: Result<Secret<String>, OAuthError>) -> Reply {
+        let Callback { redirect_uri, state, is_form_post } = &self.callback;
+        let mut fields = match &result {
+            Ok(code) => vec![("code", code.expose().as_str())],
+            Err(error) => vec![("error", error.code.name()), ("error_description", &error.description)],
+        };
+        fields.extend(state.as_deref().map(|state| ("state", state)));
+        fields.push(("iss", self.provider.issuer()));
+        let site = &self.request.app;
+        let name = &self.application.name;
+        if *is_form_post {
+            let fields = fields.into_iter().map(|(name, value)| (name, value.to_owned())).collect();
+            return Notice { follow: Follow::ByPost(fields), ..return_notice(name, redirect_uri.clone()) }.reply(site);
+        }
+        let location = with_query(redirect_uri, fields);
+        if self.pending_id.is_some() {
+            return_notice(name, location).reply(site)
+        } else {
+            Reply::redirect_to(&location)
+        }
+    }
+}
+
+/// Asks whether to sign in to the application `name` with the account that has this id and address.
+#[component]
+fn ConfirmationPage(name: String, account: String, address: String, is_native: bool) -> impl IntoView {
+    let hidden = vec![(field!(Proceed.account), account)];
+    let label = t!("oidc-confirm", "continue", address = &address);
+    let warning = is_native.then(|| t!("oidc-confirm", "program", name = &name));
+    let title = t!("oidc-confirm", name = &name);
+    let lede = t!("gate-signed-in-as", address = &address);
+    view! {
+        <CardPage>
+            <Monogram name />
+            <Heading title lede />
+            <Card>
+                {warning.map(|warning| view! { <p>{warning}</p> })}
+                <div class="actions">
+                    <ButtonForm action=Proceed::PATH label hidden />
+                    <ButtonForm action=SwitchAccount::PATH label=t!("gate-switch-account") kind=Kind::Outlined />
+                </div>
+            </Card>
+        </CardPage>
+    }
+}
+
+/// Returns a page that goes on to an application. After one of the portal's forms, CSP `form-action` blocks a redirect.
+pub(super) fn return_notice(name: &str, href: String) -> Notice {
+    let heading = t!("oidc-returning", name = name);
+    let text = t!("oidc-returning", "text");
+    Notice { follow: Follow::Automatically, ..Notice::new(heading, text, t!("gate-open", host = name), href) }
+}
+
+/// Renders the page that Back leads to after a sign-in. The application would refuse a second response with the same
+/// `state`. The page does not go on by itself, so that Back can lead further.
+fn completed_page(site: &Site, application: &OpenIdApplication) -> Reply {
+    let name = &application.name;
+    let (link, href) = match application.start_url() {
+        Some(url) => (t!("gate-open", host = name), url),
+        None => (t!("gate-account"), format!("{}{}", site.origin, Page::ACCOUNT)),
+    };
+    Notice::new(t!("oidc-completed"), t!("oidc-completed", "text", name = name), link, href).reply(site)
+}
+
+/// Renders the page for a request that names no registered redirect URI.
+fn error_page(site: &Site, OAuthError { code, description, .. }: &OAuthError) -> Reply {
+    let contact = support_contact(site.support.as_deref());
+    let error = format!("{}: {description}", code.name());
+    let text = t!("oidc-bad-request", "text", contact = contact, error = error);
+    let notice =
+        Notice::new(t!("oidc-bad-request"), text, t!("gate-home"), format!("{}{}", site.origin, Page::OVERVIEW));
+    notice.reply(site).status(StatusCode::BAD_REQUEST)
+}
+
+#[cfg(debug_assertions)]
+pub(super) fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    for (sample, is_native) in [("oidc-select-account", false), ("oidc-confirm-program", true)] {
+        samples.add(sample, Page::AUTHORIZATION, || {
+            let [name, account, address] = ["Wiki", "p9Qmdm3yT0mXcJ9mUuVZ1g", "ada@example.org"].map(str::to_owned);
+            view! { <ConfirmationPage name account address is_native /> }
+        });
+    }
+}

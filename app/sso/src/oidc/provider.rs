@@ -1,0 +1,167 @@
+//! The provider's service, and what it tells others about itself.
+
+use std::sync::Arc;
+
+use postern_core::engine::InternalError;
+use postern_core::model::{FactorId, Network, SessionHandle, Timestamp, User, UserId};
+use postern_identity::applications::{Algorithm, Groups, Monitor, OpenIdApplication, Registry, Scope};
+use postern_identity::audit::{AuditEvent, AuditLog};
+use postern_identity::backend::Backend;
+use postern_identity::users::{UserRepository, Users};
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use super::claims::{self, Claims, acr};
+use super::error::{Result, UseCaseError};
+use super::grants::Grants;
+use super::keys::SigningKeys;
+use super::logout::LogoutQueue;
+use super::path;
+
+/// The OpenID provider.
+#[derive(Clone)]
+pub struct Provider {
+    pub(super) backend: Arc<Backend>,
+    pub(super) users: Users,
+    pub(super) repository: UserRepository,
+    pub(super) audit: AuditLog,
+    pub(super) registry: Registry,
+    pub(super) monitor: Monitor,
+    pub(super) keys: Arc<SigningKeys>,
+    pub(super) grants: Arc<Grants>,
+    pub logouts: LogoutQueue,
+}
+
+/// What an `id_token_hint` says.
+#[derive(Deserialize)]
+pub(super) struct IdTokenHint {
+    pub sub: UserId,
+    pub aud: String,
+    pub sid: String,
+}
+
+impl Provider {
+    pub fn new(
+        backend: Arc<Backend>,
+        users: Users,
+        repository: UserRepository,
+        audit: AuditLog,
+        registry: Registry,
+        monitor: Monitor,
+    ) -> Self {
+        let keys = Arc::new(SigningKeys::new(backend.clone()));
+        let logouts = LogoutQueue::new(backend.clone(), registry.clone(), monitor.clone(), keys.clone());
+        let grants = Arc::new(Grants::new(
+            backend.clone(),
+            users.clone(),
+            repository.clone(),
+            registry.clone(),
+            logouts.clone(),
+        ));
+        Self { backend, users, repository, audit, registry, monitor, keys, grants, logouts }
+    }
+
+    /// Returns the issuer identifier, which is the public origin.
+    pub fn issuer(&self) -> &str {
+        &self.backend.settings.origin
+    }
+
+    /// Returns whether an application is registered. The demo has its sample applications, although only from their
+    /// first use on.
+    pub(super) async fn is_enabled(&self) -> Result<bool, InternalError> {
+        if self.backend.settings.is_demo {
+            return Ok(true);
+        }
+        Ok(self.registry.current().await?.has_clients() || self.registry.refresh().await?.has_clients())
+    }
+
+    /// Ends all grants that are no longer valid, and queues their back-channel logouts. Scans the store.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn end_invalid_grants(&self) -> Result<(), InternalError> {
+        if self.is_enabled().await? { self.grants.sweep().await } else { Ok(()) }
+    }
+
+    /// Ends the grants of one account that are no longer valid, and queues their back-channel logouts. The grants of
+    /// each session in `new_proofs` first get its factor. A corrupt record is logged and skipped, because another
+    /// attempt would not help.
+    pub async fn end_invalid_grants_of(
+        &self,
+        id: UserId,
+        new_proofs: &[(SessionHandle, FactorId)],
+    ) -> Result<(), InternalError> {
+        InternalError::skip_unreadable(self.grants.end_invalid(id, new_proofs).await.map(Some)).map(drop)
+    }
+
+    /// Tells every application that an account has ever signed in to that all its sessions have ended.
+    pub async fn log_out_everywhere(&self, id: UserId) -> Result<(), InternalError> {
+        InternalError::skip_unreadable(self.grants.log_out_everywhere(id).await.map(Some)).map(drop)
+    }
+
+    /// Returns the provider's metadata (OpenID Connect Discovery 1.0 §3, RFC 8414 §2).
+    pub(super) fn metadata(&self) -> Value {
+        let url = |path: &str| format!("{}{path}", self.issuer());
+        let authentication_methods = ["client_secret_basic", "client_secret_post", "none"];
+        let claims =
+            "sub iss aud exp iat auth_time nonce acr amr sid name preferred_username email email_verified groups";
+        json!({
+            "issuer": self.issuer(),
+            "authorization_endpoint": url(path::AUTHORIZE),
+            "token_endpoint": url(path::TOKEN),
+            "userinfo_endpoint": url(path::USERINFO),
+            "jwks_uri": url(path::JWKS),
+            "revocation_endpoint": url(path::REVOKE),
+            "end_session_endpoint": url(path::LOGOUT),
+            "scopes_supported": Scope::ALL.map(Scope::name),
+            "claims_supported": claims.split(' ').collect::<Vec<_>>(),
+            "acr_values_supported": ([1, 2, 3].map(acr)),
+            "prompt_values_supported": ["none", "login", "select_account"],
+            "response_types_supported": ["code"],
+            "response_modes_supported": ["query", "form_post"],
+            "grant_types_supported": ["authorization_code", "refresh_token"],
+            "subject_types_supported": ["public"],
+            "id_token_signing_alg_values_supported": Algorithm::ALL.map(Algorithm::name),
+            "token_endpoint_auth_methods_supported": authentication_methods,
+            "revocation_endpoint_auth_methods_supported": authentication_methods,
+            "code_challenge_methods_supported": ["S256"],
+            "authorization_response_iss_parameter_supported": true,
+            "backchannel_logout_supported": true,
+            "backchannel_logout_session_supported": true,
+            "claims_parameter_supported": false,
+            "request_parameter_supported": false,
+            "request_uri_parameter_supported": false,
+        })
+    }
+
+    /// Returns the contents of an ID token that this provider has issued, even if it has expired.
+    pub(super) async fn read_hint(&self, token: &str) -> Result<Option<IdTokenHint>, InternalError> {
+        if !self.is_enabled().await? {
+            return Ok(None);
+        }
+        Ok(self.keys.load().await?.verify_id_token(token, self.backend.now()))
+    }
+
+    /// Passes on a result. A refusal is recorded for the application's page.
+    pub(super) async fn record_if_refused<T>(
+        &self,
+        application: &OpenIdApplication,
+        network: Network,
+        result: Result<T>,
+    ) -> Result<T> {
+        if let Err(UseCaseError::Refused(error)) = &result {
+            error.record(&self.monitor, &application.id, network).await;
+        }
+        result
+    }
+
+    /// Returns the claims about an account that an application gets with all scopes.
+    pub fn preview_claims(id: UserId, user: &User, groups: &Groups) -> Result<Claims, InternalError> {
+        claims::about(id, user, groups, &Scope::ALL.into())
+    }
+
+    /// Publishes new signing keys and returns when they begin to sign: after a day, or with `drop_old` at once.
+    pub async fn rotate_keys(&self, drop_old: bool, event: AuditEvent) -> Result<Timestamp, InternalError> {
+        self.keys.rotate(drop_old, &self.audit, event).await
+    }
+}

@@ -1,0 +1,316 @@
+//! Verifies a code for one application. Success consumes the code and gives nothing else: no session and no proof.
+//!
+//! A login takes four round trips to the store, whether its code is right or wrong: the name, the account, the count of
+//! the attempt, and one commit.
+
+use async_trait::async_trait;
+use postern_core::engine::{
+    self, InternalError, RecordKey, Records, Transaction, UseCaseError, VerificationContext, Verified,
+};
+use postern_core::factor::{Factors, Submission};
+use postern_core::metrics;
+use postern_core::model::{
+    Code, EmailAddress, Event, EventKind, FactorKind, FactorRecord, RadiusRefusal, Refusal, Timestamp, User, UserId,
+    UserName,
+};
+use postern_core::port::{Expect, Key, LoadedRecord, Revision};
+use postern_core::rules::limits;
+use postern_core::rules::throttle::Policy;
+use postern_identity::applications::{AccessVerdict, Principal, RADIUS_LEVEL, RefusedRequest, code_kinds};
+use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent};
+use postern_identity::email::AccountChange;
+use postern_identity::users::{self, Effects, FoundAccount, UserEdit};
+
+use super::service::{LOGIN_PERIOD, Login, Radius};
+use super::tables;
+
+/// How many logins of one account an instance accepts within [`LOGIN_PERIOD`].
+const MAX_LOGINS: usize = 10;
+
+/// Why a code gets an Access-Reject.
+#[derive(Clone, Copy)]
+pub(super) enum Rejection {
+    UnknownUser,
+    Refused(RadiusRefusal),
+}
+
+impl Rejection {
+    /// Returns the name in logs, metrics and an application's refusals.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::UnknownUser => "unknown_user",
+            Self::Refused(refusal) => refusal.name(),
+        }
+    }
+
+    const fn description(self) -> &'static str {
+        let Self::Refused(refusal) = self else { return "no account has this user name or address" };
+        match refusal {
+            RadiusRefusal::WrongCode => "the code is wrong",
+            RadiusRefusal::ReplayedCode => "the code was used before",
+            RadiusRefusal::Throttled { .. } => "the account must wait after wrong codes or many logins",
+            RadiusRefusal::Locked => "too many wrong codes have locked the application for the account",
+            RadiusRefusal::NotAllowed => "the account is not among those who are admitted",
+            RadiusRefusal::Disabled => "the account is disabled",
+            RadiusRefusal::NoAuthenticator => "the account has neither an authenticator app nor a hardware token",
+            RadiusRefusal::MailboxNotVerified => "the account must verify its email address",
+        }
+    }
+}
+
+impl Radius {
+    /// Verifies a code, and records the result for the owner and for operators.
+    pub(super) async fn log_in(&self, login: &Login<'_>, code: &Code) -> Result<Result<(), Rejection>, InternalError> {
+        let Some((account, revision)) = self.repository.find_by_login(login.user_name, login.now).await? else {
+            self.report_rejection(login, None, Rejection::UnknownUser).await;
+            return Ok(Err(Rejection::UnknownUser));
+        };
+        let key = users::tables::user(account.id);
+        let verification = Verification { radius: self, login, id: account.id, key, user: &account.user, revision };
+        let refusal = match verification.verify(code).await {
+            Ok(()) => return Ok(Ok(())),
+            Err(UseCaseError::Refused(Refused(refusal))) => refusal,
+            Err(UseCaseError::InternalError(error)) => return Err(error),
+        };
+        self.report_rejection(login, Some(&account), Rejection::Refused(refusal)).await;
+        if refusal.is_failed_attempt() {
+            self.count_failure(login, account, revision, refusal).await?;
+        } else {
+            self.record_refusal(login, account.id, refusal).await;
+        }
+        Ok(Err(Rejection::Refused(refusal)))
+    }
+
+    /// Counts a failed attempt towards the lockout, in one commit with the activity entry and the owner's email.
+    async fn count_failure(
+        &self,
+        login: &Login<'_>,
+        FoundAccount { id, user }: FoundAccount,
+        revision: Revision,
+        refusal: RadiusRefusal,
+    ) -> Result<(), InternalError> {
+        let failure = self.audit_event(login, Action::SignInFailed, Actor::ANONYMOUS).about(id, &user);
+        self.audit.count_failure(failure);
+        let key = users::tables::user(id);
+        let mut tx = self.backend.begin();
+        tx.expect(&key, Expect::Revision(revision));
+        let mut current = Some(user);
+        while let Some(mut user) = current {
+            let effects = self.add_failure(login, id, &mut user, refusal)?;
+            // A stranger can cause this, so it is no use of the account. Nothing that is derived from it changes.
+            tx.put(&key, &user, None)?;
+            effects.stage(&mut tx)?;
+            if tx.commit().await?.is_done() {
+                break;
+            }
+            current = tx.get(&key).await?.filter(|user| user.account.is_some());
+        }
+        Ok(())
+    }
+
+    fn add_failure(
+        &self,
+        login: &Login<'_>,
+        id: UserId,
+        user: &mut User,
+        refusal: RadiusRefusal,
+    ) -> Result<Effects<'_>, InternalError> {
+        let mut effects = self.users.effects(id, login.now);
+        let Some(account) = &mut user.account else { return Ok(effects) };
+        account.radius_failures.prune(login.now);
+        let is_lockout = account.radius_failures.count(&login.application.id, login.now);
+        effects.log_event(&refusal_event(login, refusal))?;
+        if is_lockout {
+            effects.log_event(&activity_event(login, EventKind::ApplicationLocked))?;
+            effects.audit.push(self.audit_event(login, Action::ApplicationLocked, Actor::ANONYMOUS).about(id, user));
+            let change = AccountChange::ApplicationLocked(login.application.name.clone());
+            effects.notify_of_stranger(user, login.network, &change)?;
+        }
+        Ok(effects)
+    }
+
+    /// Tells the owner why no code was compared. No back-off limits such refusals, so repetitions are left out.
+    async fn record_refusal(&self, login: &Login<'_>, id: UserId, refusal: RadiusRefusal) {
+        if self.memory.recorded_refusals.insert((id, login.application.id.clone(), refusal.name()), login.now) {
+            metrics::best_effort("activity entry", self.users.log_event(id, &refusal_event(login, refusal)).await);
+        }
+    }
+
+    async fn report_rejection(&self, login: &Login<'_>, account: Option<&FoundAccount>, rejection: Rejection) {
+        let Login { application, client, network, user_name, now, .. } = *login;
+        let user = account.map(|account| tracing::field::display(account.id));
+        let result = rejection.name();
+        tracing::info!(target: "postern::radius", application = application.name, user, result, %client, %network);
+        let refusal = RefusedRequest {
+            at: now,
+            account: account.and_then(|found| Some(found.user.account.as_ref()?.user_name.to_string())),
+            error: result.to_owned(),
+            description: rejection.description().to_owned(),
+            level: None,
+            value: (account.is_none() && looks_like_name(user_name)).then(|| user_name.to_owned()),
+        };
+        self.monitor.record_refusal(&application.id, refusal, client.into()).await;
+    }
+
+    fn audit_event(&self, login: &Login<'_>, action: Action, actor: Actor) -> AuditEvent {
+        self.audit.event(action, actor, Some(login.network)).application(login.application.audited())
+    }
+}
+
+/// Returns whether a text may be shown to operators. People also type their passwords as a name.
+fn looks_like_name(text: &str) -> bool {
+    let is_well_formed = text.parse::<UserName>().is_ok() || text.parse::<EmailAddress>().is_ok();
+    is_well_formed && !text.contains(char::is_uppercase)
+}
+
+fn activity_event(login: &Login<'_>, kind: EventKind) -> Event {
+    Event::of_application(login.now, kind, login.network.into(), &login.application.name)
+}
+
+fn refusal_event(login: &Login<'_>, refusal: RadiusRefusal) -> Event {
+    Event { refusal: Some(refusal), ..activity_event(login, EventKind::RadiusRefused) }
+}
+
+/// A [`RadiusRefusal`] into which the engine can convert its own.
+struct Refused(RadiusRefusal);
+
+impl From<Refusal> for Refused {
+    fn from(refusal: Refusal) -> Self {
+        Self(match refusal {
+            Refusal::Replayed { .. } => RadiusRefusal::ReplayedCode,
+            Refusal::Throttled { until } => RadiusRefusal::Throttled { until },
+            Refusal::NotEnrolled => RadiusRefusal::NoAuthenticator,
+            _ => RadiusRefusal::WrongCode,
+        })
+    }
+}
+
+impl engine::ProductRefusal for Refused {}
+
+/// The engine's context for a login.
+struct Verification<'a> {
+    radius: &'a Radius,
+    login: &'a Login<'a>,
+    id: UserId,
+    key: RecordKey<User>,
+    /// The account as it was first loaded, at `revision`.
+    user: &'a User,
+    revision: Revision,
+}
+
+impl Verification<'_> {
+    /// Compares a code with the account's authenticator apps and hardware tokens, as one attempt. For somebody who
+    /// would be refused anyway, nothing is counted or compared.
+    async fn verify(&self, code: &Code) -> Result<(), UseCaseError<Refused>> {
+        let now = self.login.now;
+        self.check_access(self.user, now)?;
+        self.check_login_rate()?;
+        let kinds = code_kinds(self.user);
+        let first_kind = kinds.first().ok_or(Refusal::NotEnrolled)?;
+        let counted = engine::count_attempt(self, first_kind, now).await?;
+        let mut refusal = RadiusRefusal::WrongCode;
+        for kind in &kinds {
+            match engine::verify(self, kind, &Submission::Code(code), counted.clone(), now).await {
+                Err(UseCaseError::Refused(Refused(RadiusRefusal::WrongCode | RadiusRefusal::NoAuthenticator))) => {}
+                Err(UseCaseError::Refused(Refused(replayed @ RadiusRefusal::ReplayedCode))) => refusal = replayed,
+                outcome => return outcome.inspect(|()| self.record_success(kind)),
+            }
+        }
+        Err(UseCaseError::Refused(Refused(refusal)))
+    }
+
+    fn check_access(&self, user: &User, now: Timestamp) -> Result<(), UseCaseError<Refused>> {
+        let Login { catalog, application, .. } = self.login;
+        let principal = Principal::of(user, catalog.groups(), &self.radius.backend.settings)?;
+        let refusal = match principal.map(|principal| principal.explain_application(application, now)) {
+            Some(AccessVerdict::Allowed { .. }) => return Ok(()),
+            Some(AccessVerdict::Disabled) => RadiusRefusal::Disabled,
+            Some(AccessVerdict::Locked) => RadiusRefusal::Locked,
+            Some(AccessVerdict::MailboxNotVerified) => RadiusRefusal::MailboxNotVerified,
+            Some(AccessVerdict::NoAuthenticator | AccessVerdict::LevelTooLow { .. }) => RadiusRefusal::NoAuthenticator,
+            Some(AccessVerdict::NotListed { .. } | AccessVerdict::NoRule | AccessVerdict::Public) | None => {
+                RadiusRefusal::NotAllowed
+            }
+        };
+        Err(UseCaseError::Refused(Refused(refusal)))
+    }
+
+    /// HOTP has a new code at any time, so one person could otherwise push everybody else out of the audit log.
+    fn check_login_rate(&self) -> Result<(), Refusal> {
+        self.radius.memory.logins.update(self.id, self.login.now, |times| match times.first() {
+            Some(first) if times.len() >= MAX_LOGINS => Err(Refusal::Throttled { until: *first + LOGIN_PERIOD }),
+            _ => Ok(()),
+        })
+    }
+
+    fn record_success(&self, factor: &FactorKind) {
+        let Login { application, client, network, now, .. } = self.login;
+        let user = self.id;
+        self.radius.memory.logins.update(user, *now, |times| times.push(*now));
+        let application = &application.name;
+        tracing::info!(target: "postern::radius", application, %user, %factor, result = "accepted", %client, %network);
+    }
+}
+
+#[async_trait]
+impl VerificationContext for Verification<'_> {
+    type PriorState = ();
+    type Output = ();
+    type Refusal = Refused;
+
+    fn records(&self) -> &Records {
+        &self.radius.backend.records
+    }
+
+    fn factors(&self) -> &Factors {
+        self.radius.users.factors()
+    }
+
+    fn user_key(&self) -> &RecordKey<User> {
+        &self.key
+    }
+
+    fn decrypt_user(&self, stored: &LoadedRecord) -> Result<User, InternalError> {
+        if stored.revision == self.revision {
+            return Ok(self.user.clone());
+        }
+        self.records().open(&self.key, &stored.value)
+    }
+
+    fn attempts_key(&self, _: &FactorKind) -> Key {
+        tables::attempts(self.id, &self.login.application.id)
+    }
+
+    fn policy(&self, _: Timestamp) -> Policy {
+        limits::RADIUS
+    }
+
+    /// Access is checked in [`Self::accept`], which can also report an unreadable record.
+    fn admit(&self, _: &User, _: Timestamp) -> Result<(), Refused> {
+        Ok(())
+    }
+
+    fn is_eligible(&self, record: &FactorRecord) -> bool {
+        record.confirmed_at.is_some()
+    }
+
+    async fn accept(
+        &self,
+        user: User,
+        (): (),
+        verified: &Verified,
+        tx: &mut Transaction<'_>,
+    ) -> Result<(), UseCaseError<Refused>> {
+        let Self { radius, login, id, .. } = *self;
+        // The account may have been disabled or locked since it was first loaded.
+        self.check_access(&user, tx.now)?;
+        let mut edit = radius.users.edit_of(id, user, tx.now);
+        let UserEdit { user, effects, .. } = &mut edit;
+        user.save_token_state(verified.id);
+        let factor = verified.kind.clone();
+        effects.log_event(&Event { factor: factor.clone(), ..activity_event(login, EventKind::RadiusAccepted) })?;
+        let event = radius.audit_event(login, Action::ApplicationOpened, Actor::account(ActorKind::Radius, id, user));
+        effects.audit.push(AuditEvent { factor: Some(factor), level: Some(RADIUS_LEVEL), ..event.about(id, user) });
+        Ok(radius.users.save_without_refusal(tx, edit).await?)
+    }
+}

@@ -1,0 +1,22 @@
+//! A RADIUS server that verifies one-time codes for SSH servers, VPNs and the like. The socket is the server crate's.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `packet` | the wire format, and what is computed with the shared secret |
+//! | `request` | which packets are answered, and what they ask for |
+//! | `service` | from a datagram to its response |
+//! | `login` | verifying a code, and recording what became of it |
+//! | `lockout` | reading the back-off, and lifting it or a lockout |
+//! | `recent` | what an instance remembers for a short time |
+//! | `tables` | the store keys |
+
+mod lockout;
+mod login;
+pub mod packet;
+mod recent;
+mod request;
+mod service;
+mod tables;
+
+pub use lockout::{back_off_end, clear_failures};
+pub use service::{REQUESTS_METRIC, Radius, Response};

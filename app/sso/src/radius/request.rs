@@ -1,0 +1,142 @@
+//! Authenticates a packet as that of an application's client, and reads what it asks for.
+
+use std::net::IpAddr;
+
+use postern_core::model::{Code, Secret};
+use postern_identity::applications::RadiusConnection;
+use strum::IntoStaticStr;
+
+use super::packet::{Packet, attribute, code};
+
+/// The vendor id of Microsoft, whose attributes carry MS-CHAP (RFC 2548 §2).
+const MICROSOFT: [u8; 4] = 311_u32.to_be_bytes();
+/// The vendor types of MS-CHAP-Response and MS-CHAP2-Response.
+const MS_CHAP_RESPONSES: [u8; 2] = [1, 25];
+
+/// Why a datagram gets no response.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub(super) enum Discard {
+    UnknownClient,
+    Malformed,
+    /// It is neither an Access-Request nor a Status-Server.
+    #[strum(serialize = "unsupported_request")]
+    UnsupportedCode,
+    MissingMessageAuthenticator,
+    /// The Message-Authenticator is missing where no application is excepted: in a Status-Server (RFC 5997 §3), or
+    /// beside a Proxy-State, with which an attacker on the path could forge the response (CVE-2024-3596).
+    #[strum(serialize = "unsigned_request")]
+    UnsignedStatusOrProxyState,
+    WrongSecret,
+}
+
+impl Discard {
+    /// Returns the name in logs, metrics and an application's refusals.
+    pub fn name(self) -> &'static str {
+        self.into()
+    }
+
+    /// Tells operators what helps, because the client sees only a timeout.
+    pub const fn description(self) -> &'static str {
+        match self {
+            Self::UnknownClient => "no single application has this source address in its radius_clients",
+            Self::Malformed => "the packet is malformed",
+            Self::UnsupportedCode => "only Access-Request and Status-Server are answered, and no accounting",
+            Self::MissingMessageAuthenticator => {
+                "the request has no Message-Authenticator: update the client, or turn off the application's \
+                 require_message_authenticator"
+            }
+            Self::UnsignedStatusOrProxyState => {
+                "Status-Server and requests with Proxy-State always need a Message-Authenticator"
+            }
+            Self::WrongSecret => "the Message-Authenticator is invalid: the client has another secret",
+        }
+    }
+}
+
+/// What a request asks for.
+pub(super) enum Query {
+    /// Whether the server works.
+    Status,
+    /// The password is empty, so the client wants a prompt to show.
+    Prompt,
+    Verify(Code),
+    /// Such as a Unix password, or the filler that sshd sends for a user whom it does not know.
+    NotACode,
+    /// CHAP, MS-CHAP or EAP.
+    OtherMethod,
+}
+
+/// A request of a known client.
+pub(super) struct Request<'a> {
+    pub packet: &'a Packet<'a>,
+    /// The secret that the client has.
+    pub secret: &'a [u8],
+    pub query: Query,
+}
+
+impl<'a> Request<'a> {
+    /// Finds the secret with which a packet was made, and reads its query.
+    ///
+    /// # Errors
+    /// Returns why the packet must get no response.
+    pub fn authenticate(packet: &'a Packet<'a>, connection: &'a RadiusConnection) -> Result<Self, Discard> {
+        if !matches!(packet.code(), code::ACCESS_REQUEST | code::STATUS_SERVER) {
+            return Err(Discard::UnsupportedCode);
+        }
+        let mut secrets = connection.secrets().map(|secret| secret.expose().as_bytes());
+        let secret = if packet.attribute(attribute::MESSAGE_AUTHENTICATOR).is_some() {
+            secrets.find(|secret| packet.is_signed_with(secret)).ok_or(Discard::WrongSecret)?
+        } else if packet.code() == code::STATUS_SERVER || packet.attribute(attribute::PROXY_STATE).is_some() {
+            return Err(Discard::UnsignedStatusOrProxyState);
+        } else if connection.requires_message_authenticator {
+            return Err(Discard::MissingMessageAuthenticator);
+        } else {
+            // Only the password shows which secret the client has.
+            let reveals_code = |secret: &&[u8]| !matches!(query(packet, secret), Query::NotACode);
+            secrets.find(reveals_code).unwrap_or(connection.secret.expose().as_bytes())
+        };
+        Ok(Self { packet, secret, query: query(packet, secret) })
+    }
+
+    /// Returns the User-Name, or an empty text if it is missing or not UTF-8.
+    pub fn user_name(&self) -> &'a str {
+        self.text(attribute::USER_NAME).unwrap_or_default()
+    }
+
+    /// Returns the address of the person, if the client names one.
+    pub fn calling_station(&self) -> Option<IpAddr> {
+        self.text(attribute::CALLING_STATION_ID)?.parse().ok()
+    }
+
+    fn text(&self, kind: u8) -> Option<&'a str> {
+        std::str::from_utf8(self.packet.attribute(kind)?).ok()
+    }
+}
+
+fn query(packet: &Packet<'_>, secret: &[u8]) -> Query {
+    if packet.code() == code::STATUS_SERVER {
+        return Query::Status;
+    }
+    if uses_other_method(packet) {
+        return Query::OtherMethod;
+    }
+    match packet.password(secret) {
+        Some(password) if password.expose().is_empty() => Query::Prompt,
+        password => password.as_ref().and_then(parse_code).map_or(Query::NotACode, Query::Verify),
+    }
+}
+
+fn parse_code(password: &Secret<Vec<u8>>) -> Option<Code> {
+    std::str::from_utf8(password.expose()).ok()?.parse().ok()
+}
+
+fn uses_other_method(packet: &Packet<'_>) -> bool {
+    let is_ms_chap = |value: &[u8]| {
+        let vendor_type = value.strip_prefix(&MICROSOFT).and_then(<[u8]>::first);
+        vendor_type.is_some_and(|vendor_type| MS_CHAP_RESPONSES.contains(vendor_type))
+    };
+    packet.attribute(attribute::CHAP_PASSWORD).is_some()
+        || packet.attribute(attribute::EAP_MESSAGE).is_some()
+        || packet.attributes(attribute::VENDOR_SPECIFIC).any(is_ms_chap)
+}

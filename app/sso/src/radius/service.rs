@@ -1,0 +1,292 @@
+//! Turns a datagram into its response.
+
+use std::net::{IpAddr, SocketAddr};
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::engine::InternalError;
+use postern_core::model::{Network, Timestamp, UserId};
+use postern_identity::applications::{Application, Catalog, Monitor, RefusedRequest, Registry};
+use postern_identity::audit::AuditLog;
+use postern_identity::backend::Backend;
+use postern_identity::users::{UserRepository, Users};
+use sha2::{Digest as _, Sha256};
+
+use super::packet::{Packet, attribute, code};
+use super::recent::{Recent, RecentKeys};
+use super::request::{Discard, Query, Request};
+use super::tables;
+
+/// Counter: RADIUS datagrams, by `result`.
+pub const REQUESTS_METRIC: &str = "postern_radius_requests_total";
+
+/// For how long a retransmission gets the first response (RFC 5080 §2.2.2).
+const RETRANSMISSION_PERIOD: Duration = Duration::from_secs(30);
+/// The time to answer an Access-Challenge. It is the default `LoginGraceTime` of sshd.
+const CHALLENGE_LIFETIME: Duration = Duration::from_mins(2);
+/// For how long repetitions of a problem are left out of the log, and of an account's activity.
+const REPETITION_PERIOD: Duration = Duration::from_mins(1);
+/// For how long an instance remembers an account's logins, to limit their rate.
+pub(super) const LOGIN_PERIOD: Duration = Duration::from_mins(1);
+/// How many entries each of an instance's memories holds.
+const MAX_REMEMBERED: usize = 16_384;
+
+/// The Reply-Message of an Access-Challenge. It is the same in all languages and for everybody, because anything else
+/// would reveal an account.
+const PROMPT: &str = "Code: ";
+
+/// Answers RADIUS requests. Clones share their state.
+#[derive(Clone)]
+pub struct Radius {
+    pub(super) backend: Arc<Backend>,
+    pub(super) users: Users,
+    pub(super) repository: UserRepository,
+    pub(super) audit: AuditLog,
+    pub(super) registry: Registry,
+    pub(super) monitor: Monitor,
+    pub(super) memory: Arc<Memory>,
+}
+
+/// What one instance remembers.
+pub(super) struct Memory {
+    requests_with_codes: RecentRequests,
+    /// These need no secret where the Message-Authenticator is optional, so they must not displace those with codes.
+    other_requests: RecentRequests,
+    /// When each account has logged in.
+    pub logins: Recent<UserId, Vec<Timestamp>>,
+    /// The States of the challenges that were answered.
+    used_states: RecentKeys<Vec<u8>>,
+    /// By the id of the application, if there is one, and the name of the problem.
+    logged_problems: RecentKeys<(Option<String>, &'static str)>,
+    /// By the account, the id of the application and the name of the refusal.
+    pub recorded_refusals: RecentKeys<(UserId, String, &'static str)>,
+}
+
+/// By the source and the SHA-256 hash of the request.
+type RecentRequests = Recent<(SocketAddr, [u8; 32]), Progress>;
+
+/// Who asks for which application.
+pub(super) struct Login<'a> {
+    pub catalog: &'a Catalog,
+    pub application: &'a Application,
+    /// The address of the RADIUS client.
+    pub client: IpAddr,
+    /// The person's network if the client reports it, and otherwise the client's.
+    pub network: Network,
+    /// Untrusted input.
+    pub user_name: &'a str,
+    pub now: Timestamp,
+}
+
+/// How far a request has got, for its retransmissions.
+#[derive(Clone, Default)]
+enum Progress {
+    /// The request is new, or the store has failed it.
+    #[default]
+    Open,
+    Deciding,
+    Decided(Decision),
+}
+
+#[derive(Clone)]
+enum Decision {
+    Accept,
+    Reject,
+    Challenge { state: Vec<u8> },
+}
+
+/// A datagram for the source of a request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Response {
+    pub datagram: Vec<u8>,
+    /// Whether it is an Access-Reject. The time that one takes depends on its reason, which the sender must hide.
+    pub is_reject: bool,
+}
+
+impl Radius {
+    pub fn new(
+        backend: Arc<Backend>,
+        users: Users,
+        repository: UserRepository,
+        audit: AuditLog,
+        registry: Registry,
+        monitor: Monitor,
+    ) -> Self {
+        let memory = Memory {
+            requests_with_codes: Recent::new(MAX_REMEMBERED, RETRANSMISSION_PERIOD),
+            other_requests: Recent::new(MAX_REMEMBERED, RETRANSMISSION_PERIOD),
+            logins: Recent::new(MAX_REMEMBERED, LOGIN_PERIOD),
+            used_states: Recent::new(MAX_REMEMBERED, CHALLENGE_LIFETIME),
+            logged_problems: Recent::new(MAX_REMEMBERED, REPETITION_PERIOD),
+            recorded_refusals: Recent::new(MAX_REMEMBERED, REPETITION_PERIOD),
+        };
+        Self { backend, users, repository, audit, registry, monitor, memory: Arc::new(memory) }
+    }
+
+    /// Returns the response to a datagram. There is none for an unknown source, an invalid packet, or a copy of a
+    /// request that is in progress. Nor is there one while the store is unavailable, so that the client tries its next
+    /// server.
+    pub async fn respond(&self, source: SocketAddr, datagram: &[u8]) -> Option<Response> {
+        self.try_respond(source, datagram).await.unwrap_or_else(|error| {
+            count(postern_core::metrics::INTERNAL_ERROR);
+            if self.memory.logged_problems.insert((None, "internal error"), self.backend.now()) {
+                tracing::error!(target: "postern::radius", %error, "left a request unanswered");
+            }
+            None
+        })
+    }
+
+    async fn try_respond(&self, source: SocketAddr, datagram: &[u8]) -> Result<Option<Response>, InternalError> {
+        let client = source.ip().to_canonical();
+        let catalog = self.registry.current().await?;
+        let Some((application, connection)) = catalog.radius_application(client) else {
+            self.discard(None, client, Discard::UnknownClient).await;
+            return Ok(None);
+        };
+        let packet = Packet::parse(datagram);
+        let request = packet.as_ref().ok_or(Discard::Malformed).and_then(|it| Request::authenticate(it, connection));
+        let request = match request {
+            Ok(request) => request,
+            Err(reason) => {
+                self.discard(Some(application), client, reason).await;
+                return Ok(None);
+            }
+        };
+        self.monitor.note_request(&application.id);
+        let login = Login {
+            catalog: &catalog,
+            application,
+            client,
+            network: request.calling_station().unwrap_or(client).into(),
+            user_name: request.user_name(),
+            now: self.backend.now(),
+        };
+        let decision = self.decide_once(source, &request, &login).await?;
+        Ok(decision.and_then(|decision| encode(&request, &decision)))
+    }
+
+    /// Repeats the decision for a retransmission. Returns `None` if that has not been made yet.
+    async fn decide_once(
+        &self,
+        source: SocketAddr,
+        request: &Request<'_>,
+        login: &Login<'_>,
+    ) -> Result<Option<Decision>, InternalError> {
+        let key = (source, Sha256::digest(request.packet.as_bytes()).into());
+        let requests = match request.query {
+            Query::Verify(_) => &self.memory.requests_with_codes,
+            _ => &self.memory.other_requests,
+        };
+        let claim = |progress: &mut Progress| match progress {
+            Progress::Open => std::mem::replace(progress, Progress::Deciding),
+            Progress::Deciding | Progress::Decided(_) => progress.clone(),
+        };
+        let first_decision = match requests.update(key, login.now, claim) {
+            Progress::Open => {
+                let outcome = self.decide(request, login).await;
+                let progress = outcome.as_ref().map_or(Progress::Open, |it| Progress::Decided(it.clone()));
+                requests.update(key, login.now, |stored| *stored = progress);
+                return outcome.map(Some);
+            }
+            Progress::Deciding => None,
+            Progress::Decided(decision) => Some(decision),
+        };
+        count("retransmission");
+        Ok(first_decision)
+    }
+
+    async fn decide(&self, request: &Request<'_>, login: &Login<'_>) -> Result<Decision, InternalError> {
+        let state = request.packet.attribute(attribute::STATE);
+        let (decision, result) = match (&request.query, state) {
+            (Query::Status, _) => {
+                self.backend.store.ping().await?;
+                (Decision::Accept, "status")
+            }
+            (Query::OtherMethod, _) => {
+                let description = "CHAP, MS-CHAP and EAP cannot carry a code: use PAP";
+                self.report(Some(login.application), login.client, "not_pap", description).await;
+                (Decision::Reject, "not_pap")
+            }
+            (Query::Prompt, None) => (Decision::Challenge { state: self.new_state(login)? }, "challenged"),
+            (Query::Prompt | Query::NotACode, _) => (Decision::Reject, "not_a_code"),
+            (Query::Verify(_), Some(state)) if !self.use_state(login, state) => {
+                let description = "the challenge has expired, was used before, or was made for somebody else";
+                self.report(Some(login.application), login.client, "invalid_state", description).await;
+                (Decision::Reject, "invalid_state")
+            }
+            (Query::Verify(code), _) => {
+                match self.log_in(login, code).await.inspect_err(|_| self.release_state(login, state))? {
+                    Ok(()) => (Decision::Accept, "accepted"),
+                    Err(rejection) => (Decision::Reject, rejection.name()),
+                }
+            }
+        };
+        count(result);
+        Ok(decision)
+    }
+
+    /// Returns a State that every instance can check, so that strangers store nothing by asking for challenges.
+    fn new_state(&self, login: &Login<'_>) -> Result<Vec<u8>, InternalError> {
+        let purpose = tables::challenge(&login.application.id, login.user_name);
+        self.backend.records.seal(&purpose, &(login.now + CHALLENGE_LIFETIME))
+    }
+
+    /// Returns whether a State is valid for this login. It stands for no proof, so it is enough that each instance
+    /// accepts it once.
+    fn use_state(&self, login: &Login<'_>, state: &[u8]) -> bool {
+        let purpose = tables::challenge(&login.application.id, login.user_name);
+        let is_live = self.backend.records.open(&purpose, state).is_ok_and(|expiry: Timestamp| login.now < expiry);
+        is_live && self.memory.used_states.insert(state.to_vec(), login.now)
+    }
+
+    /// Makes a State usable again after the store has failed its request, which the client will send again.
+    fn release_state(&self, login: &Login<'_>, state: Option<&[u8]>) {
+        if let Some(state) = state {
+            self.memory.used_states.update(state.to_vec(), login.now, |is_used| *is_used = false);
+        }
+    }
+
+    async fn discard(&self, application: Option<&Application>, client: IpAddr, reason: Discard) {
+        count(reason.name());
+        self.report(application, client, reason.name(), reason.description()).await;
+    }
+
+    /// Tells operators about a problem with a client, at most once a minute, because source addresses can be forged.
+    async fn report(&self, application: Option<&Application>, client: IpAddr, error: &'static str, description: &str) {
+        let at = self.backend.now();
+        if !self.memory.logged_problems.insert((application.map(|it| it.id.clone()), error), at) {
+            return;
+        }
+        let name = application.map(|application| application.name.as_str());
+        tracing::warn!(target: "postern::radius", application = name, %client, error, description, "refused a request");
+        if let Some(application) = application {
+            let refusal = RefusedRequest {
+                at,
+                account: None,
+                error: error.to_owned(),
+                description: description.to_owned(),
+                level: None,
+                value: Some(client.to_string()),
+            };
+            self.monitor.record_refusal(&application.id, refusal, client.into()).await;
+        }
+    }
+}
+
+/// Returns `None` if the request's Proxy-States leave no room for a challenge.
+fn encode(request: &Request<'_>, decision: &Decision) -> Option<Response> {
+    let Request { packet, secret, .. } = request;
+    let datagram = match decision {
+        Decision::Accept => packet.respond(code::ACCESS_ACCEPT, &[], secret),
+        Decision::Reject => packet.respond(code::ACCESS_REJECT, &[], secret),
+        Decision::Challenge { state } => {
+            let attributes = [(attribute::REPLY_MESSAGE, PROMPT.as_bytes()), (attribute::STATE, state.as_slice())];
+            packet.respond(code::ACCESS_CHALLENGE, &attributes, secret)
+        }
+    };
+    Some(Response { datagram: datagram?, is_reject: matches!(decision, Decision::Reject) })
+}
+
+fn count(result: &'static str) {
+    metrics::counter!(REQUESTS_METRIC, "result" => result).increment(1);
+}

@@ -1,0 +1,325 @@
+//! `/api/v1/vault`: storage for client-side encrypted entries, compatible with the `open2fa` CLI. The `X-User-Hash`
+//! header is the only credential.
+
+use axum::extract::FromRequestParts;
+use http::request::Parts;
+use postern_core::model::Network;
+use postern_web::api::prelude::*;
+
+use super::entry::{self, EncSecret, Entry, InvalidText, MAX_ENTRIES, Name, UserHash};
+use super::error::{Result, VaultRefusal};
+use super::problems::{self, VaultRead, VaultReplace, VaultRoute, VaultWrite};
+use super::service::Vaults;
+
+const TAG: Tag = Tag {
+    name: "Vault",
+    description: "Storage for vaults that are encrypted by their owners. The server sees only names and encrypted entries. The user \
+         hash is the only credential: anyone who has it can read and change the vault. To use the `open2fa` program (1.4.6), \
+         set `OPEN2FA_API_URL=<origin>/api/v1/vault`.",
+    position: 100,
+};
+
+pub fn routes() -> ApiRouter<Vaults> {
+    ApiRouter::tagged(TAG)
+        .problems(problems::ALL)
+        .merge(routes!(status))
+        .merge(routes!(status_with_slash))
+        .merge(routes!(list, add, replace, remove))
+}
+
+#[derive(IntoParams)]
+#[into_params(parameter_in = Header)]
+#[expect(dead_code, reason = "schema only")]
+struct UserHashHeader {
+    /// The vault's identifier and bearer credential, derived client-side from a secret: 1 to 128 printable ASCII
+    /// characters. The server stores only a keyed hash, and never logs it.
+    #[param(rename = "X-User-Hash", pattern = r"^[!-~]{1,128}$", example = "2NEpo7TZRRrLZSi2U0vQ8k")]
+    user_hash: String,
+}
+
+/// Extracts the `X-User-Hash` header and the client's network, before the body is read.
+struct VaultRequest {
+    user: UserHash,
+    network: Network,
+}
+
+impl FromRequestParts<Vaults> for VaultRequest {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, _: &Vaults) -> Result<Self, Problem> {
+        let Some(network) = parts.extensions.get::<Network>().copied() else {
+            return Err(Problem::from_status(StatusCode::INTERNAL_SERVER_ERROR));
+        };
+        let user = UserHash::parse(postern_web::api::header::text(&parts.headers, "x-user-hash"));
+        user.map(|user| Self { user, network }).map_err(|text| VaultRefusal::from(text).to_problem())
+    }
+}
+
+/// The status of the vault service.
+#[derive(Serialize, ToSchema)]
+#[schema(as = VaultStatus)]
+struct Status {
+    #[schema(pattern = "^ok$", example = "ok")]
+    status: &'static str,
+}
+
+/// Show the status of the vault service
+#[utoipa::path(
+    get,
+    path = "/api/v1/vault",
+    operation_id = "vaultStatus",
+    tag = TAG.name,
+    security(()),
+    responses((status = OK, description = "It is available.", body = Status), ErrorResponses<(ApiRoute, LargeBody)>),
+)]
+async fn status() -> Json<Status> {
+    Json(Status { status: "ok" })
+}
+
+/// Show the status of the vault service
+///
+/// Same as `GET /api/v1/vault`, for clients that add a slash to the path.
+#[utoipa::path(
+    get,
+    path = "/api/v1/vault/",
+    operation_id = "vaultStatusBelow",
+    tag = TAG.name,
+    security(()),
+    responses((status = OK, description = "It is available.", body = Status), ErrorResponses<(ApiRoute, LargeBody)>),
+)]
+async fn status_with_slash() -> Json<Status> {
+    status().await
+}
+
+/// The entries of a vault.
+#[derive(Serialize, ToSchema)]
+#[schema(as = VaultEntries)]
+struct EntryList {
+    /// All entries, in insertion order.
+    totps: Vec<StoredEntry>,
+}
+
+/// List the entries of a vault
+///
+/// Returns all entries in insertion order. Requests for unknown vaults are limited to 600 an hour per network.
+#[utoipa::path(
+    get,
+    path = "/api/v1/vault/totps",
+    operation_id = "listVault",
+    tag = TAG.name,
+    security(()),
+    params(UserHashHeader),
+    responses((status = OK, description = "The entries.", body = EntryList), ErrorResponses<(ApiRoute, LargeBody, VaultRoute, VaultRead)>),
+)]
+async fn list(State(vaults): State<Vaults>, request: VaultRequest) -> ApiResult<Json<EntryList>> {
+    let entries = vaults.list(&request.user, request.network).await?;
+    Ok(Json(EntryList { totps: entries.into_iter().map(StoredEntry::from).collect() }))
+}
+
+/// The vault entries to add or remove.
+#[derive(Deserialize, ToSchema)]
+#[schema(as = GivenVaultEntries)]
+struct NewEntries {
+    /// Up to 1,000 entries.
+    #[schema(max_items = 1000, example = json!([{ "enc_secret": "8rBiAZ5WvqVUtaDQnN9mJn", "name": "Shop" }]))]
+    totps: Vec<NewEntry>,
+}
+
+/// The entries of a vault after the change.
+#[derive(Serialize, ToSchema)]
+#[schema(as = AddedToVault)]
+struct Added {
+    /// Whether the vault was created by this request.
+    user_created: bool,
+    /// All entries, in the order in which they were added.
+    totps: Vec<StoredEntry>,
+}
+
+/// Add entries to a vault
+///
+/// Adds the entries atomically, creating the vault if needed. An existing entry's name is overwritten, or cleared if
+/// none is given; for duplicates, the last name wins. Each network can create 10 vaults an hour and add 16 MiB a day. A
+/// vault holds at most 1,000 entries.
+#[utoipa::path(
+    post,
+    path = "/api/v1/vault/totps",
+    operation_id = "addToVault",
+    tag = TAG.name,
+    security(()),
+    params(UserHashHeader),
+    request_body(content = NewEntries, description = "The entries. At most 4.5 MiB."),
+    responses(
+        (status = OK, description = "The entries of the vault.", body = Added),
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, LargeBody, BoundedInput, VaultWrite)>,
+    ),
+)]
+async fn add(
+    State(vaults): State<Vaults>,
+    request: VaultRequest,
+    creator: Creator,
+    Json(body): Json<NewEntries>,
+) -> ApiResult<Json<Added>> {
+    let may_create = match creator.check(vaults.backend.settings.features.vault).await {
+        Err(postern_core::engine::UseCaseError::InternalError(error)) => return Err(error.into()),
+        checked => checked.is_ok(),
+    };
+    let added = vaults.add(&request.user, request.network, parse_entries(body.totps)?, may_create).await?;
+    let totps = added.entries.into_iter().map(StoredEntry::from).collect();
+    Ok(Json(Added { user_created: added.user_created, totps }))
+}
+
+/// Replace an entry of a vault
+///
+/// Replaces the entry atomically, keeping its position. Fails if the old entry no longer exists: if two devices
+/// increment an HOTP counter concurrently, one gets 409.
+#[utoipa::path(
+    put,
+    path = "/api/v1/vault/totps",
+    operation_id = "replaceInVault",
+    tag = TAG.name,
+    security(()),
+    params(UserHashHeader),
+    request_body(content = Replacement, description = "The old and the new entry."),
+    responses(
+        (status = OK, description = "The new entry.", body = StoredEntry),
+        ErrorResponses<(ApiRoute, LargeBody, StateChange, JsonBody, BoundedInput, VaultReplace)>,
+    ),
+)]
+async fn replace(
+    State(vaults): State<Vaults>,
+    request: VaultRequest,
+    Json(replacement): Json<Replacement>,
+) -> ApiResult<Json<StoredEntry>> {
+    Ok(Json(vaults.replace(&request.user, request.network, &replacement.parse()?).await?.into()))
+}
+
+/// How many entries were removed.
+#[derive(Serialize, ToSchema)]
+#[schema(as = RemovedFromVault)]
+struct Removed {
+    #[schema(minimum = 0, maximum = 1000, example = 1)]
+    deleted: usize,
+}
+
+/// Remove entries from a vault
+///
+/// Removes the entries atomically, ignoring unknown ones. Removing the last entry deletes the vault.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/vault/totps",
+    operation_id = "removeFromVault",
+    tag = TAG.name,
+    security(()),
+    params(UserHashHeader),
+    request_body(content = NewEntries, description = "The entries. Names are ignored. At most 4.5 MiB."),
+    responses(
+        (status = OK, description = "How many entries were removed.", body = Removed),
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, LargeBody, BoundedInput)>,
+    ),
+)]
+async fn remove(
+    State(vaults): State<Vaults>,
+    request: VaultRequest,
+    Json(body): Json<NewEntries>,
+) -> ApiResult<Json<Removed>> {
+    let secrets: Vec<_> = parse_entries(body.totps)?.into_iter().map(|entry| entry.enc_secret).collect();
+    let deleted = vaults.remove(&request.user, &secrets).await?;
+    Ok(Json(Removed { deleted }))
+}
+
+/// A vault entry in a request.
+#[derive(Deserialize, ToSchema)]
+#[schema(as = GivenVaultEntry)]
+struct NewEntry {
+    /// The encrypted entry: 1 to 4,096 printable ASCII characters.
+    #[schema(pattern = "^[!-~]{1,4096}$", example = "8rBiAZ5WvqVUtaDQnN9mJn")]
+    enc_secret: String,
+    /// The unencrypted entry name: at most 512 characters, without control characters or bidirectional overrides.
+    #[schema(pattern = r"^[^\x00-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]{0,512}$", example = "Shop")]
+    name: Option<String>,
+}
+
+/// A request to replace a vault entry.
+#[derive(Deserialize, ToSchema)]
+#[schema(as = VaultReplacement)]
+struct Replacement {
+    /// The `enc_secret` of the old entry, which has to exist.
+    #[schema(pattern = "^[!-~]{1,4096}$", example = "8rBiAZ5WvqVUtaDQnN9mJn")]
+    replaces: String,
+    /// The new encrypted entry: 1 to 4,096 printable ASCII characters.
+    #[schema(pattern = "^[!-~]{1,4096}$", example = "5fXrK1w4kD2mYdB3aPzQ7c")]
+    enc_secret: String,
+    /// The new name: at most 512 characters, without control characters or bidirectional overrides. Omit it to keep the
+    /// current name.
+    #[schema(pattern = r"^[^\x00-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]{0,512}$", example = "Shop")]
+    name: Option<String>,
+}
+
+/// A stored entry.
+#[derive(Serialize, ToSchema)]
+#[schema(as = VaultEntry)]
+struct StoredEntry {
+    /// The encrypted entry.
+    #[schema(pattern = "^[!-~]{1,4096}$", example = "8rBiAZ5WvqVUtaDQnN9mJn")]
+    enc_secret: String,
+    /// The unencrypted entry name.
+    #[schema(required = true, example = "Shop")]
+    name: Option<String>,
+}
+
+impl From<Entry> for StoredEntry {
+    fn from(entry: Entry) -> Self {
+        let name = entry.name.as_ref().map(|name| name.expose().to_owned());
+        Self { enc_secret: entry.enc_secret.expose().to_owned(), name }
+    }
+}
+
+fn parse_name(name: Option<String>) -> Result<Option<Name>, InvalidText> {
+    name.map(Name::parse).transpose()
+}
+
+/// Validates the entries and enforces [`MAX_ENTRIES`].
+fn parse_entries(inputs: Vec<NewEntry>) -> Result<Vec<Entry>> {
+    if inputs.len() > MAX_ENTRIES {
+        return Err(InvalidText::Totps.into());
+    }
+    let entry =
+        |input: NewEntry| Ok(Entry { enc_secret: EncSecret::parse(input.enc_secret)?, name: parse_name(input.name)? });
+    inputs.into_iter().map(entry).collect()
+}
+
+impl Replacement {
+    fn parse(self) -> Result<entry::Replacement> {
+        let replaces = EncSecret::parse(self.replaces).map_err(|_| InvalidText::Replaces)?;
+        Ok(entry::Replacement {
+            replaces,
+            enc_secret: EncSecret::parse(self.enc_secret)?,
+            name: parse_name(self.name)?,
+        })
+    }
+}
+
+impl ToProblem for VaultRefusal {
+    fn to_problem(&self) -> Problem {
+        match self {
+            Self::Invalid(text) => {
+                let name = match text {
+                    InvalidText::UserHash => "X-User-Hash",
+                    InvalidText::EncSecret => "enc_secret",
+                    InvalidText::Replaces => "replaces",
+                    InvalidText::Totps => "totps",
+                    InvalidText::Name => "name",
+                };
+                Problem::new(problem_kind::BAD_SETTING, format!("{name} is missing or invalid: {text}."))
+            }
+            Self::AccountRequired => problem_kind::ACCOUNT_REQUIRED.into(),
+            Self::NoVault => Problem::from_error(problems::NO_VAULT, self),
+            Self::EntryGone => Problem::from_error(problems::ENTRY_GONE, self),
+            Self::TooManyEntries => Problem::from_error(problems::TOO_MANY_ENTRIES, self),
+            Self::VaultsFull => Problem::from_error(problems::VAULTS_FULL, self),
+            Self::TooManyNewVaults { until } => Problem::from_error(problems::TOO_MANY_VAULTS, self).retry_at(*until),
+            Self::GrowthLimitExceeded { until } => Problem::from_error(problems::VAULT_GROWTH, self).retry_at(*until),
+            Self::TooManyUnknown { until } => Problem::from_error(problems::TOO_MANY_UNKNOWN, self).retry_at(*until),
+        }
+    }
+}

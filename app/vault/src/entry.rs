@@ -1,0 +1,170 @@
+//! Validated vault input types. The server treats them as opaque, length-limited strings.
+
+use postern_core::model::Secret;
+use postern_core::model::typed_text::overrides_direction;
+use serde::{Deserialize, Serialize};
+
+/// The maximum number of entries in a vault.
+pub const MAX_ENTRIES: usize = 1_000;
+
+/// Input length limits, in characters.
+const MAX_HASH_LEN: usize = 128;
+const MAX_ENTRY_LEN: usize = 4096;
+const MAX_NAME_LEN: usize = 512;
+
+/// Serialization overhead of an entry, in bytes.
+const ENCODING_OVERHEAD: usize = 32;
+/// The storage overhead of an entry that counts against the quota, in bytes.
+const ENTRY_OVERHEAD: usize = 256;
+/// Quota usage is rounded up to this many bytes, so that incrementing an HOTP counter rarely needs more quota.
+const USAGE_GRANULARITY: usize = 256;
+
+/// The API field that failed validation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum InvalidText {
+    #[error("a user hash must have 1 to {MAX_HASH_LEN} printable ASCII characters")]
+    UserHash,
+    #[error("an entry must have 1 to {MAX_ENTRY_LEN} printable ASCII characters")]
+    EncSecret,
+    #[error("an entry must have 1 to {MAX_ENTRY_LEN} printable ASCII characters")]
+    Replaces,
+    #[error(
+        "a name must have at most {MAX_NAME_LEN} characters, without control characters or bidirectional overrides"
+    )]
+    Name,
+    #[error("at most {MAX_ENTRIES} entries are allowed in one request")]
+    Totps,
+}
+
+fn is_printable(text: &str, max_len: usize) -> bool {
+    (1..=max_len).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_graphic())
+}
+
+/// A bearer credential that identifies a vault and grants read and write access.
+#[derive(Clone, Debug)]
+pub struct UserHash(Secret<String>);
+
+impl UserHash {
+    /// # Errors
+    ///
+    /// The text is not 1 to 128 printable ASCII characters.
+    pub fn parse(text: &str) -> Result<Self, InvalidText> {
+        if is_printable(text, MAX_HASH_LEN) { Ok(Self(text.to_owned().into())) } else { Err(InvalidText::UserHash) }
+    }
+
+    pub(super) fn expose(&self) -> &str {
+        self.0.expose()
+    }
+}
+
+/// A vault entry's ciphertext, encrypted client-side.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct EncSecret(Secret<String>);
+
+impl EncSecret {
+    /// # Errors
+    ///
+    /// The text is not 1 to 4,096 printable ASCII characters.
+    pub fn parse(text: String) -> Result<Self, InvalidText> {
+        if is_printable(&text, MAX_ENTRY_LEN) { Ok(Self(text.into())) } else { Err(InvalidText::EncSecret) }
+    }
+
+    pub fn expose(&self) -> &str {
+        self.0.expose()
+    }
+}
+
+/// The name of an entry, in clear text.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct Name(Secret<String>);
+
+impl Name {
+    /// # Errors
+    ///
+    /// The text has more than 512 characters, a control character or a bidirectional override.
+    pub fn parse(text: String) -> Result<Self, InvalidText> {
+        // Not normalised, so that clients read back exactly the name they sent.
+        let is_forbidden = |c: char| c.is_control() || overrides_direction(c);
+        let is_valid = text.chars().count() <= MAX_NAME_LEN && !text.chars().any(is_forbidden);
+        if is_valid { Ok(Self(text.into())) } else { Err(InvalidText::Name) }
+    }
+
+    pub fn expose(&self) -> &str {
+        self.0.expose()
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Entry {
+    pub enc_secret: EncSecret,
+    pub name: Option<Name>,
+}
+
+/// A request to replace a vault entry.
+#[derive(Clone, Debug)]
+pub struct Replacement {
+    pub replaces: EncSecret,
+    pub enc_secret: EncSecret,
+    /// The new name, or `None` to keep the current one.
+    pub name: Option<Name>,
+}
+
+impl Entry {
+    /// Returns an upper bound on the entry's serialized size, in bytes.
+    pub(super) fn bytes(&self) -> usize {
+        let name = self.name.as_ref().map_or(0, |name| name.expose().len());
+        ENCODING_OVERHEAD + self.enc_secret.expose().len() + name
+    }
+
+    /// Returns how many bytes the entry counts against the storage quota.
+    pub(super) fn usage(&self) -> u64 {
+        let bytes = (ENTRY_OVERHEAD - ENCODING_OVERHEAD + self.bytes()).next_multiple_of(USAGE_GRANULARITY);
+        u64::try_from(bytes).unwrap_or(u64::MAX)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn length_and_character_limits_are_enforced() {
+        for (max_len, is_valid) in [
+            (128, (|text| UserHash::parse(&text).is_ok()) as fn(String) -> bool),
+            (4096, |text| EncSecret::parse(text).is_ok()),
+        ] {
+            assert!(is_valid("!".to_owned()) && is_valid("~".repeat(max_len)));
+            assert!(!is_valid("~".repeat(max_len + 1)), "{max_len}");
+            for invalid in ["", " ", "a b", "a\n", "\0", "\u{7f}", "é", "１"] {
+                assert!(!is_valid(invalid.to_owned()), "{invalid:?}");
+            }
+        }
+        assert!(Name::parse(String::new()).is_ok() && Name::parse("ß".repeat(512)).is_ok());
+        for invalid in [&"ß".repeat(513), "a\0", "a\r\nb", "\u{85}", "\u{7f}"] {
+            assert_eq!(Name::parse(invalid.to_owned()), Err(InvalidText::Name), "{invalid:?}");
+        }
+    }
+
+    #[test]
+    fn usage_includes_overhead_and_is_rounded_up() {
+        let usage = |blob: usize, name: Option<usize>| {
+            let enc_secret = EncSecret::parse("b".repeat(blob)).expect("valid entry");
+            Entry { enc_secret, name: name.map(|name| Name::parse("ß".repeat(name)).expect("valid name")) }.usage()
+        };
+        assert_eq!([usage(1, None), usage(256, None), usage(257, None)], [512, 512, 768]);
+        assert_eq!([usage(240, Some(8)), usage(240, Some(9))], [512, 768]);
+        assert_eq!(usage(4096, Some(512)), 5_376);
+    }
+
+    #[test]
+    fn debug_output_is_redacted() {
+        let entry = Entry {
+            enc_secret: EncSecret::parse("blob".to_owned()).expect("valid entry"),
+            name: Some(Name::parse("Shop".to_owned()).expect("valid name")),
+        };
+        let output = format!("{entry:?} {:?}", UserHash::parse("hash").expect("valid hash"));
+        assert!(!["blob", "Shop", "hash\""].iter().any(|text| output.contains(text)), "{output}");
+    }
+}

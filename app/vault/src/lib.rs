@@ -1,0 +1,52 @@
+//! Vaults: storage for TOTP secrets that are encrypted client-side. The server sees only ciphertexts, entry names and
+//! the vault's credential ([`UserHash`]), which it stores as a keyed hash.
+//!
+//! May use `postern-core`, `postern-identity` and `postern-web`.
+//!
+//! | Module | Contents |
+//! |---|---|
+//! | `entry`, `error` | validated input, refusals |
+//! | `records`, `tables`, `quota` | storage layout, store keys, the storage quota of all vaults |
+//! | `service`, `maintenance` | use cases and rate limits; daily sweep, backups |
+//! | `api`, `page`, `offline` | JSON routes, the page, its service worker |
+
+// Leptos view types nest deeper than the default limit.
+#![recursion_limit = "256"]
+#![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
+
+#[macro_use]
+extern crate postern_identity;
+
+pub mod api;
+mod entry;
+mod error;
+mod maintenance;
+mod offline;
+mod page;
+mod problems;
+mod quota;
+mod records;
+mod service;
+mod tables;
+
+use postern_web::ui::Routes;
+use postern_web::ui::path::Page;
+
+pub use entry::{EncSecret, Entry, InvalidText, MAX_ENTRIES, Name, Replacement, UserHash};
+pub use error::{Result, UseCaseError, VaultRefusal};
+pub use maintenance::sweep_vaults;
+#[cfg(debug_assertions)]
+pub use page::samples;
+pub use service::{AddOutcome, Vaults};
+
+translations!();
+
+/// Returns the pages. `worker_script` is `public/vault-worker.js`. The server mounts [`api::routes`] separately.
+pub fn routes(vaults: Vaults, worker_script: &'static str) -> Routes {
+    let page = Routes::new()
+        .page(Page::VAULT, page::load_page)
+        .compressed()
+        .provide(vaults.clone())
+        .restrict(vaults.backend.settings.features.vault, Page::VAULT);
+    offline::routes(vaults, worker_script).merge_guarded(page)
+}

@@ -1,0 +1,62 @@
+//! Offline use: the page without a session, the service worker that caches it, and the web app manifest.
+
+use std::collections::BTreeSet;
+
+use axum::Json;
+use axum::extract::State;
+use axum::response::{Html, IntoResponse};
+use axum::routing::get;
+use data_encoding::HEXLOWER;
+use http::header::CONTENT_TYPE;
+use postern_web::ui::path::{Page, VAULT_MANIFEST, VAULT_OFFLINE, VAULT_WORKER};
+use postern_web::ui::{Routes, Site};
+use serde_json::json;
+use sha2::{Digest, Sha256};
+
+use super::page::render_offline;
+use super::service::Vaults;
+
+/// Directories of lazily loaded JavaScript modules, which must also be precached.
+const MODULE_DIRS: [&str; 2] = ["vault/", "qr/"];
+
+pub(super) fn routes(vaults: Vaults, script: &'static str) -> Routes {
+    let page = {
+        let vaults = vaults.clone();
+        async move |State(site): State<Site>| Html(render_offline(&site, &vaults))
+    };
+    let worker = async move |State(site): State<Site>| worker(&site, &vaults, script);
+    Routes::new().route(VAULT_OFFLINE, get(page)).route(VAULT_WORKER, get(worker)).route(VAULT_MANIFEST, get(manifest))
+}
+
+/// Serves the service worker with its precache list prepended. Any asset change alters the script, which makes browsers
+/// reinstall it and refresh the cache.
+fn worker(site: &Site, vaults: &Vaults, script: &str) -> impl IntoResponse + use<> {
+    let page = render_offline(site, vaults);
+    let linked_assets = page.split('"').filter(|text| text.starts_with("/assets/"));
+    let scripts = site.assets.scripts.iter();
+    let modules = scripts.filter(|script| MODULE_DIRS.iter().any(|dir| script.name.starts_with(dir)));
+    let files: BTreeSet<&str> =
+        linked_assets.chain(modules.map(|script| &*script.path)).chain([VAULT_OFFLINE]).collect();
+    let version = HEXLOWER.encode(&Sha256::digest(&page)[..6]);
+    let precache = json!({ "version": version, "page": VAULT_OFFLINE, "files": files });
+    let script = format!("self.stored = {precache};\n{script}");
+    ([(CONTENT_TYPE, "text/javascript; charset=utf-8")], script)
+}
+
+/// See <https://www.w3.org/TR/appmanifest/>.
+async fn manifest(State(site): State<Site>) -> impl IntoResponse {
+    let manifest = json!({
+        "name": t!("layout-title", page = t!("vault-title"), portal = site.name()),
+        "short_name": t!("vault-title"),
+        "start_url": Page::VAULT.path(),
+        "scope": Page::VAULT.path(),
+        "display": "standalone",
+        "background_color": "#f4f1ea",
+        "theme_color": "#f4f1ea",
+        "icons": [
+            { "src": site.assets.icon, "sizes": "any", "type": "image/svg+xml" },
+            { "src": site.assets.touch_icon, "sizes": "180x180", "type": "image/png" },
+        ],
+    });
+    ([(CONTENT_TYPE, "application/manifest+json")], Json(manifest))
+}

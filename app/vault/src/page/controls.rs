@@ -1,0 +1,122 @@
+//! Form controls handled entirely in JavaScript. Inputs have no `name` attribute and disable autofill.
+
+use postern_web::ui::prelude::*;
+
+/// A button handled in JavaScript. `press` names the click handler.
+#[component]
+pub fn VaultButton(press: &'static str, #[prop(into)] label: String, #[prop(optional)] kind: Kind) -> impl IntoView {
+    view! { <button type="button" class=kind.class() data-press=press>{label}</button> }
+}
+
+/// A form that is handled in JavaScript and never sent to the server.
+#[component]
+pub fn ScriptForm(action: &'static str, children: Children) -> impl IntoView {
+    view! {
+        <form method="dialog" class="stack" novalidate=true autocomplete="off" data-do=action>
+            {children()}
+        </form>
+    }
+}
+
+/// Container for status and error messages, filled in by JavaScript.
+#[component]
+pub fn MessageArea() -> impl IntoView {
+    view! { <div class="vault-says" data-says=""></div> }
+}
+
+#[component]
+pub fn Field(
+    #[prop(into)] id: String,
+    #[prop(into)] label: String,
+    #[prop(optional, into)] hint: Option<String>,
+    /// Space-separated error codes that mark this field as invalid.
+    #[prop(optional, into)]
+    errors: Option<&'static str>,
+    #[prop(optional, into)] inputmode: Option<&'static str>,
+    #[prop(default = 200)] maxlength: u16,
+    #[prop(optional)] mono: bool,
+    #[prop(optional)] children: Option<Children>,
+) -> impl IntoView {
+    let hint_id = format!("{id}-hint");
+    view! {
+        <div class="field">
+            <label for=id.clone()>{label}</label>
+            <div class="field-row">
+                <input
+                    class="input"
+                    class:mono=mono
+                    id=id
+                    type="text"
+                    inputmode=inputmode
+                    autocomplete="off"
+                    autocapitalize="off"
+                    spellcheck="false"
+                    maxlength=maxlength.to_string()
+                    aria-describedby=hint.is_some().then(|| hint_id.clone())
+                    data-errors=errors
+                />
+                {children.map(|children| children())}
+            </div>
+            {hint.map(|hint| view! { <p class="hint" id=hint_id>{hint}</p> })}
+        </div>
+    }
+}
+
+#[component]
+pub fn Select(
+    #[prop(into)] id: String,
+    #[prop(into)] label: String,
+    options: Vec<(&'static str, String)>,
+) -> impl IntoView {
+    let options =
+        options.into_iter().map(|(value, label)| view! { <option value=value>{label}</option> }).collect_view();
+    view! {
+        <div class="field">
+            <label for=id.clone()>{label}</label>
+            <select class="input" id=id autocomplete="off">{options}</select>
+        </div>
+    }
+}
+
+/// Issuer and account inputs. The issuer is hidden for legacy open2fa entries, which have a single name.
+#[component]
+pub fn NameFields(id_prefix: &'static str) -> impl IntoView {
+    view! {
+        <div class="field-pair">
+            <div data-not-old="">
+                <Field id=format!("{id_prefix}-issuer") label=t!("vault-issuer") errors="too-long" />
+            </div>
+            <Field id=format!("{id_prefix}-account") label=t!("vault-account") errors="too-long" />
+        </div>
+    }
+}
+
+/// Inputs for the OTP parameters. JavaScript hides those that do not apply to the selected OTP type.
+#[component]
+pub fn SettingFields(id_prefix: &'static str) -> impl IntoView {
+    let kinds = vec![("totp", t!("vault-type-totp")), ("hotp", t!("vault-type-hotp")), ("steam", t!("vault-steam"))];
+    let algorithms = Vec::from(["SHA1", "SHA256", "SHA512"].map(|name| (name, name.to_owned())));
+    let digits = Vec::from(["6", "7", "8", "9", "10"].map(|count| (count, count.to_owned())));
+    view! {
+        <div data-not-old="">
+            <Disclosure summary=t!("vault-settings")>
+                <p class="hint">{t!("vault-settings-hint")}</p>
+                <div class="field-pair">
+                    <Select id=format!("{id_prefix}-type") label=t!("vault-kind") options=kinds />
+                    <div data-of-type="totp hotp">
+                        <Select id=format!("{id_prefix}-algorithm") label=t!("vault-algorithm") options=algorithms />
+                    </div>
+                    <div data-of-type="totp hotp">
+                        <Select id=format!("{id_prefix}-digits") label=t!("vault-digits") options=digits />
+                    </div>
+                    <div data-of-type="totp">
+                        <Field id=format!("{id_prefix}-period") label=t!("vault-period") errors="setting" inputmode="numeric" maxlength=5 />
+                    </div>
+                    <div data-of-type="hotp" hidden=true>
+                        <Field id=format!("{id_prefix}-counter") label=t!("vault-counter") errors="setting" inputmode="numeric" maxlength=16 />
+                    </div>
+                </div>
+            </Disclosure>
+        </div>
+    }
+}

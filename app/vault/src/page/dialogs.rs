@@ -1,0 +1,210 @@
+//! Vault dialogs for adding, editing, importing and exporting entries.
+
+use postern_web::ui::prelude::*;
+
+use super::controls::{Field, MessageArea, NameFields, ScriptForm, SettingFields, VaultButton};
+
+#[component]
+fn Dialog(name: &'static str, #[prop(optional)] title: String, children: Children) -> impl IntoView {
+    let heading = format!("{name}-heading");
+    view! {
+        <dialog class="card vault-dialog" aria-labelledby=heading.clone() data-dialog=name>
+            <h2 id=heading.clone()>{title}</h2>
+            <MessageArea />
+            {children()}
+        </dialog>
+    }
+}
+
+#[component]
+pub fn AddDialog() -> impl IntoView {
+    view! {
+        <Dialog name="add" title=t!("vault-new-entry")>
+            <ScriptForm action="add">
+                <Field
+                    id="add-key"
+                    label=t!("vault-key")
+                    hint=t!("vault-key-hint")
+                    errors="secret missing scheme migration"
+                    mono=true
+                    maxlength=4096
+                />
+                <p class="actions">
+                    <VaultButton press="scan-key" label=t!("vault-scan") kind=Kind::Outlined />
+                    <VaultButton press="sample-key" label=t!("vault-sample") kind=Kind::Quiet />
+                </p>
+                <FileField id="add-picture" label=t!("vault-picture") hint=t!("vault-picture-hint") accept="image/*" />
+                <NameFields id_prefix="add" />
+                <SettingFields id_prefix="add" />
+                <div>
+                    <label class="tick">
+                        <input type="checkbox" id="add-old" autocomplete="off" aria-describedby="add-old-hint" data-errors="old" />
+                        <span>{t!("vault-open2fa-format")}</span>
+                    </label>
+                    <p class="hint" id="add-old-hint">{t!("vault-open2fa-format-hint")}</p>
+                </div>
+                <p class="actions">
+                    <button type="submit" class=Kind::Filled.class()>{t!("vault-save-new")}</button>
+                    <VaultButton press="leave" label=t!("vault-cancel") kind=Kind::Quiet />
+                </p>
+            </ScriptForm>
+        </Dialog>
+    }
+}
+
+/// The camera preview, shown until a QR code is detected. The button closes only this dialog.
+#[component]
+pub fn CameraDialog() -> impl IntoView {
+    view! {
+        <Dialog name="camera" title=t!("vault-scan")>
+            <video class="camera" playsinline="" muted="" data-camera=""></video>
+            <form method="dialog">
+                <button type="submit" class=Kind::Quiet.class()>{t!("vault-cancel")}</button>
+            </form>
+        </Dialog>
+    }
+}
+
+/// The dialog for editing an entry. JavaScript sets the heading to the entry's name.
+#[component]
+pub fn EntryDialog() -> impl IntoView {
+    view! {
+        <Dialog name="entry">
+            <ScriptForm action="change">
+                <NameFields id_prefix="edit" />
+                <SettingFields id_prefix="edit" />
+                <p class="actions">
+                    <button type="submit" class=Kind::Filled.class()>{t!("vault-save")}</button>
+                    <VaultButton press="leave" label=t!("vault-cancel") kind=Kind::Quiet />
+                </p>
+            </ScriptForm>
+            <div class="aside" data-qr="">
+                <p><VaultButton press="show-qr" label=t!("vault-show-qr") kind=Kind::Outlined /></p>
+                <div class="stack" data-entry-qr="" hidden=true>
+                    <p>{t!("vault-show-qr-text")}</p>
+                    <svg class="qr" role="img" aria-label=t!("vault-entry-qr") width="240" height="240" shape-rendering="crispEdges"></svg>
+                </div>
+            </div>
+            <div class="aside" data-of-old="" hidden=true>
+                <p>{t!("vault-convert-text")}</p>
+                <p><VaultButton press="convert" label=t!("vault-convert") kind=Kind::Outlined /></p>
+            </div>
+            <div class="aside">
+                <p><VaultButton press="delete" label=t!("vault-delete") kind=Kind::Danger /></p>
+            </div>
+        </Dialog>
+    }
+}
+
+/// The import and export dialog. Also offers to convert legacy open2fa entries.
+#[component]
+pub fn ImportExportDialog() -> impl IntoView {
+    view! {
+        <Dialog name="carry" title=t!("vault-transfer")>
+            <ImportForm />
+            <div class="aside">
+                <h3>{t!("vault-export")}</h3>
+                <p>{t!("vault-export-text")}</p>
+                <p class="actions">
+                    <VaultButton press="show-all" label=t!("vault-show-all") kind=Kind::Outlined />
+                    <VaultButton press="show-codes" label=t!("vault-show-codes") kind=Kind::Outlined />
+                </p>
+                <div class="taken-out" data-out="" hidden=true>
+                    <p class="label" id="out-label">{t!("vault-exported")}</p>
+                    <div class="key" id="out" tabindex="0" role="group" aria-labelledby="out-label"></div>
+                    <div class="keeping">
+                        <CopyButton of="out" copy=t!("vault-copy-all") copied=t!("vault-copied") not_copied=t!("vault-not-copied") />
+                        <p hidden=true data-download=t!("vault-export-file") data-of="out">
+                            <button type="button" class="button outlined small">{t!("vault-download")}</button>
+                        </p>
+                    </div>
+                </div>
+            </div>
+            <div class="aside">
+                <ScriptForm action="export-encrypted">
+                    <p>{t!("vault-encrypted-text")}</p>
+                    <Field
+                        id="export-password"
+                        label=t!("vault-new-password")
+                        hint=t!("vault-new-password-hint")
+                        errors="short-password"
+                        mono=true
+                    />
+                    <button type="submit" class=Kind::Outlined.class()>{t!("vault-save-encrypted")}</button>
+                    <a download=t!("vault-encrypted-file") hidden=true data-encrypted-file=""></a>
+                </ScriptForm>
+            </div>
+            <div class="aside" data-old="" hidden=true>
+                <p>{t!("vault-convert-all-text")}</p>
+                <p><VaultButton press="convert-all" label=t!("vault-convert-all") kind=Kind::Outlined /></p>
+            </div>
+            <div class="aside">
+                <p><VaultButton press="leave" label=t!("vault-done") kind=Kind::Quiet /></p>
+            </div>
+        </Dialog>
+    }
+}
+
+/// The form for importing backup files or `otpauth:` URIs, with a password prompt and a preview.
+#[component]
+fn ImportForm() -> impl IntoView {
+    view! {
+        <ScriptForm action="import-entries">
+            <FileField id="file" label=t!("vault-file") hint=t!("vault-file-hint") multiple=true />
+            <div class="field" data-locked="" hidden=true>
+                <label for="file-password">{t!("vault-file-password")}</label>
+                <input class="input" id="file-password" type="password" autocomplete="off" data-errors="password" />
+                <progress class="bar" max="1" aria-labelledby="import-entries" data-decrypting="" hidden=true></progress>
+            </div>
+            <div class="field" data-links="">
+                <label for="lines">{t!("vault-lines")}</label>
+                <textarea
+                    class="input mono"
+                    id="lines"
+                    rows="4"
+                    autocomplete="off"
+                    autocapitalize="off"
+                    spellcheck="false"
+                    aria-describedby="lines-hint"
+                    data-errors="no-lines"
+                ></textarea>
+                <p class="hint" id="lines-hint">{t!("vault-lines-hint")}</p>
+            </div>
+            <div class="stack" data-found="" hidden=true>
+                <div>
+                    <h3 data-app=t!("vault-lines")></h3>
+                    <p data-found-count=t!("vault-found", count = "{n}")></p>
+                    <p data-refused-count=t!("vault-refused", count = "{n}")></p>
+                </div>
+                <ul class="points" data-refused=t!("vault-position", count = "{n}")></ul>
+            </div>
+            <button type="submit" class=Kind::Outlined.class() id="import-entries">{t!("vault-import")}</button>
+        </ScriptForm>
+    }
+}
+
+#[component]
+fn FileField(
+    id: &'static str,
+    #[prop(into)] label: String,
+    #[prop(optional, into)] hint: Option<String>,
+    #[prop(optional, into)] accept: Option<&'static str>,
+    #[prop(optional)] multiple: bool,
+) -> impl IntoView {
+    let hint_id = format!("{id}-hint");
+    view! {
+        <div class="field">
+            <label for=id>{label}</label>
+            <input
+                class="input file"
+                id=id
+                type="file"
+                accept=accept
+                multiple=multiple
+                autocomplete="off"
+                aria-describedby=hint.is_some().then(|| hint_id.clone())
+            />
+            {hint.map(|hint| view! { <p class="hint" id=hint_id>{hint}</p> })}
+        </div>
+    }
+}

@@ -1,0 +1,244 @@
+//! `/vault`. The page is the same for everybody: the scripts in `public/vault/page/` load and decrypt the entries, and
+//! show one of four sections at a time. No form is sent to the server.
+
+mod controls;
+mod dialogs;
+mod templates;
+
+use controls::{Field, MessageArea, ScriptForm, Select, VaultButton};
+use dialogs::{AddDialog, CameraDialog, EntryDialog, ImportExportDialog};
+use postern_core::model::Timestamp;
+use postern_web::ui::prelude::*;
+use postern_web::ui::{Site, render_document};
+use templates::{NoteTemplates, RowTemplate};
+
+use super::service::Vaults;
+
+const SCRIPTS: &[&str] = &["copy.js", "save.js", "vault/page/main.js"];
+
+pub(super) async fn load_page() -> UiResult {
+    Ok(Reply::page(t!("vault-title"), SCRIPTS, content(&site(), &expect_context())))
+}
+
+/// Renders the vault page without session data, for the service worker's offline cache.
+pub(super) fn render_offline(site: &Site, vaults: &Vaults) -> String {
+    render_document(site, Page::VAULT.path(), t!("vault-title"), SCRIPTS, || content(site, vaults))
+}
+
+fn content(site: &Site, vaults: &Vaults) -> AnyView {
+    let unused_days = vaults.unused_ttl.map(|ttl| ttl.as_secs() / 86_400);
+    view! { <VaultPage portal=site.name() origin=&site.origin now=site.now() unused_days /> }.into_any()
+}
+
+#[component]
+fn VaultPage(
+    #[prop(into)] portal: String,
+    #[prop(into)] origin: String,
+    now: Timestamp,
+    /// Days of inactivity after which a vault is deleted.
+    unused_days: Option<u64>,
+) -> impl IntoView {
+    view! {
+        <SingleColumn class="vault">
+            <h1>{t!("vault-heading")}</h1>
+            <div class="stack" data-stage="closed">
+                <p class="lede">{t!("vault-intro")}</p>
+                {unused_days.map(|days| view! { <p class="quiet">{t!("vault-unused", days = days)}</p> })}
+            </div>
+            <WithoutScripts />
+            <ClosedVault />
+            <NewVaultId title=t!("vault-sheet-title", portal = portal) origin now />
+            <OpenVault />
+            <QrCodes />
+            <AddDialog />
+            <EntryDialog />
+            <ImportExportDialog />
+            <CameraDialog />
+            <NoteTemplates />
+            <RowTemplate />
+        </SingleColumn>
+    }
+}
+
+#[component]
+fn WithoutScripts() -> impl IntoView {
+    let message = message!("vault-no-scripts");
+    view! {
+        <noscript>
+            <div class="note wait">
+                <p class="note-title">{message.title}</p>
+                <p>{message.text}</p>
+            </div>
+        </noscript>
+    }
+}
+
+#[component]
+fn ClosedVault() -> impl IntoView {
+    view! {
+        <section data-stage="closed" hidden=true>
+            <MessageArea />
+            <Card>
+                <ScriptForm action="open">
+                    <Field id="typed-id" label=t!("vault-id") hint=t!("vault-id-hint") errors="uuid mistyped nothing-stored" mono=true maxlength=64>
+                        <button type="submit" class=Kind::Filled.class()>{t!("vault-open")}</button>
+                    </Field>
+                    <VaultButton press="scan-id" label=t!("vault-scan") kind=Kind::Quiet />
+                </ScriptForm>
+                <div class="aside">
+                    <h2>{t!("vault-with-key")}</h2>
+                    <p>{t!("vault-with-key-text")}</p>
+                    <p><VaultButton press="open-with-key" label=t!("vault-use-key") kind=Kind::Outlined /></p>
+                </div>
+                <div class="aside">
+                    <h2>{t!("vault-none-yet")}</h2>
+                    <p>{t!("vault-none-yet-text")}</p>
+                    <p><VaultButton press="make" label=t!("vault-create") kind=Kind::Outlined /></p>
+                </div>
+            </Card>
+        </section>
+    }
+}
+
+/// Displays a new vault secret. Elements marked `data-line` are included when it is downloaded or printed.
+#[component]
+fn NewVaultId(title: String, origin: String, now: Timestamp) -> impl IntoView {
+    view! {
+        <section data-stage="made" hidden=true>
+            <h2 class="made-heading">{t!("vault-created-heading")}</h2>
+            <MessageArea />
+            <Card class="sheet">
+                <div class="sheet-head">
+                    <Mark />
+                    <div>
+                        <p class="sheet-title" data-line="">{title}</p>
+                        <Created origin=origin on=now />
+                        <p class="quiet">{t!("vault-created-text")}</p>
+                    </div>
+                </div>
+                <div class="made-id">
+                    <svg class="qr" role="img" aria-label=t!("vault-id-qr") data-id-qr="" width="200" height="200" shape-rendering="crispEdges">
+                    </svg>
+                    <div class="key-box">
+                        <p class="label" id="vault-id-label">{t!("vault-id")}</p>
+                        <p class="key one-piece">
+                            <code id="vault-id" aria-labelledby="vault-id-label" role="group" data-line=""></code>
+                        </p>
+                    </div>
+                </div>
+                <p class="sheet-for" data-line="">{t!("vault-sheet-for")}</p>
+                <div class="keeping">
+                    <CopyButton of="vault-id" copy=t!("vault-copy") copied=t!("vault-copied") not_copied=t!("vault-not-copied") />
+                    <p hidden=true data-download=t!("vault-id-file") data-of="page">
+                        <button type="button" class="button outlined small">{t!("vault-download")}</button>
+                    </p>
+                    <p hidden=true data-print="">
+                        <button type="button" class="button outlined small">{t!("vault-print")}</button>
+                    </p>
+                </div>
+            </Card>
+            <p class="next-step"><VaultButton press="saved" label=t!("vault-saved") /></p>
+        </section>
+    }
+}
+
+#[component]
+fn OpenVault() -> impl IntoView {
+    let counts = [
+        ("none", t!("vault-none-found")),
+        ("one", t!("vault-one-entry")),
+        ("all", t!("vault-all-entries", count = "{n}")),
+        ("some", t!("vault-some-entries", count = "{n}", all = "{all}")),
+    ];
+    let counts = counts.map(|(when, text)| view! { <template data-count=when>{text}</template> }).collect_view();
+    view! {
+        <section data-stage="open" hidden=true>
+            <Toolbar />
+            <Card class="rows">
+                <ul class="vault-list" aria-label=t!("vault-list") data-list=""></ul>
+                <p class="quiet vault-empty" data-empty="" hidden=true>{t!("vault-empty")}</p>
+            </Card>
+            <p class="quiet" role="status" data-counted=""></p>
+            {counts}
+            <MessageArea />
+        </section>
+    }
+}
+
+#[component]
+fn Toolbar() -> impl IntoView {
+    let orders = vec![
+        ("issuer", t!("vault-by-issuer")),
+        ("account", t!("vault-by-account")),
+        ("newest", t!("vault-newest-first")),
+    ];
+    view! {
+        <div class="vault-bar">
+            <input
+                class="input"
+                id="search"
+                type="search"
+                aria-label=t!("vault-search")
+                placeholder=t!("vault-search")
+                autocomplete="off"
+                autocapitalize="off"
+                spellcheck="false"
+                maxlength="200"
+            />
+            <VaultButton press="show-add" label=t!("vault-add") />
+            <details class="vault-more" data-more="">
+                <summary class=Kind::Outlined.class()>{t!("vault-more")}</summary>
+                <div class="vault-menu">
+                    <Select id="order" label=t!("vault-order") options=orders />
+                    <VaultButton press="reload" label=t!("vault-reload") kind=Kind::Quiet />
+                    <VaultButton press="show-carry" label=t!("vault-transfer") kind=Kind::Quiet />
+                    <VaultButton press="add-key" label=t!("vault-add-key") kind=Kind::Quiet />
+                    <label class="tick">
+                        <input type="checkbox" id="offline" autocomplete="off" />
+                        <span>{t!("vault-offline")}</span>
+                    </label>
+                    <VaultButton press="close" label=t!("vault-close") kind=Kind::Quiet />
+                </div>
+            </details>
+        </div>
+    }
+}
+
+#[component]
+fn QrCodes() -> impl IntoView {
+    view! {
+        <section data-stage="codes" hidden=true>
+            <div class="made-heading stack">
+                <h2>{t!("vault-codes-heading")}</h2>
+                <p>{t!("vault-codes-text")}</p>
+                <div class="keeping">
+                    <p hidden=true data-print="">
+                        <button type="button" class="button outlined small">{t!("vault-print")}</button>
+                    </p>
+                    <p><VaultButton press="back" label=t!("vault-back") kind=Kind::Quiet /></p>
+                </div>
+            </div>
+            <MessageArea />
+            <template data-code-of="">
+                <Card>
+                    <svg class="qr" role="img" aria-label=t!("vault-entry-qr") width="200" height="200" shape-rendering="crispEdges"></svg>
+                    <div>
+                        <h3 class="vault-name" data-name=""></h3>
+                        <p class="vault-name quiet" data-account=""></p>
+                    </div>
+                </Card>
+            </template>
+            <div class="made-id" data-codes=""></div>
+        </section>
+    }
+}
+
+#[cfg(debug_assertions)]
+pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    let now = postern_web::ui::samples::at();
+    for (name, unused_days) in [("vault", None), ("vault-with-an-end", Some(400))] {
+        samples.add(name, Page::VAULT, || {
+            view! { <VaultPage portal="Postern" origin="http://localhost:3000" now unused_days /> }
+        });
+    }
+}

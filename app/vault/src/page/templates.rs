@@ -1,0 +1,214 @@
+//! HTML `<template>` elements for entry rows and status messages, instantiated in JavaScript.
+
+use postern_identity::i18n::{Message, time};
+use postern_web::ui::prelude::*;
+
+/// Badge text for entries in the legacy open2fa format.
+const LEGACY_BADGE: &str = "open2fa";
+
+#[component]
+pub fn RowTemplate() -> impl IntoView {
+    let errors = [
+        ("changed", t!("vault-entry-error-changed")),
+        ("shape", t!("vault-entry-error-shape")),
+        ("content", t!("vault-entry-error-content")),
+        ("superseded", t!("vault-entry-error-superseded")),
+    ]
+    .map(|(when, text)| view! { <template data-error=when>{text}</template> })
+    .collect_view();
+    view! {
+        <template
+            data-row=""
+            data-copy-code=t!("vault-copy-code", code = "{code}", name = "{name}")
+            data-next=t!("vault-next", code = "{code}")
+            data-seconds=t!("duration-seconds-short", count = "{n}")
+            data-press=t!("vault-press-label", name = "{name}")
+            data-edit=t!("vault-edit-label", name = "{name}")
+            data-no-name=t!("vault-no-name")
+            data-broken=t!("vault-broken")
+        >
+            <li class="vault-row">
+                <div class="row-words">
+                    <p class="vault-name" data-name=""></p>
+                    <p class="quiet" data-account=""></p>
+                    <span class="badge off" data-badge="" hidden=true>{LEGACY_BADGE}</span>
+                </div>
+                <div class="vault-code">
+                    <button type="button" class="code-button" data-code="">
+                        <span data-digits=""></span>
+                        <CopyIcon />
+                    </button>
+                    <span class="quiet next-code" data-next-code=""></span>
+                </div>
+                <svg class="ring" viewBox="0 0 36 36" width="30" height="30" aria-hidden="true" focusable="false" data-ring="">
+                    <circle class="ring-ground" cx="18" cy="18" r="15" />
+                    <circle
+                        class="ring-left"
+                        cx="18"
+                        cy="18"
+                        r="15"
+                        pathLength="100"
+                        stroke-dasharray="100"
+                        stroke-dashoffset="0"
+                        transform="rotate(-90 18 18)"
+                        data-left=""
+                    />
+                </svg>
+                <span class="quiet seconds-left" data-seconds-left=""></span>
+                <button type="button" class="button outlined small" data-next-press="" hidden=true>{t!("vault-press")}</button>
+                <button type="button" class="button quiet small" data-edit="">{t!("vault-edit")}</button>
+            </li>
+        </template>
+        {errors}
+    }
+}
+
+#[component]
+fn CopyIcon() -> impl IntoView {
+    view! {
+        <svg class="copy-sign" viewBox="0 0 20 20" width="18" height="18" aria-hidden="true" focusable="false">
+            <path d="M6 14H4.5A1.5 1.5 0 0 1 3 12.5v-8A1.5 1.5 0 0 1 4.5 3h6A1.5 1.5 0 0 1 12 4.5V6" />
+            <rect x="7.5" y="7" width="9.5" height="10" rx="1.5" />
+        </svg>
+    }
+}
+
+#[component]
+pub fn NoteTemplates() -> impl IntoView {
+    let notes = script_notes()
+        .into_iter()
+        .chain(import_notes())
+        .map(|(when, kind, message)| view! { <NoteTemplate when=when note=NoteView::new(kind, message) /> })
+        .collect_view();
+    let actions = [("undo", t!("vault-undo")), ("start", t!("vault-start"))].map(|(action, label)| {
+        view! {
+            <template data-act=action>
+                <p><button type="button" class=Kind::Outlined.class()>{label}</button></p>
+            </template>
+        }
+    });
+    view! {
+        <template data-forms=time::Units::Long.script_patterns()></template>
+        {notes}
+        {actions.collect_view()}
+    }
+}
+
+/// Returns the status messages, keyed by the names used in JavaScript, which also fills in their placeholders.
+fn script_notes() -> [(&'static str, NoteKind, Message); 45] {
+    use NoteKind::{Done, Info, Refused, Wait};
+    [
+        ("unsupported", Refused, message!("vault-note-unsupported")),
+        ("opening", Info, message!("vault-note-opening")),
+        ("uuid", Refused, message!("vault-note-no-id")),
+        ("mistyped", Refused, message!("vault-note-mistyped")),
+        ("nothing-stored", Wait, message!("vault-note-nothing-stored")),
+        ("copied", Done, Message::new(t!("vault-note-copied"), t!("vault-note-copied", "text", name = "{name}"))),
+        ("not-copied", Refused, message!("vault-note-not-copied")),
+        ("added", Done, Message::new(t!("vault-note-added"), t!("vault-note-added", "text", count = "{n}"))),
+        (
+            "added-some",
+            Done,
+            Message::new(
+                t!("vault-note-added-some"),
+                t!("vault-note-added-some", "text", count = "{n}", doubles = "{doubles}"),
+            ),
+        ),
+        ("nothing-new", Info, message!("vault-note-nothing-new")),
+        ("changed", Done, Message::new(t!("vault-note-changed"), t!("vault-note-changed", "text", name = "{name}"))),
+        ("deleted", Done, Message::new(t!("vault-note-deleted"), t!("vault-note-deleted", "text", name = "{name}"))),
+        ("restored", Done, Message::new(t!("vault-note-restored"), t!("vault-note-restored", "text", name = "{name}"))),
+        (
+            "converted",
+            Done,
+            Message::new(t!("vault-note-converted"), t!("vault-note-converted", "text", count = "{n}")),
+        ),
+        ("reloaded", Info, message!("vault-note-reloaded")),
+        ("conflict", Wait, message!("vault-note-conflict")),
+        (
+            "clock-ahead",
+            Wait,
+            Message::new(t!("vault-note-clock-ahead", span = "{span}"), t!("vault-note-clock-ahead", "text")),
+        ),
+        (
+            "clock-behind",
+            Wait,
+            Message::new(t!("vault-note-clock-behind", span = "{span}"), t!("vault-note-clock-behind", "text")),
+        ),
+        ("secret", Refused, message!("vault-note-no-key")),
+        ("missing", Refused, message!("vault-note-missing")),
+        ("setting", Refused, message!("vault-note-setting")),
+        ("type", Refused, message!("vault-note-kind")),
+        ("scheme", Refused, message!("vault-note-scheme")),
+        ("too-long", Refused, message!("vault-note-too-long")),
+        ("migration", Refused, message!("vault-note-migration")),
+        ("old", Refused, message!("vault-note-not-for-open2fa")),
+        ("short-password", Refused, message!("vault-note-short-password")),
+        ("encrypting", Info, message!("vault-note-encrypting")),
+        ("encrypted", Done, message!("vault-note-encrypted")),
+        ("no-keys", Refused, message!("vault-note-no-keys")),
+        ("no-vault-key", Refused, message!("vault-note-no-vault-key")),
+        ("key-waiting", Info, message!("vault-note-key-waiting")),
+        ("key-cancelled", Refused, message!("vault-note-key-cancelled")),
+        ("key-unsuitable", Refused, message!("vault-note-key-unsuitable")),
+        ("key-added", Done, message!("vault-note-key-added")),
+        ("copy", Info, message!("vault-note-copy")),
+        ("offline-on", Done, message!("vault-note-offline-on")),
+        ("offline-off", Done, message!("vault-note-offline-off")),
+        ("no-offline", Refused, message!("vault-note-no-offline")),
+        ("offline", Refused, message!("vault-note-offline")),
+        ("unconfirmed", Wait, message!("vault-note-unconfirmed")),
+        ("busy", Wait, Message::new(t!("vault-note-busy"), t!("vault-note-busy", "text", span = "{span}"))),
+        ("full", Refused, message!("vault-note-full", contact = contact())),
+        ("down", Refused, message!("vault-note-unavailable")),
+        ("failed", Refused, message!("vault-note-failed")),
+    ]
+}
+
+/// Returns the status messages for reading files, pictures and links, like [`script_notes`].
+fn import_notes() -> [(&'static str, NoteKind, Message); 25] {
+    use NoteKind::{Done, Info, Refused, Wait};
+    [
+        ("no-lines", Refused, message!("vault-note-no-lines")),
+        ("read", Done, message!("vault-note-read")),
+        ("no-code", Refused, message!("vault-note-no-code")),
+        ("other-code", Refused, message!("vault-note-other-code")),
+        ("no-camera", Refused, message!("vault-note-no-camera")),
+        ("heic", Refused, message!("vault-note-heic")),
+        ("pdf", Refused, message!("vault-note-pdf")),
+        ("too-large", Refused, message!("vault-note-too-large")),
+        ("several-files", Refused, message!("vault-note-several-files")),
+        ("unknown", Refused, message!("vault-note-unknown-file")),
+        (
+            "use-csv",
+            Refused,
+            Message::new(t!("vault-note-use-csv", name = "{name}"), t!("vault-note-use-csv", "text", name = "{name}")),
+        ),
+        (
+            "use-export",
+            Refused,
+            Message::new(t!("vault-note-use-export", name = "{name}"), t!("vault-note-use-export", "text")),
+        ),
+        (
+            "decrypt-first",
+            Refused,
+            Message::new(t!("vault-note-decrypt-first", name = "{name}"), t!("vault-note-decrypt-first", "text")),
+        ),
+        ("unpack", Refused, message!("vault-note-unpack")),
+        ("trashed", Info, message!("vault-note-trashed")),
+        ("damaged", Refused, message!("vault-note-damaged")),
+        ("too-many", Refused, message!("vault-note-too-many")),
+        ("locked", Info, Message::new(t!("vault-note-locked", app = "{app}"), t!("vault-note-locked", "text"))),
+        ("decrypting", Info, message!("vault-note-decrypting")),
+        ("password", Refused, message!("vault-note-wrong-password")),
+        ("costly", Refused, message!("vault-note-too-costly")),
+        ("account-bound", Refused, message!("vault-note-account-bound")),
+        (
+            "parts",
+            Wait,
+            Message::new(t!("vault-note-parts", read = "{read}", all = "{all}"), t!("vault-note-parts", "text")),
+        ),
+        ("some-refused", Wait, message!("vault-note-some-refused")),
+        ("all-refused", Refused, message!("vault-note-all-refused")),
+    ]
+}

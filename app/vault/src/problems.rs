@@ -1,0 +1,24 @@
+//! The problem types of the vault, and the sets of them that routes respond with.
+
+use postern_web::api::problem_kind::{ACCOUNT_REQUIRED, BAD_SETTING};
+use postern_web::api::{problem_kinds, refusal_sets};
+
+problem_kinds! {
+    NO_VAULT: NOT_FOUND "no-vault" "Vault not found" "There is no vault for this user hash, or it is empty.";
+    ENTRY_GONE: CONFLICT "entry-gone" "Entry not found" "The entry to replace does not exist.";
+    TOO_MANY_ENTRIES: CONFLICT "too-many-entries" "Too many entries" "A vault can have up to 1,000 entries.";
+    TOO_MANY_VAULTS: TOO_MANY_REQUESTS "too-many-vaults" "Too many new vaults"
+        "10 vaults were created from this network within an hour." retryable;
+    VAULT_GROWTH: TOO_MANY_REQUESTS "vault-growth" "Vault upload limit reached"
+        "16 MiB were added to vaults from this network within a day." retryable;
+    TOO_MANY_UNKNOWN: TOO_MANY_REQUESTS "too-many-unknown" "Too many unknown vaults"
+        "600 vaults that do not exist were requested from this network within an hour." retryable;
+    VAULTS_FULL: INSUFFICIENT_STORAGE "vaults-full" "Storage quota exceeded" "The storage for all vaults is full.";
+}
+
+refusal_sets! {
+    VaultRoute: BAD_SETTING;
+    VaultRead: NO_VAULT, TOO_MANY_UNKNOWN;
+    VaultWrite: ACCOUNT_REQUIRED, TOO_MANY_ENTRIES, TOO_MANY_VAULTS, VAULT_GROWTH, TOO_MANY_UNKNOWN, VAULTS_FULL;
+    VaultReplace: ENTRY_GONE, VAULT_GROWTH, VAULTS_FULL;
+}

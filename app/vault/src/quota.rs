@@ -1,0 +1,170 @@
+//! The storage quota that all vaults share.
+//!
+//! The store has one counter of reserved bytes. Each process reserves in blocks to reduce contention on it. The unused
+//! reservation of a process that exits is freed by the next [recount](Quota::correct).
+//!
+//! A recount is not atomic, so it can miss the unused reservations of other processes, at most two blocks each, and
+//! those of requests in progress. The quota can be exceeded by that much until the next recount.
+
+use std::sync::{Mutex, PoisonError};
+
+use postern_core::port::{Store, StoreError, Tally};
+
+use super::tables;
+
+/// Number of reservation blocks in the quota. Quotas below `MIN_DIVIDED_BYTES` are reserved exactly instead.
+const BLOCK_COUNT: u64 = 1_024;
+const MIN_DIVIDED_BYTES: u64 = 1 << 20;
+
+pub(super) struct Quota {
+    max_bytes: u64,
+    /// The storage that this process has reserved and not used, in bytes.
+    unused: Mutex<u64>,
+}
+
+impl Quota {
+    pub const fn new(max_bytes: u64) -> Self {
+        Self { max_bytes, unused: Mutex::new(0) }
+    }
+
+    pub const fn max_bytes(&self) -> u64 {
+        self.max_bytes
+    }
+
+    const fn block_size(&self) -> u64 {
+        if self.max_bytes < MIN_DIVIDED_BYTES { 0 } else { self.max_bytes / BLOCK_COUNT }
+    }
+
+    /// Reserves storage. Returns `false` if that would exceed the quota.
+    pub async fn reserve(&self, store: &dyn Store, bytes: u64) -> Result<bool, StoreError> {
+        let shortfall = bytes - self.take(bytes);
+        if shortfall == 0 {
+            return Ok(true);
+        }
+        for extra in [self.block_size(), 0] {
+            if self.change(store, shortfall.saturating_add(extra).cast_signed()).await?.is_some() {
+                self.put_back(extra);
+                return Ok(true);
+            }
+        }
+        self.put_back(bytes - shortfall);
+        Ok(false)
+    }
+
+    /// Releases storage that is not needed any more.
+    pub async fn release(&self, store: &dyn Store, bytes: u64) -> Result<(), StoreError> {
+        let unused = self.put_back(bytes);
+        if unused > 2 * self.block_size() {
+            let surplus = self.take(unused - self.block_size());
+            self.change(store, -surplus.cast_signed()).await?;
+        }
+        Ok(())
+    }
+
+    /// Starts a recount: discards the local reservation and returns the total of reserved bytes.
+    pub async fn begin_count(&self, store: &dyn Store) -> Result<u64, StoreError> {
+        self.take(u64::MAX);
+        Ok(self.change(store, 0).await?.unwrap_or_default())
+    }
+
+    /// Finishes a recount. `reserved` is the total at its start, and `counted` the usage of all vaults. Vaults that
+    /// changed meanwhile may have been counted before or after their change, so only a difference that both totals show
+    /// is corrected.
+    pub async fn correct(&self, store: &dyn Store, reserved: u64, counted: u64) -> Result<(), StoreError> {
+        let reserved_now = self.change(store, 0).await?.unwrap_or_default();
+        let nearest = counted.clamp(reserved.min(reserved_now), reserved.max(reserved_now));
+        let delta = counted.cast_signed() - nearest.cast_signed();
+        store.tally(&Tally { key: tables::quota(), delta, limit: u64::MAX }).await.map(drop)
+    }
+
+    async fn change(&self, store: &dyn Store, delta: i64) -> Result<Option<u64>, StoreError> {
+        store.tally(&Tally { key: tables::quota(), delta, limit: self.max_bytes }).await
+    }
+
+    /// Takes up to `bytes` from the process-local reservation, and returns the amount taken.
+    fn take(&self, bytes: u64) -> u64 {
+        let mut unused = self.unused.lock().unwrap_or_else(PoisonError::into_inner);
+        let taken = bytes.min(*unused);
+        *unused -= taken;
+        taken
+    }
+
+    fn put_back(&self, bytes: u64) -> u64 {
+        let mut unused = self.unused.lock().unwrap_or_else(PoisonError::into_inner);
+        *unused += bytes;
+        *unused
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use postern_testing::MemoryStore;
+
+    use super::*;
+
+    /// A quota whose reservation block size is 1,024 bytes.
+    const LIMIT: u64 = MIN_DIVIDED_BYTES;
+
+    async fn reserved(store: &MemoryStore) -> u64 {
+        store
+            .tally(&Tally { key: tables::quota(), delta: 0, limit: 0 })
+            .await
+            .expect("store is available")
+            .expect("within the limit")
+    }
+
+    #[tokio::test]
+    async fn small_reservations_do_not_update_shared_counter() {
+        let store = MemoryStore::default();
+        let quota = Quota::new(LIMIT);
+        for _ in 0..10 {
+            assert!(quota.reserve(&store, 100).await.expect("store is available"));
+        }
+        assert_eq!(reserved(&store).await, 100 + 1_024);
+        assert!(quota.reserve(&store, 3_000).await.expect("store is available"));
+        quota.release(&store, 900).await.expect("store is available");
+        assert_eq!(reserved(&store).await, 4_000 + 1_024);
+        quota.release(&store, 3_100).await.expect("store is available");
+        assert_eq!(reserved(&store).await, 1_024, "the process keeps one block");
+    }
+
+    #[tokio::test]
+    async fn reservation_succeeds_exactly_up_to_limit() {
+        let store = MemoryStore::default();
+        let quota = Quota::new(LIMIT);
+        assert!(quota.reserve(&store, LIMIT - 1_500).await.expect("store is available"));
+        assert!(quota.reserve(&store, 1_200).await.expect("store is available"));
+        assert!(!quota.reserve(&store, 301).await.expect("store is available"));
+        assert!(quota.reserve(&store, 300).await.expect("store is available"));
+        assert!(!quota.reserve(&store, 1).await.expect("store is available"));
+        assert_eq!(reserved(&store).await, LIMIT);
+    }
+
+    #[tokio::test]
+    async fn change_during_recount_is_not_counted_twice() {
+        let store = MemoryStore::default();
+        let quota = Quota::new(1_000);
+        let before = quota.begin_count(&store).await.expect("store is available");
+        assert!(quota.reserve(&store, 300).await.expect("store is available"));
+        quota.correct(&store, before, 300).await.expect("store is available");
+        assert_eq!(reserved(&store).await, 300);
+
+        let before = quota.begin_count(&store).await.expect("store is available");
+        quota.release(&store, 100).await.expect("store is available");
+        quota.correct(&store, before, 200).await.expect("store is available");
+        assert_eq!(reserved(&store).await, 200);
+    }
+
+    #[tokio::test]
+    async fn recount_frees_reservation_of_exited_process() {
+        let store = MemoryStore::default();
+        assert!(Quota::new(LIMIT).reserve(&store, 100).await.expect("store is available"));
+        let quota = Quota::new(LIMIT);
+        assert!(quota.reserve(&store, 20).await.expect("store is available"));
+        let before = quota.begin_count(&store).await.expect("store is available");
+        assert_eq!(before, 100 + 20 + 2 * 1_024);
+        assert!(quota.reserve(&store, 50).await.expect("store is available"), "a vault that is not counted");
+        quota.correct(&store, before, 120).await.expect("store is available");
+        assert_eq!(reserved(&store).await, 120 + 50 + 1_024);
+    }
+}

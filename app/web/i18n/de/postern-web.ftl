@@ -1,0 +1,357 @@
+## Page layout
+
+layout-title = { $page } · { $portal }
+layout-title-refused = Fehler: { $page } · { $portal }
+layout-description = { $portal }: Anmelden mit einem zweiten Faktor.
+layout-skip = Zum Inhalt springen
+layout-home = { $portal }, Startseite
+layout-menu = Menü
+layout-nav = Hauptmenü
+layout-account-nav = Konto
+layout-walkthrough = Rundgang
+layout-vault = Tresor
+layout-quorum = Quorum
+layout-api-keys = API-Schlüssel
+layout-api = API
+layout-install = Installation
+layout-sign-in = Anmelden
+layout-applications = Anwendungen
+layout-security = Sicherheit
+layout-activity = Aktivität
+layout-profile = Profil und Daten
+layout-account-menu = { $name }: Kontomenü
+layout-support = Brauchen Sie Hilfe? Kontakt: { $contact }
+layout-sign-out = Abmelden
+layout-footer = Über dieses Portal
+layout-api-reference = API-Referenz
+layout-language = Sprache
+layout-scripts = Funktioniert ohne JavaScript, außer Passkeys und Tresor.
+layout-created = Erstellt bei { $origin } am { $day }
+layout-enlarge = Vergrößern
+layout-shrink = Verkleinern
+layout-submit-at = Nach { $digits } Ziffern automatisch absenden
+layout-demo = Demo
+layout-demo-company = Beispielfirma
+layout-demo-text = Demo: Codes erscheinen neben jedem Formular, außerdem im { $outbox } und im { $authenticator }. Nichts verlässt diesen Computer.
+    .outbox = Postausgang
+    .authenticator = Demo-Authenticator
+
+## Error pages
+
+error-home = Zur Startseite
+error-begin = Neue Sitzung beginnen
+error-sign-in = Erneut anmelden
+error-try-again = Noch einmal versuchen
+error-reference = Referenz: { $reference }
+error-support = Wenn Sie Hilfe brauchen, wenden Sie sich an { $contact }.
+error-wait = Versuchen Sie es in { $duration } noch einmal.
+error-not-found = Seite nicht gefunden
+    .text = Prüfen Sie die Adresse auf Tippfehler. Vielleicht wurde die Seite auch entfernt.
+error-cross-origin = Diese Anfrage kam nicht von diesem Portal
+    .text = Eine andere Website oder ein anderes Programm hat das Formular gesendet. Deshalb ist nichts geschehen. Öffnen Sie die Seite in diesem Portal und versuchen Sie es noch einmal.
+error-unreadable = Das Formular war nicht lesbar
+    .text = Es war unvollständig, oder etwas war doppelt. Deshalb ist nichts geschehen. Öffnen Sie die Seite noch einmal und füllen Sie das Formular neu aus.
+error-too-large = Das Formular enthält zu viele Daten
+    .text = Es ist größer, als diese Seite erlaubt. Deshalb ist nichts geschehen. Kürzen Sie Ihren Text und versuchen Sie es noch einmal.
+error-already-submitted = Sie haben dieses Formular schon abgesendet
+    .text = Es wurde nicht noch einmal ausgeführt, und sein Ergebnis kann nicht noch einmal angezeigt werden. Öffnen Sie die Seite neu, um den aktuellen Stand zu sehen.
+error-page-too-old = Diese Seite ist zu alt
+    .text = Sie haben sie vor mehr als einer Stunde geöffnet. Deshalb ist nichts geschehen. Öffnen Sie die Seite noch einmal.
+error-session-expired = Ihre Sitzung ist abgelaufen
+    .text = Eine Sitzung dauert 60 Minuten. Alles, was Sie darin eingerichtet haben, wurde gelöscht. Sie können neu beginnen.
+error-signed-out = Sie sind abgemeldet
+    .text = Sitzungen enden nach { $idle } ohne Aktivität und spätestens nach { $lifetime }. Sie enden auch, wenn Sie sie in einem anderen Browser beenden oder die Methode entfernen, mit der Sie sich angemeldet haben.
+error-ended = Sie haben diese Sitzung beendet
+    .text = Alles, was Sie darin eingerichtet haben, wurde gelöscht. Sie können neu beginnen.
+error-rate-limited = Zu viele Anfragen
+    .text = Aus Ihrem Netzwerk kamen in kurzer Zeit zu viele Anfragen.
+error-internal = Etwas ist schiefgegangen
+    .text = Der Fehler liegt bei uns, und nichts wurde gespeichert. Tritt er wieder auf, melden Sie ihn mit der Referenz unten.
+error-unavailable = Der Dienst ist vorübergehend nicht verfügbar
+    .text = Ihre letzte Änderung wurde vielleicht nicht gespeichert.
+error-busy = Der Dienst ist ausgelastet
+    .text = Nichts wurde gespeichert, und dieser Versuch zählt nicht.
+error-other-host = Dieses Portal hat eine andere Adresse
+error-answers-at = Sie erreichen dieses Portal unter { $origin }.
+error-go-to = { $origin } öffnen
+
+## Refused forms
+
+refusal-try-in = Versuchen Sie es in { $time } noch einmal.
+    .elapsed = Sie können es jetzt noch einmal versuchen.
+refusal-missing = Ein Feld ist leer.
+    .text = Füllen Sie es aus und senden Sie das Formular noch einmal.
+refusal-malformed = Das ist kein gültiger Code.
+    .text = Ein Code hat 6 oder 8 Ziffern.
+refusal-wrong = Dieser Code ist nicht richtig.
+    .text = Prüfen Sie ihn und versuchen Sie es noch einmal.
+refusal-used = Dieser Code wurde schon verwendet.
+    .text = Jeder Code funktioniert einmal. Verwenden Sie den nächsten.
+refusal-throttled = Zu viele falsche Versuche.
+refusal-locked = Diese Methode ist nach zu vielen falschen Versuchen gesperrt.
+    .text = Bestätigen Sie eine andere Methode oder verwenden Sie einen Wiederherstellungscode, um sie zu entsperren, oder wenden Sie sich an { $contact }.
+refusal-exists = Sie haben diese Methode schon hinzugefügt.
+    .text = Um sie zu ersetzen, entfernen Sie sie zuerst.
+refusal-bad-name = Dieser Name kann nicht verwendet werden.
+    .text = Verwenden Sie 1 bis 40 Zeichen in einer Zeile, ohne Zeichen, die die Schreibrichtung ändern.
+refusal-cloned = Dieser Schlüssel wurde abgelehnt, weil es möglicherweise eine Kopie davon gibt.
+    .text = Sein Signaturzähler ist nicht gestiegen. Verwenden Sie eine andere Methode und entfernen Sie dann diesen Schlüssel.
+refusal-unknown-key = Dieser Schlüssel ist hier nicht registriert.
+    .text = Verwenden Sie einen Ihrer registrierten Schlüssel, oder registrieren Sie diesen.
+refusal-address-of-account = Sie sind mit einer anderen E-Mail-Adresse angemeldet.
+    .text = Um diese zu verwenden, melden Sie sich zuerst ab.
+refusal-session-ended = Ihre Sitzung ist beendet.
+    .text = Melden Sie sich noch einmal an.
+refusal-too-many-keys = Sie können keinen weiteren Sicherheitsschlüssel registrieren.
+    .text = Sie haben die Höchstzahl erreicht. Entfernen Sie einen Schlüssel, um einen anderen zu registrieren.
+refusal-too-many-challenges = Sie haben Sicherheitsschlüssel in kurzer Zeit zu oft verwendet.
+refusal-too-many-changes = Sie haben das in kurzer Zeit zu oft getan.
+    .text = Versuchen Sie es in { $duration } noch einmal.
+refusal-step-up = Bestätigen Sie zuerst Ihre Identität.
+    .text = Verwenden Sie eine Ihrer Anmeldemethoden und versuchen Sie es dann noch einmal.
+refusal-too-many-sessions = Aus Ihrem Netzwerk wurden zu viele Sitzungen begonnen.
+    .text = Versuchen Sie es in { $duration } noch einmal.
+refusal-key-too-late = Diese Anfrage an Ihren Sicherheitsschlüssel ist abgelaufen.
+    .text = Eine Anfrage gilt 5 Minuten und kann einmal beantwortet werden. Versuchen Sie es noch einmal.
+refusal-key-of-other-site = Ihr Sicherheitsschlüssel hat für eine andere Website geantwortet.
+    .text = Prüfen Sie, ob Sie die richtige Adresse dieses Portals verwenden, und versuchen Sie es noch einmal.
+refusal-key-unsupported = Dieser Sicherheitsschlüssel wird nicht unterstützt.
+    .text = Er signiert auf eine Art, die dieses Portal nicht prüfen kann. Verwenden Sie einen anderen Schlüssel.
+refusal-key-backup-withdrawn = Dieser Sicherheitsschlüssel kann nicht mehr synchronisiert werden und wurde deshalb abgelehnt.
+    .text = Vorher war das möglich, es kann also ein anderer Schlüssel sein. Verwenden Sie eine andere Methode, entfernen Sie diesen Schlüssel und registrieren Sie ihn neu.
+refusal-key-untouched = Sie haben Ihren Sicherheitsschlüssel nicht berührt.
+    .text = Versuchen Sie es noch einmal und berühren Sie ihn, wenn er blinkt.
+refusal-key-unverified = Dieser Schlüssel allein kann Sie noch nicht anmelden.
+    .text = Er muss nach PIN, Fingerabdruck oder Gesicht fragen. Richten Sie das ein und melden Sie sich einmal mit E-Mail-Code und Schlüssel an.
+refusal-key-signature = Die Signatur Ihres Sicherheitsschlüssels ist ungültig.
+    .text = Versuchen Sie es noch einmal, oder verwenden Sie einen anderen Schlüssel.
+refusal-key-malformed = Die Antwort Ihres Sicherheitsschlüssels konnte nicht gelesen werden.
+    .text = Versuchen Sie es noch einmal. Geschieht es wieder, verwenden Sie einen anderen Browser oder einen anderen Schlüssel.
+
+## Session
+
+session-label = Ihre Sitzung
+session-bar = Verbleibende Zeit dieser Sitzung
+session-end = Sitzung beenden
+session-start-over = Von vorn beginnen
+session-ends = Sitzung endet in { $time }
+    .elapsed = Diese Sitzung ist beendet.
+session-account-label = Ihr Konto
+session-signed-in-as = Angemeldet als { $address }
+session-browser-unknown = Unbekannter Browser
+session-sign-out = Abmelden
+
+## Session levels
+
+session-level-0 = Stufe 0 von 3: noch keine E-Mail-Adresse bestätigt.
+session-level-1 = Stufe 1 von 3: nur E-Mail.
+session-level-2 = Stufe 2 von 3: E-Mail und ein Code, oder ein vertrauter Browser.
+session-level-3 = Stufe 3 von 3: E-Mail und ein Sicherheitsschlüssel, oder ein Passkey.
+session-level-meaning = Die Stufe steigt mit stärkeren Faktoren: 1 mit E-Mail, 2 mit einem weiteren Code, 3 mit einem Passkey oder Sicherheitsschlüssel. Anwendungen können eine Mindeststufe verlangen.
+level-email = E-Mail-Code
+level-second-factor = Zweiter Faktor
+level-passkey = Passkey
+
+## Factors
+
+factor-unknown-name = Anderer Faktor
+factor-unknown-technical = Unbekannt
+factor-unknown-requirement = ein Faktor, den diese Version des Portals nicht unterstützt
+factor-list = Methoden
+factor-verified-at = Bestätigt um { $time }
+factor-next = Als Nächstes
+factor-first = Hier starten
+factor-step = Schritt { $number }
+factor-short-verified-at = bestätigt um { $time }
+factor-short-next = als Nächstes
+
+## Walkthrough
+
+walkthrough-deletes = Alles, was Sie in dieser Sitzung eingerichtet haben, wird gelöscht.
+walkthrough-end-deleting = Löschen und beenden
+walkthrough-start-over-deleting = Löschen und neu beginnen
+walkthrough-continue = Weiter: Methoden vergleichen
+
+## Walkthrough: save to an account
+
+save-account-exists = Für diese E-Mail-Adresse gibt es schon ein Konto.
+    .text = Melden Sie sich dort an und richten Sie Ihre Faktoren dann neu ein.
+save-account-sign-up-closed = Neue Konten gibt es nur auf Einladung.
+save-account-factor-stale = Einen dieser Faktoren haben Sie vor mehr als 10 Minuten bestätigt.
+    .text = Bestätigen Sie ihn erneut, oder legen Sie das Konto ohne ihn an.
+
+## Email code
+
+email-code-resend-in = Einen neuen Code können Sie in { $time } anfordern.
+    .elapsed = Sie können jetzt einen neuen Code anfordern.
+email-code-not-an-address = Das ist keine E-Mail-Adresse.
+    .text = Eine Adresse besteht aus einem Namen, einem @ und einer Domain, zum Beispiel ada@example.org.
+email-code-not-ascii = Viele Mailserver nehmen die Zeichen vor dem @ nicht an.
+    .text = Verwenden Sie eine Adresse, die vor dem @ nur die Buchstaben a bis z, Ziffern und übliche Satzzeichen hat.
+email-code-address-too-long = Diese Adresse ist zu lang.
+    .text = Eine Adresse hat höchstens 254 Zeichen, davon höchstens 64 vor dem @.
+email-code-expired = Dieser Code ist abgelaufen.
+    .text = Ein Code gilt 5 Minuten. Fordern Sie einen neuen an.
+email-code-invalidated = Dieser Code gilt nicht mehr.
+    .text = Er wurde 5-mal falsch eingegeben. Fordern Sie einen neuen an.
+email-code-sent-too-soon = Wir haben gerade erst einen Code gesendet.
+email-code-too-many-to-address = An diese Adresse wurden zu viele E-Mails gesendet.
+email-code-too-many-from-network = Aus Ihrem Netzwerk wurden zu viele Codes angefordert.
+email-code-too-many-from-network-to-address = Aus Ihrem Netzwerk wurden zu viele Codes für diese Adresse angefordert.
+email-code-too-many-from-browser = Mit diesem Browser wurden zu viele Codes für diese Adresse angefordert.
+email-code-too-many-of-portal = Dieses Portal kann zurzeit keine weiteren E-Mails senden.
+email-code-try-later = Versuchen Sie es in { $time } noch einmal.
+    .elapsed = Sie können es jetzt noch einmal versuchen.
+email-code-try-later-or-other-network = An Ihrer Adresse liegt es nicht. Versuchen Sie es in { $time } noch einmal oder verwenden Sie ein anderes Netzwerk.
+    .elapsed = Sie können es jetzt noch einmal versuchen.
+email-code-try-later-or-other-address = Versuchen Sie es in { $time } noch einmal oder verwenden Sie eine andere Adresse.
+    .elapsed = Sie können es jetzt noch einmal versuchen.
+
+## Sign-in
+
+sign-in-ask-for-invitation = Eine Einladung erhalten Sie von { $contact }.
+    .no-contact = Eine Einladung erhalten Sie vom Betreiber dieses Portals.
+sign-out-effect = Nach dem Abmelden hat dieser Browser keinen Zugriff mehr auf Ihr Konto und die Anwendungen, die Sie damit öffnen.
+sign-out-timed-out = Ihre Sitzung ist beendet, aber in Anwendungen in diesem Browser sind Sie möglicherweise noch angemeldet.
+sign-in-address-replaced = Ein Konto hat seine E-Mail-Adresse vor Kurzem von dieser auf eine andere geändert.
+    .text = Waren Sie das nicht? Dann öffnen Sie den Link in der E-Mail, die wir wegen der Änderung an diese Adresse gesendet haben. Bis { $time } kann niemand ein neues Konto mit dieser Adresse anlegen.
+sign-in-expired = Diese Anmeldung ist abgelaufen.
+    .text = Für die zweite Methode haben Sie 10 Minuten Zeit. Beginnen Sie noch einmal.
+sign-in-removed-passkey = Dieser Passkey wurde aus seinem Konto entfernt.
+    .text = Melden Sie sich per E-Mail an oder verwenden Sie einen anderen.
+
+## Challenge
+
+challenge-trust-browser =
+    { $count ->
+        [one] Diesem Browser einen Tag lang vertrauen
+       *[other] Diesem Browser { $count } Tage lang vertrauen
+    }
+challenge-trust-meaning = Zum Anmelden genügt hier dann ein Code per E-Mail. Wählen Sie das nicht auf einem gemeinsam genutzten Gerät.
+
+## Step-up
+
+step-up-intro-add-factor = Sie möchten eine Anmeldemethode hinzufügen. { step-up-reason }
+step-up-intro-rename-factor = Sie möchten eine Anmeldemethode umbenennen. { step-up-reason }
+step-up-reason = Liegt Ihre letzte Bestätigung mehr als 10 Minuten zurück, fragen wir noch einmal nach.
+step-up-factor = Methode
+step-up-submit-rename-factor = Methode in „{ $name }“ umbenennen
+
+## Account recovery
+
+recovery-approved-key-needed = Dafür brauchen Sie einen freigegebenen Sicherheitsschlüssel.
+    .text = Fügen Sie einen Schlüssel hinzu, falls Sie keinen haben. Wenden Sie sich dann zur Freigabe mit dem Fingerabdruck von der Seite „Sicherheit“ an { $contact }.
+recovery-last-usable-factor = Ohne diese Methode könnten Sie sich nicht mehr anmelden.
+    .text = Fügen Sie zuerst eine andere Methode hinzu.
+recovery-suspended = Diese Methode ist ausgesetzt.
+    .text = Behalten oder entfernen Sie sie zuerst auf der Seite „Sicherheit“. Verwenden Sie zum Anmelden einen E-Mail-Code und eine ältere Methode.
+recovery-address-reserved = Diese E-Mail-Adresse ist reserviert.
+    .text = Sie gehörte zu einem Konto mit zweitem Faktor. Bitten Sie { $contact }, sie freizugeben, oder verwenden Sie eine andere Adresse.
+recovery-address-not-reserved = Das ist keine reservierte frühere Adresse Ihres Kontos.
+    .text = Prüfen Sie die Adresse und versuchen Sie es erneut.
+
+## Account
+
+account-renew = Neue Codes abrufen
+account-fixed-name = Diese Methode kann nicht umbenannt werden.
+    .text = Der E-Mail-Code heißt wie Ihre Adresse. Ändern Sie stattdessen die E-Mail-Adresse Ihres Kontos.
+account-second-factor-needed = Dafür brauchen Sie einen zweiten Faktor.
+    .text = Fügen Sie Ihrem Konto zuerst eine Anmeldemethode hinzu und versuchen Sie es dann noch einmal.
+account-factor-gone = Diese Methode gibt es nicht mehr.
+    .text = Sie wurde entfernt, oder ihre Einrichtung ist abgelaufen. Prüfen Sie die Methoden in Ihrem Konto.
+account-codes-not-replaced = Ihre neuen Wiederherstellungscodes wurden nicht aktiviert.
+    .text = Sie haben seitdem neuere abgerufen, oder es ist mehr als eine Stunde vergangen. Ihre bisherigen Codes gelten weiterhin.
+account-too-many-renewals = Sie haben zu oft neue Wiederherstellungscodes abgerufen.
+    .text = Ihre jetzigen Codes gelten weiterhin. Versuchen Sie es in { $duration } noch einmal.
+
+## Activity
+
+activity-account-created = Konto angelegt
+activity-signed-in-email-only = Nur mit E-Mail angemeldet
+activity-signed-in = Angemeldet: { $name }
+activity-signed-out = Abgemeldet
+activity-confirmed = Identität bestätigt: { $name }
+activity-factor-added = { $name } hinzugefügt
+activity-factor-renamed = { $name } umbenannt
+activity-factor-removed = { $name } entfernt
+activity-factor-removed-by-operator = Anmeldemethode von einem Betreiber entfernt
+activity-key-cloned = { $name } abgelehnt: möglicherweise gibt es eine Kopie
+activity-key-synced = { $name } kann jetzt mit anderen Geräten synchronisiert werden
+activity-key-counter-unchanged = { $name } akzeptiert, aber der Signaturzähler ist nicht gestiegen
+activity-codes-created = Neue Wiederherstellungscodes erstellt
+activity-address-changed = E-Mail-Adresse geändert
+activity-sessions-ended = Andere Sitzungen beendet
+activity-exported = Daten exportiert
+activity-reported = „Das war ich nicht“: Sitzungen beendet, neuere Faktoren ausgesetzt
+activity-factors-reset = Alle zweiten Faktoren von einem Betreiber entfernt
+activity-unlocked = Konto von einem Betreiber entsperrt
+activity-deleted = Konto gelöscht
+activity-address-restored = E-Mail-Adresse wiederhergestellt
+activity-key-approved = Sicherheitsschlüssel freigegeben
+activity-recovery-link-issued = Link zur Wiederherstellung von einem Betreiber erstellt
+activity-recovery-link-redeemed = Mit einem Link zur Wiederherstellung angemeldet
+activity-address-released = Frühere E-Mail-Adresse freigegeben
+activity-failed-attempts = Fünf falsche Versuche in Folge: { $name }
+activity-factor-locked = Nach zu vielen falschen Versuchen gesperrt: { $name }
+activity-radius-accepted = Code für { $name } angenommen
+activity-radius-refused = Für { $name } abgelehnt
+    .because = Für { $name } abgelehnt: { $reason }
+    .wrong-code = Der Code war falsch
+    .replayed-code = Der Code wurde schon verwendet, und jeder gilt nur einmal
+    .throttled = Nach zu vielen Versuchen wird bis { $until } kein Code geprüft
+    .locked = Die Anwendung ist für dieses Konto gesperrt
+    .not-allowed = Dieses Konto hat keinen Zugang
+    .disabled = Das Konto war deaktiviert
+    .no-authenticator = Nötig ist eine Authenticator-App oder ein Hardware-Token
+    .mailbox = Die E-Mail-Adresse muss zuerst bestätigt werden
+activity-application-locked = Nach zu vielen falschen Codes gesperrt: { $name }
+activity-application-unlocked = Entsperrt: { $name }
+activity-app-password-created = App-Passwort erstellt
+activity-app-password-removed = App-Passwort entfernt
+activity-admin-token-created = Token für die Verwaltungs-API erstellt
+
+## App password
+
+app-password-too-many = Sie können kein weiteres App-Passwort erstellen.
+    .text = Sie haben 20. Entfernen Sie eines, das Sie nicht mehr verwenden.
+
+## “This wasn’t me” reports
+
+report-used = Dieser Link wurde schon verwendet
+    .text = „Das war ich nicht“ wurde für dieses Konto verwendet, nachdem wir diese E-Mail gesendet haben. Jeder Link funktioniert einmal.
+    .next = Waren Sie etwas anderes nicht, verwenden Sie den Link in der neuesten E-Mail dazu, oder melden Sie sich an und beenden Sie Ihre anderen Sitzungen.
+report-expired = Dieser Link funktioniert nicht mehr
+    .text = Er ist abgelaufen oder unvollständig.
+    .next = Waren Sie etwas nicht, verwenden Sie den Link in der neuesten E-Mail dazu, oder melden Sie sich an und beenden Sie Ihre anderen Sitzungen.
+
+## Gate
+
+gate-open = { $host } öffnen
+gate-signed-in-as = Sie sind als { $address } angemeldet.
+gate-switch-account = Anderes Konto verwenden
+
+## API reference
+
+api-reference-title = API-Referenz
+api-reference-intro = So verwenden Sie dieses Portal aus eigenen Programmen. Die Beschreibungen sind auf Englisch. Das OpenAPI-Dokument können Sie auch in Ihre eigenen Werkzeuge laden.
+api-reference-document = OpenAPI-Dokument
+
+## Organisations: what people see
+
+layout-admin = Verwaltung
+refusal-account-disabled = Dieses Konto ist deaktiviert
+    .text = Wenden Sie sich an { $contact }, wenn Sie das für einen Fehler halten.
+refusal-invitation-expired = Sie brauchen eine gültige Einladung
+    .text = Ihre ist abgelaufen, wurde widerrufen oder wurde noch nicht gesendet. Bitten Sie { $contact } um eine neue.
+refusal-account-required = Dafür brauchen Sie ein Konto
+    .text = Melden Sie sich an und versuchen Sie es dann noch einmal.
+refusal-operator-only = Das kann nur ein Administrator tun
+    .text = Bitten Sie { $contact } um diese Änderung.
+activity-role-changed = Verwaltungsrolle geändert
+activity-token-assigned = Hardware-Token zugewiesen
+
+## Console: frame and components
+
+console-title = Verwaltung
+console-your-applications = Ihre Anwendungen
+console-leave = Verwaltung verlassen

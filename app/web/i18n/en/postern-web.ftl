@@ -1,0 +1,357 @@
+## Page layout
+
+layout-title = { $page } · { $portal }
+layout-title-refused = Error: { $page } · { $portal }
+layout-description = { $portal }: sign in with a second factor.
+layout-skip = Skip to main content
+layout-home = { $portal }, home
+layout-menu = Menu
+layout-nav = Main
+layout-account-nav = Account
+layout-walkthrough = Walkthrough
+layout-vault = Vault
+layout-quorum = Quorum
+layout-api-keys = API keys
+layout-api = API
+layout-install = Install
+layout-sign-in = Sign in
+layout-applications = Applications
+layout-security = Security
+layout-activity = Activity
+layout-profile = Profile and data
+layout-account-menu = { $name }: account menu
+layout-support = Need help? Contact { $contact }
+layout-sign-out = Sign out
+layout-footer = About
+layout-api-reference = API reference
+layout-language = Language
+layout-scripts = Works without JavaScript, except for passkeys and the vault.
+layout-created = Created at { $origin } on { $day }
+layout-enlarge = Enlarge
+layout-shrink = Make smaller
+layout-submit-at = Submit automatically after { $digits } digits
+layout-demo = Demo
+layout-demo-company = Sample company
+layout-demo-text = Demo: codes appear beside each form, in the { $outbox } and in the { $authenticator }. Nothing leaves this computer.
+    .outbox = outbox
+    .authenticator = demo authenticator
+
+## Error pages
+
+error-home = Go to the home page
+error-begin = Start a new session
+error-sign-in = Sign in again
+error-try-again = Try again
+error-reference = Reference: { $reference }
+error-support = If you need help, contact { $contact }.
+error-wait = Try again in { $duration }.
+error-not-found = Page not found
+    .text = Check the address for typing mistakes. The page may also have been removed.
+error-cross-origin = This request did not come from this portal
+    .text = Another site or program sent the form, so we did nothing. Open the page on this portal and try again.
+error-unreadable = We could not read this form
+    .text = Something was missing or sent twice, so we did nothing. Open the page again and fill in the form.
+error-too-large = The form contains too much data
+    .text = It is larger than this page accepts, so we did nothing. Shorten your text and try again.
+error-already-submitted = You have already submitted this form
+    .text = We did not repeat it, and its result cannot be shown again. Open the page again to see the current state.
+error-page-too-old = This page is too old
+    .text = You opened it more than an hour ago, so we did nothing. Open the page again.
+error-session-expired = Your session has ended
+    .text = A session lasts 60 minutes. Everything you set up in it has been deleted. You can start again.
+error-signed-out = You are signed out
+    .text = Sessions end after { $idle } without activity and after { $lifetime } at the latest. They also end when you end them in another browser or remove the method you signed in with.
+error-ended = You ended this session
+    .text = Everything you set up in it has been deleted. You can start again.
+error-rate-limited = Too many requests
+    .text = Your network sent too many requests in a short time.
+error-internal = Something went wrong
+    .text = This is our fault, and nothing was saved. If it happens again, report it with the reference below.
+error-unavailable = The service is temporarily unavailable
+    .text = Your last change may not have been saved.
+error-busy = The service is busy
+    .text = Nothing was saved, and this attempt does not count.
+error-other-host = This portal has a different address
+error-answers-at = This portal answers at { $origin }.
+error-go-to = Go to { $origin }
+
+## Refused forms
+
+refusal-try-in = Try again in { $time }.
+    .elapsed = You can try again now.
+refusal-missing = A field is empty.
+    .text = Fill it in and send the form again.
+refusal-malformed = That is not a valid code.
+    .text = A code has 6 or 8 digits.
+refusal-wrong = That code is not correct.
+    .text = Check it and try again.
+refusal-used = That code has already been used.
+    .text = Each code works once. Use the next one.
+refusal-throttled = Too many wrong attempts.
+refusal-locked = This method is locked after too many wrong attempts.
+    .text = To unlock it, confirm another method or use a recovery code, or contact { $contact }.
+refusal-exists = You have already added this method.
+    .text = To replace it, remove it first.
+refusal-bad-name = That name can’t be used.
+    .text = Use 1 to 40 characters on one line, without characters that change the direction of text.
+refusal-cloned = This key was refused because there may be a copy of it.
+    .text = Its signature counter did not increase. Use another method, then remove this key.
+refusal-unknown-key = That key is not registered here.
+    .text = Use one of your registered keys, or register this one.
+refusal-address-of-account = You are signed in with a different email address.
+    .text = To use this one, sign out first.
+refusal-session-ended = Your session has ended.
+    .text = Sign in again.
+refusal-too-many-keys = You can’t register another security key.
+    .text = You have reached the maximum number. Remove a key to register another one.
+refusal-too-many-challenges = You have used security keys too often in a short time.
+refusal-too-many-changes = You have done this too often in a short time.
+    .text = Try again in { $duration }.
+refusal-step-up = Confirm it’s you first.
+    .text = Use one of your sign-in methods, then try again.
+refusal-too-many-sessions = Too many sessions were started from your network.
+    .text = Try again in { $duration }.
+refusal-key-too-late = That request to your security key has expired.
+    .text = A request is valid for 5 minutes and can be answered once. Try again.
+refusal-key-of-other-site = Your security key answered for a different site.
+    .text = Check that you are using the correct address of this portal, then try again.
+refusal-key-unsupported = This security key is not supported.
+    .text = It uses a signature type that this portal can’t check. Use another key.
+refusal-key-backup-withdrawn = This security key can no longer be synced, so it was refused.
+    .text = It could be synced before, so this may be a different key. Use another method, remove this key, and register it again.
+refusal-key-untouched = You did not touch your security key.
+    .text = Try again, and touch the key when it blinks.
+refusal-key-unverified = This key can’t sign you in on its own yet.
+    .text = It has to ask for a PIN, your fingerprint or your face. Set one up, then sign in once with an email code and the key.
+refusal-key-signature = The signature of your security key is not valid.
+    .text = Try again, or use another key.
+refusal-key-malformed = The answer of your security key could not be read.
+    .text = Try again. If it keeps happening, use another browser or another key.
+
+## Session
+
+session-label = Your session
+session-bar = Time left in this session
+session-end = End this session
+session-start-over = Start over
+session-ends = Session ends in { $time }
+    .elapsed = This session has ended.
+session-account-label = Your account
+session-signed-in-as = Signed in as { $address }
+session-browser-unknown = Unknown browser
+session-sign-out = Sign out
+
+## Session levels
+
+session-level-0 = Level 0 of 3: no email address confirmed yet.
+session-level-1 = Level 1 of 3: email only.
+session-level-2 = Level 2 of 3: email and a code, or a trusted browser.
+session-level-3 = Level 3 of 3: email and a security key, or a passkey.
+session-level-meaning = The level rises as you verify stronger factors: 1 for email, 2 for a code as well, 3 for a passkey or security key. Applications can require a minimum level.
+level-email = Email code
+level-second-factor = Second factor
+level-passkey = Passkey
+
+## Factors
+
+factor-unknown-name = Another factor
+factor-unknown-technical = Unknown
+factor-unknown-requirement = a factor that this version of the portal does not support
+factor-list = Methods
+factor-verified-at = Verified at { $time }
+factor-next = Next step
+factor-first = Start here
+factor-step = Step { $number }
+factor-short-verified-at = verified at { $time }
+factor-short-next = next
+
+## Walkthrough
+
+walkthrough-deletes = Everything you set up in this session will be deleted.
+walkthrough-end-deleting = Delete and end
+walkthrough-start-over-deleting = Delete and start over
+walkthrough-continue = Continue: compare the methods
+
+## Walkthrough: save to an account
+
+save-account-exists = An account with this email address already exists.
+    .text = Sign in to it, then set up your factors again there.
+save-account-sign-up-closed = New accounts are by invitation only.
+save-account-factor-stale = You confirmed one of these factors more than 10 minutes ago.
+    .text = Confirm it again, or create the account without it.
+
+## Email code
+
+email-code-resend-in = You can send a new code in { $time }.
+    .elapsed = You can send a new code now.
+email-code-not-an-address = That is not an email address.
+    .text = Enter an address with a name, an @ and a domain, such as ada@example.org.
+email-code-not-ascii = Many mail servers do not accept the letters before the @.
+    .text = Use an address with only the letters a to z, digits and common punctuation before the @.
+email-code-address-too-long = That address is too long.
+    .text = An address has at most 254 characters, and at most 64 before the @.
+email-code-expired = That code has expired.
+    .text = A code is valid for 5 minutes. Send a new one.
+email-code-invalidated = That code can no longer be used.
+    .text = There were 5 wrong attempts. Send a new code.
+email-code-sent-too-soon = We sent a code a moment ago.
+email-code-too-many-to-address = Too many emails were sent to this address.
+email-code-too-many-from-network = Too many codes were requested from your network.
+email-code-too-many-from-network-to-address = Too many codes for this address were requested from your network.
+email-code-too-many-from-browser = Too many codes for this address were requested from this browser.
+email-code-too-many-of-portal = This portal has reached its limit for emails.
+email-code-try-later = Try again in { $time }.
+    .elapsed = You can try again now.
+email-code-try-later-or-other-network = Your address is not the reason. Try again in { $time }, or use another network.
+    .elapsed = You can try again now.
+email-code-try-later-or-other-address = Try again in { $time }, or use a different address.
+    .elapsed = You can try again now.
+
+## Sign-in
+
+sign-in-ask-for-invitation = To get an invitation, contact { $contact }.
+    .no-contact = To get an invitation, contact the operator of this portal.
+sign-out-effect = Signing out ends this browser’s access to your account and to the applications that you open with it.
+sign-out-timed-out = Your session has ended, but applications in this browser may still be signed in.
+sign-in-address-replaced = An account recently changed its email address from this one to another.
+    .text = If that wasn’t you, open the link in the email that we sent to this address about the change. Nobody can create a new account with this address until { $time }.
+sign-in-expired = This sign-in has expired.
+    .text = You have 10 minutes to confirm with a second method. Start again.
+sign-in-removed-passkey = This passkey was removed from its account.
+    .text = Sign in by email, or use another passkey.
+
+## Challenge
+
+challenge-trust-browser =
+    { $count ->
+        [one] Trust this browser for a day
+       *[other] Trust this browser for { $count } days
+    }
+challenge-trust-meaning = An email code will then be enough to sign in here. Don’t select this on a shared device.
+
+## Step-up
+
+step-up-intro-add-factor = You are about to add a sign-in method. { step-up-reason }
+step-up-intro-rename-factor = You are about to rename a sign-in method. { step-up-reason }
+step-up-reason = We ask again when you last confirmed it’s you more than 10 minutes ago.
+step-up-factor = Method
+step-up-submit-rename-factor = Rename method to “{ $name }”
+
+## Account recovery
+
+recovery-approved-key-needed = You need an approved security key for this.
+    .text = Add a key if you have none. Then give its fingerprint from the Security page to { $contact }, who can approve it.
+recovery-last-usable-factor = You could not sign in without this method.
+    .text = Add another method first.
+recovery-suspended = This method is suspended.
+    .text = Keep or remove it on the Security page first. To sign in, use an email code and an older method.
+recovery-address-reserved = This email address is reserved.
+    .text = It belonged to an account with a second factor. Ask { $contact } to release it, or use another address.
+recovery-address-not-reserved = This is not a reserved former address of your account.
+    .text = Check the address and try again.
+
+## Account
+
+account-renew = Get new codes
+account-fixed-name = You can’t rename this method.
+    .text = The email code is named after your address. Change the email address of your account instead.
+account-second-factor-needed = You need a second factor for this.
+    .text = Add a sign-in method to your account first, then try again.
+account-factor-gone = This method no longer exists.
+    .text = It was removed, or its setup has expired. Check the methods in your account.
+account-codes-not-replaced = Your new recovery codes were not activated.
+    .text = You requested newer ones since, or more than an hour has passed. Your previous codes still work.
+account-too-many-renewals = You have requested new recovery codes too often.
+    .text = Your current codes still work. Try again in { $duration }.
+
+## Activity
+
+activity-account-created = Account created
+activity-signed-in-email-only = Signed in with email only
+activity-signed-in = Signed in with { $name }
+activity-signed-out = Signed out
+activity-confirmed = Identity confirmed with { $name }
+activity-factor-added = Added { $name }
+activity-factor-renamed = Renamed { $name }
+activity-factor-removed = Removed { $name }
+activity-factor-removed-by-operator = Sign-in method removed by an operator
+activity-key-cloned = Refused { $name }: there may be a copy of it
+activity-key-synced = Can now be synced to other devices: { $name }
+activity-key-counter-unchanged = Accepted { $name }, but its signature counter did not increase
+activity-codes-created = New recovery codes created
+activity-address-changed = Email address changed
+activity-sessions-ended = Other sessions ended
+activity-exported = Data exported
+activity-reported = “This wasn’t me”: sessions ended, newer factors suspended
+activity-factors-reset = All second factors removed by an operator
+activity-unlocked = Account unlocked by an operator
+activity-deleted = Account deleted
+activity-address-restored = Email address restored
+activity-key-approved = Security key approved
+activity-recovery-link-issued = Recovery link created by an operator
+activity-recovery-link-redeemed = Signed in with a recovery link
+activity-address-released = Former email address released
+activity-failed-attempts = Five wrong attempts in a row: { $name }
+activity-factor-locked = Locked after too many wrong attempts: { $name }
+activity-radius-accepted = Code accepted for { $name }
+activity-radius-refused = Refused for { $name }
+    .because = Refused for { $name }: { $reason }
+    .wrong-code = the code was wrong
+    .replayed-code = the code was used before, and each works only once
+    .throttled = too many attempts, so no code is checked before { $until }
+    .locked = the application is locked for this account
+    .not-allowed = this account has no access
+    .disabled = the account was disabled
+    .no-authenticator = an authenticator app or a hardware token is needed
+    .mailbox = the email address has to be confirmed first
+activity-application-locked = Locked after too many wrong codes: { $name }
+activity-application-unlocked = Unlocked: { $name }
+activity-app-password-created = App password created
+activity-app-password-removed = App password removed
+activity-admin-token-created = Admin API token created
+
+## App password
+
+app-password-too-many = You can’t create another app password.
+    .text = You have 20. Remove one that you no longer use.
+
+## “This wasn’t me” reports
+
+report-used = This link has already been used
+    .text = “This wasn’t me” was used for this account after we sent this email. Each link works once.
+    .next = If something else wasn’t you, use the link in the newest email about it, or sign in and end your other sessions.
+report-expired = This link no longer works
+    .text = It has expired or is incomplete.
+    .next = If something wasn’t you, use the link in the newest email about it, or sign in and end your other sessions.
+
+## Gate
+
+gate-open = Open { $host }
+gate-signed-in-as = You are signed in as { $address }.
+gate-switch-account = Use a different account
+
+## API reference
+
+api-reference-title = API reference
+api-reference-intro = Use this portal from your own programs. You can also load the OpenAPI document into your own tools.
+api-reference-document = OpenAPI document
+
+## Organisations: what people see
+
+layout-admin = Admin
+refusal-account-disabled = This account is disabled
+    .text = Contact { $contact } if you think that this is a mistake.
+refusal-invitation-expired = You need a valid invitation
+    .text = Yours has expired, was revoked or has not been sent yet. Ask { $contact } for a new one.
+refusal-account-required = You need an account for this
+    .text = Sign in, then try again.
+refusal-operator-only = Only an administrator can do this
+    .text = Ask { $contact } to make this change.
+activity-role-changed = Administrative role changed
+activity-token-assigned = Hardware token assigned
+
+## Console: frame and components
+
+console-title = Admin console
+console-your-applications = Your applications
+console-leave = Leave the console

@@ -1,0 +1,357 @@
+## Page layout
+
+layout-title = { $page } · { $portal }
+layout-title-refused = Erreur : { $page } · { $portal }
+layout-description = { $portal } : connectez-vous avec un second facteur.
+layout-skip = Aller au contenu principal
+layout-home = { $portal }, accueil
+layout-menu = Menu
+layout-nav = Navigation principale
+layout-account-nav = Compte
+layout-walkthrough = Découverte
+layout-vault = Coffre
+layout-quorum = Quorum
+layout-api-keys = Clés API
+layout-api = API
+layout-install = Installation
+layout-sign-in = Se connecter
+layout-applications = Applications
+layout-security = Sécurité
+layout-activity = Activité
+layout-profile = Profil et données
+layout-account-menu = { $name } : menu du compte
+layout-support = Besoin d’aide ? Contact : { $contact }
+layout-sign-out = Se déconnecter
+layout-footer = À propos
+layout-api-reference = Référence de l’API
+layout-language = Langue
+layout-scripts = Fonctionne sans JavaScript, sauf pour les clés d’accès et le coffre.
+layout-created = Créé sur { $origin } le { $day }
+layout-enlarge = Agrandir
+layout-shrink = Réduire
+layout-submit-at = Valider automatiquement après { $digits } chiffres
+layout-demo = Démo
+layout-demo-company = Entreprise fictive
+layout-demo-text = Démo : les codes s’affichent à côté de chaque formulaire, ainsi que dans la { $outbox } et l’{ $authenticator }. Rien ne quitte cet ordinateur.
+    .outbox = boîte d’envoi
+    .authenticator = authentificateur de démonstration
+
+## Error pages
+
+error-home = Aller à l’accueil
+error-begin = Ouvrir une nouvelle session
+error-sign-in = Se reconnecter
+error-try-again = Réessayer
+error-reference = Référence : { $reference }
+error-support = Si vous avez besoin d’aide, contactez { $contact }.
+error-wait = Réessayez dans { $duration }.
+error-not-found = Page introuvable
+    .text = Vérifiez que l’adresse est correcte. Il se peut aussi que la page ait été supprimée.
+error-cross-origin = Cette requête ne provient pas de ce portail
+    .text = Le formulaire a été envoyé par un autre site ou programme et n’a donc pas été traité. Ouvrez la page sur ce portail et réessayez.
+error-unreadable = Impossible de lire ce formulaire
+    .text = Un élément manquait ou figurait en double. Le formulaire n’a donc pas été traité. Rouvrez la page et remplissez-le.
+error-too-large = Le formulaire contient trop de données
+    .text = Il dépasse la taille autorisée et n’a donc pas été traité. Raccourcissez votre texte et réessayez.
+error-already-submitted = Vous avez déjà envoyé ce formulaire
+    .text = L’action n’a pas été répétée et son résultat ne peut plus être affiché. Rouvrez la page pour voir l’état actuel.
+error-page-too-old = Cette page a expiré
+    .text = Vous l’avez ouverte il y a plus d’une heure. Votre demande n’a donc pas été traitée. Rouvrez la page.
+error-session-expired = Votre session est terminée
+    .text = Une session dure 60 minutes. Tout ce que vous y avez configuré a été supprimé. Vous pouvez recommencer.
+error-signed-out = Votre session est fermée
+    .text = Une session prend fin après { $idle } d’inactivité, et au plus tard après { $lifetime }. Elle prend aussi fin si vous la fermez depuis un autre navigateur ou supprimez la méthode utilisée pour vous connecter.
+error-ended = Vous avez fermé cette session
+    .text = Tout ce que vous y avez configuré a été supprimé. Vous pouvez recommencer.
+error-rate-limited = Trop de requêtes
+    .text = Votre réseau a envoyé trop de requêtes en peu de temps.
+error-internal = Une erreur s’est produite
+    .text = Le problème vient de nous et rien n’a été enregistré. S’il se reproduit, signalez-le avec la référence ci-dessous.
+error-unavailable = Le service est momentanément indisponible
+    .text = Votre dernière modification n’a peut-être pas été enregistrée.
+error-busy = Le service est surchargé
+    .text = Rien n’a été enregistré et cette tentative ne compte pas.
+error-other-host = Ce portail a une autre adresse
+error-answers-at = Ce portail est accessible à l’adresse { $origin }.
+error-go-to = Aller sur { $origin }
+
+## Refused forms
+
+refusal-try-in = Réessayez dans { $time }.
+    .elapsed = Vous pouvez maintenant réessayer.
+refusal-missing = Un champ est vide.
+    .text = Remplissez-le et renvoyez le formulaire.
+refusal-malformed = Ce code n’est pas valide.
+    .text = Un code comporte 6 ou 8 chiffres.
+refusal-wrong = Ce code est incorrect.
+    .text = Vérifiez-le et réessayez.
+refusal-used = Ce code a déjà été utilisé.
+    .text = Chaque code ne sert qu’une fois. Utilisez le suivant.
+refusal-throttled = Trop de tentatives infructueuses.
+refusal-locked = Cette méthode est bloquée après trop de tentatives infructueuses.
+    .text = Pour la débloquer, confirmez une autre méthode, utilisez un code de récupération ou contactez { $contact }.
+refusal-exists = Vous avez déjà ajouté cette méthode.
+    .text = Pour la remplacer, supprimez-la d’abord.
+refusal-bad-name = Ce nom ne peut pas être utilisé.
+    .text = Utilisez 1 à 40 caractères sur une seule ligne, sans caractère modifiant le sens d’écriture.
+refusal-cloned = Cette clé a été refusée, car il en existe peut-être une copie.
+    .text = Son compteur de signatures n’a pas augmenté. Utilisez une autre méthode, puis supprimez cette clé.
+refusal-unknown-key = Cette clé n’est pas enregistrée ici.
+    .text = Utilisez l’une de vos clés enregistrées ou enregistrez celle-ci.
+refusal-address-of-account = Votre session est ouverte avec une autre adresse e-mail.
+    .text = Pour utiliser celle-ci, déconnectez-vous d’abord.
+refusal-session-ended = Votre session est terminée.
+    .text = Reconnectez-vous.
+refusal-too-many-keys = Vous ne pouvez pas enregistrer d’autre clé de sécurité.
+    .text = Vous avez atteint le maximum. Supprimez une clé pour en enregistrer une autre.
+refusal-too-many-challenges = Vous avez utilisé des clés de sécurité trop souvent en peu de temps.
+refusal-too-many-changes = Vous avez fait cela trop souvent en peu de temps.
+    .text = Réessayez dans { $duration }.
+refusal-step-up = Confirmez d’abord votre identité.
+    .text = Utilisez l’une de vos méthodes de connexion, puis réessayez.
+refusal-too-many-sessions = Trop de sessions ont été ouvertes depuis votre réseau.
+    .text = Réessayez dans { $duration }.
+refusal-key-too-late = La demande envoyée à votre clé de sécurité a expiré.
+    .text = Une demande est valable 5 minutes et n’accepte qu’une réponse. Réessayez.
+refusal-key-of-other-site = Votre clé de sécurité a répondu pour un autre site.
+    .text = Vérifiez que vous utilisez la bonne adresse de ce portail, puis réessayez.
+refusal-key-unsupported = Cette clé de sécurité n’est pas prise en charge.
+    .text = Elle utilise un type de signature que ce portail ne peut pas vérifier. Utilisez une autre clé.
+refusal-key-backup-withdrawn = Cette clé de sécurité a été refusée, car elle n’est plus synchronisable.
+    .text = Elle l’était auparavant : il s’agit peut-être d’une autre clé. Utilisez une autre méthode, supprimez cette clé, puis enregistrez-la à nouveau.
+refusal-key-untouched = Vous n’avez pas touché votre clé de sécurité.
+    .text = Réessayez et touchez la clé lorsqu’elle clignote.
+refusal-key-unverified = Cette clé ne suffit pas encore pour vous connecter.
+    .text = Elle doit vérifier un code PIN, votre empreinte ou votre visage. Configurez l’une de ces options, puis connectez-vous une fois avec un code par e-mail et la clé.
+refusal-key-signature = La signature de votre clé de sécurité n’est pas valide.
+    .text = Réessayez ou utilisez une autre clé.
+refusal-key-malformed = Impossible de lire la réponse de votre clé de sécurité.
+    .text = Réessayez. Si le problème persiste, utilisez un autre navigateur ou une autre clé.
+
+## Session
+
+session-label = Votre session
+session-bar = Temps restant dans cette session
+session-end = Fermer cette session
+session-start-over = Recommencer
+session-ends = Fin de la session dans { $time }
+    .elapsed = Cette session est terminée.
+session-account-label = Votre compte
+session-signed-in-as = Compte connecté : { $address }
+session-browser-unknown = Navigateur inconnu
+session-sign-out = Se déconnecter
+
+## Session levels
+
+session-level-0 = Niveau 0 sur 3 : aucune adresse e-mail confirmée.
+session-level-1 = Niveau 1 sur 3 : e-mail uniquement.
+session-level-2 = Niveau 2 sur 3 : e-mail et code, ou navigateur de confiance.
+session-level-3 = Niveau 3 sur 3 : e-mail et clé de sécurité, ou clé d’accès.
+session-level-meaning = Le niveau augmente avec la force des facteurs vérifiés : 1 pour l’e-mail, 2 avec un code en plus, 3 avec une clé d’accès ou de sécurité. Les applications peuvent exiger un niveau minimal.
+level-email = Code par e-mail
+level-second-factor = Second facteur
+level-passkey = Clé d’accès
+
+## Factors
+
+factor-unknown-name = Autre facteur
+factor-unknown-technical = Inconnu
+factor-unknown-requirement = un facteur que cette version du portail ne prend pas en charge
+factor-list = Méthodes
+factor-verified-at = Vérifié à { $time }
+factor-next = À suivre
+factor-first = Début
+factor-step = Étape { $number }
+factor-short-verified-at = vérifié à { $time }
+factor-short-next = à suivre
+
+## Walkthrough
+
+walkthrough-deletes = Tout ce que vous avez configuré dans cette session sera supprimé.
+walkthrough-end-deleting = Supprimer et fermer
+walkthrough-start-over-deleting = Supprimer et recommencer
+walkthrough-continue = Continuer : comparer les méthodes
+
+## Walkthrough: save to an account
+
+save-account-exists = Un compte existe déjà avec cette adresse e-mail.
+    .text = Connectez-vous à ce compte, puis configurez-y à nouveau vos facteurs.
+save-account-sign-up-closed = La création de compte se fait uniquement sur invitation.
+save-account-factor-stale = Vous avez confirmé l’un de ces facteurs il y a plus de 10 minutes.
+    .text = Confirmez-le à nouveau ou créez le compte sans ce facteur.
+
+## Email code
+
+email-code-resend-in = Vous pourrez demander un nouveau code dans { $time }.
+    .elapsed = Vous pouvez maintenant demander un nouveau code.
+email-code-not-an-address = Cette adresse e-mail n’est pas valide.
+    .text = Saisissez une adresse composée d’un nom, d’une arobase et d’un domaine, comme ada@example.org.
+email-code-not-ascii = De nombreux serveurs de messagerie refusent les lettres saisies avant l’arobase.
+    .text = Avant l’arobase, utilisez uniquement les lettres de a à z sans accent, des chiffres et la ponctuation courante.
+email-code-address-too-long = Cette adresse est trop longue.
+    .text = Une adresse comporte au plus 254 caractères, dont 64 au plus avant l’arobase.
+email-code-expired = Ce code a expiré.
+    .text = Un code est valable 5 minutes. Demandez-en un nouveau.
+email-code-invalidated = Ce code n’est plus utilisable.
+    .text = Il y a eu 5 tentatives infructueuses. Demandez un nouveau code.
+email-code-sent-too-soon = Nous venons d’envoyer un code.
+email-code-too-many-to-address = Trop d’e-mails ont été envoyés à cette adresse.
+email-code-too-many-from-network = Trop de codes ont été demandés depuis votre réseau.
+email-code-too-many-from-network-to-address = Trop de codes ont été demandés pour cette adresse depuis votre réseau.
+email-code-too-many-from-browser = Trop de codes ont été demandés pour cette adresse depuis ce navigateur.
+email-code-too-many-of-portal = Ce portail a atteint sa limite d’envoi d’e-mails.
+email-code-try-later = Réessayez dans { $time }.
+    .elapsed = Vous pouvez maintenant réessayer.
+email-code-try-later-or-other-network = Votre adresse n’est pas en cause. Réessayez dans { $time } ou utilisez un autre réseau.
+    .elapsed = Vous pouvez maintenant réessayer.
+email-code-try-later-or-other-address = Réessayez dans { $time } ou utilisez une autre adresse.
+    .elapsed = Vous pouvez maintenant réessayer.
+
+## Sign-in
+
+sign-in-ask-for-invitation = Pour recevoir une invitation, contactez { $contact }.
+    .no-contact = Pour recevoir une invitation, contactez l’administrateur de ce portail.
+sign-out-effect = Après la déconnexion, ce navigateur n’a plus accès à votre compte ni aux applications que vous ouvrez avec celui-ci.
+sign-out-timed-out = Votre session a pris fin, mais des applications sont peut-être encore connectées dans ce navigateur.
+sign-in-address-replaced = Un compte a récemment remplacé cette adresse e-mail par une autre.
+    .text = Si ce n’était pas vous, ouvrez le lien de l’e-mail envoyé à cette adresse lors du changement. Personne ne peut créer de compte avec cette adresse avant le { $time }.
+sign-in-expired = Cette tentative de connexion a expiré.
+    .text = Vous avez 10 minutes pour confirmer avec une seconde méthode. Recommencez.
+sign-in-removed-passkey = Cette clé d’accès a été supprimée de son compte.
+    .text = Connectez-vous par e-mail ou utilisez une autre clé d’accès.
+
+## Challenge
+
+challenge-trust-browser =
+    { $count ->
+        [one] Faire confiance à ce navigateur pendant un jour
+       *[other] Faire confiance à ce navigateur pendant { $count } jours
+    }
+challenge-trust-meaning = Un code par e-mail suffira alors pour vous y connecter. Ne cochez pas cette case sur un appareil partagé.
+
+## Step-up
+
+step-up-intro-add-factor = Vous allez ajouter une méthode de connexion. { step-up-reason }
+step-up-intro-rename-factor = Vous allez renommer une méthode de connexion. { step-up-reason }
+step-up-reason = Une confirmation vous est redemandée si la dernière remonte à plus de 10 minutes.
+step-up-factor = Méthode
+step-up-submit-rename-factor = Renommer la méthode en « { $name } »
+
+## Account recovery
+
+recovery-approved-key-needed = Cette action nécessite une clé de sécurité approuvée.
+    .text = Ajoutez une clé si vous n’en avez pas. Pour la faire approuver, contactez ensuite { $contact } avec son empreinte, affichée sous Sécurité.
+recovery-last-usable-factor = Sans cette méthode, vous ne pourriez plus vous connecter.
+    .text = Ajoutez d’abord une autre méthode.
+recovery-suspended = Cette méthode est suspendue.
+    .text = Choisissez d’abord de la conserver ou de la supprimer sur la page Sécurité. Pour vous connecter, utilisez un code par e-mail et une méthode plus ancienne.
+recovery-address-reserved = Cette adresse e-mail est réservée.
+    .text = Elle appartenait à un compte doté d’un second facteur. Contactez { $contact } pour la libérer ou utilisez une autre adresse.
+recovery-address-not-reserved = Ce n’est pas une ancienne adresse réservée de votre compte.
+    .text = Vérifiez l’adresse et réessayez.
+
+## Account
+
+account-renew = Générer de nouveaux codes
+account-fixed-name = Vous ne pouvez pas renommer cette méthode.
+    .text = Le code par e-mail porte le nom de votre adresse. Modifiez plutôt l’adresse e-mail de votre compte.
+account-second-factor-needed = Cette action nécessite un second facteur.
+    .text = Ajoutez d’abord une méthode de connexion à votre compte, puis réessayez.
+account-factor-gone = Cette méthode n’existe plus.
+    .text = Elle a été supprimée ou sa configuration a expiré. Vérifiez les méthodes de votre compte.
+account-codes-not-replaced = Vos nouveaux codes de récupération n’ont pas été activés.
+    .text = Vous en avez demandé d’autres entre-temps, ou plus d’une heure s’est écoulée. Vos codes précédents restent valables.
+account-too-many-renewals = Vous avez demandé de nouveaux codes de récupération trop souvent.
+    .text = Vos codes actuels restent valables. Réessayez dans { $duration }.
+
+## Activity
+
+activity-account-created = Création du compte
+activity-signed-in-email-only = Connexion par e-mail uniquement
+activity-signed-in = Connexion : { $name }
+activity-signed-out = Déconnexion
+activity-confirmed = Identité confirmée : { $name }
+activity-factor-added = Ajout : { $name }
+activity-factor-renamed = Changement de nom : { $name }
+activity-factor-removed = Suppression : { $name }
+activity-factor-removed-by-operator = Méthode de connexion supprimée par un administrateur
+activity-key-cloned = { $name } : refus, il en existe peut-être une copie
+activity-key-synced = Désormais synchronisable avec d’autres appareils : { $name }
+activity-key-counter-unchanged = { $name } : réponse acceptée, mais le compteur de signatures n’a pas augmenté
+activity-codes-created = Nouveaux codes de récupération générés
+activity-address-changed = Adresse e-mail modifiée
+activity-sessions-ended = Autres sessions fermées
+activity-exported = Données exportées
+activity-reported = « Ce n’était pas moi » : sessions fermées, facteurs récents suspendus
+activity-factors-reset = Tous les seconds facteurs supprimés par un administrateur
+activity-unlocked = Compte débloqué par un administrateur
+activity-deleted = Compte supprimé
+activity-address-restored = Adresse e-mail rétablie
+activity-key-approved = Clé de sécurité approuvée
+activity-recovery-link-issued = Lien de récupération créé par un administrateur
+activity-recovery-link-redeemed = Connexion avec un lien de récupération
+activity-address-released = Ancienne adresse e-mail libérée
+activity-failed-attempts = Cinq échecs consécutifs : { $name }
+activity-factor-locked = Blocage après trop d’échecs : { $name }
+activity-radius-accepted = Code accepté pour { $name }
+activity-radius-refused = Refus pour { $name }
+    .because = Refus pour { $name } : { $reason }
+    .wrong-code = le code était erroné
+    .replayed-code = le code avait déjà servi, et chacun ne sert qu’une fois
+    .throttled = trop de tentatives, aucun code n’est vérifié avant le { $until }
+    .locked = l’application est bloquée pour ce compte
+    .not-allowed = ce compte n’y a pas accès
+    .disabled = le compte était désactivé
+    .no-authenticator = une application d’authentification ou un jeton matériel est nécessaire
+    .mailbox = l’adresse e-mail doit d’abord être confirmée
+activity-application-locked = Blocage après trop de codes erronés : { $name }
+activity-application-unlocked = Déblocage : { $name }
+activity-app-password-created = Mot de passe d’application créé
+activity-app-password-removed = Mot de passe d’application supprimé
+activity-admin-token-created = Jeton d’API d’administration créé
+
+## App password
+
+app-password-too-many = Vous ne pouvez pas créer d’autre mot de passe d’application.
+    .text = Vous en avez déjà 20. Supprimez-en un que vous n’utilisez plus.
+
+## “This wasn’t me” reports
+
+report-used = Ce lien a déjà été utilisé
+    .text = Un signalement « Ce n’était pas moi » a été fait pour ce compte après l’envoi de cet e-mail. Chaque lien ne sert qu’une fois.
+    .next = Pour signaler une autre action, utilisez le lien du dernier e-mail qui la mentionne, ou connectez-vous et fermez vos autres sessions.
+report-expired = Ce lien ne fonctionne plus
+    .text = Il a expiré ou il est incomplet.
+    .next = Pour signaler une action, utilisez le lien du dernier e-mail qui la mentionne, ou connectez-vous et fermez vos autres sessions.
+
+## Gate
+
+gate-open = Ouvrir { $host }
+gate-signed-in-as = Vous utilisez le compte { $address }.
+gate-switch-account = Utiliser un autre compte
+
+## API reference
+
+api-reference-title = Référence de l’API
+api-reference-intro = Utilisez ce portail depuis vos propres programmes. Les descriptions sont en anglais. Vous pouvez aussi charger le document OpenAPI dans vos outils.
+api-reference-document = Document OpenAPI
+
+## Organisations: what people see
+
+layout-admin = Administration
+refusal-account-disabled = Ce compte est désactivé
+    .text = Contactez { $contact } si vous pensez qu’il s’agit d’une erreur.
+refusal-invitation-expired = Il vous faut une invitation valable
+    .text = La vôtre a expiré, a été révoquée ou n’a pas encore été envoyée. Contactez { $contact } pour en recevoir une.
+refusal-account-required = Cette action nécessite un compte
+    .text = Connectez-vous, puis réessayez.
+refusal-operator-only = Seul un administrateur peut effectuer cette action
+    .text = Contactez { $contact } pour demander cette modification.
+activity-role-changed = Rôle d’administration modifié
+activity-token-assigned = Jeton matériel attribué
+
+## Console: frame and components
+
+console-title = Console d’administration
+console-your-applications = Vos applications
+console-leave = Quitter la console

@@ -1,0 +1,208 @@
+//! The OpenAPI 3.1 document of the API, collected from the routers that serve the routes.
+
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+
+use axum::Router;
+use utoipa::openapi::info::{InfoBuilder, LicenseBuilder};
+use utoipa::openapi::path::{Operation, PathItem};
+use utoipa::openapi::request_body::RequestBody;
+use utoipa::openapi::schema::{Object, Schema, SchemaType, Type};
+use utoipa::openapi::security::{ApiKey, ApiKeyValue, SecurityScheme};
+use utoipa::openapi::{ComponentsBuilder, OpenApi, OpenApiBuilder, RefOr, Required, ServerBuilder, tag::TagBuilder};
+
+use super::problem::Body;
+use super::problem_kind::{self, Kind};
+use super::router::{ApiRouter, Describe, merge};
+use super::tag::Tag;
+use crate::session::cookies;
+
+type Schemas = BTreeMap<String, RefOr<Schema>>;
+
+const LICENCE: &str = env!("CARGO_PKG_LICENSE");
+
+const INTRODUCTION: &str = "\
+Requests and responses are JSON in UTF-8. Unknown members are ignored, and an optional member can be `null`. Times are \
+in UTC (RFC 3339), durations in whole seconds. Request bodies can have up to 64 KiB, unless a route says otherwise.
+
+Errors are problem documents (`application/problem+json`, RFC 9457). `type` identifies the error and never changes. \
+`detail` describes what happened. `message` has the same text for older clients. Each route lists the errors that it can \
+return. In addition, any path can return 404 or 405, and 500 if an internal error occurs.
+
+Requests that change something are accepted from pages of this origin and from programs, which send neither \
+`Sec-Fetch-Site` nor `Origin`.";
+
+const API_SECRET_DESCRIPTION: &str =
+    "The API secret that was returned when the key was activated: 44 characters in base64.";
+
+const GATEWAY_KEY_DESCRIPTION: &str = "\
+The key of the gateway through which API keys are requested. Needed only if the operator has configured one \
+(`clients.gateway_key`).";
+
+/// Builder for the OpenAPI document.
+pub struct Description {
+    origin: String,
+    parts: Vec<Describe>,
+    tags: Vec<Tag>,
+    problems: Vec<Kind>,
+    /// The configured maximum number of shares per quorum group.
+    max_shares: u8,
+}
+
+impl Description {
+    pub fn new(origin: &str, max_shares: u8) -> Self {
+        Self {
+            origin: origin.to_owned(),
+            parts: Vec::new(),
+            tags: Vec::new(),
+            problems: problem_kind::ALL.to_vec(),
+            max_shares,
+        }
+    }
+
+    /// Returns the shared problem types and those of the registered routers, by status and code.
+    pub fn problems(&self) -> Vec<Kind> {
+        let mut kinds = self.problems.clone();
+        kinds.sort_by_key(|kind| (kind.status, kind.code));
+        kinds
+    }
+
+    /// Returns the document without any routes.
+    fn outline(&self) -> OpenApi {
+        let origin = self.origin.as_str();
+        let licence = LicenseBuilder::new().name(LICENCE).identifier(Some(LICENCE)).build();
+        let info = InfoBuilder::new()
+            .title("Postern")
+            .version(env!("CARGO_PKG_VERSION"))
+            .description(Some(format!("{INTRODUCTION}\n\n{}", problem_table(&self.problems()))))
+            .license(Some(licence));
+        let server = ServerBuilder::new().url(origin).description(Some("This portal"));
+
+        let mut tags = self.tags.clone();
+        tags.sort_by_key(|tag| (tag.position, tag.name));
+        let tags = tags.iter().map(|tag| TagBuilder::new().name(tag.name).description(Some(tag.description)).build());
+
+        let components = ComponentsBuilder::new()
+            .schema_from::<Body<'_>>()
+            .security_scheme("session", cookie_scheme(cookies::session_name(origin.starts_with("https:"))))
+            .security_scheme(
+                "apiKey",
+                header_scheme(
+                    "x-mfa-apikey",
+                    "The API key, from the email or from `postern clients create`: 40 hexadecimal digits.",
+                ),
+            )
+            .security_scheme("apiSecret", header_scheme("x-mfa-apisecret", API_SECRET_DESCRIPTION))
+            .security_scheme("gateway", header_scheme("x-api-key", GATEWAY_KEY_DESCRIPTION));
+        OpenApiBuilder::new()
+            .info(info.build())
+            .servers(Some([server.build()]))
+            .tags(Some(tags))
+            .components(Some(components.build()))
+            .build()
+    }
+
+    /// Keeps the router's description for the document, and returns the plain axum router.
+    pub fn register<S>(&mut self, routes: ApiRouter<S>) -> Router<S> {
+        self.parts.extend(routes.parts);
+        self.tags.extend(routes.tags);
+        self.problems.extend(routes.problems);
+        routes.router
+    }
+
+    /// Returns the complete document. Call it after all routers were added.
+    pub fn finish(self) -> OpenApi {
+        let mut document = self.outline();
+        document.merge(merge(self.parts));
+        if let Some(components) = &mut document.components {
+            limit_shares(&mut components.schemas, self.max_shares);
+        }
+
+        let schemas = document.components.as_ref().map(|components| components.schemas.clone()).unwrap_or_default();
+        for operation in document.paths.paths.values_mut().flat_map(operations) {
+            if let Some(RefOr::T(body)) = &mut operation.request_body {
+                body.required = Some(if may_be_empty(body, &schemas) { Required::False } else { Required::True });
+                describe_form(body, &schemas);
+            }
+        }
+        document
+    }
+}
+
+/// Limits the numbers of shares and recipients in the schemas to what this portal allows.
+fn limit_shares(schemas: &mut Schemas, max_shares: u8) {
+    for name in ["DealShares", "AskTogether"] {
+        let Some(RefOr::T(Schema::Object(body))) = schemas.get_mut(name) else { continue };
+        for member in ["shares", "threshold"] {
+            if let Some(RefOr::T(Schema::Object(number))) = body.properties.get_mut(member) {
+                number.maximum = Some(f64::from(max_shares).into());
+            }
+        }
+        if let Some(RefOr::T(Schema::Array(recipients))) = body.properties.get_mut("recipients") {
+            recipients.max_items = Some(max_shares.into());
+        }
+    }
+}
+
+/// Returns problem types as a Markdown table.
+fn problem_table(kinds: &[Kind]) -> String {
+    let mut table = "| `type` | Status | Meaning |\n|---|---|---|\n".to_owned();
+    for kind in kinds {
+        // Writing to a string cannot fail.
+        let _ = writeln!(table, "| `{}` | {} | {} |", kind.urn(), kind.status.as_u16(), kind.meaning);
+    }
+    table
+}
+
+fn cookie_scheme(cookie: &str) -> SecurityScheme {
+    let description = "Set by `GET /api/v1/session` or by any page of the portal. Browsers send it automatically.";
+    SecurityScheme::ApiKey(ApiKey::Cookie(ApiKeyValue::with_description(cookie, description)))
+}
+
+fn header_scheme(name: &str, description: &str) -> SecurityScheme {
+    SecurityScheme::ApiKey(ApiKey::Header(ApiKeyValue::with_description(name, description)))
+}
+
+fn operations(path: &mut PathItem) -> impl Iterator<Item = &mut Operation> {
+    let PathItem { get, put, post, delete, patch, .. } = path;
+    [get, put, post, delete, patch].into_iter().flatten()
+}
+
+/// Makes the URL-encoded body schema non-nullable, since forms cannot express `null`.
+fn describe_form(body: &mut RequestBody, schemas: &Schemas) {
+    let Some(RefOr::T(form)) = body.content.get_mut("application/x-www-form-urlencoded") else { return };
+    let Some(mut object) = resolve(form.schema.as_ref(), schemas).cloned() else { return };
+    for property in object.properties.values_mut() {
+        match property {
+            RefOr::T(Schema::Object(member)) => remove_null(&mut member.schema_type),
+            RefOr::T(Schema::Array(member)) => remove_null(&mut member.schema_type),
+            _ => {}
+        }
+    }
+    form.schema = Some(RefOr::T(Schema::Object(object)));
+}
+
+fn remove_null(schema_type: &mut SchemaType) {
+    if let SchemaType::Array(types) = schema_type {
+        types.retain(|variant| *variant != Type::Null);
+        if let [only] = types.as_slice() {
+            *schema_type = SchemaType::Type(only.clone());
+        }
+    }
+}
+
+/// Returns whether all members are optional. The body may then be empty, as [`super::Json`] reads it as an empty
+/// object.
+fn may_be_empty(body: &RequestBody, schemas: &Schemas) -> bool {
+    let is_optional = |schema| resolve(schema, schemas).is_some_and(|object| object.required.is_empty());
+    body.content.values().all(|content| matches!(content, RefOr::T(content) if is_optional(content.schema.as_ref())))
+}
+
+/// Resolves `$ref`s to an object schema.
+fn resolve<'a>(schema: Option<&'a RefOr<Schema>>, schemas: &'a Schemas) -> Option<&'a Object> {
+    match schema? {
+        RefOr::Ref(reference) => resolve(schemas.get(reference.ref_location.rsplit('/').next()?), schemas),
+        RefOr::T(Schema::Object(object)) => Some(object),
+        RefOr::T(_) => None,
+    }
+}

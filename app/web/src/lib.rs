@@ -1,0 +1,27 @@
+//! Sessions, pages, forms and the conventions of the JSON API.
+//!
+//! May use `postern-core` and `postern-identity`.
+//!
+//! | module | contents |
+//! |---|---|
+//! | [`session`] | browser sessions, id rotation, cookies, submission tokens |
+//! | [`api`] | problem documents, extractors, the OpenAPI document |
+//! | [`ui`] | routes of pages and forms, flash messages, components |
+//! | [`mod@reference`] | the API reference page |
+
+// Leptos view types nest deeper than the default limit.
+#![recursion_limit = "256"]
+#![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
+
+#[macro_use]
+extern crate postern_identity;
+
+pub mod api;
+pub mod reference;
+pub mod session;
+pub mod ui;
+
+#[doc(hidden)]
+pub use inventory;
+
+translations!();

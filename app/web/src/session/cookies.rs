@@ -1,0 +1,107 @@
+//! Reads and writes cookies. Each cookie is parsed separately, so that a malformed one from another application cannot
+//! hide ours.
+
+use std::time::Duration;
+
+use cookie::{Cookie, SameSite};
+use http::{HeaderMap, HeaderValue, header};
+
+/// The name of the session cookie. Under HTTPS it is bound to this host (RFC 6265bis §4.1.3.2).
+pub const fn session_name(https: bool) -> &'static str {
+    if https { "__Host-postern" } else { "postern" }
+}
+
+/// Returns a cookie with `HttpOnly`, `SameSite=Lax` and `Path=/`.
+pub fn build(name: impl Into<String>, value: String, max_age: Duration, secure: bool) -> Cookie<'static> {
+    let max_age = max_age.try_into().unwrap_or(time::Duration::MAX);
+    let cookie = Cookie::build((name.into(), value)).http_only(true).same_site(SameSite::Lax);
+    cookie.secure(secure).path("/").max_age(max_age).build()
+}
+
+/// Appends a `Set-Cookie` header.
+pub fn set(headers: &mut HeaderMap, cookie: &Cookie<'_>) {
+    if let Ok(value) = HeaderValue::try_from(cookie.to_string()) {
+        headers.append(header::SET_COOKIE, value);
+    }
+}
+
+/// Returns all UTF-8 values of a cookie in the order sent: longer paths first (RFC 6265 §5.4).
+pub fn values<'h>(headers: &'h HeaderMap, name: &'h str) -> impl Iterator<Item = &'h str> {
+    let matching = raw_pairs(headers).filter(move |pair| has_name(pair, name));
+    matching.filter_map(|pair| Cookie::parse(str::from_utf8(pair).ok()?).ok()?.value_raw())
+}
+
+/// Returns whether a request has a cookie of this name, even a malformed one.
+pub fn contains(headers: &HeaderMap, name: &str) -> bool {
+    raw_pairs(headers).any(|pair| has_name(pair, name))
+}
+
+/// Returns a `Cookie` header with all cookies of a request except those in `names`, byte for byte.
+pub fn without(headers: &HeaderMap, names: &[&str]) -> HeaderValue {
+    let others: Vec<_> = raw_pairs(headers).filter(|pair| !names.iter().any(|name| has_name(pair, name))).collect();
+    // Cannot fail: the bytes come from valid header values.
+    HeaderValue::from_bytes(&others.join(&b"; "[..])).unwrap_or_else(|_| HeaderValue::from_static(""))
+}
+
+fn raw_pairs(headers: &HeaderMap) -> impl Iterator<Item = &[u8]> {
+    let lines = headers.get_all(header::COOKIE).iter();
+    lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b';')).map(<[u8]>::trim_ascii)
+}
+
+/// Compares bytes: [`Cookie::parse`] trims Unicode whitespace, which would let a subdomain forge a `__Host-` name.
+fn has_name(pair: &[u8], name: &str) -> bool {
+    pair.strip_prefix(name.as_bytes()).is_some_and(|rest| rest.trim_ascii_start().starts_with(b"="))
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+
+    #[test]
+    fn malformed_and_duplicate_cookies_do_not_hide_valid_values() {
+        let mut headers = HeaderMap::new();
+        for line in [b"a=\xeb; ours=1;\xff; =; ours".as_slice(), b"ours = 2;ours=;ours=a=b; oursx=3"] {
+            headers.append(header::COOKIE, HeaderValue::from_bytes(line).expect("valid header"));
+        }
+        assert_eq!(values(&headers, "ours").collect::<Vec<_>>(), ["1", "2", "", "a=b"]);
+        assert_eq!(values(&headers, "a").count(), 0);
+    }
+
+    #[test]
+    fn unicode_whitespace_does_not_bypass_the_host_prefix() {
+        let line = HeaderValue::from_bytes("\u{2000}__Host-postern=planted".as_bytes()).expect("valid header");
+        assert_eq!(values(&HeaderMap::from_iter([(header::COOKIE, line)]), "__Host-postern").count(), 0);
+    }
+
+    /// Generates an unrelated cookie from arbitrary valid header bytes.
+    fn foreign_cookie() -> impl Strategy<Value = Vec<u8>> {
+        let byte =
+            prop_oneof![b' '..=b'~', 0x80..=0xff_u8, Just(b'=')].prop_filter("cookie separator", |byte| *byte != b';');
+        proptest::collection::vec(byte, 0..12)
+            .prop_filter("name under test", |pair| !pair.trim_ascii_start().starts_with(b"ours"))
+    }
+
+    proptest! {
+        #[test]
+        fn values_are_returned_in_order_among_arbitrary_cookies(
+            lines in proptest::collection::vec(
+                proptest::collection::vec(prop_oneof![foreign_cookie().prop_map(Err), "[!-:<-~]{0,9}".prop_map(Ok)], 1..6),
+                1..4,
+            ),
+        ) {
+            let mut headers = HeaderMap::new();
+            for line in &lines {
+                let pairs = line.iter().map(|pair| match pair {
+                    Ok(value) => format!("ours={value}").into_bytes(),
+                    Err(foreign_cookie) => foreign_cookie.clone(),
+                });
+                let line = pairs.collect::<Vec<_>>().join(&b"; "[..]);
+                headers.append(header::COOKIE, HeaderValue::from_bytes(&line).expect("valid header"));
+            }
+            let expected = lines.iter().flatten().filter_map(|pair| pair.as_deref().ok()).collect::<Vec<_>>();
+            prop_assert_eq!(values(&headers, "ours").collect::<Vec<_>>(), expected);
+        }
+    }
+}

@@ -1,0 +1,179 @@
+//! The session extractor. The session is loaded when a handler first asks for it, and saved after the handler.
+
+use std::convert::Infallible;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use axum::extract::FromRequestParts;
+use axum::response::Response;
+use http::header;
+use http::request::Parts;
+use postern_core::engine::{InternalError, UseCaseError};
+use postern_core::model::{EmailAddress, Network, Refusal, SessionContext};
+use postern_core::rules::features::Availability;
+use postern_identity::i18n;
+use postern_identity::users::SessionState;
+
+use super::lifecycle::{CurrentSession, SessionStatus, Sessions};
+
+/// The request extension from which the session is extracted. The server inserts it, and calls
+/// [`commit`](Self::commit) after the handler.
+#[derive(Clone)]
+pub struct LazySession(Arc<Inner>);
+
+struct Inner {
+    sessions: Arc<Sessions>,
+    network: Network,
+    loaded: Mutex<Option<CurrentSession>>,
+}
+
+impl LazySession {
+    pub fn new(sessions: Arc<Sessions>, network: Network) -> Self {
+        Self(Arc::new(Inner { sessions, network, loaded: Mutex::default() }))
+    }
+
+    pub(crate) fn extract(request: &Parts) -> Result<&Self, InternalError> {
+        request.extensions.get().ok_or(InternalError::MissingSession)
+    }
+
+    pub(crate) fn sessions(&self) -> &Sessions {
+        &self.0.sessions
+    }
+
+    /// Makes the next use load the session again. It must not have been changed.
+    pub(crate) fn forget(&self) {
+        self.loaded().take();
+    }
+
+    fn loaded(&self) -> MutexGuard<'_, Option<CurrentSession>> {
+        self.0.loaded.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Saves the session and sets its cookies, or removes all cookies from a server error. Does nothing unless the
+    /// session was loaded since the last call.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn commit(&self, response: &mut Response) -> Result<(), InternalError> {
+        let Some(session) = self.loaded().take() else { return Ok(()) };
+        if response.status().is_server_error() {
+            response.headers_mut().remove(header::SET_COOKIE);
+            return Ok(());
+        }
+        session.commit(response.headers_mut()).await
+    }
+}
+
+impl CurrentSession {
+    /// Returns the session of a request, which is loaded only once.
+    pub(crate) async fn extract(request: &Parts) -> Result<Self, InternalError> {
+        let lazy = LazySession::extract(request)?;
+        if let Some(session) = lazy.loaded().clone() {
+            return Ok(session);
+        }
+        let session = Arc::clone(&lazy.0.sessions).load(&request.headers, lazy.0.network).await?;
+        Ok(lazy.loaded().get_or_insert(session).clone())
+    }
+}
+
+/// When a request without a valid session starts a new one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StartSession {
+    Never,
+    /// Only if it has no session cookie, so that a client learns that its session has ended.
+    WithoutCookie,
+    Always,
+    /// Always, and a transient one if the network is over its limit.
+    OrTransient,
+}
+
+/// A valid session. As an extractor, it rejects requests that have none with 401.
+#[derive(Clone)]
+pub struct ActiveSession {
+    pub context: SessionContext,
+    pub current: CurrentSession,
+    /// The account as it was at the start of the request. `None` unless signed in.
+    pub state: Option<Arc<SessionState>>,
+}
+
+/// Why a request has no [`ActiveSession`].
+pub enum NoSession {
+    /// There is no session, or an anonymous session has expired.
+    Missing,
+    /// The session belonged to an account, and has expired or was revoked.
+    SignedOut,
+    Failed(UseCaseError),
+}
+
+impl ActiveSession {
+    /// Resumes or starts the session of a request. The rest of the request uses the language of its account.
+    pub async fn extract(request: &Parts, start: StartSession) -> Result<Self, NoSession> {
+        let current = CurrentSession::extract(request).await.map_err(|error| NoSession::Failed(error.into()))?;
+        let may_start = || match start {
+            StartSession::Never => false,
+            StartSession::WithoutCookie => !current.has_cookie(&request.headers),
+            StartSession::Always | StartSession::OrTransient => true,
+        };
+        let (context, state) = match current.resume().await.map_err(NoSession::Failed)? {
+            SessionStatus::Active(context, state) => (context, state),
+            _ if start == StartSession::OrTransient => {
+                (current.begin_or_transient().await.map_err(NoSession::Failed)?, None)
+            }
+            _ if may_start() => (current.begin().await.map_err(NoSession::Failed)?, None),
+            SessionStatus::SignedOut => return Err(NoSession::SignedOut),
+            SessionStatus::Missing => return Err(NoSession::Missing),
+        };
+        if let Some(account) = state.as_ref().and_then(|state| state.account()) {
+            i18n::set_language(account.language);
+        }
+        Ok(Self { context, current, state })
+    }
+}
+
+/// The sender of a request that creates something. The session is loaded only if the feature requires an account.
+pub struct Creator(Parts);
+
+impl Creator {
+    /// Checks that the sender may create something with a feature.
+    ///
+    /// # Errors
+    ///
+    /// `AccountRequired` if they may not.
+    pub async fn check(&self, availability: Availability) -> Result<(), UseCaseError> {
+        self.account(availability).await.map(drop)
+    }
+
+    /// Like [`Self::check`], for something that belongs to an address. If an account is needed, the address must be that
+    /// of the account, so that disabling it reaches what it has created.
+    ///
+    /// # Errors
+    ///
+    /// `AccountRequired` if they may not.
+    pub async fn check_owner(&self, availability: Availability, address: &str) -> Result<(), UseCaseError> {
+        let Some(account) = self.account(availability).await? else { return Ok(()) };
+        let requested = address.parse::<EmailAddress>().map_err(Refusal::from)?.normalized();
+        Ok(availability.check(account.address()?.is_some_and(|own| own.normalized() == requested))?)
+    }
+
+    /// Returns the sender's account, or `None` if the feature needs none.
+    async fn account(&self, availability: Availability) -> Result<Option<Arc<SessionState>>, UseCaseError> {
+        if availability == Availability::Everyone {
+            return Ok(None);
+        }
+        let state = match ActiveSession::extract(&self.0, StartSession::Never).await {
+            Ok(session) => session.state,
+            Err(NoSession::Missing | NoSession::SignedOut) => None,
+            Err(NoSession::Failed(error)) => return Err(error),
+        };
+        availability.check(state.as_ref().is_some_and(|state| !state.must_enrol))?;
+        Ok(state)
+    }
+}
+
+impl<S: Sync> FromRequestParts<S> for Creator {
+    type Rejection = Infallible;
+
+    async fn from_request_parts(request: &mut Parts, _: &S) -> Result<Self, Infallible> {
+        Ok(Self(request.clone()))
+    }
+}

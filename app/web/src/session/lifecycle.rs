@@ -1,0 +1,415 @@
+//! The life cycle of a session: loaded before the handler runs, saved or rotated afterwards.
+
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use cookie::Cookie;
+use http::HeaderMap;
+use postern_core::engine::{InternalError, Result, UseCaseError};
+use postern_core::metrics;
+use postern_core::model::{Browser, IdRotation, Network, Refusal, Session, SessionContext, SessionKind};
+use postern_core::port::StoreError;
+use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
+use postern_identity::audit::AuditedApplication;
+use postern_identity::backend::Backend;
+use postern_identity::users::{SessionState, SignedIn, Users};
+use serde_json::Value;
+use tower_sessions::session::{Error, Id};
+use tower_sessions::{Expiry, Session as StoredSession};
+
+use super::accounts_cookie::AccountsCookie;
+use super::store::{EncryptedSessionStore, to_date};
+use super::submissions::{Submissions, Submitter};
+use super::{address_cookie, browser, cookies, tables};
+
+/// The key in the tower-sessions data map. Its value is the session as JSON text, because the map holds JSON values,
+/// and a string is the only one that can be stored without encoding the session a second time.
+const SESSION_KEY: &str = "session";
+
+/// How long an expired account session stays stored, so that a page can say "signed out". It grants nothing.
+const EXPIRED_RETENTION: Duration = Duration::from_hours(1);
+
+/// How long after an id rotation requests with the old id may still be in flight.
+const ROTATION_GRACE: Duration = Duration::from_secs(2);
+
+/// The maximum number of session ids that are looked up for one request.
+const MAX_IDS: usize = 4;
+
+/// Loads sessions from request cookies and rotates their IDs.
+pub struct Sessions {
+    pub submissions: Submissions,
+    store: Arc<EncryptedSessionStore>,
+    users: Users,
+    backend: Arc<Backend>,
+    accounts_cookie: AccountsCookie,
+    https: bool,
+}
+
+impl Sessions {
+    pub fn new(store: EncryptedSessionStore, users: Users, https: bool) -> Self {
+        let backend = Arc::clone(&store.backend);
+        let accounts_cookie = AccountsCookie::new(&backend.lookup, https);
+        Self {
+            submissions: Submissions::new(backend.clone()),
+            store: Arc::new(store),
+            backend,
+            users,
+            accounts_cookie,
+            https,
+        }
+    }
+
+    /// Returns the distinct, well-formed session ids of a request. There are several if another application has set a
+    /// cookie of the same name for another path or domain.
+    pub fn ids(&self, headers: &HeaderMap) -> Vec<Id> {
+        let mut ids = Vec::new();
+        for id in cookies::values(headers, cookies::session_name(self.https)).filter_map(|value| value.parse().ok()) {
+            if !ids.contains(&id) && ids.len() < MAX_IDS {
+                ids.push(id);
+            }
+        }
+        ids
+    }
+
+    /// Loads the session for the first known cookie ID. Unknown IDs are never adopted, to prevent session fixation.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn load(self: Arc<Self>, headers: &HeaderMap, network: Network) -> Result<CurrentSession, InternalError> {
+        let ids = self.ids(headers);
+        let (stored, session) = self.find(&ids).await?.unzip();
+        Ok(CurrentSession(Arc::new(Inner {
+            stored: stored.unwrap_or_else(|| self.open(None)),
+            presented_ids: ids,
+            network,
+            browser: Browser {
+                accounts: self.accounts_cookie.read(headers),
+                ..browser::from_headers(headers, self.https)
+            },
+            rotation: IdRotation::default(),
+            state: Mutex::new(State { session, ..State::default() }),
+            sessions: self,
+        })))
+    }
+
+    /// Returns whether a request has a stored session; `false` if the store is unavailable.
+    pub async fn exists(&self, headers: &HeaderMap) -> bool {
+        matches!(self.find(&self.ids(headers)).await, Ok(Some(_)))
+    }
+
+    async fn find(&self, ids: &[Id]) -> Result<Option<(StoredSession, Session)>, InternalError> {
+        for id in ids {
+            let stored = self.open(Some(*id));
+            if let Some(Value::String(text)) = stored.get_value(SESSION_KEY).await.map_err(to_internal_error)? {
+                return Ok(Some((stored, serde_json::from_str(&text).map_err(to_internal_error)?)));
+            }
+        }
+        Ok(None)
+    }
+
+    fn open(&self, id: Option<Id>) -> StoredSession {
+        StoredSession::new(id, Arc::clone(&self.store), None)
+    }
+
+    /// Moves a session to a new id. Returns `None` if a concurrent request has rotated or ended it first.
+    ///
+    /// Unlike [`StoredSession::cycle_id`], this deletes the old record last, so that an outage loses no session.
+    async fn rotate(&self, old: &StoredSession, old_id: Id) -> Result<Option<Id>, Error> {
+        metrics::best_effort("id rotation marker", self.mark_rotated(old_id).await);
+        let new = self.open(None);
+        if let Some(value) = old.get_value(SESSION_KEY).await? {
+            new.insert_value(SESSION_KEY, value).await?;
+        }
+        new.set_expiry(old.expiry());
+        new.save().await?;
+        if !self.store.remove(&old_id).await? {
+            new.flush().await?;
+        }
+        Ok(new.id())
+    }
+
+    async fn mark_rotated(&self, id: Id) -> Result<(), InternalError> {
+        let now = self.backend.now();
+        let key = tables::rotated(&self.backend.lookup, id);
+        Ok(self.backend.store.put(key, vec![1], Some(now + ROTATION_GRACE), now).await?)
+    }
+
+    async fn was_just_rotated(&self, id: Option<Id>) -> Result<bool, InternalError> {
+        let Some(id) = id else { return Ok(false) };
+        let key = tables::rotated(&self.backend.lookup, id);
+        Ok(self.backend.store.load(&key, self.backend.now()).await?.is_some())
+    }
+
+    /// The cookie outlives every session, so that a page can report that the session has ended.
+    fn cookie_max_age(&self) -> Duration {
+        self.backend.settings.session_timeouts.max_lifetime.max(VISITOR_SESSION_LIFETIME) + EXPIRED_RETENTION
+    }
+
+    fn cookie(&self, value: String, max_age: Duration) -> Cookie<'static> {
+        cookies::build(cookies::session_name(self.https), value, max_age, self.https)
+    }
+}
+
+/// The session of the current request, which may be missing or expired.
+#[derive(Clone)]
+pub struct CurrentSession(Arc<Inner>);
+
+struct Inner {
+    sessions: Arc<Sessions>,
+    stored: StoredSession,
+    presented_ids: Vec<Id>,
+    network: Network,
+    browser: Browser,
+    /// Shared with every [`SessionContext`] of this request.
+    rotation: IdRotation,
+    state: Mutex<State>,
+}
+
+#[derive(Default)]
+struct State {
+    session: Option<Session>,
+    /// Cookies to set in the response.
+    cookies: Vec<Cookie<'static>>,
+    /// Whether a concurrent request is moving the session to a new id, which this one must not disturb.
+    is_being_rotated: bool,
+}
+
+/// The result of [`CurrentSession::resume`].
+#[expect(clippy::large_enum_variant, reason = "returned once per request and never stored")]
+pub enum SessionStatus {
+    /// The session is valid. Includes the account state if signed in.
+    Active(SessionContext, Option<Arc<SessionState>>),
+    /// The session belonged to an account, and has expired or was revoked.
+    SignedOut,
+    /// There is no session, or an anonymous session has expired.
+    Missing,
+}
+
+impl CurrentSession {
+    /// Returns the [`SessionContext`] without checking that its session is still valid.
+    pub fn context(&self) -> Option<SessionContext> {
+        let session = self.state().session.clone()?;
+        Some(self.build_context(session))
+    }
+
+    /// Returns whether `headers` have a session cookie, even a malformed one.
+    pub(super) fn has_cookie(&self, headers: &HeaderMap) -> bool {
+        cookies::contains(headers, cookies::session_name(self.0.sessions.https))
+    }
+
+    /// Identifies the session that submits a form, even if an earlier submission has rotated its id.
+    pub(crate) async fn submitter(&self) -> Result<Option<Submitter>, InternalError> {
+        let Inner { sessions, stored, presented_ids, .. } = &*self.0;
+        let handle = self.state().session.as_ref().map(|session| session.handle);
+        if let Some((id, handle)) = stored.id().zip(handle) {
+            sessions.submissions.remember_submitter(&id.to_string(), handle).await?;
+            return Ok(Some(Submitter::Session(handle)));
+        }
+        for id in presented_ids {
+            if let Some(handle) = sessions.submissions.recall_submitter(&id.to_string()).await? {
+                return Ok(Some(Submitter::Session(handle)));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Checks that the session is valid, and extends the idle timeout of an account's session.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the account cannot be read.
+    pub async fn resume(&self) -> Result<SessionStatus> {
+        let sessions = &self.0.sessions;
+        let Some(context) = self.context() else { return Ok(SessionStatus::Missing) };
+        if context.session.check_live(sessions.backend.now()).is_ok() {
+            match sessions.users.touch_session(&context).await {
+                Err(UseCaseError::Refused(_)) => {
+                    let is_being_rotated = sessions.users.was_just_superseded(&context, ROTATION_GRACE).await?;
+                    self.state().is_being_rotated = is_being_rotated;
+                }
+                state => return Ok(SessionStatus::Active(context, state?.map(Arc::new))),
+            }
+        }
+        Ok(if context.is_signed_in() { SessionStatus::SignedOut } else { SessionStatus::Missing })
+    }
+
+    /// Replaces the current session with a new anonymous session.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the per-network session rate limit is exceeded or the store is unavailable.
+    pub async fn begin(&self) -> Result<SessionContext> {
+        let session = self.0.sessions.users.begin_session(self.0.network).await?;
+        self.update(&session).await?;
+        metrics::count_session_start(session.kind);
+        Ok(self.build_context(session))
+    }
+
+    /// Like [`begin`](Self::begin), but never refused. If the network is over its limit, the browser is left without a
+    /// session, and the returned one lasts only for this request.
+    pub(crate) async fn begin_or_transient(&self) -> Result<SessionContext> {
+        match self.begin().await {
+            Err(UseCaseError::Refused(Refusal::TooManySessions { .. })) => {
+                self.discard().await?;
+                let Sessions { users, backend, .. } = &*self.0.sessions;
+                Ok(self.build_context(users.visitor_session(backend.now())))
+            }
+            result => result,
+        }
+    }
+
+    /// Resumes the session if it is valid, and begins a new one otherwise.
+    ///
+    /// # Errors
+    ///
+    /// See [`resume`](Self::resume) and [`begin`](Self::begin).
+    pub async fn resume_or_begin(&self) -> Result<SessionContext> {
+        match self.resume().await? {
+            SessionStatus::Active(context, _) => Ok(context),
+            SessionStatus::SignedOut | SessionStatus::Missing => self.begin().await,
+        }
+    }
+
+    /// Switches to the signed-in session and sets the device, accounts and address cookies.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the session cannot be serialised.
+    pub async fn sign_in(&self, signed_in: SignedIn) -> Result<(), InternalError> {
+        let SignedIn { session, devices, accounts, address, .. } = signed_in;
+        let Sessions { backend, accounts_cookie, https, .. } = &*self.0.sessions;
+        let address = address.map(|address| address_cookie::build(&backend.records, &address, *https)).transpose()?;
+        let accounts = accounts_cookie.build(&accounts, &*backend.entropy)?;
+        self.update(&session).await?;
+        self.state().cookies.extend(address.into_iter().chain([accounts, browser::device_cookie(&devices, *https)]));
+        metrics::count_session_start(session.kind);
+        Ok(())
+    }
+
+    /// Updates the session. Rotates the ID unless the update only cancels a pending sign-in.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the session cannot be serialised.
+    pub async fn update(&self, session: &Session) -> Result<(), InternalError> {
+        let previous = self.state().session.replace(session.clone());
+        let keeps_id = previous.is_some_and(|previous| *session == Session { pending: None, ..previous });
+        if !keeps_id {
+            self.0.rotation.request();
+        }
+        self.insert(session).await
+    }
+
+    async fn insert(&self, session: &Session) -> Result<(), InternalError> {
+        let text = serde_json::to_string(session).map_err(to_internal_error)?;
+        self.0.stored.insert(SESSION_KEY, text).await.map_err(to_internal_error)
+    }
+
+    /// Ends the session and removes its cookie. An anonymous user's factors are deleted with it.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the session was already revoked, or the store is unavailable.
+    pub async fn end(&self, context: &SessionContext) -> Result<()> {
+        self.0.sessions.users.end_session(context).await?;
+        Ok(self.discard().await?)
+    }
+
+    /// Deletes the session's own record and removes its cookie.
+    async fn discard(&self) -> Result<(), InternalError> {
+        let Inner { sessions, stored, .. } = &*self.0;
+        self.state().session = None;
+        // If a concurrent request has deleted the record, the browser may already have a newer cookie.
+        if let Some(id) = stored.id()
+            && sessions.store.remove(&id).await.map_err(to_internal_error)?
+        {
+            self.state().cookies.push(sessions.cookie(String::new(), Duration::ZERO));
+        }
+        Ok(())
+    }
+
+    /// Signs the browser out wherever it has signed in before its current session, and removes its list of accounts.
+    /// `application` has asked for it.
+    pub async fn end_earlier_sign_ins(
+        &self,
+        context: &SessionContext,
+        application: Option<&AuditedApplication>,
+    ) -> Result<(), InternalError> {
+        let Sessions { users, accounts_cookie, .. } = &*self.0.sessions;
+        if context.browser.accounts.is_empty() {
+            return Ok(());
+        }
+        for (id, device) in users.earlier_sign_ins(context).await? {
+            users.sign_out_without_session(id, device, context.network, application).await?;
+        }
+        self.set_cookie(accounts_cookie.removal());
+        Ok(())
+    }
+
+    /// Adds a cookie to the response, unless that is a server error.
+    pub fn set_cookie(&self, cookie: Cookie<'static>) {
+        self.state().cookies.push(cookie);
+    }
+
+    /// Saves the session and adds its cookies to the `response` headers. A session that gained privileges during the
+    /// request gets a new id, which prevents session fixation. The session cookie is set only when the id changes, so
+    /// that a late response cannot overwrite a newer cookie.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable. No cookie is set then.
+    pub async fn commit(self, response: &mut HeaderMap) -> Result<(), InternalError> {
+        let State { session, cookies, is_being_rotated } = std::mem::take(&mut *self.state());
+        let new_id = match session {
+            Some(session) if !is_being_rotated => self.save(session).await?,
+            _ => None,
+        };
+        let session_cookie = new_id.map(|id| self.0.sessions.cookie(id.to_string(), self.0.sessions.cookie_max_age()));
+        for cookie in cookies.iter().chain(&session_cookie) {
+            cookies::set(response, cookie);
+        }
+        Ok(())
+    }
+
+    /// Saves the session if modified. Returns the new ID if one was created.
+    async fn save(&self, mut session: Session) -> Result<Option<Id>, InternalError> {
+        let Inner { sessions, stored, presented_ids, rotation, .. } = &*self.0;
+        if !stored.is_modified() && !rotation.is_requested() {
+            return Ok(None);
+        }
+        if session.generation < rotation.generation() {
+            session.generation = rotation.generation();
+            self.insert(&session).await?;
+        }
+        let retention = if session.kind == SessionKind::Account { EXPIRED_RETENTION } else { Duration::ZERO };
+        stored.set_expiry(Some(Expiry::AtDateTime(to_date(session.expires_at + retention))));
+        let new_id = match stored.id() {
+            Some(id) if rotation.is_requested() => sessions.rotate(stored, id).await,
+            Some(_) => stored.save().await.map(|()| None),
+            // This request raced with an ID rotation and must not overwrite the new cookie.
+            None if sessions.was_just_rotated(presented_ids.first().copied()).await? => Ok(None),
+            None => stored.save().await.map(|()| stored.id()),
+        };
+        new_id.map_err(to_internal_error)
+    }
+
+    fn build_context(&self, session: Session) -> SessionContext {
+        let Inner { network, browser, rotation, .. } = &*self.0;
+        SessionContext { session, network: *network, browser: browser.clone(), rotation: rotation.clone() }
+    }
+
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.0.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+fn to_internal_error(error: impl Into<Error>) -> InternalError {
+    match error.into() {
+        Error::Store(error) => StoreError(error.to_string()).into(),
+        // Discard serde's message, which could leak session data.
+        Error::SerdeJson(_) => {
+            InternalError::Unreadable { name: SESSION_KEY.to_owned(), reason: "invalid data".to_owned() }
+        }
+    }
+}

@@ -1,0 +1,26 @@
+//! Browser sessions: creation, expiry, id rotation and cookies.
+//!
+//! Handlers extract an [`ActiveSession`], and the server calls [`LazySession::commit`] after them. Handlers never
+//! rotate the id or set the cookie themselves. See `docs/decisions/sessions.md`.
+
+mod accounts_cookie;
+pub mod address_cookie;
+pub mod browser;
+pub mod cookies;
+mod extract;
+mod lifecycle;
+mod notes;
+mod store;
+mod submissions;
+mod tables;
+
+pub use extract::{ActiveSession, Creator, LazySession};
+pub use extract::{NoSession, StartSession};
+pub use lifecycle::{CurrentSession, SessionStatus, Sessions};
+pub(crate) use notes::NOTE_LIFETIME;
+pub use notes::Notes;
+pub use store::EncryptedSessionStore;
+pub use submissions::{
+    Lease, MAX_OUTCOME_BYTES, OUTCOME_TTL, Submission, SubmissionState, SubmissionToken, Submissions, Submitter,
+    TOKEN_TTL,
+};

@@ -1,0 +1,85 @@
+//! Session notes: short-lived values passed between requests, keyed by session and page.
+
+use std::fmt::Display;
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::engine::InternalError;
+use postern_core::model::SessionContext;
+use postern_core::port::{Count, Window};
+use postern_identity::backend::Backend;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use super::tables;
+
+/// Default TTL of a session note.
+pub(crate) const NOTE_LIFETIME: Duration = Duration::from_mins(10);
+
+/// Stores short-lived values for a session.
+#[derive(Clone)]
+pub struct Notes {
+    backend: Arc<Backend>,
+}
+
+impl Notes {
+    pub fn new(backend: Arc<Backend>) -> Self {
+        Self { backend }
+    }
+
+    /// Stores a session-scoped value for `page` for 10 minutes, overwriting any previous value.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable or the note is too large.
+    pub async fn put<T: Serialize>(
+        &self,
+        context: &SessionContext,
+        page: impl Display,
+        note: &T,
+    ) -> Result<(), InternalError> {
+        self.put_with_ttl(context, page, note, NOTE_LIFETIME).await
+    }
+
+    /// Like [`Self::put`], with a custom TTL.
+    pub async fn put_with_ttl<T: Serialize>(
+        &self,
+        context: &SessionContext,
+        page: impl Display,
+        note: &T,
+        lifetime: Duration,
+    ) -> Result<(), InternalError> {
+        let now = self.backend.now();
+        let key = tables::note(context.session.handle, page);
+        self.backend.records.put(&key, note, Some(now + lifetime), now).await?;
+        Ok(())
+    }
+
+    /// Counts a note of a kind of which a session can have many. Returns `false` if it already has `limit` of them.
+    pub async fn reserve(&self, context: &SessionContext, kind: &str, limit: u32) -> Result<bool, InternalError> {
+        let key = tables::notes(context.session.handle, kind);
+        let window = Window { limit, span: NOTE_LIFETIME };
+        Ok(matches!(self.backend.store.count(&key, &window, self.backend.now()).await?, Count::Within(_)))
+    }
+
+    /// Returns the value stored for `page`.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable or the value is not a `T`.
+    pub async fn get<T: DeserializeOwned>(
+        &self,
+        context: &SessionContext,
+        page: impl Display,
+    ) -> Result<Option<T>, InternalError> {
+        let key = tables::note(context.session.handle, page);
+        Ok(self.backend.records.load(&key, self.backend.now()).await?.map(|(note, _)| note))
+    }
+
+    /// Deletes the value stored for `page`, if any.
+    pub async fn delete(&self, context: &SessionContext, page: impl Display) -> Result<(), InternalError> {
+        let key = tables::note::<()>(context.session.handle, page);
+        self.backend.store.remove(&key, self.backend.now()).await?;
+        Ok(())
+    }
+}

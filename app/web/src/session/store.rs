@@ -1,0 +1,164 @@
+//! The session store behind tower-sessions. Records are encrypted, keyed by a hash of the session id, and expire by the
+//! application's clock. A deleted record is never written again.
+
+use std::fmt;
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use postern_core::engine::records;
+use postern_core::model::Timestamp;
+use postern_core::port::{Expect, HashedSessionId, SessionRecords, StoreError, Write, WriteOutcome};
+use postern_identity::backend::Backend;
+use sha2::{Digest, Sha256};
+use time::OffsetDateTime;
+use tower_sessions::SessionStore;
+use tower_sessions::session::{Id, Record};
+use tower_sessions::session_store::Error;
+
+use super::tables::{self, SessionRecord};
+
+/// How many ids are tried for a new session. Repeated collisions of 128 random bits mean that the store is broken.
+const MAX_COLLISIONS: usize = 8;
+
+/// A [`SessionStore`] that encrypts sessions before passing them to [`SessionRecords`].
+pub struct EncryptedSessionStore {
+    records: Box<dyn SessionRecords>,
+    pub(super) backend: Arc<Backend>,
+}
+
+impl EncryptedSessionStore {
+    /// Creates a session store backed by the application's main store.
+    pub fn new(backend: Arc<Backend>) -> Self {
+        Self::with_records(StoreRecords(backend.clone()), backend)
+    }
+
+    /// Creates a session store backed by `records`.
+    pub fn with_records(records: impl SessionRecords + 'static, backend: Arc<Backend>) -> Self {
+        Self { records: Box::new(records), backend }
+    }
+
+    /// Deletes a session. Of several concurrent callers, only one gets `true`.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn remove(&self, id: &Id) -> Result<bool, Error> {
+        self.records.remove(hash_id(id)).await.map_err(backend_error)
+    }
+
+    /// Returns the hashed id of a session, and its encrypted data and expiry time.
+    fn encrypt(&self, record: &Record) -> Result<(HashedSessionId, Vec<u8>), Error> {
+        let id = hash_id(&record.id);
+        let Backend { records, entropy, .. } = &*self.backend;
+        let plaintext = rmp_serde::to_vec(&(&record.data, expires_at(record)));
+        let plaintext = plaintext.map_err(|error| Error::Encode(error.to_string()))?;
+        Ok((id, records.sealer.seal(&tables::session(id), &plaintext, &**entropy)))
+    }
+}
+
+#[async_trait]
+impl SessionStore for EncryptedSessionStore {
+    async fn create(&self, record: &mut Record) -> Result<(), Error> {
+        for _ in 0..MAX_COLLISIONS {
+            let (id, ciphertext) = self.encrypt(record)?;
+            if self.records.insert(id, ciphertext, expires_at(record)).await.map_err(backend_error)?.is_done() {
+                return Ok(());
+            }
+            record.id = Id::default();
+        }
+        Err(Error::Backend("too many session id collisions".to_owned()))
+    }
+
+    async fn save(&self, record: &Record) -> Result<(), Error> {
+        let (id, ciphertext) = self.encrypt(record)?;
+        self.records.update(id, ciphertext, expires_at(record)).await.map_err(backend_error)
+    }
+
+    /// Treats an unreadable record as missing, so that its browser can start a new session.
+    async fn load(&self, id: &Id) -> Result<Option<Record>, Error> {
+        let hashed_id = hash_id(id);
+        let Some(ciphertext) = self.records.get(hashed_id).await.map_err(backend_error)? else { return Ok(None) };
+        let key = tables::session(hashed_id);
+        let Ok((data, expires_at)) = records::open::<SessionRecord>(&self.backend.records.sealer, &key, &ciphertext)
+        else {
+            tracing::warn!("a session record cannot be decrypted");
+            return Ok(None);
+        };
+        Ok((self.backend.now() < expires_at).then(|| Record { id: *id, data, expiry_date: to_date(expires_at) }))
+    }
+
+    async fn delete(&self, id: &Id) -> Result<(), Error> {
+        self.remove(id).await.map(drop)
+    }
+}
+
+impl fmt::Debug for EncryptedSessionStore {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("EncryptedSessionStore").finish_non_exhaustive()
+    }
+}
+
+/// Session records in the application's store.
+struct StoreRecords(Arc<Backend>);
+
+impl StoreRecords {
+    async fn write(
+        &self,
+        id: HashedSessionId,
+        expect: Expect,
+        ciphertext: Vec<u8>,
+        expires_at: Timestamp,
+    ) -> Result<WriteOutcome<()>, StoreError> {
+        let write = Write::new(tables::session(id), expect, ciphertext, Some(expires_at));
+        let outcome = self.0.store.write(write, self.0.now()).await?;
+        Ok(WriteOutcome::done_if(outcome.is_done()))
+    }
+}
+
+#[async_trait]
+impl SessionRecords for StoreRecords {
+    async fn insert(
+        &self,
+        id: HashedSessionId,
+        ciphertext: Vec<u8>,
+        expires_at: Timestamp,
+    ) -> Result<WriteOutcome<()>, StoreError> {
+        self.write(id, Expect::Absent, ciphertext, expires_at).await
+    }
+
+    async fn update(&self, id: HashedSessionId, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<(), StoreError> {
+        let stored = self.0.store.load(&tables::session(id), self.0.now()).await?;
+        if let Some(stored) = stored {
+            // On a conflict the concurrent save or delete wins, as if it had come later.
+            self.write(id, Expect::Revision(stored.revision), ciphertext, expires_at).await?.ignore_conflict();
+        }
+        Ok(())
+    }
+
+    async fn get(&self, id: HashedSessionId) -> Result<Option<Vec<u8>>, StoreError> {
+        let stored = self.0.store.load(&tables::session(id), self.0.now()).await?;
+        Ok(stored.map(|stored| stored.value))
+    }
+
+    async fn remove(&self, id: HashedSessionId) -> Result<bool, StoreError> {
+        self.0.store.remove(&tables::session(id), self.0.now()).await
+    }
+}
+
+fn backend_error(StoreError(reason): StoreError) -> Error {
+    Error::Backend(reason)
+}
+
+/// Returns the first 128 bits of the SHA-256 of a session id. Finding a preimage is as hard as guessing the id.
+fn hash_id(id: &Id) -> HashedSessionId {
+    let digest = Sha256::digest(id.0.to_le_bytes());
+    HashedSessionId(i128::from_le_bytes(std::array::from_fn(|index| digest[index])))
+}
+
+fn expires_at(record: &Record) -> Timestamp {
+    Timestamp::from_millis(i64::try_from(record.expiry_date.unix_timestamp_nanos() / 1_000_000).unwrap_or(i64::MAX))
+}
+
+pub(super) fn to_date(time: Timestamp) -> OffsetDateTime {
+    OffsetDateTime::UNIX_EPOCH.saturating_add(time::Duration::milliseconds(time.as_millis()))
+}

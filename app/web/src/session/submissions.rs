@@ -1,0 +1,259 @@
+//! Idempotent form submissions. The first request runs under a lease and its response is cached briefly. Retries get
+//! the cached response or, once that expires, an "already submitted" status.
+//!
+//! The idempotency key is the submitter plus a keyed hash of the request, which includes a random token. Responses are
+//! encrypted with a key derived from the request, so the store and master key alone cannot reveal them.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, RecordKey, Result};
+use postern_core::model::{Network, Secret, SessionHandle, Timestamp};
+use postern_core::port::{Count, Expect, Revision, Window, WriteOutcome};
+use postern_core::rules::limits::CLOCK_SKEW;
+use postern_core::seal::Sealer;
+use postern_identity::backend::Backend;
+use serde::Deserialize;
+use sha2::{Digest, Sha256};
+
+use super::tables::{self, Marker, Outcome};
+
+/// How long a response is cached for idempotent retries.
+pub const OUTCOME_TTL: Duration = Duration::from_mins(2);
+
+/// Lifetime of a submission token and of its completion marker.
+pub const TOKEN_TTL: Duration = Duration::from_hours(1);
+
+/// Lease duration, after which a retry may take over from a request that presumably crashed.
+const LEASE_TTL: Duration = Duration::from_secs(30);
+
+/// Maximum cached response size in bytes. Larger responses leave only a completion marker.
+pub const MAX_OUTCOME_BYTES: usize = 512 * 1024;
+
+/// Limit on deduplicated submissions per session, or per network without a session. Beyond it, submissions run without
+/// deduplication.
+const DEDUPLICATION_LIMIT: Window = Window { limit: 60, span: Duration::from_mins(10) };
+
+/// A per-page idempotency token: creation time plus random bytes.
+#[derive(Clone, Debug)]
+pub struct SubmissionToken {
+    created_at: Timestamp,
+    text: String,
+}
+
+impl SubmissionToken {
+    /// Parses a token; `None` if it is malformed.
+    pub fn parse(text: &str) -> Option<Self> {
+        let (created_at, random) = text.split_once('-')?;
+        let created_at = Timestamp::from_secs(created_at.parse().ok()?);
+        let bytes = BASE64URL_NOPAD.decode(random.as_bytes()).ok()?;
+        (bytes.len() == 16).then(|| Self { created_at, text: text.to_owned() })
+    }
+
+    /// Returns the token in the body of a form; `None` if it is missing, malformed or repeated.
+    pub fn from_form(body: &[u8]) -> Option<Self> {
+        #[derive(Deserialize)]
+        struct Form {
+            submission: String,
+        }
+        Self::parse(&serde_html_form::from_bytes::<Form>(body).ok()?.submission)
+    }
+
+    pub fn as_str(&self) -> &str {
+        &self.text
+    }
+
+    /// Returns whether the token has expired, after which duplicates can no longer be detected.
+    pub fn is_too_old(&self, now: Timestamp) -> bool {
+        now >= self.created_at + TOKEN_TTL
+    }
+}
+
+/// The client that submitted a form.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Submitter {
+    Session(SessionHandle),
+    /// A sessionless client, identified by its network.
+    Network(Network),
+}
+
+/// Store keys and encryption key for one form submission.
+pub struct Submission {
+    marker: RecordKey<Marker>,
+    outcome: RecordKey<Outcome>,
+    submitter: Submitter,
+    key: Secret<[u8; 32]>,
+}
+
+/// Result of the duplicate submission check.
+#[derive(Debug)]
+pub enum SubmissionState {
+    /// First submission: run the handler, then call [`Submissions::finish`] or [`Submissions::release`].
+    First(Lease),
+    /// A concurrent request holds the lease.
+    Running,
+    /// Already completed. Holds the response if it is still cached.
+    Done(Option<Vec<u8>>),
+    /// Deduplication limit exceeded: run the handler without caching the response.
+    Unprotected,
+}
+
+/// Exclusive lease on processing a form submission.
+#[derive(Debug)]
+pub struct Lease(Revision);
+
+/// Makes form submissions idempotent.
+#[derive(Clone)]
+pub struct Submissions {
+    backend: Arc<Backend>,
+}
+
+impl Submissions {
+    pub fn new(backend: Arc<Backend>) -> Self {
+        Self { backend }
+    }
+
+    /// Generates an idempotency token for a page's forms.
+    pub fn new_token(&self) -> SubmissionToken {
+        let now = self.backend.now();
+        let mut random = [0; 16];
+        self.backend.entropy.fill(&mut random);
+        let text = format!("{}-{}", now.unix_secs(), BASE64URL_NOPAD.encode(&random));
+        SubmissionToken { created_at: now, text }
+    }
+
+    /// Derives the idempotency key for a form submission. `body` must include a submission token.
+    pub fn identify(&self, submitter: Submitter, path: &str, body: &[u8]) -> Submission {
+        let name = BASE64URL_NOPAD.encode(&self.backend.lookup.hash("submission", &[path.as_bytes(), body]));
+        let slot = match submitter {
+            Submitter::Session(handle) => handle.to_string(),
+            Submitter::Network(_) => name.clone(),
+        };
+        let mut digest = Sha256::new_with_prefix(b"postern submission v1");
+        digest.update((path.len() as u64).to_be_bytes());
+        digest.update(path);
+        digest.update(body);
+        Submission {
+            marker: tables::submission(&slot, &name),
+            outcome: tables::outcome(&slot, &name),
+            submitter,
+            key: Secret::new(digest.finalize().into()),
+        }
+    }
+
+    /// Maps a session ID to its stable handle, so that retries are recognised after ID rotation.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn remember_submitter(&self, session_id: &str, handle: SessionHandle) -> Result<(), InternalError> {
+        let key = tables::submitter(&self.backend.lookup, session_id);
+        let now = self.backend.now();
+        self.backend.records.put(&key, &handle, Some(now + TOKEN_TTL), now).await?;
+        Ok(())
+    }
+
+    /// Looks up the session handle for a pre-rotation session ID.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn recall_submitter(&self, session_id: &str) -> Result<Option<SessionHandle>, InternalError> {
+        let key = tables::submitter(&self.backend.lookup, session_id);
+        Ok(self.backend.records.load(&key, self.backend.now()).await?.map(|(handle, _)| handle))
+    }
+
+    /// Acquires the submission's lease, unless it is already running or complete.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable, or every attempt to take the lease conflicts.
+    pub async fn begin(&self, submission: &Submission) -> Result<SubmissionState> {
+        let now = self.backend.now();
+        let Submission { marker, submitter, .. } = submission;
+        for _ in 0..MAX_WRITE_ATTEMPTS {
+            let expect = match self.backend.records.load(marker, now).await? {
+                None => match self.count_submission(*submitter, now).await? {
+                    Count::Within(_) => Expect::Absent,
+                    Count::Over(_) => return Ok(SubmissionState::Unprotected),
+                },
+                Some((Marker::Done, _)) => return self.load_outcome(submission, now).await.map(SubmissionState::Done),
+                // Ignore a lease that expires too far in the future: it was written by a clock that was ahead.
+                // A concurrent request may have read its clock after `now`, or on another instance.
+                Some((Marker::Running { until }, _)) if now < until && until <= now + LEASE_TTL + CLOCK_SKEW => {
+                    return Ok(SubmissionState::Running);
+                }
+                Some((Marker::Running { .. }, revision)) => Expect::Revision(revision),
+            };
+            let running = Marker::Running { until: now + LEASE_TTL };
+            let expires_at = Some(now + TOKEN_TTL);
+            if let WriteOutcome::Done(revision) =
+                self.backend.records.write(marker, expect, &running, expires_at, now).await?
+            {
+                return Ok(SubmissionState::First(Lease(revision)));
+            }
+        }
+        Err(InternalError::Contended.into())
+    }
+
+    async fn count_submission(&self, submitter: Submitter, now: Timestamp) -> Result<Count, InternalError> {
+        match submitter {
+            Submitter::Session(handle) => {
+                Ok(self.backend.store.count(&tables::submissions(handle), &DEDUPLICATION_LIMIT, now).await?)
+            }
+            Submitter::Network(network) => {
+                self.backend.count_by_network(network, "submissions", &DEDUPLICATION_LIMIT, now).await
+            }
+        }
+    }
+
+    async fn load_outcome(&self, submission: &Submission, now: Timestamp) -> Result<Option<Vec<u8>>> {
+        let Some((Outcome(ciphertext), _)) = self.backend.records.load(&submission.outcome, now).await? else {
+            return Ok(None);
+        };
+        // A cached response that fails to decrypt was written by another version. The submission still counts as done.
+        let plaintext = Sealer::with_key(&submission.key).open(&submission.outcome, &ciphertext).ok();
+        Ok(plaintext.map(|outcome| outcome.to_vec()))
+    }
+
+    /// Marks a submission complete and caches its response. Pass `None` if the response is too large.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn finish(
+        &self,
+        submission: &Submission,
+        lease: Lease,
+        outcome: Option<&[u8]>,
+    ) -> Result<(), InternalError> {
+        let now = self.backend.now();
+        let Submission { marker, outcome: outcome_key, key, .. } = submission;
+        if let Some(outcome) = outcome.filter(|outcome| outcome.len() <= MAX_OUTCOME_BYTES) {
+            let ciphertext = Outcome(Sealer::with_key(key).seal(outcome_key, outcome, &*self.backend.entropy));
+            let expires_at = Some(now + OUTCOME_TTL);
+            self.backend.records.put(outcome_key, &ciphertext, expires_at, now).await?;
+        }
+        let expires_at = Some(now + TOKEN_TTL);
+        // On a conflict, the lease had expired and another request is running the submission.
+        self.backend
+            .records
+            .write(marker, Expect::Revision(lease.0), &Marker::Done, expires_at, now)
+            .await?
+            .ignore_conflict();
+        Ok(())
+    }
+
+    /// Releases the lease after a submission had no effect, allowing a retry.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn release(&self, submission: &Submission, lease: Lease) -> Result<(), InternalError> {
+        let now = self.backend.now();
+        // On a conflict, the lease had expired and is not ours to release.
+        self.backend.store.delete(&submission.marker, Expect::Revision(lease.0), now).await?.ignore_conflict();
+        Ok(())
+    }
+}

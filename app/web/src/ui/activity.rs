@@ -1,0 +1,103 @@
+//! Describes the events and browsers of an account, for its owner and for operators.
+
+use postern_core::factor::email_code;
+use postern_core::model::{BrowserName, Event, EventKind, EventSource, RadiusRefusal};
+use postern_identity::i18n::{browser_name, time};
+
+use super::components::IconName;
+use super::factor::{FactorCatalog, FactorModule};
+
+/// Returns whether an event can mean that somebody else has tried to use the account.
+pub const fn is_suspicious(kind: EventKind) -> bool {
+    use EventKind::{ApplicationLocked, Cloned, Disowned, FactorLocked, Reset, WrongAnswers};
+    matches!(kind, Cloned | Disowned | Reset | WrongAnswers | FactorLocked | ApplicationLocked)
+}
+
+/// Describes an entry of the activity log in the current language.
+pub fn describe_activity(event: &Event, catalog: &FactorCatalog) -> String {
+    if let Some(name) = &event.application {
+        return match event.refusal {
+            Some(refusal) => t!("activity-radius-refused", "because", name = name, reason = describe_refusal(refusal)),
+            None => describe_event(event.kind, name),
+        };
+    }
+    match event.kind {
+        EventKind::SignedIn if event.factor == email_code::KIND => describe_event(event.kind, ""),
+        // What an operator does is logged without the kind of factor.
+        EventKind::Removed if event.source == EventSource::Operator => t!("activity-factor-removed-by-operator"),
+        kind => {
+            let factor = catalog.get(&event.factor);
+            describe_event(kind, &factor.map_or_else(|| catalog.label(&event.factor), FactorModule::account_label).name)
+        }
+    }
+}
+
+fn describe_refusal(refusal: RadiusRefusal) -> String {
+    match refusal {
+        RadiusRefusal::WrongCode => t!("activity-radius-refused", "wrong-code"),
+        RadiusRefusal::ReplayedCode => t!("activity-radius-refused", "replayed-code"),
+        RadiusRefusal::Throttled { until } => {
+            t!("activity-radius-refused", "throttled", until = time::day_and_time(until))
+        }
+        RadiusRefusal::Locked => t!("activity-radius-refused", "locked"),
+        RadiusRefusal::NotAllowed => t!("activity-radius-refused", "not-allowed"),
+        RadiusRefusal::Disabled => t!("activity-radius-refused", "disabled"),
+        RadiusRefusal::NoAuthenticator => t!("activity-radius-refused", "no-authenticator"),
+        RadiusRefusal::MailboxNotVerified => t!("activity-radius-refused", "mailbox"),
+    }
+}
+
+/// Returns an event's localised description. `name` is that of the factor or the application, and empty for an
+/// email-only sign-in.
+pub fn describe_event(kind: EventKind, name: &str) -> String {
+    match kind {
+        EventKind::AccountMade => t!("activity-account-created"),
+        EventKind::SignedIn if name.is_empty() => t!("activity-signed-in-email-only"),
+        EventKind::SignedIn | EventKind::RecoveryUsed => t!("activity-signed-in", name = name),
+        EventKind::SignedOut => t!("activity-signed-out"),
+        EventKind::Passed => t!("activity-confirmed", name = name),
+        EventKind::Enrolled => t!("activity-factor-added", name = name),
+        EventKind::Renamed => t!("activity-factor-renamed", name = name),
+        EventKind::Removed => t!("activity-factor-removed", name = name),
+        EventKind::Cloned => t!("activity-key-cloned", name = name),
+        EventKind::BecameSynced => t!("activity-key-synced", name = name),
+        EventKind::CountNotRisen => t!("activity-key-counter-unchanged", name = name),
+        EventKind::CodesRenewed => t!("activity-codes-created"),
+        EventKind::AddressChanged | EventKind::AddressReplaced => t!("activity-address-changed"),
+        EventKind::SessionsEnded => t!("activity-sessions-ended"),
+        EventKind::Exported => t!("activity-exported"),
+        EventKind::Disowned => t!("activity-reported"),
+        EventKind::Reset => t!("activity-factors-reset"),
+        EventKind::Unblocked => t!("activity-unlocked"),
+        EventKind::Deleted => t!("activity-deleted"),
+        EventKind::AddressRestored => t!("activity-address-restored"),
+        EventKind::KeyApproved => t!("activity-key-approved"),
+        EventKind::RecoveryLinkIssued => t!("activity-recovery-link-issued"),
+        EventKind::RecoveryLinkRedeemed => t!("activity-recovery-link-redeemed"),
+        EventKind::AddressReleased => t!("activity-address-released"),
+        EventKind::WrongAnswers => t!("activity-failed-attempts", name = name),
+        EventKind::FactorLocked => t!("activity-factor-locked", name = name),
+        EventKind::AppPasswordCreated => t!("activity-app-password-created"),
+        EventKind::AppPasswordRemoved => t!("activity-app-password-removed"),
+        EventKind::AdminTokenCreated => t!("activity-admin-token-created"),
+        EventKind::RoleChanged => t!("activity-role-changed"),
+        EventKind::TokenAssigned => t!("activity-token-assigned"),
+        EventKind::RadiusAccepted => t!("activity-radius-accepted", name = name),
+        EventKind::RadiusRefused => t!("activity-radius-refused", name = name),
+        EventKind::ApplicationLocked => t!("activity-application-locked", name = name),
+        EventKind::ApplicationUnlocked => t!("activity-application-unlocked", name = name),
+    }
+}
+
+/// Names a browser and its system, or says that they are unknown.
+pub fn browser_heading(name: &BrowserName) -> String {
+    if *name == BrowserName::default() { t!("session-browser-unknown") } else { browser_name(name) }
+}
+
+pub fn browser_icon(name: &BrowserName) -> IconName {
+    if matches!(name.system.as_deref(), Some("iPhone" | "iPad" | "Android")) {
+        IconName::Smartphone
+    } else {
+        IconName::Laptop
+    }
+}

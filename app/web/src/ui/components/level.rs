@@ -1,0 +1,25 @@
+//! The level that a method gives or an application requires.
+
+use leptos::prelude::*;
+use postern_core::rules::level;
+
+/// Returns the name of a level, 1 to 3.
+pub fn level_name(level: u8) -> String {
+    match level {
+        ..=level::EMAIL_CODE => t!("level-email"),
+        level::SECOND_FACTOR => t!("level-second-factor"),
+        _ => t!("level-passkey"),
+    }
+}
+
+/// A level, 1 to 3, as bars and by name.
+#[component]
+pub fn Level(level: u8) -> impl IntoView {
+    view! { <span class="status"><LevelBars level />{level_name(level)}</span> }.into_any()
+}
+
+/// A level, 1 to 3, as bars only.
+#[component]
+pub fn LevelBars(level: u8) -> impl IntoView {
+    view! { <span class="level" data-level=level aria-hidden="true"><i></i><i></i><i></i></span> }.into_any()
+}

@@ -1,0 +1,130 @@
+//! Status and error banners. They never rely on colour alone.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use leptos::prelude::*;
+use postern_identity::i18n::{CountdownMessage, Message};
+
+use super::time::Countdown;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NoteKind {
+    Info,
+    /// The user has to wait or retry.
+    Wait,
+    Refused,
+    Done,
+}
+
+/// Banner text, either static or with a countdown.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum NoteText {
+    Message(Message),
+    CountdownMessage(CountdownMessage),
+}
+
+impl From<Message> for NoteText {
+    fn from(message: Message) -> Self {
+        Self::Message(message)
+    }
+}
+
+impl From<CountdownMessage> for NoteText {
+    fn from(message: CountdownMessage) -> Self {
+        Self::CountdownMessage(message)
+    }
+}
+
+/// View model for a status or error banner. A page shows at most one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NoteView {
+    pub kind: NoteKind,
+    pub text: NoteText,
+}
+
+impl NoteView {
+    pub fn new(kind: NoteKind, text: impl Into<NoteText>) -> Self {
+        Self { kind, text: text.into() }
+    }
+
+    pub fn done(message: Message) -> Self {
+        Self::new(NoteKind::Done, message)
+    }
+
+    pub fn info(message: Message) -> Self {
+        Self::new(NoteKind::Info, message)
+    }
+
+    pub fn refused(text: impl Into<NoteText>) -> Self {
+        Self::new(NoteKind::Refused, text)
+    }
+
+    pub fn wait(text: impl Into<NoteText>) -> Self {
+        Self::new(NoteKind::Wait, text)
+    }
+
+    /// Returns whether the banner reports a failed action.
+    pub const fn is_alert(&self) -> bool {
+        matches!(self.kind, NoteKind::Wait | NoteKind::Refused)
+    }
+}
+
+/// Element ID of the error banner, referenced by invalid fields' `aria-describedby`.
+pub const REFUSAL_ID: &str = "refusal";
+
+#[component]
+pub fn Note(note: NoteView) -> impl IntoView {
+    let (class, role) = class_and_role(note.kind);
+    let id = (role == "alert").then_some(REFUSAL_ID);
+    let is_refusal = note.kind == NoteKind::Refused;
+    if is_refusal && let Some(ShowsRefusal(flag)) = use_context() {
+        flag.store(true, Ordering::Relaxed);
+    }
+    view! {
+        // Focus the error banner so that screen readers announce it before the invalid field.
+        <div class=class role=role id=id tabindex=is_refusal.then_some("-1") autofocus=is_refusal>
+            {text(note.text)}
+        </div>
+    }
+}
+
+const fn class_and_role(kind: NoteKind) -> (&'static str, &'static str) {
+    match kind {
+        NoteKind::Info => ("note info", "status"),
+        NoteKind::Wait => ("note wait", "alert"),
+        NoteKind::Refused => ("note refused", "alert"),
+        NoteKind::Done => ("note done", "status"),
+    }
+}
+
+/// A banner `<template>` that client-side scripts look up by `when`.
+#[component]
+pub fn NoteTemplate(when: &'static str, note: NoteView) -> impl IntoView {
+    let (class, role) = class_and_role(note.kind);
+    view! {
+        <template data-when=when>
+            <div class=class role=role>{text(note.text)}</div>
+        </template>
+    }
+}
+
+fn text(text: NoteText) -> AnyView {
+    match text {
+        NoteText::Message(Message { title, text }) => view! {
+            <p class="note-title">{title}</p>
+            <p>{text}</p>
+        }
+        .into_any(),
+        // Screen readers announce the text once instead of every second.
+        NoteText::CountdownMessage(CountdownMessage { title, text, secs }) => view! {
+            <p class="note-title">{title}</p>
+            <p aria-live="off"><Countdown text=text secs=secs /></p>
+        }
+        .into_any(),
+    }
+}
+
+/// Context flag set when an error banner is rendered, so that the page title gets an error prefix.
+#[derive(Clone, Default)]
+pub(in crate::ui) struct ShowsRefusal(pub Arc<AtomicBool>);

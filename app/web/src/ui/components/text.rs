@@ -1,0 +1,187 @@
+//! Components for displaying email addresses, one-time codes, secrets and QR codes.
+
+use leptos::prelude::*;
+use postern_core::factor::otpauth::{QrPath, render_qr_path};
+use postern_identity::i18n::split_at_slot;
+
+/// Renders `sentence` with `content` in place of `SLOT`.
+pub fn embed(sentence: &str, content: impl IntoView + 'static) -> AnyView {
+    // Leptos renders an empty string as a space.
+    let [before, after] = split_at_slot(sentence).map(|text| (!text.is_empty()).then_some(text));
+    (before, content.into_any(), after).into_any()
+}
+
+const BREAK_AFTER: [char; 2] = ['@', '.'];
+
+/// Maximum characters in a non-wrapping email address segment, chosen to fit phone screens.
+const MAX_UNBROKEN_LEN: usize = 24;
+
+/// The punctuation that can follow an email address in a sentence.
+const PUNCTUATION: [char; 6] = ['.', ',', ':', '?', '\u{201d}', '\u{201c}'];
+
+/// Renders text, adding line break opportunities to email addresses with [`Address`].
+pub fn with_addresses(text: &str) -> AnyView {
+    let render = |word: &str| {
+        let address = word.trim_end().trim_end_matches(PUNCTUATION);
+        if address.contains('@') {
+            let rest = word[address.len()..].to_owned();
+            view! { <Address address=address />{rest} }.into_any()
+        } else {
+            word.to_owned().into_any()
+        }
+    };
+    if text.contains('@') {
+        text.split_inclusive(' ').map(render).collect_view().into_any()
+    } else {
+        text.to_owned().into_any()
+    }
+}
+
+/// An email address. A long one can wrap after the `@` and after dots.
+#[component]
+pub fn Address(#[prop(into)] address: String) -> impl IntoView {
+    let is_long = address.chars().count() > MAX_UNBROKEN_LEN;
+    let pieces = address
+        .split_inclusive(|character| is_long && BREAK_AFTER.contains(&character))
+        .enumerate()
+        .map(|(number, piece)| {
+            // No trailing `<wbr>`, which could push a following full stop onto its own line.
+            let may_break = (number > 0).then(|| view! { <wbr /> });
+            let class = (piece.chars().count() <= MAX_UNBROKEN_LEN).then_some("whole");
+            view! {
+                {may_break}
+                <span class=class>{piece.to_owned()}</span>
+            }
+        })
+        .collect_view();
+    view! { <bdi dir="ltr">{pieces}</bdi> }
+}
+
+/// A code to be read aloud or typed, in large digits and two groups.
+#[component]
+pub fn Digits(#[prop(into)] code: String) -> impl IntoView {
+    view! { <span class="digits" dir="ltr">{split_in_halves(&code)}</span> }
+}
+
+/// Splits a code into two halves that stay on one line, as in `482 913` and `1234 5678`.
+fn split_in_halves(code: &str) -> String {
+    match code.split_at_checked(code.len().div_ceil(2)) {
+        Some((head, tail)) if code.len() > 4 => format!("{head}\u{a0}{tail}"),
+        _ => code.to_owned(),
+    }
+}
+
+/// A copy-to-clipboard button, hidden until `public/copy.js` loads.
+#[component]
+pub fn CopyButton(
+    /// The id of the element to be copied.
+    #[prop(into)]
+    of: String,
+    #[prop(into)] copy: String,
+    #[prop(into)] copied: String,
+    #[prop(into)] not_copied: String,
+) -> impl IntoView {
+    view! {
+        <p class="copy" hidden=true data-copy=of data-copied=copied data-not-copied=not_copied>
+            <button type="button" class="button outlined small">{copy}</button>
+            <span class="copy-said" role="status"></span>
+        </p>
+    }
+}
+
+/// A labelled value with a copy button.
+#[component]
+pub fn CopyBox(
+    id: &'static str,
+    #[prop(into)] text: String,
+    #[prop(into)] label: String,
+    #[prop(into)] copy: String,
+    #[prop(into)] copied: String,
+    #[prop(into)] not_copied: String,
+) -> impl IntoView {
+    let label_id = format!("{id}-label");
+    view! {
+        <div class="key-box">
+            <p class="label" id=label_id.clone()>{label}</p>
+            <p class="key one-piece" dir="ltr">
+                <code id=id aria-labelledby=label_id role="group">{text}</code>
+            </p>
+            <CopyButton of=id copy=copy copied=copied not_copied=not_copied />
+        </div>
+    }
+}
+
+/// A base32 key in groups of four, to be typed or copied.
+#[component]
+pub fn KeyBox(
+    /// The key without spaces.
+    #[prop(into)]
+    key: String,
+    #[prop(into)] label: String,
+    #[prop(into)] copy: String,
+    #[prop(into)] copied: String,
+    #[prop(into)] not_copied: String,
+) -> impl IntoView {
+    let groups = groups_of_four(&key)
+        .into_iter()
+        .map(|group| view! { <span class="key-group">{group}</span>" " })
+        .collect_view();
+    view! {
+        <div class="key-box">
+            <p class="label" id="key-label">{label}</p>
+            <p class="key" dir="ltr">
+                <code id="key" aria-labelledby="key-label" role="group">{groups}</code>
+            </p>
+            <CopyButton of="key" copy=copy copied=copied not_copied=not_copied />
+        </div>
+    }
+}
+
+fn groups_of_four(key: &str) -> Vec<String> {
+    key.chars().collect::<Vec<_>>().chunks(4).map(|group| group.iter().collect()).collect()
+}
+
+/// The minimum width of a QR code module in pixels, so that cameras can read it.
+const MIN_MODULE_PX: usize = 3;
+/// Combined width of the QR code's left and right borders, in pixels.
+const BORDERS_PX: usize = 2;
+/// The minimum width of a QR code, in pixels.
+const MIN_WIDTH: usize = 240;
+
+/// Renders `text` as an SVG QR code, or nothing if it is too long. `otpauth:` URIs always fit.
+#[component]
+pub fn QrCode(#[prop(into)] text: String, #[prop(into)] label: String) -> impl IntoView {
+    let QrPath { path, side } = render_qr_path(&text)?;
+    let width = (side * MIN_MODULE_PX + BORDERS_PX).max(MIN_WIDTH).to_string();
+    Some(view! {
+        <svg
+            class="qr"
+            role="img"
+            aria-label=label
+            viewBox=format!("0 0 {side} {side}")
+            width=width.clone()
+            height=width
+            shape-rendering="crispEdges"
+        >
+            <rect width=side.to_string() height=side.to_string() fill="#ffffff" />
+            <path d=path fill="#000000" />
+        </svg>
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn otp_code_is_split_in_half_for_display() {
+        assert_eq!(split_in_halves("482913"), "482\u{a0}913");
+        assert_eq!(split_in_halves("12345678"), "1234\u{a0}5678");
+        assert_eq!(split_in_halves(""), "");
+    }
+
+    #[test]
+    fn base32_secret_is_split_into_groups_of_four() {
+        assert_eq!(groups_of_four("K7QV3MZPL2"), ["K7QV", "3MZP", "L2"]);
+    }
+}

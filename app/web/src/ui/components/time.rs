@@ -1,0 +1,134 @@
+//! Times and countdowns. Times are rendered in UTC; `public/local-time.js` converts them to the viewer's time zone.
+
+use leptos::prelude::*;
+use postern_core::model::Timestamp;
+use postern_identity::i18n::{CountdownText, time};
+
+/// A time of day, for recent events.
+#[component]
+pub fn TimeOfDay(at: Timestamp) -> impl IntoView {
+    view! { <time datetime=at.rfc3339() data-local="">{format!("{}\u{a0}UTC", at.time_of_day())}</time> }
+}
+
+/// The time since an event, or the date and time if that is a day or more.
+#[component]
+pub fn RelativeTime(at: Timestamp, now: Timestamp) -> impl IntoView {
+    match time::ago(at, now) {
+        Some(ago) => view! { <time datetime=at.rfc3339()>{ago}</time> }.into_any(),
+        None => view! { <time datetime=at.rfc3339() data-local="">{time::day_and_time(at)}</time> }.into_any(),
+    }
+}
+
+/// A date without a time.
+#[component]
+pub fn Day(at: Timestamp) -> impl IntoView {
+    view! { <time datetime=at.rfc3339() data-local="date">{time::day(at)}</time> }
+}
+
+/// A line stating the portal origin and creation date, for printouts and downloads.
+#[component]
+pub fn Created(origin: String, on: Timestamp) -> impl IntoView {
+    view! { <p class="quiet created" data-line="">{t!("layout-created", origin = &origin, day = time::day(on))}</p> }
+}
+
+/// What happens at the end of the countdown.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum OnExpiry {
+    /// Replace the countdown with its `elapsed` text.
+    #[default]
+    ShowText,
+    /// The countdown restarts with this number of seconds.
+    Restart(u64),
+    /// The script reloads the page.
+    Reload,
+}
+
+/// A sentence with a countdown. It is correct when it is rendered; `public/countdown.js` updates it.
+#[component]
+pub fn Countdown(
+    text: CountdownText,
+    secs: u64,
+    #[prop(optional)] at_end: OnExpiry,
+    /// Shows `41 min` in bold instead of `41 minutes`.
+    #[prop(optional)]
+    short: bool,
+) -> impl IntoView {
+    if secs == 0 && at_end == OnExpiry::ShowText {
+        return view! { <span>{text.elapsed}</span> }.into_any();
+    }
+    let units = if short { time::Units::Short } else { time::Units::Long };
+    let restart_secs = match at_end {
+        OnExpiry::Restart(period) => Some(period.to_string()),
+        OnExpiry::ShowText | OnExpiry::Reload => None,
+    };
+    let left = units.format(secs);
+    view! {
+        <span
+            class="countdown"
+            data-left=secs.to_string()
+            data-forms=units.script_patterns()
+            data-over=text.elapsed
+            data-again=restart_secs
+            data-reload=at_end == OnExpiry::Reload
+        >
+            {text.before}
+            <span class="left" class:strong=short data-n="">
+                {left}
+            </span>
+            {text.after}
+        </span>
+    }
+    .into_any()
+}
+
+/// A countdown ring that rotates each half out of view. An animated `stroke-dashoffset` would be simpler, but Firefox
+/// treats it as an inline style, which the content security policy blocks.
+#[component]
+pub fn TimeRing(left: u64, period: u64) -> impl IntoView {
+    let left = left.min(period);
+    let period = period.max(1);
+    // The elapsed part in degrees, clockwise from the top.
+    let elapsed_degrees = 360 - 360 * left / period;
+    let first = Rotation { from: elapsed_degrees.min(180), begin: 0, secs: left.saturating_sub(period / 2) };
+    let second = Rotation { from: elapsed_degrees.saturating_sub(180), begin: first.secs, secs: left - first.secs };
+    view! {
+        <svg class="ring" viewBox="0 0 36 36" width="36" height="36" aria-hidden="true" focusable="false">
+            <circle class="ring-ground" cx="18" cy="18" r="15" />
+            <svg x="18" width="18" height="36" viewBox="18 0 18 36">
+                <HalfRing path="M18 3a15 15 0 0 1 0 30" rotation=first />
+            </svg>
+            <svg width="18" height="36" viewBox="0 0 18 36">
+                <HalfRing path="M18 33a15 15 0 0 1 0-30" rotation=second />
+            </svg>
+        </svg>
+    }
+}
+
+/// A rotation from an angle to 180 degrees.
+#[derive(Clone, Copy)]
+struct Rotation {
+    from: u64,
+    /// Animation delay in seconds.
+    begin: u64,
+    secs: u64,
+}
+
+#[component]
+fn HalfRing(path: &'static str, rotation: Rotation) -> impl IntoView {
+    let Rotation { from, begin, secs } = rotation;
+    let from = format!("{from} 18 18");
+    let animation = (secs > 0).then(|| {
+        view! {
+            <animateTransform
+                attributeName="transform"
+                type="rotate"
+                from=from.clone()
+                to="180 18 18"
+                begin=format!("{begin}s")
+                dur=format!("{secs}s")
+                fill="freeze"
+            />
+        }
+    });
+    view! { <path class="ring-left" d=path transform=format!("rotate({from})")>{animation}</path> }
+}

@@ -1,0 +1,189 @@
+//! Context for page loaders and server functions: the request and its session.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use http::request::Parts;
+use leptos::prelude::{expect_context, provide_context, use_context, with_context};
+use postern_core::engine::{InternalError, Result};
+use postern_core::metrics;
+use postern_core::model::SessionContext;
+use postern_identity::users::SessionState;
+
+use super::browser_nonce::NonceCookie;
+use super::components::{ChosenFrame, PageToken, ShowsRefusal};
+use super::flash::FlashMessage;
+use super::path::Page;
+use super::return_address::ReturnAddress;
+use super::site::Site;
+use crate::session::{ActiveSession, CurrentSession};
+
+/// The key of the session's flash message.
+const FLASH_KEY: &str = "flash";
+
+const FLASH_TTL: Duration = Duration::from_mins(2);
+
+/// Returns a query parameter of the page that is being rendered.
+pub fn query(name: &str) -> Option<String> {
+    let uri = with_context(|parts: &Parts| parts.uri.clone())?;
+    let query = uri.query()?;
+    let found = url::form_urlencoded::parse(query.as_bytes()).find(|(key, _)| key == name);
+    found.map(|(_, value)| value.into_owned())
+}
+
+/// How a page or form gets its session.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SessionPolicy {
+    /// Starts a session if the browser has none, or if its session has ended.
+    Start,
+    /// Like `Start`, but a network over its limit gets a session for this request only. Nothing may be stored for it.
+    StartOrTransient,
+    /// Starts a session only for a browser without a session cookie. One whose session has ended gets 401.
+    StartWithoutCookie,
+    /// Requests without a live session get 401.
+    Required,
+    /// The handler loads or starts the session itself.
+    Optional,
+    /// No session. Form submissions are deduplicated per network.
+    Anonymous,
+}
+
+impl SessionPolicy {
+    pub(super) const fn starts_session(self) -> bool {
+        matches!(self, Self::Start | Self::StartOrTransient | Self::StartWithoutCookie)
+    }
+}
+
+/// A request with a live session.
+#[derive(Clone)]
+pub struct RequestContext {
+    pub app: Site,
+    pub context: SessionContext,
+    pub session: CurrentSession,
+    /// The account as it was at the start of the request. `None` unless signed in.
+    loaded: Option<Arc<SessionState>>,
+}
+
+impl RequestContext {
+    pub(super) fn new(app: Site, ActiveSession { context, current, state }: ActiveSession) -> Self {
+        Self { app, context, session: current, loaded: state }
+    }
+
+    /// Returns the session and user state. If signed in, this is the snapshot from the start of the request.
+    pub async fn state(&self) -> Result<Arc<SessionState>> {
+        match &self.loaded {
+            Some(state) => Ok(Arc::clone(state)),
+            None => Ok(Arc::new(self.app.users.load_session_state(&self.context).await?)),
+        }
+    }
+
+    /// Returns the name of the person who is signed in, or else their address.
+    pub(super) fn person(&self) -> Option<String> {
+        let state = self.loaded.as_ref()?;
+        let address = || state.address().ok().flatten().map(|address| address.to_string());
+        Some(state.account()?.display_name.clone().or_else(address).unwrap_or_default())
+    }
+
+    /// Returns whether the account has an administrative role.
+    pub(super) fn has_role(&self) -> bool {
+        self.loaded.as_ref().is_some_and(|state| state.user().role().is_some())
+    }
+
+    /// Sets the flash message for `page`. A success is shown once. Errors and a form's values last until the next form
+    /// submission, up to two minutes, so they survive a reload or language switch. In an account, only this browser
+    /// sees a message that carries values.
+    pub async fn set_flash(&self, page: Page, message: &FlashMessage) -> Result<(), InternalError> {
+        let is_private = self.context.is_signed_in() && message.has_values();
+        let mut message = message.clone();
+        message.nonce = is_private.then(|| self.issue_nonce(NonceCookie::Flash));
+        self.app.notes.put_with_ttl(&self.context, FLASH_KEY, &(page, message), FLASH_TTL).await
+    }
+
+    /// Returns the flash message for a page, and removes it if it reports a success.
+    pub async fn flash(&self, page: Page) -> Result<Option<FlashMessage>, InternalError> {
+        let found: Option<(Page, FlashMessage)> = self.app.notes.get(&self.context, FLASH_KEY).await?;
+        let message = found.filter(|(target, _)| *target == page).map(|(_, message)| message);
+        let message =
+            message.filter(|it| it.nonce.is_none() || it.nonce == NonceCookie::Flash.read(self.app.is_https()));
+        if let Some(success) = message.as_ref().filter(|message| message.is_success()) {
+            let removed = match success.form_values() {
+                Some(values) => self.app.notes.put_with_ttl(&self.context, FLASH_KEY, &(page, values), FLASH_TTL).await,
+                None => self.clear_flash().await,
+            };
+            // Pages can still be read while the store refuses writes.
+            metrics::best_effort("message", removed);
+        }
+        Ok(message)
+    }
+
+    /// Returns a random value that only this browser gets.
+    pub(super) fn issue_nonce(&self, cookie: NonceCookie) -> String {
+        cookie.issue(&self.session, self.app.backend.entropy.id(), self.app.is_https())
+    }
+
+    /// Clears the session's flash message.
+    pub async fn clear_flash(&self) -> Result<(), InternalError> {
+        self.app.notes.delete(&self.context, FLASH_KEY).await
+    }
+
+    /// Returns whether the browser is signed in anywhere apart from its current session.
+    pub async fn has_earlier_sign_ins(&self) -> Result<bool, InternalError> {
+        Ok(!self.app.users.earlier_sign_ins(&self.context).await?.is_empty())
+    }
+
+    /// Ends this session and returns the context for a new anonymous session.
+    pub async fn start_over(&self) -> Result<Self> {
+        self.app.users.end_session(&self.context).await?;
+        self.replace_with_visitor_session().await
+    }
+
+    /// Like [`Self::start_over`], but the limit on new sessions does not refuse it.
+    pub async fn sign_out(&self) -> Result<()> {
+        self.app.users.end_session(&self.context).await?;
+        provide_context(Self { context: self.session.begin_or_transient().await?, loaded: None, ..self.clone() });
+        Ok(())
+    }
+
+    /// Switches to a new anonymous session and returns its context.
+    pub async fn replace_with_visitor_session(&self) -> Result<Self> {
+        let request = Self { context: self.session.begin().await?, loaded: None, ..self.clone() };
+        // Ensure that the reply's flash message is stored in the new session.
+        provide_context(request.clone());
+        Ok(request)
+    }
+}
+
+/// Provides the Leptos context shared by all pages.
+pub(super) fn provide_request(site: &Site) {
+    provide_context(PageToken(site.submissions.new_token().as_str().to_owned()));
+    provide_context(ShowsRefusal::default());
+    provide_context(ChosenFrame::default());
+    provide_context(site.clone());
+    if let Some(address) = with_context(|parts: &Parts| ReturnAddress::from_query(site, parts.uri.query()?)).flatten() {
+        address.set_current();
+    }
+}
+
+/// Returns the session of the current request, whether or not it is valid.
+pub async fn current_session() -> Result<CurrentSession, InternalError> {
+    CurrentSession::extract(&expect_context()).await
+}
+
+/// Returns the context of the current request.
+///
+/// # Errors
+///
+/// [`InternalError::MissingSession`] if the route has no session.
+pub fn request() -> Result<RequestContext, InternalError> {
+    use_context().ok_or(InternalError::MissingSession)
+}
+
+/// Returns the context of the current request and a service. Panics unless the route
+/// [provides](super::Routes::provide) the service.
+///
+/// # Errors
+///
+/// [`InternalError::MissingSession`] if the route has no session.
+pub fn context<S: Clone + 'static>() -> Result<(RequestContext, S), InternalError> {
+    Ok((request()?, expect_context()))
+}

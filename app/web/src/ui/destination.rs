@@ -1,0 +1,84 @@
+//! What a return address can lead to.
+
+use postern_core::model::{EmailAddress, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::path::Page;
+
+#[derive(Clone, Serialize, Deserialize)]
+pub enum Destination {
+    Page(Page),
+    /// An application behind the gate, reached through [`Page::GATE`].
+    Application(ApplicationRequest),
+    /// An application that uses OpenID Connect, reached through [`Page::AUTHORIZATION`].
+    Authorization(PendingAuthorization),
+    /// A page that leads on to another destination.
+    Via(Page, Box<Self>),
+    /// A page and its query string, which is URL-encoded.
+    PageWithQuery(Page, String),
+}
+
+impl Destination {
+    /// Returns the portal page to continue on.
+    pub const fn page(&self) -> Page {
+        match self {
+            Self::Page(page) | Self::Via(page, _) | Self::PageWithQuery(page, _) => *page,
+            Self::Application(_) => Page::GATE,
+            Self::Authorization(_) => Page::AUTHORIZATION,
+        }
+    }
+
+    /// Returns where the browser arrives in the end.
+    pub fn last(&self) -> &Self {
+        if let Self::Via(_, next) = self { next.last() } else { self }
+    }
+}
+
+/// An authorization request that waits for a sign-in, step-up or enrolment.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct PendingAuthorization {
+    pub id: PendingId,
+    /// The name of the application.
+    pub application: String,
+    /// The request's parameters, URL-encoded.
+    pub query: String,
+    pub requested_at: Timestamp,
+    /// Whether `prompt=select_account` is answered, on the page that asks or by a sign-in.
+    #[serde(default)]
+    pub is_account_selected: bool,
+}
+
+impl PendingAuthorization {
+    /// Returns the request's `login_hint`, if it is an address.
+    pub fn login_hint(&self) -> Option<EmailAddress> {
+        self.parameter("login_hint")?.parse().ok()
+    }
+
+    /// Returns the host of the redirect URI, if that is an HTTPS URL.
+    pub(super) fn host(&self) -> Option<String> {
+        let uri = url::Url::parse(&self.parameter("redirect_uri")?).ok().filter(|uri| uri.scheme() == "https")?;
+        uri.host_str().map(str::to_owned)
+    }
+
+    fn parameter(&self, name: &str) -> Option<String> {
+        let (_, value) = url::form_urlencoded::parse(self.query.as_bytes()).find(|(key, _)| key == name)?;
+        Some(value.into_owned())
+    }
+}
+
+/// Random bytes by which a [`PendingAuthorization`] is recognised once it has been completed.
+pub type PendingId = [u8; 16];
+
+/// A request that the gate has interrupted.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct ApplicationRequest {
+    /// The URL to return to.
+    pub url: String,
+    /// The URL to which the page at `url` posted a form. If set, its access rule applies instead.
+    pub form_action: Option<String>,
+    /// Login CSRF nonce. Set only for cross-domain sign-in, which uses a one-time code.
+    pub nonce: Option<String>,
+    /// The name of the application, if it is a stored one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+}

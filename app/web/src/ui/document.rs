@@ -1,0 +1,242 @@
+//! The HTML document around a page: head, banner, header and footer.
+
+use std::sync::atomic::Ordering;
+
+use askama::Template;
+use http::request::Parts;
+use leptos::prelude::{AnyView, IntoAny, Owner, RenderHtml, use_context, with_context};
+use leptos::tachys::html::InertElement;
+use postern_core::model::Language;
+use postern_core::rules::features::Features;
+use postern_identity::i18n;
+
+use super::components::{ChosenFrame, IconName, Link, PageFrame, ShowsRefusal, Sidebar, initials};
+use super::context::{RequestContext, provide_request};
+use super::path::{self, Page};
+use super::return_address::{FRAGMENT_SCRIPT, ReturnAddress, with_return_address};
+use super::site::{Assets, Script, Site, site};
+
+/// The markup before the content of a page.
+#[derive(Template)]
+#[template(path = "document_start.html")]
+pub(super) struct Document<'a> {
+    pub portal: &'a str,
+    pub origin: &'a str,
+    pub assets: &'a Assets,
+    pub is_demo: bool,
+    pub support: Option<&'a str>,
+    /// The optional features that this person may use.
+    pub tools: Vec<Link>,
+    /// Whether visitors find the tools, except API keys, in the header. An organisation's portal has all in the footer.
+    pub lists_tools_in_header: bool,
+    /// The admin console, in the demo, and for an account with a role.
+    pub console: Option<Page>,
+    /// A page without a session cannot tell whether somebody is signed in.
+    pub has_session: bool,
+    /// The name or address of whoever is signed in.
+    pub person: Option<String>,
+    /// The current path, used to highlight its navigation link.
+    pub here: &'a str,
+    pub title: &'a str,
+    pub scripts: Vec<&'a Script>,
+}
+
+/// The markup after the content of a page.
+#[derive(Template)]
+#[template(path = "document_end.html")]
+struct DocumentEnd<'a> {
+    document: &'a Document<'a>,
+}
+
+/// What surrounds the content of a page. Each frame has its own stylesheet (`style/order`).
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Frame {
+    /// The organisation's name above one card, without navigation.
+    Card,
+    /// The header for visitors.
+    Site,
+    /// The top bar of somebody who is signed in.
+    Employee,
+    /// No header, and the stylesheet of `Employee`.
+    Bare,
+    /// The sidebar of the admin console.
+    Console,
+}
+
+impl Document<'_> {
+    /// Returns the view of the whole document. Its title and frame depend on the components in `content`.
+    pub(super) fn around(&self, content: AnyView) -> AnyView {
+        // Writing to a string cannot fail.
+        let start = InertElement::new(self.render().unwrap_or_default());
+        let end = InertElement::new(DocumentEnd { document: self }.render().unwrap_or_default());
+        (start, content, end).into_any()
+    }
+
+    fn frame(&self) -> Frame {
+        let ChosenFrame(chosen) = use_context().unwrap_or_default();
+        match chosen.get() {
+            Some(PageFrame::Card) => Frame::Card,
+            Some(PageFrame::Bare) => Frame::Bare,
+            Some(PageFrame::Console(_)) => Frame::Console,
+            None if self.person.is_some() => Frame::Employee,
+            None => Frame::Site,
+        }
+    }
+
+    fn sidebar() -> Option<Sidebar> {
+        let ChosenFrame(chosen) = use_context()?;
+        match chosen.get()? {
+            PageFrame::Console(sidebar) => Some(sidebar.clone()),
+            PageFrame::Card | PageFrame::Bare => None,
+        }
+    }
+
+    fn stylesheet(&self) -> &str {
+        match self.frame() {
+            Frame::Card => &self.assets.card_stylesheet,
+            Frame::Site => &self.assets.site_stylesheet,
+            Frame::Employee | Frame::Bare => &self.assets.employee_stylesheet,
+            Frame::Console => &self.assets.console_stylesheet,
+        }
+    }
+
+    /// Returns the page to which the logo links.
+    fn home(&self) -> Page {
+        if self.frame() == Frame::Console {
+            Page::ADMIN
+        } else if self.person.is_some() && !self.lists_tools_in_header {
+            Page::ACCOUNT
+        } else {
+            Page::OVERVIEW
+        }
+    }
+
+    fn full_title(&self) -> String {
+        if use_context().is_some_and(|ShowsRefusal(flag)| flag.load(Ordering::Relaxed)) {
+            t!("layout-title-refused", page = self.title, portal = self.portal)
+        } else {
+            t!("layout-title", page = self.title, portal = self.portal)
+        }
+    }
+
+    fn description(&self) -> String {
+        t!("layout-description", portal = self.portal)
+    }
+
+    fn home_label(&self) -> String {
+        t!("layout-home", portal = self.portal)
+    }
+
+    /// Returns the links of the main navigation.
+    fn nav(&self) -> Vec<Link> {
+        let link = |label: String, page: Page| Link { label, path: page.path() };
+        let mut links = match self.frame() {
+            Frame::Employee => vec![
+                link(t!("layout-applications"), Page::ACCOUNT),
+                link(t!("layout-security"), Page::SECURITY),
+                link(t!("layout-activity"), Page::ACTIVITY),
+            ],
+            Frame::Site if self.lists_tools_in_header => return self.walkthrough_nav(),
+            Frame::Site | Frame::Card | Frame::Bare | Frame::Console => Vec::new(),
+        };
+        links.extend(self.console.map(|page| link(t!("layout-admin"), page)));
+        links
+    }
+
+    /// Returns the main navigation for visitors of a portal whose front page is the walkthrough. It has no link to
+    /// the console, because the demo's front page has a card for that.
+    fn walkthrough_nav(&self) -> Vec<Link> {
+        let mut links: Vec<_> = self.tools.iter().filter(|tool| !self.is_in_footer(tool)).cloned().collect();
+        links.push(Link { label: t!("layout-api"), path: path::API_REFERENCE });
+        if self.is_demo {
+            links.push(Link { label: t!("layout-install"), path: Page::INSTALL.path() });
+        }
+        links
+    }
+
+    /// Returns the links in the footer for visitors: those that the main navigation does not have.
+    fn footer_links(&self) -> Vec<Link> {
+        let mut links: Vec<_> = self.tools.iter().filter(|tool| self.is_in_footer(tool)).cloned().collect();
+        if !self.lists_tools_in_header {
+            links.push(Link { label: t!("layout-api-reference"), path: path::API_REFERENCE });
+        }
+        links
+    }
+
+    fn is_in_footer(&self, tool: &Link) -> bool {
+        !self.lists_tools_in_header || tool.path == Page::CLIENTS.path()
+    }
+
+    /// Returns the URL of the link "Sign in". It keeps the return address, because it is on the way.
+    fn sign_in_url() -> String {
+        with_return_address(Page::SIGN_IN.path())
+    }
+
+    /// Returns raw HTML, which is safe because it contains only translations and constant paths.
+    fn demo_banner() -> String {
+        let outbox = format!(r#"<a href="{}">{}</a>"#, Page::OUTBOX, t!("layout-demo-text", "outbox"));
+        let authenticator = format!(r#"<a href="{}">{}</a>"#, Page::PHONE, t!("layout-demo-text", "authenticator"));
+        t!("layout-demo-text", outbox = outbox, authenticator = authenticator)
+    }
+}
+
+/// Returns the links to the optional features that a visitor, or somebody who is signed in, may use.
+pub fn tools(features: Features, walkthrough: Page, is_signed_in: bool) -> Vec<Link> {
+    let tools = [
+        (features.walkthrough, t!("layout-walkthrough"), walkthrough),
+        (features.vault, t!("layout-vault"), Page::VAULT),
+        (features.quorum, t!("layout-quorum"), Page::QUORUM),
+        (features.clients, t!("layout-api-keys"), Page::CLIENTS),
+    ];
+    let usable = tools.into_iter().filter(|(availability, ..)| availability.check(is_signed_in).is_ok());
+    usable.map(|(_, label, page)| Link { label, path: page.path() }).collect()
+}
+
+/// Renders a view without the markers that hydration needs between text nodes and for empty views.
+/// Escaped text cannot contain them.
+pub(super) fn to_html(view: impl RenderHtml) -> String {
+    view.to_html().replace("<!>", "").replace("<!--<() />-->", "")
+}
+
+/// Renders a document without a session, outside of a page loader or server function.
+pub fn render_document<V: IntoAny>(
+    site: &Site,
+    here: &str,
+    title: impl AsRef<str>,
+    scripts: &[&str],
+    view: impl FnOnce() -> V,
+) -> String {
+    Owner::default().with(|| {
+        provide_request(site);
+        to_html(document(site, here, title.as_ref(), scripts, view().into_any()))
+    })
+}
+
+/// Returns the view of the document for the current request.
+pub(super) fn current_document(title: &str, scripts: &[&str], view: AnyView) -> AnyView {
+    let uri = with_context(|parts: &Parts| parts.uri.clone()).unwrap_or_default();
+    document(&site(), uri.path(), title, scripts, view)
+}
+
+fn document(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyView) -> AnyView {
+    let leads_to_gate = ReturnAddress::current().is_some_and(|it| it.destination.last().page() == Page::GATE);
+    let fragment_script = leads_to_gate.then_some(FRAGMENT_SCRIPT);
+    let person = with_context(RequestContext::person).flatten();
+    let has_role = with_context(RequestContext::has_role).unwrap_or_default();
+    let document = Document {
+        portal: site.name(),
+        origin: &site.origin,
+        assets: &site.assets,
+        is_demo: site.demo,
+        support: site.support.as_deref(),
+        tools: tools(site.features(), site.walkthrough(), person.is_some()),
+        lists_tools_in_header: site.walkthrough_is_home,
+        console: (has_role || site.demo).then_some(Page::ADMIN),
+        has_session: with_context(|_: &RequestContext| ()).is_some(),
+        person,
+        here,
+        title,
+        scripts: scripts.iter().copied().chain(fragment_script).filter_map(|name| site.assets.script(name)).collect(),
+    };
+    document.around(view)
+}

@@ -1,0 +1,175 @@
+//! Pages that explain why a request failed, with a link to continue.
+
+use http::{StatusCode, header};
+use leptos::prelude::*;
+use postern_core::engine::UseCaseError;
+use postern_core::model::Refusal;
+use postern_core::rules::session_timeouts::SessionTimeouts;
+use postern_identity::i18n::{Message, SLOT, time};
+
+use super::components::{ButtonForm, ButtonLink, CardPage, Emblem, Heading, IconName, embed};
+use super::document::render_document;
+use super::path::{BEGIN_SESSION, NEW_RECOVERY_CODES, Page};
+use super::reply::Reply;
+use super::return_address::{ReturnAddress, return_application};
+use super::site::Site;
+use crate::api::{InternalErrorKind, InternalErrorReport};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ErrorPage {
+    NotFound,
+    /// A cross-origin form submission.
+    Forbidden,
+    /// A form that cannot be parsed.
+    BadRequest,
+    TooLarge,
+    /// A duplicate submission whose cached response has expired.
+    AlreadySubmitted,
+    /// The form's submission token has expired.
+    PageTooOld,
+    /// An anonymous session has expired.
+    SessionExpired,
+    /// A signed-in session has expired or was revoked.
+    SignedOut,
+    /// The user ended the session.
+    Ended,
+    RateLimited {
+        wait_secs: u64,
+    },
+    /// An internal error, with the correlation ID under which it was logged.
+    InternalError {
+        reference: String,
+    },
+    /// The store is unavailable.
+    Unavailable {
+        wait_secs: u64,
+    },
+    /// The blocking pool's queue is full.
+    Overloaded {
+        wait_secs: u64,
+    },
+}
+
+impl ErrorPage {
+    fn explanation(&self, timeouts: SessionTimeouts) -> Message {
+        match self {
+            Self::NotFound => message!("error-not-found"),
+            Self::Forbidden => message!("error-cross-origin"),
+            Self::BadRequest => message!("error-unreadable"),
+            Self::TooLarge => message!("error-too-large"),
+            Self::AlreadySubmitted => message!("error-already-submitted"),
+            Self::PageTooOld => message!("error-page-too-old"),
+            Self::SessionExpired => message!("error-session-expired"),
+            Self::SignedOut => {
+                let idle = time::timeout(timeouts.idle);
+                let lifetime = time::timeout(timeouts.max_lifetime);
+                Message::new(t!("error-signed-out"), t!("error-signed-out", "text", idle = idle, lifetime = lifetime))
+            }
+            Self::Ended => message!("error-ended"),
+            Self::RateLimited { .. } => message!("error-rate-limited"),
+            Self::InternalError { .. } => message!("error-internal"),
+            Self::Unavailable { .. } => message!("error-unavailable"),
+            Self::Overloaded { .. } => message!("error-busy"),
+        }
+    }
+
+    const fn icon(&self) -> IconName {
+        match self {
+            Self::SessionExpired | Self::SignedOut | Self::Ended => IconName::Lock,
+            _ => IconName::Alert,
+        }
+    }
+
+    const fn wait_secs(&self) -> Option<u64> {
+        match self {
+            Self::RateLimited { wait_secs } | Self::Unavailable { wait_secs } | Self::Overloaded { wait_secs } => {
+                Some(*wait_secs)
+            }
+            _ => None,
+        }
+    }
+
+    /// Renders the page for a request to `target`, a path with an optional query.
+    pub fn reply(&self, status: StatusCode, site: &Site, target: &str) -> Reply {
+        let query = target.split_once('?').map_or("", |(_, query)| query);
+        let timeouts = site.session_timeouts();
+        let view = || {
+            if let Some(address) = ReturnAddress::from_query(site, query) {
+                address.set_current();
+            }
+            self.view(target, site.support.as_deref(), timeouts)
+        };
+        let reply = Reply::html(render_document(site, "", self.explanation(timeouts).title, &[], view)).status(status);
+        match self.wait_secs() {
+            Some(secs) => reply.header(header::RETRY_AFTER, secs),
+            None => reply,
+        }
+    }
+
+    pub(super) fn view(&self, target: &str, support: Option<&str>, timeouts: SessionTimeouts) -> AnyView {
+        let icon = self.icon();
+        let Message { title, text } = self.explanation(timeouts);
+        let detail = if let Self::InternalError { reference } = self {
+            let reference = view! { <code class="reference">{reference.clone()}</code> };
+            Some(embed(&t!("error-reference", reference = SLOT), reference))
+        } else {
+            self.wait_secs().map(|secs| t!("error-wait", duration = time::duration(secs)).into_any())
+        };
+        let support = support.map(|contact| view! { <p class="footnote">{t!("error-support", contact = contact)}</p> });
+        let button = self.button(target);
+        view! {
+            <CardPage>
+                <Emblem icon />
+                <Heading title lede=text />
+                {detail.map(|detail| view! { <p class="footnote">{detail}</p> })}
+                {button}
+                {support}
+            </CardPage>
+        }
+        .into_any()
+    }
+
+    fn button(&self, target: &str) -> AnyView {
+        let path = target.split_once('?').map_or(target, |(path, _)| path);
+        let link = |label: String, href: &str| view! { <p><ButtonLink label href /></p> }.into_any();
+        let begin = |label: String, hidden| view! { <ButtonForm action=BEGIN_SESSION label hidden /> }.into_any();
+        match self {
+            Self::SessionExpired | Self::Ended => begin(t!("error-begin"), Vec::new()),
+            Self::SignedOut => begin(t!("error-sign-in"), vec![("sign-in", String::new())]),
+            Self::RateLimited { .. } | Self::Unavailable { .. } | Self::Overloaded { .. } => {
+                link(t!("error-try-again"), target)
+            }
+            // Recovery codes cannot be shown again, but the security page can create new ones.
+            Self::AlreadySubmitted if path == NEW_RECOVERY_CODES => {
+                link(t!("account-renew"), &format!("{}#codes", Page::SECURITY))
+            }
+            _ => match return_application() {
+                Some(application) => link(t!("gate-open", host = application.name), application.page.path()),
+                None => link(t!("error-home"), Page::OVERVIEW.path()),
+            },
+        }
+    }
+}
+
+/// Renders the error page for a [`UseCaseError`], logging internal errors with a correlation ID. "Try again" leads to
+/// `target`, a path with an optional query.
+pub fn error_reply(error: &UseCaseError, site: &Site, target: &str) -> Reply {
+    let (page, status) = match error {
+        UseCaseError::Refused(Refusal::TooManySessions { until }) => {
+            (ErrorPage::RateLimited { wait_secs: site.now().secs_until(*until) }, StatusCode::TOO_MANY_REQUESTS)
+        }
+        UseCaseError::Refused(_) => (ErrorPage::Forbidden, StatusCode::FORBIDDEN),
+        UseCaseError::InternalError(error) => {
+            let InternalErrorReport { kind, reference } = InternalErrorReport::log(error);
+            let wait_secs = InternalErrorKind::RETRY_AFTER;
+            let page = match kind {
+                InternalErrorKind::Unavailable => ErrorPage::Unavailable { wait_secs },
+                InternalErrorKind::ShareExceeded => ErrorPage::RateLimited { wait_secs },
+                InternalErrorKind::Overloaded => ErrorPage::Overloaded { wait_secs },
+                InternalErrorKind::Internal => ErrorPage::InternalError { reference },
+            };
+            (page, kind.status())
+        }
+    };
+    page.reply(status, site, target)
+}

@@ -1,0 +1,251 @@
+//! The UI interface that each factor kind implements. Shared pages discover the kinds through [`FactorCatalog`].
+
+use std::cmp::Reverse;
+use std::sync::Arc;
+
+use leptos::prelude::{AnyView, expect_context};
+
+pub use super::components::FactorLabel;
+use super::components::{IconName, NoteView};
+use super::flash::FlashMessage;
+use super::path::Page;
+use super::refusals::{Wording, describe};
+use super::routes::{GuardedRoutes, Routes};
+use postern_core::model::{FactorKind, FactorStrength, NextAttempt, Refusal, Timestamp};
+use postern_core::rules::features::Availability;
+use postern_identity::users::{Choice, FactorMethod, Users};
+
+/// A factor kind with its texts, challenge form and routes.
+pub trait FactorModule: FactorMethod {
+    fn label(&self) -> FactorLabel;
+
+    /// Returns the texts with which an account is asked for this kind, or is offered it.
+    fn account_label(&self) -> FactorLabel {
+        self.label()
+    }
+
+    /// Returns the texts with which the walkthrough lists this kind.
+    fn walkthrough_label(&self) -> FactorLabel {
+        self.label()
+    }
+
+    fn icon(&self) -> IconName {
+        IconName::Lock
+    }
+
+    /// Returns the form action with which an account begins to add this kind. Without one, it uses [`Self::page`].
+    fn add_action(&self) -> Option<String> {
+        None
+    }
+
+    /// Returns this factor kind's page in the walkthrough, if any.
+    fn page(&self) -> Option<Page> {
+        None
+    }
+
+    /// Returns the form action that begins an enrolment with default settings, if that needs no input.
+    fn begin_action(&self) -> Option<&'static str> {
+        None
+    }
+
+    /// Returns whether an account that has `count` factors of this kind may add another.
+    fn can_add(&self, count: usize) -> bool {
+        count == 0
+    }
+
+    /// Renders the challenge form for sign-in and step-up.
+    fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm;
+
+    /// Returns the pages, forms and API routes of this factor kind.
+    fn routes(&self, users: &Users) -> Routes;
+}
+
+/// The input for rendering a factor's challenge form.
+pub struct ChallengeRequest<'a> {
+    pub choice: &'a Choice,
+    /// The flash message from the previous submission, if it concerns this factor.
+    pub flash: Option<&'a FlashMessage>,
+    pub now: Timestamp,
+    /// The form action. It accepts user input in the `code` field, or a script-generated response in `answer`.
+    pub action: String,
+    /// The path from which a script loads the WebAuthn options.
+    pub key_options: &'static str,
+    /// The portal's own origin.
+    pub origin: &'a str,
+    /// Whether another factor can be used instead.
+    pub has_alternatives: bool,
+    /// Whether the challenge belongs to a sign-in rather than a step-up.
+    pub is_sign_in: bool,
+    /// Duration of the "trust this browser" option in days. `None` hides the option.
+    pub trust_days: Option<u64>,
+}
+
+impl ChallengeRequest<'_> {
+    /// Returns the path of the form that sends a code. It exists if the kind has a [`FactorMethod::sender`].
+    pub fn send_action(&self) -> String {
+        format!("{}/send", self.action)
+    }
+
+    /// Derives the form state from the previous error and the throttle state.
+    pub fn state(&self, wording: &dyn Wording) -> AnswerState {
+        AnswerState::new(self.flash.and_then(FlashMessage::refusal), self.choice.next_attempt, self.now, wording)
+    }
+}
+
+pub struct ChallengeForm {
+    /// Status or error banner shown above the form.
+    pub note: AnyView,
+    /// The form markup.
+    pub form: AnyView,
+}
+
+/// Registry of the available factor kinds, in walkthrough order.
+#[derive(Clone)]
+pub struct FactorCatalog(Arc<[Arc<dyn FactorModule>]>);
+
+/// Returns the factor registry, which the router provides to all pages and forms.
+pub fn catalog() -> FactorCatalog {
+    expect_context()
+}
+
+impl FactorCatalog {
+    pub fn new(kinds: Vec<Arc<dyn FactorModule>>) -> Self {
+        Self(kinds.into())
+    }
+
+    /// Registers additional factor kinds.
+    #[must_use]
+    pub fn with(self, modules: impl IntoIterator<Item = Arc<dyn FactorModule>>) -> Self {
+        Self(self.0.iter().cloned().chain(modules).collect())
+    }
+
+    /// Returns the registered factors as [`FactorMethod`]s for the service layer.
+    pub fn methods(&self) -> Vec<Arc<dyn FactorMethod>> {
+        self.0.iter().map(|module| Arc::clone(module) as Arc<dyn FactorMethod>).collect()
+    }
+
+    /// Returns the routes of all factor kinds. Visitors can use them if they can use the `walkthrough`.
+    pub fn routes(&self, users: &Users, walkthrough: Availability) -> GuardedRoutes {
+        let routes: Routes = self.iter().map(|module| module.routes(users)).collect();
+        routes.restrict_for_enrolment(walkthrough, Page::ACCOUNT)
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = &dyn FactorModule> {
+        self.0.iter().map(AsRef::as_ref)
+    }
+
+    /// Returns the second factors in the order in which they are recommended to accounts: the strongest first.
+    pub fn by_recommendation(&self) -> impl Iterator<Item = &dyn FactorModule> {
+        let mut factors: Vec<_> = self.iter().filter(|factor| factor.strength() > FactorStrength::Mail).collect();
+        factors.sort_by_key(|factor| Reverse(factor.strength()));
+        factors.into_iter()
+    }
+
+    pub fn get(&self, kind: &FactorKind) -> Option<&dyn FactorModule> {
+        self.iter().find(|factor| factor.kind() == *kind)
+    }
+
+    /// Returns a factor kind's UI strings, with generic fallbacks for unregistered kinds.
+    pub fn label(&self, kind: &FactorKind) -> FactorLabel {
+        match self.get(kind) {
+            Some(factor) => factor.label(),
+            None => FactorLabel {
+                name: t!("factor-unknown-name"),
+                technical: t!("factor-unknown-technical"),
+                summary: String::new(),
+                requirement: t!("factor-unknown-requirement"),
+                set_up: String::new(),
+                continue_to: String::new(),
+                after_removal: String::new(),
+            },
+        }
+    }
+}
+
+/// View state of a factor challenge form.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AnswerState {
+    /// Banner describing the previous error, backoff or lockout.
+    pub note: Option<NoteView>,
+    /// Whether to mark the input field as invalid.
+    pub is_invalid: bool,
+    /// Attempts remaining before backoff. Set only after a wrong code.
+    pub attempts_left: Option<u32>,
+    /// Seconds until the next attempt is allowed.
+    pub wait_secs: Option<u64>,
+}
+
+impl AnswerState {
+    /// `refusal` is the previous attempt's error; `next` is the current throttle state.
+    pub fn new(refusal: Option<&Refusal>, next: NextAttempt, now: Timestamp, wording: &dyn Wording) -> Self {
+        let effective_refusal = effective_refusal(refusal, next);
+        let attempts_left = match (&effective_refusal, next) {
+            (Some(Refusal::Wrong { .. }), NextAttempt::Left(left)) => Some(left),
+            _ => None,
+        };
+        let wait_secs = match &effective_refusal {
+            Some(Refusal::Throttled { until }) => Some(now.secs_until(*until)),
+            _ => None,
+        };
+        Self {
+            note: effective_refusal.as_ref().map(|refusal| describe(refusal, now, wording)),
+            is_invalid: effective_refusal.as_ref().is_some_and(Refusal::is_input_error),
+            attempts_left,
+            wait_secs,
+        }
+    }
+}
+
+/// Returns the error to show, by priority: lockout, replayed code or cloned key, throttling, then any other.
+fn effective_refusal(refusal: Option<&Refusal>, next: NextAttempt) -> Option<Refusal> {
+    match (refusal, next) {
+        (_, NextAttempt::Never) => Some(Refusal::Blocked),
+        (Some(refusal @ (Refusal::Replayed { .. } | Refusal::Cloned { .. })), _) => Some(refusal.clone()),
+        (_, NextAttempt::At(until)) => Some(Refusal::Throttled { until }),
+        // The backoff has already elapsed.
+        (Some(Refusal::Throttled { .. }), NextAttempt::Left(_)) => None,
+        (refusal, NextAttempt::Left(_)) => refusal.cloned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ui::refusals::DefaultWording;
+    use std::time::Duration;
+
+    fn state(refusal: Option<&Refusal>, next: NextAttempt) -> AnswerState {
+        AnswerState::new(refusal, next, now(), &DefaultWording)
+    }
+
+    fn now() -> Timestamp {
+        Timestamp::from_secs(1_000)
+    }
+
+    #[test]
+    fn backoff_is_derived_from_current_throttle_state() {
+        let until = now() + Duration::from_secs(30);
+        let wrong = Refusal::Wrong { next: NextAttempt::At(until), hint: None };
+        assert_eq!(state(Some(&wrong), NextAttempt::At(until)).wait_secs, Some(30));
+        assert_eq!(state(None, NextAttempt::At(until)).wait_secs, Some(30));
+        let later = state(Some(&Refusal::Throttled { until }), NextAttempt::Left(1));
+        assert_eq!((later.note, later.wait_secs), (None, None));
+    }
+
+    #[test]
+    fn lockout_message_takes_precedence_over_replay_error() {
+        let replayed = Refusal::Replayed { fresh_at: None, next: NextAttempt::Never };
+        let locked = state(Some(&replayed), NextAttempt::Never);
+        assert!(!locked.is_invalid);
+        assert_eq!(locked.note, Some(describe(&Refusal::Blocked, now(), &DefaultWording)));
+    }
+
+    #[test]
+    fn remaining_attempts_are_shown_only_after_wrong_code() {
+        let wrong = Refusal::Wrong { next: NextAttempt::Left(3), hint: None };
+        assert_eq!(state(Some(&wrong), NextAttempt::Left(3)).attempts_left, Some(3));
+        let replayed = Refusal::Replayed { fresh_at: None, next: NextAttempt::Left(3) };
+        assert_eq!(state(Some(&replayed), NextAttempt::Left(3)).attempts_left, None);
+        assert_eq!(state(None, NextAttempt::Left(3)).note, None);
+    }
+}

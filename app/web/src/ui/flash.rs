@@ -1,0 +1,265 @@
+//! Flash messages carry the outcome of a form to the next page, optionally with submitted values. Only fields that the
+//! form lists are echoed, which keeps secrets out.
+
+use std::borrow::Cow;
+
+use postern_core::model::Refusal;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+
+/// The result of a successful form submission, shown as a flash message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Outcome {
+    CodeResent,
+    /// The network is over its limit, so the code was sent only if the address has an account or is invited.
+    CodeSentIfKnown,
+    AnotherAddress,
+    AddressVerified,
+    /// A pending enrolment was completed.
+    FactorConfirmed,
+    FactorVerified,
+    /// The code matched an existing authenticator app rather than the one being enrolled.
+    OtherAppVerified,
+    /// An HOTP token was resynchronised.
+    FactorResynced,
+    KeyAdded,
+    KeyVerified,
+    Renamed,
+    Removed,
+    Scanned,
+    /// Step-up succeeded, and no form waits for it.
+    SteppedUp,
+    /// Step-up succeeded, but the interrupted form was not kept in full, for example because it had a file or a secret.
+    SubmitAgain,
+    SignedOut,
+    /// The user tried to sign in while already signed in.
+    AlreadySignedIn,
+    AccountCreated,
+    AccountDeleted,
+    /// A recovery code was used to sign in.
+    RecoveryUsed,
+    /// A factor was added. The flash message carries its name.
+    FactorAdded,
+    AddressRestored,
+    /// New recovery codes were saved and have replaced the previous ones.
+    CodesRenewed,
+}
+
+impl Outcome {
+    /// Returns whether this outcome selects what the page shows or asks for, rather than reporting a success.
+    const fn is_page_state(self) -> bool {
+        matches!(self, Self::AnotherAddress | Self::CodeSentIfKnown | Self::OtherAppVerified)
+    }
+
+    /// Returns whether this outcome marks a factor as verified in the walkthrough.
+    pub const fn is_verification(self) -> bool {
+        matches!(self, Self::AddressVerified | Self::FactorConfirmed | Self::KeyVerified)
+    }
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct FlashMessage {
+    pub content: FlashContent,
+    echoed: EchoedFields,
+    /// The path of the form that was rejected.
+    pub form: Option<String>,
+    /// If set, only the browser with this nonce sees the message.
+    #[serde(default)]
+    pub(super) nonce: Option<String>,
+}
+
+/// Field names and values used to repopulate a form.
+pub type EchoedFields = Vec<(Cow<'static, str>, String)>;
+
+impl FlashMessage {
+    pub fn new(content: FlashContent, echoed: EchoedFields) -> Self {
+        Self { content, echoed: truncate_fields(echoed), form: None, nonce: None }
+    }
+
+    /// Creates a success message with a feature-specific payload. Read it with [`get`](Self::get).
+    pub fn custom(outcome: &impl Serialize) -> Self {
+        Self::new(FlashContent::Custom(to_json(outcome)), Vec::new())
+    }
+
+    /// Like [`custom`](Self::custom), for an error.
+    pub fn custom_error(error: &impl Serialize) -> Self {
+        Self::new(FlashContent::CustomError(to_json(error)), Vec::new())
+    }
+
+    /// Adds a value, which [`echoed`](Self::echoed) reads.
+    #[must_use]
+    pub fn with(mut self, name: &'static str, value: impl Into<String>) -> Self {
+        self.echoed.push((name.into(), value.into()));
+        Self { echoed: truncate_fields(self.echoed), ..self }
+    }
+
+    /// Returns whether the message reports a success, which is shown only once.
+    pub(super) const fn is_success(&self) -> bool {
+        match self.content {
+            FlashContent::Done(outcome) => !outcome.is_page_state(),
+            FlashContent::Custom(_) => true,
+            FlashContent::Empty | FlashContent::CustomError(_) | FlashContent::Refused(_) => false,
+        }
+    }
+
+    /// Returns the values of the form that a step-up interrupted, if any, as a message without a text.
+    pub(super) fn form_values(&self) -> Option<Self> {
+        (self.form.is_some() && self.has_values()).then(|| Self { content: FlashContent::Empty, ..self.clone() })
+    }
+
+    /// Returns whether the message carries values for the page.
+    pub(super) fn has_values(&self) -> bool {
+        !self.echoed.is_empty()
+    }
+
+    /// Returns whether this error came from the form at `path`.
+    pub fn is_from(&self, path: &str) -> bool {
+        self.form.as_deref() == Some(path)
+    }
+
+    /// Deserialises the feature-specific payload, if it is a `T`.
+    pub fn get<T: DeserializeOwned>(&self) -> Option<T> {
+        let (FlashContent::Custom(json) | FlashContent::CustomError(json)) = &self.content else { return None };
+        serde_json::from_str(json).ok()
+    }
+
+    /// Returns a field's submitted value, for repopulating the form.
+    pub fn echoed(&self, field: &str) -> Option<&str> {
+        self.echoed.iter().find(|(name, _)| name == field).map(|(_, text)| text.as_str())
+    }
+
+    /// Returns all submitted values of a multi-valued field.
+    pub fn echoed_values(&self, field: &str) -> impl Iterator<Item = &str> {
+        self.echoed.iter().filter(move |(name, _)| name == field).map(|(_, text)| text.as_str())
+    }
+
+    pub fn outcome(&self) -> Option<Outcome> {
+        if let FlashContent::Done(outcome) = self.content { Some(outcome) } else { None }
+    }
+
+    /// Returns the error, unless it is feature-specific.
+    pub const fn refusal(&self) -> Option<&Refusal> {
+        if let FlashContent::Refused(FormRefusal::Shared(refusal)) = &self.content { Some(refusal) } else { None }
+    }
+
+    /// Returns the error, converted to the feature's error type `R`.
+    pub fn refusal_as<R: From<Refusal> + DeserializeOwned>(&self) -> Option<R> {
+        match &self.content {
+            FlashContent::Refused(FormRefusal::Feature(json)) => serde_json::from_str(json).ok(),
+            _ => self.refusal().cloned().map(R::from),
+        }
+    }
+}
+
+impl From<Outcome> for FlashMessage {
+    fn from(outcome: Outcome) -> Self {
+        Self::new(FlashContent::Done(outcome), Vec::new())
+    }
+}
+
+impl<R: FlashRefusal> From<R> for FlashMessage {
+    fn from(refusal: R) -> Self {
+        Self::new(FlashContent::Refused(refusal.into()), Vec::new())
+    }
+}
+
+/// Maximum length of an echoed field in characters, matching the inputs' `maxlength`.
+const MAX_ECHO_LEN: usize = 254;
+
+/// Maximum number of echoed field values.
+pub(super) const MAX_ECHOED_VALUES: usize = 16;
+
+/// How many bytes of multi-line values are echoed in full, all together.
+const MAX_LIST_BYTES: usize = 4096;
+
+/// Caps the number and length of echoed fields, since clients can bypass the HTML limits.
+pub fn truncate_fields(mut echoed: EchoedFields) -> EchoedFields {
+    echoed.truncate(MAX_ECHOED_VALUES);
+    let mut list_bytes = 0;
+    for (_, text) in &mut echoed {
+        if text.contains('\n') && list_bytes + text.len() <= MAX_LIST_BYTES {
+            list_bytes += text.len();
+        } else if let Some((end, _)) = text.char_indices().nth(MAX_ECHO_LEN) {
+            text.truncate(end);
+        }
+        text.shrink_to_fit();
+    }
+    echoed
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub enum FlashContent {
+    #[default]
+    Empty,
+    Done(Outcome),
+    /// A feature-specific success, as JSON.
+    Custom(String),
+    /// A feature-specific error that is not a [`FlashRefusal`], as JSON.
+    CustomError(String),
+    Refused(FormRefusal),
+}
+
+/// The reason a form submission was rejected.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub enum FormRefusal {
+    Shared(Refusal),
+    /// A feature-specific error, as JSON.
+    Feature(String),
+}
+
+/// An error that can be stored in a flash message.
+pub trait FlashRefusal: Serialize {
+    /// Returns the wrapped common [`Refusal`], if any.
+    fn shared(&self) -> Option<&Refusal>;
+}
+
+impl FlashRefusal for Refusal {
+    fn shared(&self) -> Option<&Refusal> {
+        Some(self)
+    }
+}
+
+impl<R: FlashRefusal> From<R> for FormRefusal {
+    fn from(refusal: R) -> Self {
+        refusal.shared().cloned().map_or_else(|| Self::Feature(to_json(&refusal)), Self::Shared)
+    }
+}
+
+fn to_json(value: &impl Serialize) -> String {
+    // Serialising these plain enums cannot fail.
+    serde_json::to_string(value).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn echoed_fields_are_limited_in_length_and_count() {
+        let mut echoed = vec![("address".into(), "\u{e9}".repeat(60_000)), ("name".into(), "Phone".to_owned())];
+        echoed.extend(std::iter::repeat_n(("host".into(), "a.example".to_owned()), 500));
+        let note = FlashMessage::new(FlashContent::Refused(Refusal::Missing.into()), echoed);
+        assert_eq!(note.echoed("address"), Some("\u{e9}".repeat(254).as_str()));
+        assert_eq!((note.echoed("name"), note.echoed_values("host").count()), (Some("Phone"), 14));
+    }
+
+    #[test]
+    fn success_after_step_up_leaves_values_of_interrupted_form() {
+        let added = FlashMessage::from(Outcome::FactorAdded).with("name", "Phone");
+        assert!(added.is_success() && added.form_values().is_none());
+        let stepped_up = FlashMessage::from(Outcome::SubmitAgain).with("name", "Phone");
+        let stepped_up = FlashMessage { form: Some("/forms/rename".to_owned()), ..stepped_up };
+        let values = stepped_up.form_values().expect("the form's values");
+        assert_eq!((values.outcome(), values.echoed("name"), values.is_success()), (None, Some("Phone"), false));
+    }
+
+    #[test]
+    fn multi_line_fields_are_echoed_in_full_within_a_shared_budget() {
+        let echoed_lengths = |lengths: [usize; 3]| {
+            let fields = lengths.map(|len| ("list".into(), "a\n".repeat(len / 2)));
+            truncate_fields(fields.into()).iter().map(|(_, text)| text.len()).collect::<Vec<_>>()
+        };
+        assert_eq!(echoed_lengths([3000, 1096, 300]), [3000, 1096, 254]);
+        assert_eq!(echoed_lengths([4098, 4096, 100]), [254, 4096, 100]);
+    }
+}

@@ -1,0 +1,86 @@
+//! Shared page infrastructure. A feature lists its page loaders and `#[server]` functions in [`Routes`]; both return a
+//! [`Reply`]. Pages are rendered completely on the server, without hydration or inline scripts.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `routes`, `reply`, `form`, `multipart` | declaring and running pages and forms; their results and fields |
+//! | `submission` | running a form only once, however often it is submitted |
+//! | `site`, `context`, `page`, `path` | the site, the request context, and the site map |
+//! | `flash`, `page_cookie` | what a form passes to the next page |
+//! | `refused_form`, `pending_step_up`, `browser_nonce` | a form that waits for a step-up, and whose it is |
+//! | `return_address`, `destination`, `tables` | where a tab continues after a sign-in |
+//! | `document`, `components`, `rail` | shared markup |
+//! | `error_page`, `notice`, `refusals` | pages and texts for errors |
+//! | `activity`, `sign_out` | texts and pages that several features show |
+//! | `factor` | the interface of a kind of factor |
+
+pub mod activity;
+mod browser_nonce;
+pub mod components;
+mod context;
+mod destination;
+mod document;
+mod error_page;
+pub mod factor;
+pub mod flash;
+mod form;
+mod multipart;
+mod notice;
+mod page;
+pub mod page_cookie;
+pub mod path;
+mod pending_step_up;
+mod rail;
+pub mod refusals;
+mod refused_form;
+mod reply;
+mod return_address;
+mod routes;
+#[cfg(debug_assertions)]
+pub mod samples;
+mod sign_out;
+mod site;
+mod submission;
+mod tables;
+
+pub use components::TOKEN_FIELD;
+pub use context::current_session;
+pub use context::{RequestContext, SessionPolicy, context, query, request};
+pub use destination::{ApplicationRequest, Destination, PendingAuthorization, PendingId};
+pub use document::render_document;
+pub use document::tools;
+pub use error_page::{ErrorPage, error_reply};
+pub use flash::FlashRefusal;
+pub use form::{HtmlForm, Input, action};
+pub use multipart::decode_text;
+pub use notice::{Follow, Notice, SignedInAs, other_host};
+pub use pending_step_up::{PendingStepUp, handle_refusal};
+pub use rail::{cards, next_step, session_view, with_rail};
+pub use refused_form::ActionSummary;
+pub use refused_form::RefusedForm;
+pub use reply::sign_in_first;
+pub use reply::{Reply, UiError, UiResult, extract};
+pub use return_address::ReturnApplication;
+pub use return_address::{ReturnAddress, next_page, return_application, returning_to, with_return_address};
+pub use routes::{GuardedRoutes, KeepOpener, Routes, ServerForm};
+pub use sign_out::{SignOutPage, after_sign_out};
+pub use site::{Assets, Script, Site, SiteData, site};
+
+/// Common imports for pages.
+pub mod prelude {
+    pub use leptos::prelude::*;
+    pub use leptos::server_fn::ServerFn;
+
+    pub use super::components::*;
+    pub use super::context::{RequestContext, context, query, request};
+    pub use super::factor::catalog;
+    pub use super::flash::{FlashMessage, Outcome};
+    pub use super::path::Page;
+    pub use super::refusals::{DefaultWording, Wording, describe};
+    pub use super::site::{contact, site};
+    pub use super::{
+        ActionSummary, GuardedRoutes, HtmlForm, Input, Reply, Routes, SessionPolicy, UiError, UiResult, action, extract,
+    };
+    pub use super::{next_page, returning_to, with_return_address};
+    pub use crate::field;
+}

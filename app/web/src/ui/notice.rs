@@ -1,0 +1,90 @@
+//! Self-contained pages, which also work on other hosts: gate refusals, wrong-host errors and redirect interstitials.
+
+use askama::Template;
+use data_encoding::BASE64;
+use http::{StatusCode, header};
+use postern_identity::i18n;
+use sha2::{Digest, Sha256};
+
+use super::reply::Reply;
+use super::return_address::FRAGMENT_SCRIPT;
+use super::site::Site;
+
+/// A standalone page with a message and one link.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Notice {
+    pub heading: String,
+    pub text: String,
+    pub link: String,
+    /// The absolute URL of the link.
+    pub href: String,
+    pub follow: Follow,
+    pub account: Option<SignedInAs>,
+}
+
+/// How the link of a [`Notice`] is followed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Follow {
+    SameTab,
+    NewTab,
+    /// The page redirects to the link. Only for pages on the portal's host, because it loads a script.
+    Automatically,
+    /// The page posts these fields to the link, or without scripts offers a button. Only for the portal's host too.
+    ByPost(Vec<(&'static str, String)>),
+}
+
+/// The account that a [`Notice`] is about.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SignedInAs {
+    pub address: String,
+    /// The absolute URL of the sign-out page.
+    pub sign_out: String,
+}
+
+#[derive(Template)]
+#[template(path = "notice.html")]
+struct Document<'a> {
+    language: &'static str,
+    portal: &'a str,
+    notice: &'a Notice,
+    script: Option<&'a str>,
+}
+
+impl Notice {
+    /// Returns a notice with an ordinary link.
+    pub const fn new(heading: String, text: String, link: String, href: String) -> Self {
+        Self { heading, text, link, href, follow: Follow::SameTab, account: None }
+    }
+
+    /// Renders the page, with a content security policy that allows only its inline style (CSP Level 3 §2.3.1).
+    pub fn reply(&self, site: &Site) -> Reply {
+        // `form-action` would also apply to the redirects with which an application answers the form.
+        let (script, form_action) = match self.follow {
+            Follow::SameTab | Follow::NewTab => (None, " form-action 'none';"),
+            Follow::Automatically => (Some(FRAGMENT_SCRIPT), " form-action 'none';"),
+            Follow::ByPost(_) => (Some("form-post.js"), ""),
+        };
+        let script = script.and_then(|name| site.assets.script(name)).map(|script| script.path.as_str());
+        let page = Document { language: i18n::current().tag(), portal: site.name(), notice: self, script };
+        let html = page.render().unwrap_or_default();
+        // The text between the tags of the template's only style element.
+        let style = html.split("style>").nth(1).and_then(|inside| inside.strip_suffix("</")).unwrap_or_default();
+        let hash = BASE64.encode(&Sha256::digest(style));
+        let scripts = if script.is_some() { " script-src 'self';" } else { "" };
+        let policy = format!(
+            "default-src 'none';{scripts} style-src 'sha256-{hash}';{form_action} frame-ancestors 'none'; base-uri 'none'"
+        );
+        Reply::html(html).header(header::CONTENT_SECURITY_POLICY, policy)
+    }
+}
+
+/// Renders the error page for an unexpected `Host` header, e.g. from a misconfigured proxy.
+pub fn other_host(site: &Site) -> Reply {
+    let notice = Notice::new(
+        t!("error-other-host"),
+        t!("error-answers-at", origin = &site.origin),
+        t!("error-go-to", origin = &site.origin),
+        format!("{}/", site.origin),
+    );
+    notice.reply(site).status(StatusCode::MISDIRECTED_REQUEST)
+}

@@ -1,0 +1,81 @@
+//! What a form or a return address can lead to: only a declared page, which prevents open redirects.
+
+use std::fmt;
+
+use serde::de::Error as _;
+use serde::{Deserialize, Deserializer, Serialize};
+
+/// Declares a [`Page`] constant for each `NAME = "/path";`.
+#[macro_export]
+macro_rules! pages {
+    (impl Page; $($(#[$doc:meta])* $name:ident = $path:literal;)+) => {
+        impl Page {
+            $($(#[$doc])* pub const $name: Self = Self::declared($path);)+
+        }
+        $($crate::inventory::submit!(Page::$name);)+
+    };
+    ($($(#[$doc:meta])* $name:ident = $path:literal;)+) => {
+        $($(#[$doc])* pub const $name: $crate::ui::path::Page = $crate::ui::path::Page::declared($path);)+
+        $($crate::inventory::submit!($name);)+
+    };
+}
+
+/// A page that some crate has declared with [`pages!`](crate::pages). It is stored as its path.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(transparent)]
+pub struct Page(&'static str);
+
+inventory::collect!(Page);
+
+impl Page {
+    /// Only for `pages!`, which also registers the page.
+    #[doc(hidden)]
+    pub const fn declared(path: &'static str) -> Self {
+        assert!(matches!(path.as_bytes(), [b'/'] | [b'/', b'a'..=b'z', ..]), "a page has a local path");
+        Self(path)
+    }
+
+    pub const fn path(self) -> &'static str {
+        self.0
+    }
+
+    /// Returns the path with a query string, which must be encoded and may be empty.
+    pub fn with_query(self, query: &str) -> String {
+        if query.is_empty() { self.to_string() } else { format!("{self}?{query}") }
+    }
+}
+
+impl fmt::Display for Page {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.path())
+    }
+}
+
+impl<'de> Deserialize<'de> for Page {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let path = String::deserialize(deserializer)?;
+        let page = inventory::iter::<Self>().find(|page| page.path() == path);
+        page.copied().ok_or_else(|| D::Error::custom("no page has this path"))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{from_value, json};
+
+    use super::Page;
+
+    pages! {
+        EXAMPLE = "/example";
+    }
+
+    #[test]
+    fn only_declared_pages_are_read_back() {
+        for page in [Page::ACCOUNT, EXAMPLE] {
+            assert_eq!(from_value(json!(page)).ok(), Some(page));
+        }
+        for path in ["/undeclared", "//example.org", "https://example.org/account"] {
+            assert!(from_value::<Page>(json!(path)).is_err(), "{path}");
+        }
+    }
+}

@@ -1,0 +1,149 @@
+//! The paths that several crates refer to. A feature declares all others in its own `paths.rs`.
+
+use http::Uri;
+use http::uri::PathAndQuery;
+
+pub use super::page::Page;
+
+/// The maximum length of a local URL, in bytes. It may contain a return address.
+pub const MAX_URL_LEN: usize = 8_000;
+
+/// The query parameter with the encrypted return address.
+pub const RETURN_PARAMETER: &str = "return";
+
+/// The query parameters that pages read.
+pub const QUERY_PARAMETERS: [&str; 7] = ["with", "form", "factor", "client", "ticket", "id", RETURN_PARAMETER];
+
+/// The reference documentation of the API.
+pub const API_REFERENCE: &str = "/api/docs";
+
+/// Form action of the language switcher.
+pub const CHOOSE_LANGUAGE: &str = "/forms/language";
+
+crate::pages! {
+    impl Page;
+
+    /// The front page, which can be the walkthrough.
+    OVERVIEW = "/";
+    /// A guided tour of all factor kinds.
+    WALKTHROUGH = "/try";
+    SIGN_IN = "/sign-in";
+    /// A sign-out button that applications can link to.
+    SIGN_OUT = "/sign-out";
+    SETUP_PASSKEY = "/setup/passkey";
+    STEP_UP = "/step-up";
+    /// The applications of an account.
+    ACCOUNT = "/account";
+    /// Sign-in methods, recovery codes and devices.
+    SECURITY = "/account/security";
+    ACTIVITY = "/account/activity";
+    /// Name, address, export and deletion.
+    PROFILE = "/account/profile";
+    /// Guides through replacing a lost phone or key.
+    LOST_DEVICE = "/account/lost";
+    /// Offers every kind of second factor.
+    ADD_FACTOR = "/account/add";
+    /// Offers only a passkey.
+    ADD_PASSKEY = "/account/add/passkey";
+    ADD_APP = "/account/add/app";
+    RESYNC_TOKEN = "/account/resync";
+    /// Asks for the factor that an application will soon require.
+    UPCOMING_LEVEL = "/account/add/soon";
+    /// Converts an anonymous session into an account.
+    SAVE_SESSION = "/account/keep";
+    /// Offers a passkey after a sign-in by code.
+    PASSKEY_OFFER = "/account/passkey";
+    REMOVE_FACTOR = "/account/remove";
+    CHANGE_ADDRESS = "/account/address";
+    NEW_APP_PASSWORD = "/account/app-password";
+    ADMIN = "/admin";
+    ADMIN_API_TOKENS = "/admin/api-tokens";
+    /// Redirects to an application protected by forward auth.
+    GATE = "/gate";
+    /// Continues an authorization request of OpenID Connect.
+    AUTHORIZATION = "/oidc/continue";
+    /// The demo's sample company.
+    SAMPLE_COMPANY = "/sample-company";
+    SAMPLE_RESET = "/sample-company/reset";
+    EMAIL_CODE = "/email-code";
+    TOTP = "/totp";
+    HOTP = "/hotp";
+    SECURITY_KEYS = "/security-keys";
+    CLIENTS = "/clients";
+    VAULT = "/vault";
+    QUORUM = "/quorum";
+    OUTBOX = "/outbox";
+    PHONE = "/phone";
+    /// How to install Postern, in a demo only.
+    INSTALL = "/install";
+}
+
+impl Page {
+    /// Returns whether the page leads on to an application.
+    pub fn opens_application(self) -> bool {
+        matches!(self, Self::GATE | Self::AUTHORIZATION)
+    }
+
+    /// Returns whether the page is part of the admin console.
+    pub fn is_admin(self) -> bool {
+        self.path().starts_with(Self::ADMIN.path())
+    }
+}
+
+/// Paths of the offline vault page, its service worker and its web app manifest.
+pub const VAULT_OFFLINE: &str = "/vault/offline";
+pub const VAULT_WORKER: &str = "/vault-worker.js";
+pub const VAULT_MANIFEST: &str = "/vault.webmanifest";
+
+// Form actions referenced by shared markup. The handlers live in the feature modules.
+pub const SIGN_OUT: &str = "/forms/sign-out";
+pub const END_SESSION: &str = "/forms/session/end";
+pub const BEGIN_SESSION: &str = "/forms/session/begin";
+pub const OPEN_DEMO_CONSOLE: &str = "/forms/sample-company/console";
+pub const NEW_RECOVERY_CODES: &str = "/forms/account/recovery-codes";
+
+/// The routes that take a file: they accept large bodies, and the forms among them are `multipart/form-data`.
+pub const UPLOADS: [&str; 5] = [
+    "/forms/admin/invitations/preview",
+    "/forms/admin/invitations/import",
+    "/forms/admin/hardware-tokens/import",
+    "/api/v1/admin/invitations/import",
+    "/api/v1/admin/hardware-tokens/import",
+];
+
+/// Returns the path and query of a request.
+pub fn target(uri: &Uri) -> &str {
+    uri.path_and_query().map_or("/", PathAndQuery::as_str)
+}
+
+/// Returns whether a URL is a same-origin path of safe characters. Rejects protocol-relative URLs (`//host`).
+pub fn is_local(url: &str) -> bool {
+    url.len() <= MAX_URL_LEN
+        && url.starts_with('/')
+        && !url.starts_with("//")
+        && url.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/-_?=&".contains(&byte))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_local;
+
+    #[test]
+    fn is_local_accepts_only_same_origin_paths() {
+        for url in ["/", "/totp", "/step-up?with=totp", "/not-me?ticket=a-b_c"] {
+            assert!(is_local(url), "{url}");
+        }
+        for url in [
+            "",
+            "totp",
+            "//example.org",
+            "/\\example.org",
+            "https://example.org",
+            "/a b",
+            "/a\r\nb",
+            "/sign-in?next=https://example.org",
+        ] {
+            assert!(!is_local(url), "{url}");
+        }
+    }
+}

@@ -1,0 +1,137 @@
+//! The return address: where a browser tab continues after a sign-in, step-up or enrolment.
+//!
+//! All tabs share one session, so the address travels in the URL instead, as the query parameter `return`. Forms,
+//! button links and redirects pass it on. It is encrypted, so it can only name a destination that the portal has chosen.
+
+use data_encoding::BASE64URL_NOPAD;
+use leptos::prelude::{provide_context, use_context};
+use postern_core::engine::InternalError;
+use postern_core::rules::gate::Target;
+
+use super::destination::Destination;
+use super::path::{Page, RETURN_PARAMETER};
+use super::site::Site;
+use super::tables;
+
+/// The script that passes the URL fragment along with the return address. Servers never see fragments.
+pub(super) const FRAGMENT_SCRIPT: &str = "return-address.js";
+
+/// A destination and its encrypted form.
+#[derive(Clone)]
+pub struct ReturnAddress {
+    pub destination: Destination,
+    token: String,
+}
+
+impl ReturnAddress {
+    /// Encrypts a destination. Fails if it exceeds the size limit for its kind of record.
+    pub fn new(site: &Site, destination: Destination) -> Result<Self, InternalError> {
+        let token = BASE64URL_NOPAD.encode(&site.records().seal(&tables::return_address(), &destination)?);
+        Ok(Self { destination, token })
+    }
+
+    /// Reads the address from a query string. An invalid one is ignored.
+    pub(super) fn from_query(site: &Site, query: &str) -> Option<Self> {
+        let (_, token) = url::form_urlencoded::parse(query.as_bytes()).find(|(name, _)| name == RETURN_PARAMETER)?;
+        let sealed = BASE64URL_NOPAD.decode(token.as_bytes()).ok()?;
+        let destination = site.records().open(&tables::return_address(), &sealed).ok()?;
+        Some(Self { destination, token: token.into_owned() })
+    }
+
+    /// Returns the address of the current request.
+    pub fn current() -> Option<Self> {
+        use_context()
+    }
+
+    /// Makes this the address that the current request passes on.
+    pub fn set_current(self) {
+        provide_context(self);
+    }
+
+    /// Returns the portal page to continue on.
+    pub const fn page(&self) -> Page {
+        self.destination.page()
+    }
+
+    /// Appends the address to a URL, unless the URL is external, is the destination or has an address already. The
+    /// path of a destination that has a query string gets that instead.
+    pub fn append_to(&self, url: &str) -> String {
+        if let Destination::PageWithQuery(page, query) = &self.destination
+            && page.path() == url
+        {
+            return page.with_query(query);
+        }
+        let parameter = format!("{RETURN_PARAMETER}={}", self.token);
+        let is_destination = matches!(self.destination, Destination::Page(page) if page.path() == url);
+        let has_address = ['?', '&'].iter().any(|separator| url.contains(&format!("{separator}{RETURN_PARAMETER}=")));
+        if !url.starts_with('/') || is_destination || has_address {
+            return url.to_owned();
+        }
+        let (url, fragment) = url.split_at(url.find('#').unwrap_or(url.len()));
+        let separator = if url.contains('?') { '&' } else { '?' };
+        format!("{url}{separator}{parameter}{fragment}")
+    }
+}
+
+/// Appends the current request's return address, if any, to a local URL.
+pub fn with_return_address(url: &str) -> String {
+    ReturnAddress::current().map_or_else(|| url.to_owned(), |address| address.append_to(url))
+}
+
+/// Returns `url`, which may be a [`Page`], with a return address that leads to `then`.
+pub fn returning_to(url: impl std::fmt::Display, then: Page) -> String {
+    let url = url.to_string();
+    let address = use_context::<Site>().and_then(|site| ReturnAddress::new(&site, Destination::Page(then)).ok());
+    address.map(|address| address.append_to(&url)).unwrap_or(url)
+}
+
+/// Returns the page on which this tab continues after a sign-in or an enrolment.
+pub fn next_page() -> Page {
+    ReturnAddress::current().map_or(Page::ACCOUNT, |address| address.page())
+}
+
+/// The application that a return address leads to.
+#[derive(Clone, Debug)]
+pub struct ReturnApplication {
+    /// Its name, or the host if it has none.
+    pub name: String,
+    /// The host that the browser will go to. A native application has none.
+    pub host: Option<String>,
+    /// The page that opens it.
+    pub page: Page,
+}
+
+/// Returns the application that the current request returns to.
+pub fn return_application() -> Option<ReturnApplication> {
+    let address = ReturnAddress::current()?;
+    let (name, host) = match &address.destination {
+        Destination::Page(_) | Destination::PageWithQuery(..) | Destination::Via(..) => return None,
+        Destination::Application(request) => {
+            let host = request.url.parse::<Target>().ok()?.host().to_owned();
+            (request.name.clone().unwrap_or_else(|| host.clone()), Some(host))
+        }
+        Destination::Authorization(pending) => (pending.application.clone(), pending.host()),
+    };
+    Some(ReturnApplication { name, host, page: address.page() })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn address_is_appended_only_to_local_urls_other_than_its_destination() {
+        let address = ReturnAddress { destination: Destination::Page(Page::CLIENTS), token: "x".to_owned() };
+        for (url, expected) in [
+            ("/sign-in", "/sign-in?return=x"),
+            ("/sign-in?with=totp", "/sign-in?with=totp&return=x"),
+            ("/account#codes", "/account?return=x#codes"),
+            ("/sign-in?return=x", "/sign-in?return=x"),
+            ("/sign-in?return=y", "/sign-in?return=y"),
+            ("/clients", "/clients"),
+            ("otpauth://totp/a?secret=b", "otpauth://totp/a?secret=b"),
+        ] {
+            assert_eq!(address.append_to(url), expected);
+        }
+    }
+}

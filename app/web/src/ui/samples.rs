@@ -1,0 +1,81 @@
+//! Renders pages with fixture data for snapshot and invariant tests.
+//!
+//! Samples are part of every debug build, so that the tests need not compile the pages a second time.
+
+use std::fmt::Display;
+
+use leptos::prelude::{IntoAny, Owner, provide_context};
+use postern_core::model::Timestamp;
+use postern_core::rules::features::Features;
+use postern_core::rules::session_timeouts::SessionTimeouts;
+
+use super::components::{ChosenFrame, PageToken, ShowsRefusal};
+use super::document::{Document, to_html, tools};
+use super::error_page::ErrorPage;
+use super::path::Page;
+use super::site::{Assets, Script};
+
+/// Returns the fixed timestamp used by all sample pages.
+pub fn at() -> Timestamp {
+    Timestamp::from_secs(1_790_000_000)
+}
+
+/// One state of a page.
+pub struct Sample {
+    pub name: String,
+    pub path: String,
+    pub html: String,
+}
+
+#[derive(Default)]
+pub struct Samples(pub Vec<Sample>);
+
+impl Samples {
+    /// Renders a view as the page at `path`. `name` says which state it is in.
+    pub fn add<V: IntoAny>(&mut self, name: impl Display, path: impl Display, view: impl FnOnce() -> V) {
+        let name = name.to_string();
+        let here = path.to_string();
+        let script = Script { name: "copy.js", path: "/assets/copy.js".to_owned(), needs: Vec::new() };
+        let html = Owner::default().with(|| {
+            provide_context(PageToken("1790000000-AAAAAAAAAAAAAAAAAAAAAA".to_owned()));
+            provide_context(ShowsRefusal::default());
+            provide_context(ChosenFrame::default());
+            let document = Document {
+                portal: "Postern",
+                origin: "http://localhost:3000",
+                assets: &Assets::default(),
+                is_demo: true,
+                support: None,
+                tools: tools(Features::default(), Page::OVERVIEW, false),
+                lists_tools_in_header: true,
+                console: Some(Page::ADMIN),
+                has_session: true,
+                person: here.starts_with(Page::ACCOUNT.path()).then(|| "Ada Lovelace".to_owned()),
+                here: &here,
+                title: "Sample",
+                scripts: vec![&script],
+            };
+            to_html(document.around(view().into_any()))
+        });
+        self.0.push(Sample { name, path: here, html });
+    }
+}
+
+pub fn error_pages(samples: &mut Samples) {
+    for (name, page) in [
+        ("not-found", ErrorPage::NotFound),
+        ("refused", ErrorPage::Forbidden),
+        ("unreadable", ErrorPage::BadRequest),
+        ("too-large", ErrorPage::TooLarge),
+        ("time-over", ErrorPage::SessionExpired),
+        ("ended", ErrorPage::Ended),
+        ("too-many", ErrorPage::RateLimited { wait_secs: 40 }),
+        ("fault", ErrorPage::InternalError { reference: "f3k9-22xq".to_owned() }),
+        ("away", ErrorPage::Unavailable { wait_secs: 5 }),
+        ("busy", ErrorPage::Overloaded { wait_secs: 5 }),
+    ] {
+        samples.add(format!("message-{name}"), "", || {
+            page.view("/", Some("the front desk, extension 12"), SessionTimeouts::default())
+        });
+    }
+}

@@ -1,0 +1,48 @@
+//! The pages before and after a sign-out, whether the portal or an application has asked for it.
+
+use leptos::prelude::*;
+
+use super::components::{ButtonForm, ButtonLink, Card, CardPage, Heading};
+use super::context::RequestContext;
+use super::flash::Outcome;
+use super::path::{Page, SIGN_OUT};
+use super::reply::Reply;
+
+/// `address` is that of the account, or `None` if nobody is signed in. `action` and `hidden` replace the form.
+#[component]
+pub fn SignOutPage(
+    address: Option<String>,
+    /// Whether the browser has no session, but may still be signed in to applications.
+    #[prop(optional)]
+    has_timed_out: bool,
+    #[prop(default = SIGN_OUT)] action: &'static str,
+    #[prop(optional)] hidden: Vec<(&'static str, String)>,
+) -> impl IntoView {
+    let signed_in = address.map(|address| t!("gate-signed-in-as", address = address));
+    let content = if let Some(lede) = signed_in.or_else(|| has_timed_out.then(|| t!("sign-out-timed-out"))) {
+        view! {
+            <Heading title=t!("layout-sign-out") lede />
+            <Card>
+                <p>{t!("sign-out-effect")}</p>
+                <ButtonForm action label=t!("layout-sign-out") hidden />
+            </Card>
+        }
+        .into_any()
+    } else {
+        view! {
+            <Heading title=t!("error-signed-out") />
+            <p><ButtonLink label=t!("layout-sign-in") href=Page::SIGN_IN.path() /></p>
+        }
+        .into_any()
+    };
+    view! { <CardPage>{content}</CardPage> }
+}
+
+/// Leads to a page that confirms a sign-out. The sign-in page needs a session, which the network may have been denied.
+pub fn after_sign_out(request: &RequestContext) -> Reply {
+    if request.session.context().is_some() {
+        Reply::done(Outcome::SignedOut, Page::SIGN_IN)
+    } else {
+        Reply::redirect(Page::SIGN_OUT)
+    }
+}

@@ -1,0 +1,132 @@
+//! What all pages of a portal share: its settings, its assets and the stores behind forms.
+
+use std::sync::Arc;
+
+use leptos::prelude::{expect_context, use_context};
+use postern_core::engine::Records;
+use postern_core::model::Timestamp;
+use postern_core::rules::features::Features;
+use postern_core::rules::session_timeouts::SessionTimeouts;
+use postern_identity::backend::Backend;
+use postern_identity::i18n::support_contact;
+use postern_identity::users::Users;
+
+use super::path::Page;
+use crate::session::{Notes, Submissions};
+
+/// Shared axum router state.
+pub type Site = Arc<SiteData>;
+
+/// State shared by all pages. Each feature provides its own services separately.
+pub struct SiteData {
+    pub(super) backend: Arc<Backend>,
+    pub(super) users: Users,
+    pub(super) notes: Notes,
+    pub(super) submissions: Submissions,
+    pub assets: Assets,
+    /// `scheme://host[:port]`.
+    pub origin: String,
+    /// The support contact that the operator configured.
+    pub support: Option<String>,
+    /// Whether this is a demo, with a simulated mailbox and authenticator app.
+    pub demo: bool,
+    /// Whether the front page is the walkthrough.
+    pub walkthrough_is_home: bool,
+}
+
+impl SiteData {
+    pub fn new(backend: Arc<Backend>, users: Users, assets: Assets, walkthrough_is_home: bool) -> Site {
+        Arc::new(Self {
+            users,
+            notes: Notes::new(Arc::clone(&backend)),
+            submissions: Submissions::new(Arc::clone(&backend)),
+            assets,
+            origin: backend.settings.origin.clone(),
+            support: backend.settings.support.clone(),
+            demo: backend.settings.is_demo,
+            walkthrough_is_home,
+            backend,
+        })
+    }
+
+    pub fn name(&self) -> &str {
+        self.backend.name()
+    }
+
+    pub fn now(&self) -> Timestamp {
+        self.backend.now()
+    }
+
+    pub fn records(&self) -> &Records {
+        &self.backend.records
+    }
+
+    pub fn features(&self) -> Features {
+        self.backend.settings.features
+    }
+
+    pub fn session_timeouts(&self) -> SessionTimeouts {
+        self.backend.settings.session_timeouts
+    }
+
+    /// Returns the page with the walkthrough.
+    pub const fn walkthrough(&self) -> Page {
+        if self.walkthrough_is_home { Page::OVERVIEW } else { Page::WALKTHROUGH }
+    }
+
+    /// Returns whether browsers use HTTPS, so that cookies are `Secure` and their names begin with `__Host-`.
+    pub fn is_https(&self) -> bool {
+        self.origin.starts_with("https:")
+    }
+}
+
+/// Fingerprinted URLs of static assets.
+#[derive(Debug, Default)]
+pub struct Assets {
+    pub card_stylesheet: String,
+    pub site_stylesheet: String,
+    pub employee_stylesheet: String,
+    pub console_stylesheet: String,
+    /// The stylesheet with the operator's accent colour.
+    pub accent: Option<String>,
+    /// The operator's logo.
+    pub logo: Option<String>,
+    /// The operator's logo for the dark theme.
+    pub logo_dark: Option<String>,
+    pub icon: String,
+    /// The icon on home screens.
+    pub touch_icon: String,
+    /// The Open Graph preview image.
+    pub social_card: String,
+    pub scripts: Vec<Script>,
+}
+
+/// An ES module in `public/`.
+#[derive(Clone, Debug)]
+pub struct Script {
+    /// The path below `public/`.
+    pub name: &'static str,
+    pub path: String,
+    /// The paths of the modules that this one imports, for preloading.
+    pub needs: Vec<String>,
+}
+
+impl Assets {
+    /// The start of every asset's path.
+    pub const PREFIX: &str = "/assets/";
+
+    /// Returns a script by its path below `public/`.
+    pub fn script(&self, name: &str) -> Option<&Script> {
+        self.scripts.iter().find(|script| script.name == name)
+    }
+}
+
+/// Returns the shared [`Site`] state. Panics outside of a page loader or server function.
+pub fn site() -> Site {
+    expect_context()
+}
+
+/// Returns whom a page tells people to contact: the configured support contact, or else the operator.
+pub fn contact() -> String {
+    support_contact(use_context::<Site>().as_ref().and_then(|site| site.support.as_deref()))
+}
