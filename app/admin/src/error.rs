@@ -3,6 +3,7 @@
 use std::str::FromStr;
 
 use postern_core::engine::{InternalError, UseCaseError};
+use postern_core::factor::Unreadable;
 use postern_core::model::{GroupName, Refusal};
 use postern_core::port::{StoreError, WorkError};
 use postern_web::api::problem_kind::{ADDRESS_TAKEN, BAD_SETTING};
@@ -38,6 +39,12 @@ impl<R> AdminError<R> {
 impl<R> From<InternalError> for AdminError<R> {
     fn from(error: InternalError) -> Self {
         Self::InternalError(error)
+    }
+}
+
+impl<R> From<Unreadable> for AdminError<R> {
+    fn from(error: Unreadable) -> Self {
+        Self::InternalError(error.into())
     }
 }
 

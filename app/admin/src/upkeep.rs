@@ -130,7 +130,7 @@ impl Upkeep {
     }
 
     /// Writes the failures that this instance has counted, so that operators see them. Reading goes on if that fails.
-    pub(crate) async fn catch_up(&self) {
+    pub(crate) async fn flush_failures(&self) {
         metrics::best_effort("audit event", self.record_failures().await);
     }
 

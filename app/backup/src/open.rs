@@ -193,7 +193,7 @@ pub struct StoreIdentity {
     pub(super) records: [StoredRecord; 3],
     pub(super) text: String,
     /// Whether the store was empty when it was opened.
-    pub(crate) is_new: bool,
+    pub is_new: bool,
     /// When identity records were last found missing, in Unix milliseconds, or 0 if never.
     pub(super) lost_at: AtomicI64,
 }

@@ -10,7 +10,6 @@ use postern_core::rules::limits::CLOCK_SKEW;
 use postern_identity::audit::{Action, Actor};
 use postern_identity::users::records::SetupLink;
 use postern_identity::users::tables;
-use postern_web::ui::path::Page;
 use serde::Serialize;
 
 use super::service::Setup;

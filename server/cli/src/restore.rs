@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::{BufReader, ErrorKind};
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context as _, Result, anyhow, bail, ensure};
+use anyhow::{Result, anyhow, bail, ensure};
 use clap::Args;
 use postern_backup::{OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, is_unconverted, undo_move};
 use postern_backup_files::{Decoder, Header, Replay};
@@ -284,7 +284,7 @@ impl Restore<'_> {
             (false, true) => "backup and newer store",
             (false, false) => "backup",
         };
-        let event = services.admin.for_command(&process::current_operator()).event(Action::StoreRestored);
+        let event = services.admin.for_command(&process::current_operator()).operator().event(Action::StoreRestored);
         services.audit.record(event.detail(format!("{source}, as of {}", as_of.rfc3339()))).await?;
         services.maintenance.complete_restore(&report, as_of).await?;
         Ok((report, services.maintenance.store_identity().to_owned()))

@@ -1,7 +1,7 @@
 //! What the use cases for applications return. Times are RFC 3339.
 
-use postern_core::model::{Refusal, Secret, Timestamp};
-use postern_identity::applications::{Application, ApplicationFields, RefusedRequest, Source, UpcomingLevel, Warning};
+use postern_core::model::{Secret, Timestamp};
+use postern_identity::applications::{ApplicationFields, RefusedRequest, Source, UpcomingLevel, Warning};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

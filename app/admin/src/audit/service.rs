@@ -209,13 +209,13 @@ impl AuditService {
     /// Fails if the operator may not read the audit log.
     pub async fn verify(&self) -> Result<Verification> {
         self.operator.require(ReadAuditLog)?;
-        self.upkeep.catch_up().await;
+        self.upkeep.flush_failures().await;
         Ok(self.audit.verify().await?)
     }
 
     async fn prepare_query(&self, query: &AuditQuery) -> Result<AuditFilter> {
         self.operator.require(ReadAuditLog)?;
-        self.upkeep.catch_up().await;
+        self.upkeep.flush_failures().await;
         let catalog = self.registry.current().await?;
         let account = match non_blank(query.account.as_ref()) {
             Some(account) => Some(self.targets.find_id(&account).await?),

@@ -99,7 +99,8 @@ impl EmailService {
         self.commit_event(AuditEvent { subject, ..self.operator.event(Action::TestEmailSent).address(to) }).await?;
 
         let language = found.and_then(|found| found.user.account).map_or_else(i18n::current, |it| it.language);
-        let email = i18n::with_language(language, || email::test(self.emails.sender(), to.clone(), now));
+        let email =
+            i18n::with_language(language, || postern_identity::email::test(self.emails.sender(), to.clone(), now));
         // There is no second attempt.
         let email = Email { requested_by, expires_at: now, ..email };
         let id = HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>());

@@ -16,6 +16,7 @@ use postern_identity::users::{People, Users};
 use super::error::{GroupRefusal, MAX_GROUPS, Result};
 use super::views::{GroupApplication, GroupDetails, GroupFields, GroupView};
 use crate::administration::Administration;
+use crate::error::AdminError;
 use crate::error::RequestRefusal;
 use crate::operator::Operator;
 use crate::targets::Targets;
@@ -64,7 +65,7 @@ impl GroupService {
     ///
     /// # Errors
     /// Fails if the operator may not read accounts.
-    pub async fn list(&self) -> Result<Vec<GroupView>> {
+    pub async fn list(&self) -> Result<Vec<GroupView>, AdminError<RequestRefusal>> {
         self.operator.require(ReadAccounts)?;
         let catalog = self.registry.refresh().await?;
         self.group_views(&catalog, catalog.groups().iter().collect()).await
@@ -207,7 +208,11 @@ impl GroupService {
         Ok(self.group_views(catalog, vec![group]).await?.remove(0))
     }
 
-    async fn group_views(&self, catalog: &Catalog, groups: Vec<&Group>) -> Result<Vec<GroupView>> {
+    async fn group_views(
+        &self,
+        catalog: &Catalog,
+        groups: Vec<&Group>,
+    ) -> Result<Vec<GroupView>, AdminError<RequestRefusal>> {
         let mut members = HashMap::<GroupId, usize>::new();
         self.people.for_each(|_, row| row.groups.iter().for_each(|id| *members.entry(*id).or_default() += 1)).await?;
         let applications = applications_by_group(catalog);

@@ -1,6 +1,6 @@
 //! Groups, as operators see and enter them.
 
-use postern_core::model::{Group, GroupName};
+use postern_core::model::GroupName;
 use postern_core::rules::gate::Requirement;
 use postern_identity::applications::{Application, checked_description};
 use postern_identity::import::quoted;

@@ -109,7 +109,7 @@ impl OverviewService {
     /// Fails if the operator may not read accounts.
     pub async fn load(&self) -> Result<Overview> {
         self.operator.require(ReadAccounts)?;
-        self.upkeep.catch_up().await;
+        self.upkeep.flush_failures().await;
         let now = self.backend.now();
         let catalog = self.registry.current().await?;
         let filter = AccountFilter { status: Some(StatusFilter::NotEnrolled), ..AccountFilter::default() };

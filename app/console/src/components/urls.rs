@@ -2,7 +2,6 @@
 
 use std::fmt::Display;
 
-use postern_web::ui::path::Page;
 use url::form_urlencoded::Serializer;
 
 use crate::paths;

@@ -5,7 +5,7 @@ use postern_admin::{
     AdminError, AdminRefusal, Administration, BulkAction, BulkEntry, BulkPreview, GroupView, RequestRefusal, Result,
     Selection, parse,
 };
-use postern_core::model::{GroupName, Refusal, UserId};
+use postern_core::model::{GroupName, UserId};
 use postern_identity::i18n;
 use postern_web::ui::prelude::*;
 use url::form_urlencoded;

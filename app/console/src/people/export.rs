@@ -7,7 +7,6 @@ use axum::routing::get;
 use http::header::{CONTENT_DISPOSITION, CONTENT_TYPE};
 use http::request::Parts;
 use postern_admin::{Administration, Authorizer};
-use postern_web::ui::path::Page;
 use postern_web::ui::{Routes, Site};
 
 use super::list_query::ListQuery;

@@ -4,7 +4,6 @@ use std::fmt::Display;
 
 use postern_admin::AccountQuery;
 use postern_identity::users::{AccountOrder, AccountSort};
-use postern_web::ui::path::Page;
 use url::form_urlencoded;
 
 use crate::components::{group_url, url};

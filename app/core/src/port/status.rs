@@ -13,7 +13,9 @@ pub struct StoreStatus {
 /// The memory of the Redis primary that holds identity data and the audit log, in bytes.
 #[derive(Clone, Copy, Debug)]
 pub struct StoreMemory {
+    /// The memory in use.
     pub used: u64,
+    /// The limit, `maxmemory`.
     pub max: u64,
 }
 

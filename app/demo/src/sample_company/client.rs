@@ -4,7 +4,6 @@ use data_encoding::BASE64URL_NOPAD;
 use postern_core::model::Network;
 use postern_sso::oidc::path::{AUTHORIZE, LOGOUT};
 use postern_sso::oidc::{self, Claims, ClientCredentials, Parameters, Provider, with_query};
-use postern_web::ui::path::Page;
 use sha2::{Digest as _, Sha256};
 
 use crate::paths;

@@ -26,7 +26,7 @@ mod proxy;
 mod radius;
 mod registry;
 mod scope;
-pub(crate) mod tables;
+pub mod tables;
 mod warnings;
 
 pub use access::code_kinds;

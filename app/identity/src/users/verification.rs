@@ -258,7 +258,7 @@ impl Users {
 }
 
 /// What the write of a successful verification leaves to do.
-pub(crate) struct Accepted {
+pub struct Accepted {
     passed: Passed,
     /// Set if the write invalidated the id of an existing session.
     new_generation: Option<u32>,
@@ -287,7 +287,7 @@ impl<'a> UserVerification<'a> {
 }
 
 /// What was true before a verification.
-pub(crate) struct PriorState {
+pub struct PriorState {
     privileges: Privileges,
     /// The strength with which the session could authorise a new factor.
     may_add: Result<FactorStrength, Refusal>,

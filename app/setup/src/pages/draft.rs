@@ -3,7 +3,6 @@
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::InternalError;
 use postern_core::model::SessionContext;
-use postern_web::ui::path::Page;
 use serde::{Deserialize, Serialize};
 
 use crate::link::LINK_LIFETIME;

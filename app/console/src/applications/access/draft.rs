@@ -5,7 +5,6 @@ use std::time::Duration;
 use postern_admin::{Administration, ApplicationRefusal, ApplicationView, RequestRefusal, Result};
 use postern_core::rules::gate::PathPrefix;
 use postern_identity::applications::{ApplicationFields, InvalidField, MAX_MEMBERS, PathRuleFields};
-use postern_web::ui::path::Page;
 use serde::{Deserialize, Serialize};
 
 use super::words::Entry;
@@ -213,7 +212,7 @@ impl Draft {
         Ok(who)
     }
 
-    fn path_rule(&self, who: Vec<String>) -> Result<PathRuleFields, RequestRefusal> {
+    fn path_rule(&self, who: Vec<String>) -> Result<PathRuleFields> {
         let path = PathPrefix::parse(self.path.trim()).map_err(|_| RequestRefusal::invalid("path"))?;
         let level = Some(self.level()?).filter(|level| *level != INHERITED_LEVEL);
         let fresh = Some(self.fresh()?).filter(|secs| *secs != NO_FRESHNESS_LIMIT);
@@ -230,7 +229,7 @@ impl Draft {
             Some(RuleAudience::Anyone) if who.is_empty() && level.is_none() && fresh.is_none() => {
                 Ok(PathRuleFields { public: true, ..rule })
             }
-            _ => Err(RequestRefusal::invalid("admits")),
+            _ => Err(RequestRefusal::invalid("admits").into()),
         }
     }
 

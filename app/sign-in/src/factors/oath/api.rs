@@ -56,7 +56,6 @@ pub struct EnrolmentResponse {
 
 /// The hash function of the HMAC (RFC 6238, 1.2).
 #[derive(ToSchema)]
-#[expect(dead_code, reason = "schema only")]
 pub enum Algorithm {
     SHA1,
     SHA256,
