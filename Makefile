@@ -4,17 +4,18 @@ SHELL := bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run demo-redis dev-https test test-slow test-all format build rust modules playwright api-fuzz mutants
+.PHONY: help run demo-redis dev-https test test-slow test-all lint build rust modules playwright api-fuzz mutants
 .PHONY: book pictures
 .PHONY: test-browsers test-deploy test-cloud release image dev-up staging-up bench bench-scale
 .PHONY: qr-library vault-libraries quorum-library icons
 
 BEGAN := $(shell date +%s)
 TARGET := $(abspath $(or $(CARGO_TARGET_DIR),target))
-# Clippy compiles the workspace, so that linting does not need a second pass over all dependencies.
-CARGO := RUSTC_WORKSPACE_WRAPPER=clippy-driver CLIPPY_ARGS=-Dwarnings cargo
-RUNNER := $(shell cargo nextest --version >/dev/null 2>&1 && echo nextest run || echo test)
-CARGO_TEST := $(CARGO) $(RUNNER) --locked --workspace --no-fail-fast
+# One process runs many tests, so that they share keys and parsed documents. Many wait, so threads outnumber cores.
+CARGO_TEST := cargo test --locked --workspace --no-fail-fast
+export RUST_TEST_THREADS ?= $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
+# nextest stops a system test that hangs.
+SYSTEM_RUNNER := $(shell cargo nextest --version >/dev/null 2>&1 && echo nextest run || echo test)
 DEBUG_BINARY := POSTERN_BIN='$(TARGET)/debug/postern'
 # Samba needs root. OpenVPN also needs a tunnel device, which most containers lack.
 IS_ROOT := $(filter 0,$(shell id -u))
@@ -55,31 +56,33 @@ dev-https: ## Starts Postern at https://postern.localhost:3443, with a generated
 	POSTERN_ADDRESS=127.0.0.1:3443 POSTERN_PUBLIC_ORIGIN=https://postern.localhost:3443 \
 	POSTERN_TLS_CERTIFICATE_FILE=data/dev-cert/certificate.pem POSTERN_TLS_KEY_FILE=data/dev-cert/key.pem cargo run --locked
 
-test: setup-test format rust modules playwright ## Installs missing tools and tests every feature
+test: setup-test rust modules playwright ## Installs missing tools and tests every feature
 	@printf '\nmake test passed in %s s.\n' $$(($$(date +%s) - $(BEGAN)))
 
-test-all: setup-test-slow test test-slow ## Runs test and test-slow, as CI does
+test-all: setup-test-slow test lint test-slow ## Runs test, lint and test-slow, as CI does
 
 test-slow: setup-test-slow book build ## Tests proxies, failovers, crashes, other clients and accessibility; needs micromamba
 	$(call step,licences and sources,.tools/bin/cargo-deny --locked check licenses bans sources)
 	$(call step,documentation,RUSTDOCFLAGS=-Dwarnings cargo doc --locked --workspace --no-deps)
-	$(call step,build system tests and benchmarks,$(CARGO) build --locked --workspace --test system --bench requests)
+	$(call step,documentation tests,$(CARGO_TEST) --doc)
 	$(call step,slow Rust tests,$(CARGO_TEST) --tests -- ::slow_)
-	$(call step,system tests$(if $(SKIPPED), except those that need root or /dev/net/tun: $(SKIPPED)),$(CARGO_TEST) --test system -- $(SKIPPED:%=--skip %::))
+	$(call step,system tests$(if $(SKIPPED), except those that need root or /dev/net/tun: $(SKIPPED)),cargo $(SYSTEM_RUNNER) --locked --workspace --no-fail-fast --test system -- $(SKIPPED:%=--skip %::))
 	$(call step,API fuzzing,$(DEBUG_BINARY) end2end/fuzz/run --seed 1 --max-examples 8)
 	$(call step,slow browser tests,cd end2end; $(DEBUG_BINARY) npm run --silent test:slow)
 
 setup-%:
 	$(call step,set-up for $*,.ci/setup $*)
 
-format:
+lint: setup-lint ## Checks formatting, clippy's lints and the types of scripts
 	$(call step,format,cargo fmt --all --check)
+	$(call step,clippy,cargo clippy --locked --workspace --lib --bins --tests --test system --bench requests --examples -- -Dwarnings)
+	$(call step,types,cd end2end; npm run --silent lint)
 
 build:
-	$(call step,build and lint,$(CARGO) build --locked --workspace --bins --tests --examples)
+	$(call step,build,cargo build --locked --workspace --bins --tests)
 
 rust: build
-	$(call step,Rust tests,$(CARGO_TEST) --tests -- --skip ::slow_)
+	$(call step,Rust tests,$(CARGO_TEST) --tests -- --skip ::slow_ $(ONLY))
 
 modules: setup-node
 	$(call step,browser modules,cd end2end; npm run --silent modules)
