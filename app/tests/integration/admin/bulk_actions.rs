@@ -89,7 +89,7 @@ async fn unknown_group_is_refused_and_not_created() {
     let bob = invite(&app, BOB).await;
     let group: GroupName = "admins".parse().expect("a group");
     let refused = app.portal.admin.people().apply_bulk_action(BulkAction::AddToGroup, Some(&group), &[bob]).await;
-    assert_eq!(refused.refusal(), GroupRefusal::NotFound(group));
+    assert_eq!(refused.refusal(), GroupRefusal::NotFound(group).into());
     assert_eq!(app.portal.admin.groups().list().await.done(), []);
 }
 

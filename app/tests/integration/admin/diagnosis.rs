@@ -3,7 +3,8 @@
 
 use std::time::Duration;
 
-use postern_admin::{EmailCode, Invitation, Passkey, Reason, RecoveryCode, RecoveryLink, SecondFactor, SignInMethod};
+use postern_admin::SignInMethod::{EmailCode, Invitation, Passkey, RecoveryCode, RecoveryLink, SecondFactor};
+use postern_admin::{Reason, SignInMethod};
 use postern_core::factor::{security_key, totp};
 use postern_core::model::{FactorKind, Language, Refusal, Role, SendLimit};
 use postern_core::port::DeliveryError;
@@ -133,7 +134,7 @@ async fn factor_in_back_off_leaves_only_the_trusted_browser() {
     let (ada, phone) = with_totp(&app).await;
     app.advance(MINUTE);
     let pending = app.visitor().await.begin_sign_in(ADA).await;
-    let answer = setup::totp(&phone.code(app.now()));
+    let answer = crate::harness::accounts::totp(&phone.code(app.now()));
     app.portal.sign_in.verify_second_factor(&pending.context, &answer, true).await.done();
     for _ in 0..5 {
         ada.fail_totp(&phone).await;

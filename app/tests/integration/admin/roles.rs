@@ -91,8 +91,8 @@ async fn changes_need_a_fresh_key_and_reading_does_not() {
     app.visitor().await.sign_in(BOB).await;
     app.advance(STEP_UP_WINDOW + MINUTE);
     let stale = ada.as_operator().await.expect("an operator");
-    stale.account(&BOB).await.done();
-    assert_eq!(stale.unblock(&BOB).await.refusal(), step_up());
+    stale.inspection().account(&BOB).await.done();
+    assert_eq!(stale.accounts().unblock(&BOB).await.refusal(), step_up());
     ada.step_up_with(&mut key).await;
     ada.as_operator().await.expect("an operator").accounts().unblock(&BOB).await.done();
 }

@@ -25,7 +25,7 @@ impl TestApp {
     /// Returns the ticket of a new set-up link, unless the portal has an administrator.
     pub async fn try_issue_setup_link(&self) -> Option<String> {
         let root = self.portal.admin.for_command("root");
-        let link = self.portal.setup.issue_link(root.actor()).await.expect("a store")?;
+        let link = self.portal.setup.issue_link(root.operator().actor()).await.expect("a store")?;
         let ticket = link.url.expose().strip_prefix("https://door.example.org/setup?ticket=");
         Some(ticket.expect("a link to /setup").to_owned())
     }
@@ -82,7 +82,7 @@ async fn link_creates_an_administrator_whose_role_works_at_once_on_a_closed_port
         TestApp::with(Settings { sign_up: SignUp::Closed, require_second_factor: true, ..Settings::default() }).await;
     let (ada, mut key) = first_administrator(&app, "ada@elsewhere.test").await;
     let console = ada.as_operator().await.expect("a role that works");
-    console.invite(Invitee::new(BOB.parse().expect("an address"), Language::English)).await.done();
+    console.invitations().invite(Invitee::new(BOB.parse().expect("an address"), Language::English)).await.done();
 
     let account = app.portal.admin.inspection().account(&"ada@elsewhere.test").await.done();
     assert_eq!(account.user_name, "ada");

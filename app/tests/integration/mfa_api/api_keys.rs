@@ -155,7 +155,10 @@ async fn interrupted_activation_changes_nothing() {
         let activated = app.portal.clients.activate(network(1), ADA, &key).await;
         app.store.set_down(false);
         if activated.is_ok() {
-            assert_eq!(app.portal.clients.list_owned(&ADA.parse().expect("an address")).await.done().len(), 1);
+            assert_eq!(
+                app.portal.clients.list_owned(&ADA.parse().expect("an address")).await.expect("a store").len(),
+                1
+            );
             break;
         }
         assert_eq!(app.store.records(), before, "after {calls} calls");
@@ -171,6 +174,7 @@ async fn list_has_the_clients_of_every_page_oldest_first() {
         keys.push(app.portal.clients.create_for_operator(&owner, &Actor::ANONYMOUS).await.done().0.to_string());
         app.advance(Duration::from_secs(1));
     }
-    let listed: Vec<String> = app.portal.clients.list().await.done().into_iter().map(|client| client.key).collect();
+    let listed: Vec<String> =
+        app.portal.clients.list().await.expect("a store").into_iter().map(|client| client.key).collect();
     assert_eq!(listed, keys);
 }

@@ -85,7 +85,7 @@ async fn guessing_keys_is_throttled_per_network_with_bounded_storage() {
 async fn last_used_time_updates_at_most_once_per_minute() {
     let service = ApiClient::start().await;
     let last_used = || async {
-        let owned = service.app.portal.clients.list_owned(&ADA.parse().expect("an address")).await.done();
+        let owned = service.app.portal.clients.list_owned(&ADA.parse().expect("an address")).await.expect("a store");
         owned[0].client.last_used_at
     };
     assert_eq!(last_used().await, None);

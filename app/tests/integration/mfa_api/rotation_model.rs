@@ -55,7 +55,7 @@ impl Model {
     }
 
     async fn state(&self, pair: usize) -> String {
-        let list = self.app.portal.clients.list().await.done();
+        let list = self.app.portal.clients.list().await.expect("a store");
         list.into_iter().find(|line| line.key == self.api_clients[pair].key).expect("a client").state
     }
 

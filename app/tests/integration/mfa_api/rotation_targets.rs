@@ -29,7 +29,7 @@ async fn is_authorized(service: &ApiClient) -> bool {
 
 /// Returns whether the client's state is `rotated`, even if the call failed afterwards.
 async fn is_rotated(service: &ApiClient) -> bool {
-    let list = service.app.portal.clients.list().await.done();
+    let list = service.app.portal.clients.list().await.expect("a store");
     list.iter().any(|line| line.key == service.key && line.state == "rotated")
 }
 
@@ -224,7 +224,7 @@ async fn disabled_source_can_finish_but_not_redirect_rotation() {
     let (old, new, phones, (id, mut key)) = fixture().await;
     let third = old.app.service(ADA).await;
     interrupt_rotation(&old, &new, 8).await;
-    let list = old.app.portal.clients.list().await.done();
+    let list = old.app.portal.clients.list().await.expect("a store");
     assert!(list.iter().any(|line| line.key == old.key && line.state == "rotating"));
     old.app.portal.clients.disable_for_operator(&old.key, &Actor::ANONYMOUS).await.done();
     new.app.advance(MINUTE);
@@ -249,7 +249,7 @@ async fn target_of_unfinished_rotation_cannot_be_deleted_before_source() {
     clients.delete_for_operator(&old.key, &Actor::ANONYMOUS).await.done();
     assert!(is_authorized(&new).await);
     clients.delete_for_operator(&new.key, &Actor::ANONYMOUS).await.done();
-    assert_eq!(clients.list().await.done(), []);
+    assert_eq!(clients.list().await.expect("a store"), []);
 }
 
 #[tokio::test]

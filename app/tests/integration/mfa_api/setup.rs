@@ -115,7 +115,7 @@ impl ApiClient {
 
     /// Returns the client's counts of TOTP users, security key users and failures.
     pub async fn usage(&self) -> (u64, u64, u64) {
-        let owned = self.app.portal.clients.list_owned(&ADA.parse().expect("an address")).await.done();
+        let owned = self.app.portal.clients.list_owned(&ADA.parse().expect("an address")).await.expect("a store");
         let owned = owned.into_iter().find(|owned| owned.client.key.to_string() == self.key).expect("this client");
         (owned.usage.totp, owned.usage.keys, owned.usage.failures)
     }

@@ -10,7 +10,7 @@ use crate::vault::setup::{entries, user};
 const DAY: Duration = Duration::from_hours(24);
 
 /// Adds `count` entries that each use 4,352 bytes of quota.
-async fn add_entries(app: &TestApp, hash: &str, last: u8, count: usize) -> Result<(), VaultRefusal> {
+async fn add(app: &TestApp, hash: &str, last: u8, count: usize) -> Result<(), VaultRefusal> {
     let blobs = blobs(count);
     let texts: Vec<&str> = blobs.iter().map(String::as_str).collect();
     app.vaults.add(&user(hash), network(last), entries(&texts), true).await.or_refusal().map(drop)

@@ -234,5 +234,11 @@ fn secret_file_must_be_a_regular_file() {
 /// `cargo run` passes `rustc-env` variables to the server, which rejects unknown `POSTERN_*` variables.
 #[test]
 fn build_script_sets_no_postern_variables() {
-    assert!(!include_str!("../../../build.rs").contains("rustc-env=POSTERN_"));
+    for script in [
+        include_str!("../../../assets/build.rs"),
+        include_str!("../../../cli/build.rs"),
+        include_str!("../../../store/build.rs"),
+    ] {
+        assert!(!script.contains("rustc-env=POSTERN_"));
+    }
 }

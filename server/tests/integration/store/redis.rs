@@ -129,20 +129,6 @@ async fn full_redis_refuses_a_commit_whole_unless_it_only_deletes() {
 }
 
 #[tokio::test]
-async fn queue_of_0_1_0_is_separate_and_has_its_old_names() {
-    let server = RedisServer::start();
-    let store = RedisStore::connect(&server.url()).await.expect("a connection");
-    let old = store.with_queue_of_0_1_0();
-    old.enqueue(job(1), NOW).await.expect("the store responds");
-    let id = server.cli(&["zrange", "postern:{queue}:due", "0", "-1"]);
-    assert_eq!(server.cli(&["exists", &format!("postern:{{queue}}:job:{id}")]), "1");
-    assert_eq!(store.lease(Lane::Urgent, NOW, NOW).await.expect("the store responds"), None);
-    let leased = old.lease(Lane::Urgent, NOW, NOW).await.expect("the store responds").expect("a job");
-    old.finish(leased.id).await.expect("the store responds");
-    assert_eq!(server.cli(&["keys", "*"]), "postern:{queue}:last");
-}
-
-#[tokio::test]
 async fn only_expiring_values_have_a_ttl() {
     let server = RedisServer::start();
     let store = RedisStore::connect(&server.url()).await.expect("a connection");

@@ -195,7 +195,7 @@ fn metrics_in_docs_alerts_and_dashboard_match_registered_metrics() {
             && !word.ends_with('_')
     };
     let sources = [
-        include_str!("../../../src/telemetry/metrics.rs"),
+        include_str!("../../../platform/src/telemetry/metrics.rs"),
         include_str!("../../../../app/core/src/metrics.rs"),
         include_str!("../../../../app/sso/src/radius/service.rs"),
     ]

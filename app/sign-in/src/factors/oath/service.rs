@@ -79,7 +79,7 @@ pub struct OathService<S> {
 }
 
 impl<S: OathSetting> OathService<S> {
-    pub        fn new(users: Users) -> Self {
+    pub fn new(users: Users) -> Self {
         Self { users, setting: PhantomData }
     }
 

@@ -73,7 +73,7 @@ impl Visitor {
     }
 
     pub async fn remove_key(&self, id: FactorId) {
-        self.app.portal.security_keys.remove_key(&self.context, id).await.done();
+        self.app.portal.security_keys.remove(&self.context, id).await.done();
     }
 }
 

@@ -36,7 +36,7 @@ impl Console {
     }
 
     async fn with_role(role: Role) -> Self {
-        let (app, rules) = gate::open(Backend::Embedded, &[]).await;
+        let (app, rules) = flow::open(Backend::Embedded, &[]).await;
         signed_in(&app, GRACE).await;
         let (browser, key) = operator_with_key(&app, Some(role)).await;
         let admin = &app.services().admin;

@@ -139,7 +139,7 @@ async fn refused_form_keeps_its_values_and_marks_the_field() {
 
 #[tokio::test]
 async fn application_behind_the_proxy_is_added_with_the_tested_configuration() {
-    let (app, _rules) = gate::open(Backend::Embedded, &[]).await;
+    let (app, _rules) = flow::open(Backend::Embedded, &[]).await;
     let mut browser = operator(&app, Some(Role::Administrator)).await;
     let form = browser.open(NEW_PROXY).await;
     let form = browser.submit(&form, ADD_PROXY, &[("name", "Notes"), ("hosts", "notes.example.com")]).await;
@@ -159,7 +159,7 @@ async fn application_behind_the_proxy_is_added_with_the_tested_configuration() {
 #[tokio::test]
 async fn connection_tab_warns_only_while_no_proxy_is_trusted() {
     for (proxies, warns) in [("", true), ("192.0.2.1", false)] {
-        let (app, _rules) = gate::open(Backend::Embedded, &[("POSTERN_TRUSTED_PROXIES", proxies)]).await;
+        let (app, _rules) = flow::open(Backend::Embedded, &[("POSTERN_TRUSTED_PROXIES", proxies)]).await;
         let mut browser = operator(&app, Some(Role::Administrator)).await;
         let form = browser.open(NEW_PROXY).await;
         let page = browser.submit(&form, ADD_PROXY, &[("name", "Notes"), ("hosts", "notes.example.org")]).await;
@@ -178,7 +178,7 @@ async fn portal_without_a_cookie_domain_says_what_a_proxy_needs_instead_of_a_for
 
 #[tokio::test]
 async fn deleting_an_application_behind_a_proxy_warns_that_app_passwords_stay() {
-    let (app, _rules) = gate::open(Backend::Embedded, &[]).await;
+    let (app, _rules) = flow::open(Backend::Embedded, &[]).await;
     let mut browser = operator(&app, Some(Role::Administrator)).await;
     let fields = behind_proxy("Notes", "notes.example.org", 2);
     app.services().admin.applications().register(&fields).await.expect("an application");
@@ -192,7 +192,7 @@ async fn deleting_an_application_behind_a_proxy_warns_that_app_passwords_stay() 
 
 #[tokio::test]
 async fn list_has_stored_and_declared_applications_and_filters_them() {
-    let (app, _rules) = gate::open(Backend::Embedded, &[]).await;
+    let (app, _rules) = flow::open(Backend::Embedded, &[]).await;
     let mut browser = operator(&app, Some(Role::Auditor)).await;
     Client::register(&app, settings("Forge")).await;
     for number in 10..60 {
@@ -299,7 +299,7 @@ async fn check_says_whether_a_person_has_access_and_shows_their_claims() {
 
 #[tokio::test]
 async fn check_behind_the_proxy_follows_the_path_rules() {
-    let (app, _rules) = gate::open(Backend::Embedded, &[]).await;
+    let (app, _rules) = flow::open(Backend::Embedded, &[]).await;
     let mut browser = operator(&app, Some(Role::HelpDesk)).await;
     signed_in(&app, GRACE).await;
     let paths = serde_json::from_str(r#"[{ "path": "/admin", "level": 3 }]"#).expect("a rule");
@@ -414,7 +414,7 @@ async fn values_of_a_new_application_include_the_scopes() {
 
 #[tokio::test]
 async fn url_is_accepted_as_a_host_only_if_it_has_nothing_but_the_host() {
-    let (app, _rules) = gate::open(Backend::Embedded, &[]).await;
+    let (app, _rules) = flow::open(Backend::Embedded, &[]).await;
     let mut browser = operator(&app, Some(Role::Administrator)).await;
     let hosts =
         async || app.services().admin.applications().get("Notes").await.expect("Notes").application.settings.hosts;

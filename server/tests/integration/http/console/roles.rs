@@ -174,7 +174,7 @@ struct Portal {
 
 impl Portal {
     async fn open(role: Option<Role>) -> Self {
-        let (app, rules) = gate::open(Backend::Embedded, &[]).await;
+        let (app, rules) = flow::open(Backend::Embedded, &[]).await;
         FakeDirectory::connect(&app.services().directory, &[]);
         let admin = &app.services().admin;
         Owner::sign_up(&app, GRACE).await;
