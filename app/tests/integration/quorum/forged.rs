@@ -162,7 +162,8 @@ async fn groups_above_max_shares_are_rejected() {
     assert_eq!(app.deal_shares(2, 32).await.len(), 32);
     let too_many = QuorumRefusal::TooManyShares { limit: 32 };
     assert_eq!(app.deal((2, 33), &[]).await.map(drop), Err(too_many.clone()));
-    let high_limit_app = TestApp { quorum: (*app.quorum).clone().with_max_shares(255).into(), ..TestApp::open().await };
+    let mut high_limit_app = TestApp::open().await;
+    high_limit_app.quorum = (*app.quorum).clone().with_max_shares(255).into();
     let shares = high_limit_app.deal_shares(2, 255).await;
     assert_eq!(app.try_begin(&shares[0], 600, (None, None)).await.map(drop), Err(too_many));
     high_limit_app.begin(&shares[0]).await;

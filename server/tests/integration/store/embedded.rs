@@ -107,7 +107,7 @@ async fn acknowledged_writes_survive_a_power_cut() {
         })
         .collect();
     for writer in writers {
-        writer.await.expect("no writer panics");
+        assert!(writer.await.expect("no writer panics").is_done());
     }
     std::fs::copy(before.path().join("postern.redb"), after.path().join("postern.redb")).expect("a copy");
     let store = open(after.path());
@@ -334,10 +334,11 @@ async fn compaction_shrinks_the_file_and_keeps_live_records() {
     let size = || std::fs::metadata(dir.path().join("postern.redb")).expect("a file").len();
     for name in 0..40 {
         let expires_at = (name >= 4).then_some(NOW + MINUTE);
-        store
+        let outcome = store
             .write(Write { value: vec![7; 1 << 20], ..insert(name, expires_at) }, NOW)
             .await
             .expect("the store responds");
+        assert!(outcome.is_done());
     }
     assert_eq!(store.compact().await.expect("the store responds"), 0, "no space to reclaim");
     store.sweep(NOW + MINUTE).await.expect("the store responds");
@@ -361,7 +362,7 @@ async fn sweep_removes_a_large_backlog() {
         })
         .collect();
     for writer in writers {
-        writer.await.expect("no writer panics").expect("the store responds");
+        assert!(writer.await.expect("no writer panics").expect("the store responds").is_done());
     }
     assert_eq!(store.sweep(NOW + MINUTE).await.expect("the store responds"), 1_200);
 }
