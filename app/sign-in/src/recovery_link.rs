@@ -49,6 +49,6 @@ fn ValidLink(address: String, ticket: String) -> impl IntoView {
 #[component]
 fn InvalidLink() -> impl IntoView {
     view! {
-        <Heading title=t!("report-expired") lede=t!("recovery-link-invalid", contact = contact()) />
+        <Heading title=t!("recovery-link-invalid-heading") lede=t!("recovery-link-invalid", contact = contact()) />
     }
 }

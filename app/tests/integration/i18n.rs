@@ -91,6 +91,8 @@ fn every_message_is_used() {
         let sources = sources(&name);
         let mut mentioned: BTreeSet<&str> = sources.split('"').collect();
         mentioned.extend(messages.values().flatten().map(String::as_str));
+        // `message!` and `countdown!` read these attributes.
+        mentioned.extend(["text", "elapsed"]);
         let unused: Vec<_> = messages.keys().filter(|id| !id.split('.').all(|part| mentioned.contains(part))).collect();
         assert!(unused.is_empty(), "{name}: {unused:?}");
     }

@@ -27,6 +27,8 @@ pub fn startup_summary(config: &Config) -> String {
 
 #[cfg(test)]
 mod tests {
+    use postern_config::ConfigSources;
+
     use super::*;
 
     #[test]

@@ -208,7 +208,8 @@ impl Browser {
         static FETCHED: Mutex<Vec<Arc<OpenApi>>> = Mutex::new(Vec::new());
 
         let earlier = FETCHED.lock().expect("no panic").iter().find(|it| it.describes(method, path)).cloned();
-        if let Some(document) = earlier {
+        // A 404 may mean that this portal lacks the operation, which only its own document shows.
+        if let Some(document) = earlier.filter(|_| response.status != 404) {
             return document.check(method, path, response);
         }
 

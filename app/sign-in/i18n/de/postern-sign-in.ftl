@@ -503,9 +503,7 @@ lost-title = Telefon oder Schlüssel verloren?
 
 ## “This wasn’t me” reports
 
-report-expired = Dieser Link funktioniert nicht mehr
-    .text = Er ist abgelaufen oder unvollständig.
-    .next = Waren Sie etwas nicht, verwenden Sie den Link in der neuesten E-Mail dazu, oder melden Sie sich an und beenden Sie Ihre anderen Sitzungen.
+recovery-link-invalid-heading = Dieser Link funktioniert nicht mehr
 
 ## Organisations: what people see
 

@@ -503,9 +503,7 @@ lost-title = Lost a phone or key?
 
 ## “This wasn’t me” reports
 
-report-expired = This link no longer works
-    .text = It has expired or is incomplete.
-    .next = If something wasn’t you, use the link in the newest email about it, or sign in and end your other sessions.
+recovery-link-invalid-heading = This link no longer works
 
 ## Organisations: what people see
 

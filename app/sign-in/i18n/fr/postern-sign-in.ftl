@@ -503,9 +503,7 @@ lost-title = Téléphone ou clé perdus ?
 
 ## “This wasn’t me” reports
 
-report-expired = Ce lien ne fonctionne plus
-    .text = Il a expiré ou il est incomplet.
-    .next = Pour signaler une action, utilisez le lien du dernier e-mail qui la mentionne, ou connectez-vous et fermez vos autres sessions.
+recovery-link-invalid-heading = Ce lien ne fonctionne plus
 
 ## Organisations: what people see
 

@@ -15,9 +15,7 @@ use postern_testing::Authenticator;
 
 use super::roles::operator;
 use crate::account::reports::report_latest;
-use crate::harness::accounts::{
-    self, BOB, HOUR, MINUTE, email_account, recovery, with_key, with_recovery_codes, with_totp,
-};
+use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account, recovery, with_key, with_recovery_codes, with_totp};
 use crate::harness::{ADA, ORIGIN, Options, ResultExt, TestApp, Visitor};
 
 async fn diagnose(app: &TestApp, address: &str) -> (Vec<SignInMethod>, Vec<Reason>) {

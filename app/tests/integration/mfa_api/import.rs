@@ -170,11 +170,17 @@ async fn invalid_entries_are_skipped_with_reason() {
         json!({ "totp": { "uuid": third_id, "secret": "not base32!" } }),
         json!({ "totp": { "uuid": third_id, "secret": "JBSWY3DPEHPK3PXP", "digits": 7 } }),
     ];
-    let users = users.map(|user| serde_json::from_value(user).expect("a user")).to_vec();
-    let imported =
-        service.app.portal.clients.import(service.pair(), None, users, false, &Actor::ANONYMOUS).await.done();
-    assert_eq!((imported.totp, imported.webauthn, imported.existing), (0, 1, 0));
-    let reasons: Vec<_> = imported.left_out.iter().map(|left| format!("{} {}", left.uuid, left.why)).collect();
+    let users = users.map(|user| serde_json::from_value(user).expect("a user"));
+
+    // One at a time, because either user of a batch could get the key that both have.
+    let mut reasons = Vec::new();
+    for (user, accepted) in users.into_iter().zip([1, 0, 0, 0]) {
+        let imported =
+            service.app.portal.clients.import(service.pair(), None, vec![user], false, &Actor::ANONYMOUS).await.done();
+        assert_eq!((imported.totp, imported.webauthn, imported.existing), (0, accepted, 0));
+        reasons.extend(imported.left_out.iter().map(|left| format!("{} {}", left.uuid, left.why)));
+    }
+
     let expected = [
         (first_id, "its public key must use ES256 or RS256"),
         (first_id, "it does not belong to one relying party or one U2F app"),

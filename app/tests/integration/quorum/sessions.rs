@@ -5,7 +5,7 @@ use std::time::Duration;
 use postern_core::model::Secret;
 use postern_quorum::{NewSession, QuorumRefusal, SessionId, ShareStatus, SharedSecret, SubmittedShare};
 
-use super::setup::{HOUR, SECRET};
+use super::setup::HOUR;
 use crate::harness::{ResultExt, TestApp, network};
 
 #[tokio::test]

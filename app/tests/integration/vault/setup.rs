@@ -1,6 +1,5 @@
 //! Fixtures for the vault tests.
 
-use postern_core::port::Clock as _;
 use postern_vault::{AddOutcome, EncSecret, Entry, Name, Replacement, UserHash, VaultRefusal, Vaults};
 
 use crate::harness::{ResultExt, TestApp, network};

@@ -1,5 +1,4 @@
 //! What a request may cost.
 
-mod allocations;
 mod page_sizes;
 mod store_calls;

@@ -1,4 +1,6 @@
 //! Heap allocation budgets per request. Lower the budget after optimising a route.
+//!
+//! This test has a process of its own, because the logger and the metrics that other tests install allocate too.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
