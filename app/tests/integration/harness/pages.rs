@@ -72,7 +72,7 @@ impl Pages {
         let portal = &app.portal;
         let catalog = factors::built_in(1);
         let routes = postern_sign_in::routes(portal.sign_in.clone(), portal.security_keys.clone(), &catalog)
-            .merge(postern_admin::routes(&portal.admin, Arc::new(HealthyProcess)))
+            .merge(postern_console::routes(&portal.admin, Arc::new(HealthyProcess)))
             .provide(catalog);
         let site = SiteData::new(Arc::clone(&portal.backend), portal.users.clone(), Assets::default(), false);
         let store = EncryptedSessionStore::new(portal.backend.clone());
