@@ -20,6 +20,9 @@ use super::version::{OpenError, STORE_VERSION, check_layout, check_version};
 const CANARY: &[u8] = b"postern canary";
 
 /// Opens a store, and initialises it if it is empty. A store that is rejected is not modified.
+///
+/// # Errors
+/// Fails if the store is unavailable, has another version or identity, or no master key decrypts it.
 pub async fn open_store(
     adapters: Adapters,
     masters: &[MasterBytes],

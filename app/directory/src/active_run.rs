@@ -83,6 +83,9 @@ impl ActiveRun {
     }
 
     /// Reads the directory. Only a test counts the members of the mapped groups.
+    ///
+    /// # Errors
+    /// Fails if the directory cannot be read in full.
     pub async fn read(&self) -> Result<(Vec<Entry>, ReadSummary), ReadError> {
         let entries = self.connection.reader.read().await?;
         let mut summary = ReadSummary::of(&entries, self.backend.now());
@@ -129,6 +132,9 @@ impl ActiveRun {
     }
 
     /// Records in `tx` that an administrator has confirmed a plan, so that later runs need not be previewed.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn stage_confirmation(&self, tx: &mut Transaction<'_>) -> Result<(), InternalError> {
         let mut history = load_history(tx).await?;
         history.is_confirmed = true;
@@ -138,6 +144,9 @@ impl ActiveRun {
     }
 
     /// Stores the result and releases the lease. `is_printed` says whether the command line shows the report.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the run has lost its lease.
     pub async fn end(&self, mut run: Run, report: Option<&Report>, is_printed: bool) -> Result<Run, InternalError> {
         let mut tx = self.backend.begin();
         run.duration_ms = self.started_at.until(tx.now).as_millis().try_into().unwrap_or(u64::MAX);

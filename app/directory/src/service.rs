@@ -85,6 +85,9 @@ impl DirectorySync {
     }
 
     /// Returns the report of the latest run that has made a plan.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn report(&self) -> Result<Option<Report>, InternalError> {
         let report = self.backend.records.load(&tables::report(), self.backend.now()).await;
         Ok(InternalError::skip_unreadable(report)?.map(|(report, _)| report))
@@ -92,6 +95,9 @@ impl DirectorySync {
 
     /// Takes the lease for a run. Returns `None` if there is no directory, another run is in progress, or a scheduled
     /// run is not due.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn begin(&self, kind: RunKind, started_by: Option<String>) -> Result<Option<ActiveRun>, InternalError> {
         let Some(connection) = self.connection.get() else { return Ok(None) };
         ActiveRun::begin(&self.backend, connection, kind, started_by).await

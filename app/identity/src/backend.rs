@@ -61,6 +61,9 @@ impl Backend {
     ///
     /// The embedded store is still current when its disk is full, so the request goes on. A Redis primary that refuses
     /// the write may have been replaced and miss later revocations, so the request fails.
+    ///
+    /// # Errors
+    /// Fails if the write failed on a shared store.
     pub fn check_last_use_write(&self, written: Result<(), InternalError>) -> Result<(), InternalError> {
         if self.settings.is_store_shared {
             return written;
@@ -96,6 +99,9 @@ impl Backend {
     ///
     /// Valid requests are never counted or throttled, so knowing a credential's id is not enough to lock its owner out.
     /// The limits only protect against load.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
     pub async fn count_auth_failure(
         &self,
         network: Network,
@@ -150,6 +156,9 @@ impl Backend {
     }
 
     /// Builds the URL of a page of the portal, with an encrypted ticket.
+    ///
+    /// # Errors
+    /// Fails if the value exceeds its size limit.
     pub fn seal_link<T: Serialize>(
         &self,
         path: &str,
@@ -178,6 +187,9 @@ impl Backend {
 
     /// Fails during the replay window after a restore. TOTP records owned by API clients are encrypted with the
     /// client's secret, so the restore cannot mark recent codes as used.
+    ///
+    /// # Errors
+    /// Fails if the store was restored in the last three minutes.
     pub fn check_restore_replay_window(&self, now: Timestamp) -> Result<(), InternalError> {
         match self.restored_at {
             Some(at) if at <= now && now < at + CODE_REPLAY_WINDOW => {

@@ -27,6 +27,9 @@ pub struct AccountDeletion {
 impl AccountDeletion {
     /// Adds the deletion to a transaction: the account goes, its hardware tokens return to the inventory, and its API
     /// keys are suspended.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn stage(
         &self,
         tx: &mut Transaction<'_>,

@@ -76,6 +76,9 @@ impl Csv {
     ///
     /// Fails if the text has U+FFFD, which a decoder has put in the place of bytes that it could not read, or U+0000,
     /// which is what UTF-16 without a byte order mark looks like.
+    ///
+    /// # Errors
+    /// Fails if the text cannot be read as CSV.
     pub fn parse(text: &str) -> Result<Self, FileProblem> {
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
         if let Some(index) = text.lines().position(|line| line.contains([char::REPLACEMENT_CHARACTER, '\0'])) {
@@ -125,6 +128,9 @@ impl Csv {
     }
 
     /// Finds the column of each field in `header`. Fails if there are no rows or too many.
+    ///
+    /// # Errors
+    /// Fails if the header or the rows do not fit the fields.
     pub fn into_table(self, header: &[impl AsRef<str>], fields: &[Field]) -> Result<Table, FileProblem> {
         match self.0.len() {
             0 => return Err(FileProblem::new("", t!("import-empty"))),
@@ -202,6 +208,9 @@ impl Table {
     }
 
     /// Converts every row, and returns the values with their places. Fails with the problems of all rows.
+    ///
+    /// # Errors
+    /// Fails if any row is invalid, and lists the problems.
     pub fn convert<T>(
         &self,
         convert: impl Fn(&Row<'_>) -> Result<T, String>,

@@ -29,6 +29,9 @@ impl Reminder {
     pub const PASSKEY: Self = Self { level: level::PASSKEY, application: None, starts_at: None };
 
     /// Checks that the person can sign in to add something, and lacks it.
+    ///
+    /// # Errors
+    /// Fails if the account is disabled, has never signed in, or needs no reminder.
     pub fn check(&self, user: &User) -> Result<(), EmailRefusal> {
         if user.is_disabled() {
             return Err(Refusal::AccountDisabled.into());

@@ -198,6 +198,9 @@ impl Catalog {
 
     /// Returns what a request through the gate must meet, the highest level first, and the domain of the gate cookie.
     /// Returns `None` if the request is public.
+    ///
+    /// # Errors
+    /// Fails if no rule covers the request.
     pub fn requirements(
         &self,
         target: &Target,

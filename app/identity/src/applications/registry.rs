@@ -58,6 +58,9 @@ pub struct ReloadError {
 
 impl Registry {
     /// Loads the stored applications and groups. Nothing is declared yet.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn open(backend: Arc<Backend>, audit: AuditLog) -> Result<Self, InternalError> {
         let catalog = Catalog::new(Arc::default(), Arc::new(load(&backend).await?), &backend.settings, backend.now());
         let state = State { catalog: Arc::new(catalog), checked_at: Some(backend.now()), is_audit_due: false };
@@ -108,6 +111,9 @@ impl Registry {
 
     /// Returns the application with this client id, which is untrusted input. One that was just registered on another
     /// instance is found too.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn find_client(&self, client_id: &str) -> Result<Option<Arc<OpenIdApplication>>, InternalError> {
         match self.current().await?.client(client_id)? {
             None if Application::is_client_id(client_id) => self.refresh().await?.client(client_id),
@@ -198,6 +204,9 @@ impl Registry {
     }
 
     /// Returns the catalog for a transaction, whose commit then fails if an application or a group changes meanwhile.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn read(&self, tx: &mut Transaction<'_>) -> Result<Arc<Catalog>, InternalError> {
         let catalog = self.refresh().await?;
         tx.expect(&tables::marker(), catalog.stored.revision.map_or(Expect::Absent, Expect::Revision));
@@ -205,6 +214,9 @@ impl Registry {
     }
 
     /// Creates or replaces an application. Here and below, the transaction must have [read](Self::read) the catalog.
+    ///
+    /// # Errors
+    /// Fails if a record exceeds its size limit.
     pub fn put_application(
         &self,
         tx: &mut Transaction<'_>,
@@ -215,6 +227,9 @@ impl Registry {
     }
 
     /// Deletes an application, with what is known about its requests.
+    ///
+    /// # Errors
+    /// Fails if a record exceeds its size limit.
     pub fn delete_application(&self, tx: &mut Transaction<'_>, id: &str) -> Result<(), InternalError> {
         tx.delete(&tables::application(id));
         tx.delete(&tables::last_request(id));
@@ -223,6 +238,8 @@ impl Registry {
         self.mark_changed(tx)
     }
 
+    /// # Errors
+    /// Fails if a record exceeds its size limit.
     pub fn put_group(&self, tx: &mut Transaction<'_>, group: &Group) -> Result<(), InternalError> {
         tx.put(&tables::group(group.id), &Some(group.clone()), None)?;
         self.mark_changed(tx)
@@ -230,6 +247,9 @@ impl Registry {
 
     /// Deletes a group. Its id stays in the accounts of its members, where it no longer means anything. The
     /// tombstone keeps a restore from giving it a meaning again.
+    ///
+    /// # Errors
+    /// Fails if a record exceeds its size limit.
     pub fn delete_group(&self, tx: &mut Transaction<'_>, id: GroupId) -> Result<(), InternalError> {
         tx.put(&tables::group(id), &None, Some(tx.now + TOMBSTONE_RETENTION))?;
         self.mark_changed(tx)

@@ -26,6 +26,9 @@ pub struct AuditSnapshot {
 
 impl AuditSnapshot {
     /// Returns `None` if the head is missing or unreadable. The backup then holds the log as it finds it.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the log keeps changing.
     pub async fn take(backend: &Arc<Backend>) -> Result<Option<Self>, InternalError> {
         let key = tables::head();
         let range = tables::pending_range(Order::Ascending, None, MAX_PENDING);
@@ -73,6 +76,9 @@ impl AuditSnapshot {
     }
 
     /// Returns the values that complete the backup after its scan: the head and the pending events.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn finish(self) -> Result<Vec<StoredValue>, InternalError> {
         let Self { backend, mut head, record, pending: mut values } = self;
         let key = tables::head();

@@ -121,6 +121,9 @@ impl<'a> ChainReader<'a> {
 impl AuditLog {
     /// Returns up to `limit` events that match, ordered by time. `cursor` comes from the previous page. The cost is
     /// bounded, so a filter that few events match gives short or empty pages with a cursor.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn page(
         &self,
         filter: &AuditFilter,
@@ -196,6 +199,9 @@ impl AuditLog {
     }
 
     /// Returns the counts of the last 30 days, oldest first, with the start of each day.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn daily_counts(&self) -> Result<Vec<(Timestamp, DailyCounts)>, InternalError> {
         let mut head = self.head().await?;
         let pending = self.pending(Order::Descending, None, MAX_PENDING).await?;

@@ -52,6 +52,9 @@ impl Verification {
 
 impl AuditLog {
     /// Walks all chains, in constant memory. Events may be appended and dropped meanwhile.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn verify(&self) -> Result<Verification, InternalError> {
         let mut result = Verification::default();
         let head = match self.head().await {

@@ -66,6 +66,9 @@ impl EmailQueue {
     }
 
     /// Queues an email. Does not depend on the mail server.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
     pub async fn enqueue(&self, lane: Lane, email: &Email) -> Result<(), InternalError> {
         // The demo bypasses the queue, so that the page after the form already shows the email.
         if let Some(session) = email.requested_by.filter(|_| self.backend.settings.is_demo) {
@@ -78,6 +81,9 @@ impl EmailQueue {
     }
 
     /// Queues an invitation or a reminder with a change to identity data. See also [`Self::count_mass_email`].
+    ///
+    /// # Errors
+    /// Fails if a record exceeds its size limit.
     pub fn stage(&self, tx: &mut Transaction<'_>, email: Email) -> Result<(), InternalError> {
         let expires_at = email.expires_at;
         self.stage_job(tx, Lane::Mass, &EmailJob::Email(email), expires_at)
@@ -152,6 +158,9 @@ impl EmailQueue {
     ///
     /// The recipient is looked up at delivery. A restore undoes later changes, and the operator repeats them before
     /// starting the server: somebody who has left must not be invited to sign in again.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn enqueue_restore_notice(
         &self,
         account: Key,
@@ -229,12 +238,18 @@ impl EmailQueue {
     }
 
     /// Counts an email against all applicable rate limits. Fails with [`Refusal::TooManySends`] if any is exceeded.
+    ///
+    /// # Errors
+    /// Fails if a rate limit is reached or the store is unavailable.
     pub async fn count_send(&self, to: &EmailAddress, network: Network, now: Timestamp) -> Result<()> {
         self.count_against_limits(self.send_limits(to, Some(network)), now).await
     }
 
     /// Counts a request from a network that is over its limit, and whose email is sent only if the address is known.
     /// All addresses are counted alike, so that the limits do not reveal which ones are.
+    ///
+    /// # Errors
+    /// Fails if a rate limit is reached or the store is unavailable.
     pub async fn count_known_address_send(&self, to: &EmailAddress, network: Network, now: Timestamp) -> Result<()> {
         self.count_against_limits(self.known_address_limits(to, network), now).await
     }
@@ -263,6 +278,9 @@ impl EmailQueue {
 
     /// Counts an email against the per-device rate limit only. Known devices bypass the shared limits so that an
     /// attacker cannot lock the owner out by exhausting them.
+    ///
+    /// # Errors
+    /// Fails if a rate limit is reached or the store is unavailable.
     pub async fn count_device_send(&self, to: &EmailAddress, device: DeviceId, now: Timestamp) -> Result<()> {
         self.count_against_limits(vec![self.device_limit(to, device)], now).await
     }
@@ -316,12 +334,18 @@ impl EmailQueue {
     }
 
     /// Counts an invitation or a reminder against the limit of its recipient's mailbox.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
     pub async fn count_mass_email(&self, to: &EmailAddress) -> Result<Count, InternalError> {
         let key = tables::mass_emails(&self.backend.lookup, to);
         Ok(self.backend.store.count(&key, &MASS_EMAILS_PER_MAILBOX, self.backend.now()).await?)
     }
 
     /// Returns when a mailbox can get an invitation or a reminder beyond `planned` others, or `None` if it can now.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
     pub async fn next_mass_email_at(
         &self,
         to: &EmailAddress,
@@ -343,6 +367,9 @@ impl EmailQueue {
     }
 
     /// Returns when the mail server last accepted an email, to the minute, if it did in the last 24 hours.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn last_sent_at(&self) -> Result<Option<Timestamp>, InternalError> {
         let stored = self.backend.records.load(&tables::last_sent(), self.backend.now()).await;
         Ok(InternalError::skip_unreadable(stored)?.map(|(at, _)| at))

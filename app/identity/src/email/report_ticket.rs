@@ -37,6 +37,9 @@ impl ReportTicket {
     }
 
     /// Previews the effects of the "This wasn't me" link. Fails if the link is used or invalidated.
+    ///
+    /// # Errors
+    /// Fails if the link was used or has expired.
     pub fn effects(&self, user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Result<ReportEffects, Refusal> {
         let account = user.account.as_ref().ok_or(Refusal::LinkExpired)?;
         let is_address_gone = user.factor(self.scope.address).is_none() && self.former_address(user, now).is_none();

@@ -47,6 +47,9 @@ impl TokenState {
     }
 
     /// Returns the later of this state and a factor's, which may be empty.
+    ///
+    /// # Errors
+    /// Fails if the state of a factor is unreadable.
     pub fn merge(self, used: &FactorState) -> Result<Self, Unreadable> {
         Ok(match self {
             _ if used.expose().is_empty() => self,

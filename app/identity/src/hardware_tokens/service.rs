@@ -31,17 +31,25 @@ impl HardwareTokens {
         Self { backend, users }
     }
 
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn load(&self, serial: &str) -> Result<Option<InventoryRecord>, InternalError> {
         Ok(self.backend.records.load(&tables::token(serial), self.backend.now()).await?.map(|(record, _)| record))
     }
 
     /// Returns a page of the inventory, ordered by serial number.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn page(&self, after: Option<String>, limit: usize) -> Result<Paged<InventoryRecord>, InternalError> {
         self.backend.records.page(&tables::tokens(after, limit), self.backend.now()).await
     }
 
     /// Takes a token from an account, with its factor, and returns that factor's name if it was confirmed. The
     /// inventory gets the token's state, so that used codes stay used.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn take_back(
         tx: &mut Transaction<'_>,
         user: &mut User,
@@ -66,6 +74,9 @@ impl HardwareTokens {
 
     /// Makes the inventory agree with a restored account. If two accounts have one token, the one that was written last
     /// keeps it.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn rebuild(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<()> {
         let Some(mut edit) = self.users.edit(tx, id).await? else { return Ok(()) };
         let mut has_lost_token = false;

@@ -23,6 +23,9 @@ impl ActivityLog {
     }
 
     /// Builds an activity log entry for the current user.
+    ///
+    /// # Errors
+    /// Fails if a record exceeds its size limit.
     pub fn event(
         &self,
         context: &SessionContext,
@@ -58,6 +61,9 @@ impl ActivityLog {
     }
 
     /// Returns a user's events, newest first. The caller must authorise access.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn list(&self, id: UserId, now: Timestamp) -> Result<Vec<Event>, InternalError> {
         let logs = ActivityCategory::ALL.map(|category| tables::activity(id, category));
         let keys = logs.each_ref().map(RecordKey::untyped);
@@ -136,6 +142,9 @@ fn log_outcome(context: &SessionContext, factor: &FactorKind, result: &str, prob
 
 /// Logs `success` or the rejection, updates the attempt metric and passes `outcome` through. Internal errors are logged
 /// later, when the response is built.
+///
+/// # Errors
+/// Fails if the given result is an error.
 pub fn log_result<T>(
     context: &SessionContext,
     factor: &FactorKind,

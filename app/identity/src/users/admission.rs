@@ -51,6 +51,9 @@ impl Invitee {
 
 impl Users {
     /// Returns the account for somebody who signs up. Fails with [`Refusal::SignUpClosed`] unless `sign_up` admits them.
+    ///
+    /// # Errors
+    /// Fails if sign-up is closed to the address, its account is disabled, or the store is unavailable.
     pub async fn admit(
         &self,
         tx: &mut Transaction<'_>,
@@ -69,6 +72,9 @@ impl Users {
     }
 
     /// Returns whether an address such as `ada+x@example.org` reaches the mailbox of a disabled account.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn is_subaddress_of_disabled_account(&self, address: &EmailAddress) -> Result<bool, InternalError> {
         match address.without_subaddress().parse() {
             Ok(mailbox) if address.without_subaddress() != address.normalized() => {
@@ -79,6 +85,9 @@ impl Users {
     }
 
     /// Revokes an account's invitation, with the groups and the user name that it gave. What is from the directory stays.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn revoke_invitation(
         &self,
         tx: &mut Transaction<'_>,
@@ -99,6 +108,9 @@ impl Users {
 
     /// Revokes an account's invitation if its issuer has withdrawn it, or ends it if whoever resent it has. Returns
     /// whether either was so.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn end_withdrawn_invitation(
         &self,
         tx: &mut Transaction<'_>,
@@ -120,6 +132,9 @@ impl Users {
 }
 
 /// Returns whether an invitation admits its person now.
+///
+/// # Errors
+/// Fails if the store is unavailable or a record is invalid.
 pub async fn is_valid_invitation(
     tx: &mut Transaction<'_>,
     invitation: PendingInvitation,
@@ -150,6 +165,9 @@ pub async fn check_invitation_link(
 
 /// Returns the address of whoever has issued an invitation. `None` for the command line. The invited person is shown
 /// this, because a display name is free text and could pass for a message from the portal.
+///
+/// # Errors
+/// Fails if the store is unavailable or a record is invalid.
 pub async fn inviter_address(
     tx: &mut Transaction<'_>,
     invitation: PendingInvitation,
@@ -160,6 +178,9 @@ pub async fn inviter_address(
 }
 
 /// Returns the inviter's display name, or else their address, for operators. `None` for the command line.
+///
+/// # Errors
+/// Fails if the store is unavailable or a record is invalid.
 pub async fn inviter_name(
     tx: &mut Transaction<'_>,
     invitation: PendingInvitation,

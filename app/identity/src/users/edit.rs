@@ -84,6 +84,9 @@ impl UserEdit<'_> {
 
     /// Reverts a change of address as unauthorised, and notifies the address that is removed. Links that were sent to
     /// later addresses become invalid.
+    ///
+    /// # Errors
+    /// Fails if the address can no longer be restored.
     pub fn restore_address(&mut self, id: FactorId, context: &SessionContext) -> Result<()> {
         let Self { user, effects, .. } = self;
         if user.is_disabled() {

@@ -62,6 +62,9 @@ impl<'a> Effects<'a> {
     }
 
     /// Adds an entry to the activity log and, for an account, the audit event.
+    ///
+    /// # Errors
+    /// Fails if a record exceeds its size limit.
     pub fn log(
         &mut self,
         user: &User,
@@ -86,17 +89,26 @@ impl<'a> Effects<'a> {
     }
 
     /// Adds an entry to the activity log, for something that none of the account's sessions did.
+    ///
+    /// # Errors
+    /// Fails if a record exceeds its size limit.
     pub fn log_external(&mut self, kind: EventKind, source: EventSource) -> Result<(), InternalError> {
         self.log_event(&Event::new(self.now, kind, email_code::KIND, source))
     }
 
     /// Adds an entry to the activity log of an account, without an audit event.
+    ///
+    /// # Errors
+    /// Fails if a record exceeds its size limit.
     pub fn log_event(&mut self, event: &Event) -> Result<(), InternalError> {
         self.activity.push(self.recorders.activity.external_event(self.id, event)?);
         Ok(())
     }
 
     /// Tells the account's current address about a change that a browser made.
+    ///
+    /// # Errors
+    /// Fails if a record is unreadable or too large.
     pub fn notify(
         &mut self,
         user: &User,
@@ -117,11 +129,17 @@ impl<'a> Effects<'a> {
     }
 
     /// Tells the account's current address about a change that an operator made.
+    ///
+    /// # Errors
+    /// Fails if a record is unreadable or too large.
     pub fn notify_of_operator(&mut self, user: &User, change: &AccountChange) -> Result<(), InternalError> {
         self.render(user, ChangeOrigin::operator(self.now), change)
     }
 
     /// Tells the account's current address about something that was caused from this network, without a session.
+    ///
+    /// # Errors
+    /// Fails if a record is unreadable or too large.
     pub fn notify_of_stranger(
         &mut self,
         user: &User,
@@ -134,6 +152,9 @@ impl<'a> Effects<'a> {
     }
 
     /// Logs a change and notifies the owner of it.
+    ///
+    /// # Errors
+    /// Fails if a record is unreadable or too large.
     pub fn record(
         &mut self,
         user: &User,
@@ -152,6 +173,9 @@ impl<'a> Effects<'a> {
 
     /// Copies the first notification to the former addresses that can still be restored. An attacker may have changed
     /// the address, and a deletion voids the link that would undo that.
+    ///
+    /// # Errors
+    /// Fails if a record is unreadable or too large.
     pub fn copy_to_former_addresses(&mut self, user: &User) -> Result<(), InternalError> {
         for to in former_addresses(user, self.now)? {
             self.copy_to(to);
@@ -191,6 +215,9 @@ impl<'a> Effects<'a> {
     }
 
     /// Adds the effects to a transaction.
+    ///
+    /// # Errors
+    /// Fails if a record exceeds its size limit.
     pub fn stage(self, tx: &mut Transaction<'_>) -> Result<(), InternalError> {
         for counter in self.resets {
             tx.reset_attempts(counter);

@@ -95,6 +95,9 @@ impl Users {
 impl UserRepository {
     /// Loads the last email to each account in one round trip. One to a former address is left out, and so is a corrupt
     /// one, which is logged.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn last_emails(&self, accounts: &[FoundAccount]) -> Result<Vec<Option<EmailRecord>>, InternalError> {
         let keys: Vec<_> = accounts.iter().map(|found| tables::last_email(found.id).untyped()).collect();
         let loaded = self.backend.store.load_each(&keys, self.backend.now()).await?;
@@ -110,6 +113,9 @@ impl UserRepository {
 }
 
 /// Records that an email to an account is queued by this transaction.
+///
+/// # Errors
+/// Fails if a record exceeds its size limit.
 pub fn stage_queued_email(tx: &mut Transaction<'_>, id: UserId, email: &Email) -> Result<(), InternalError> {
     tx.put(&tables::last_email(id), &EmailRecord::new(email, EmailOutcome::Waiting(None), tx.now), None)
 }

@@ -268,6 +268,9 @@ impl People {
 
     /// Returns up to `limit` matching accounts that come after the cursor. A cursor holds a position rather than a
     /// number of rows, so changes between two pages make the list neither skip nor repeat other accounts.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn page(
         &self,
         filter: &AccountFilter,
@@ -279,6 +282,9 @@ impl People {
     }
 
     /// Like [`Self::page`], with a further condition.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn page_where(
         &self,
         filter: &AccountFilter,
@@ -327,6 +333,9 @@ impl People {
     }
 
     /// Returns the number of accounts, including invited and disabled ones.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn total(&self) -> Result<usize, InternalError> {
         Ok(self.refresh().await?.iter().map(|bucket| bucket.rows.len()).sum())
     }
@@ -350,23 +359,35 @@ impl People {
     }
 
     /// Returns the accounts that have or had an address.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn with_address(&self, address: &EmailAddress) -> Result<Vec<UserId>, InternalError> {
         let address = address.normalized();
         self.select(|row| row.addresses.contains(&address)).await
     }
 
     /// Returns the accounts with an invitation from `inviter` that was neither accepted nor revoked.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn invited_by(&self, inviter: UserId) -> Result<Vec<UserId>, InternalError> {
         self.select(|row| row.invited_by.contains(&inviter)).await
     }
 
     /// Returns at least those active accounts that can expire and have not signed in since `time`.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn absent_since(&self, time: Timestamp) -> Result<Vec<UserId>, InternalError> {
         let can_expire = |row: &PersonRow| !row.has_role && row.entry.is_none() && StatusFilter::ACTIVE.applies_to(row);
         self.select(|row| row.last_sign_in <= time && can_expire(row)).await
     }
 
     /// Fails while the rows are being rebuilt after a restore, because some may be missing.
+    ///
+    /// # Errors
+    /// Fails if the list is incomplete or the store is unavailable.
     pub async fn check_complete(&self) -> Result<(), InternalError> {
         match self.backend.store.load(&tables::rebuild_marker(), self.backend.now()).await? {
             Some(_) => Err(StoreError("the list of people is being rebuilt".to_owned()).into()),
@@ -375,6 +396,9 @@ impl People {
     }
 
     /// Calls `inspect` with the row of each account.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn for_each(&self, mut inspect: impl FnMut(UserId, &PersonRow)) -> Result<(), InternalError> {
         rows(&self.refresh().await?).for_each(|(id, row)| inspect(id, row));
         Ok(())

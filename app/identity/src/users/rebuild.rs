@@ -17,6 +17,9 @@ impl Users {
     /// If two accounts have one address, the one that was written last keeps it. The other is disabled, and cannot be
     /// enabled until an operator has given it another. If two have one user name, one of them was invited and has given
     /// it up since, so that one gets a new name.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn rebuild(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<(), InternalError> {
         self.rebuild_address(tx, id).await?;
         self.rebuild_user_name(tx, id).await?;

@@ -40,6 +40,8 @@ impl UserRepository {
         Self { backend, cache: Arc::new(RecordCache::keeping(|user: &User| user.account.is_some())) }
     }
 
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn load(&self, id: UserId, now: Timestamp) -> Result<Option<(User, Revision)>, InternalError> {
         let key = tables::user(id);
         let Some(LoadedRecord { value, revision }) = self.backend.store.load(&key, now).await? else {
@@ -49,11 +51,17 @@ impl UserRepository {
     }
 
     /// Loads a [`User`], defaulting to an empty record.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn load_or_default(&self, id: UserId, now: Timestamp) -> Result<User, InternalError> {
         Ok(self.load(id, now).await?.map(|(user, _)| user).unwrap_or_default())
     }
 
     /// Loads accounts in one round trip. Deleted ones are left out, and so are corrupt ones, which are logged.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn load_accounts(&self, ids: &[UserId]) -> Result<Vec<FoundAccount>, InternalError> {
         let keys: Vec<_> = ids.iter().map(|id| tables::user(*id).untyped()).collect();
         let mut accounts = Vec::new();
@@ -65,12 +73,17 @@ impl UserRepository {
         Ok(accounts)
     }
 
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn grant_index(&self, id: UserId) -> Result<GrantIndex, InternalError> {
         let index = self.backend.records.load(&tables::grant_index(id), self.backend.now()).await?;
         Ok(index.map(|(index, _)| index).unwrap_or_default())
     }
 
     /// Decrypts a record that the caller has loaded.
+    ///
+    /// # Errors
+    /// Fails if the record cannot be decrypted.
     pub fn decrypt(&self, key: &RecordKey<User>, ciphertext: Vec<u8>) -> Result<User, InternalError> {
         self.cache.get_or_open(key, ciphertext, |ciphertext| self.backend.records.open(key, ciphertext))
     }
@@ -81,6 +94,9 @@ impl UserRepository {
     }
 
     /// Returns the account that has an address now. Hits and misses take the same number of round trips.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn find_by_address(
         &self,
         address: &EmailAddress,
@@ -93,6 +109,9 @@ impl UserRepository {
     }
 
     /// Returns the account that has a security key. Hits and misses take the same number of round trips.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn find_by_credential(
         &self,
         credential: &[u8],
@@ -107,6 +126,9 @@ impl UserRepository {
 
     /// Returns the account that has this user name or address now, and the revision of its record. It bypasses the
     /// cache, because a login changes the record.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn find_by_login(
         &self,
         text: &str,
@@ -133,12 +155,18 @@ impl UserRepository {
     }
 
     /// Returns the id of the account that has or had a user name.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn find_by_name(&self, name: &UserName) -> Result<Option<UserId>, InternalError> {
         let key = tables::user_name(&self.backend.lookup, name);
         Ok(self.backend.records.load(&key, self.backend.now()).await?.map(|(id, _)| id))
     }
 
     /// Returns the account that has, can restore or reserves an address. It may have been deleted.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn address_owner(
         &self,
         tx: &mut Transaction<'_>,
@@ -148,12 +176,18 @@ impl UserRepository {
     }
 
     /// Returns whether an address stays taken although its account has given it up or was deleted.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn is_reserved(&self, address: &EmailAddress) -> Result<bool, InternalError> {
         let key = tables::address(&self.backend.lookup, &address.normalized());
         Ok(self.backend.records.load(&key, self.backend.now()).await?.is_some_and(|(entry, _)| entry.is_reserved))
     }
 
     /// Returns those of these normalised addresses that an account has, can restore or reserves.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn in_use(&self, addresses: &[String]) -> Result<HashSet<String>, InternalError> {
         let mut in_use = HashSet::new();
         for batch in addresses.chunks(ADDRESS_BATCH) {
@@ -165,11 +199,17 @@ impl UserRepository {
     }
 
     /// Returns whether an address belongs to an account, or is reserved for one.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn has_account(&self, address: &EmailAddress, now: Timestamp) -> Result<bool, InternalError> {
         Ok(self.find_by_address(address, now).await?.is_some() || self.is_reserved(address).await?)
     }
 
     /// Returns whether an address belongs to a disabled account, or is reserved for one.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn is_disabled(&self, address: &EmailAddress, now: Timestamp) -> Result<bool, InternalError> {
         let key = tables::address(&self.backend.lookup, &address.normalized());
         let Some((entry, _)) = self.backend.records.load(&key, now).await? else { return Ok(false) };
@@ -177,12 +217,18 @@ impl UserRepository {
     }
 
     /// Returns whether the store remembers the removal of a security key.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn is_removed(&self, credential: &[u8], now: Timestamp) -> Result<bool, InternalError> {
         let entry = self.backend.records.load(&tables::credential(&self.backend.lookup, credential), now).await?;
         Ok(entry.is_some_and(|(entry, _)| entry.is_removed))
     }
 
     /// Returns the first id from the device cookie that is known to the account with this address.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn known_device(
         &self,
         address: &EmailAddress,
@@ -200,6 +246,9 @@ impl UserRepository {
 }
 
 /// Returns whether an invitation or a recovery link still has the backing of its issuer, if it has one.
+///
+/// # Errors
+/// Fails if the store is unavailable or a record is invalid.
 pub async fn is_upheld(tx: &mut Transaction<'_>, issuer: Option<Issuer>) -> Result<bool, InternalError> {
     let Some(issuer) = issuer else { return Ok(true) };
     Ok(assurance::upholds(tx.get(&tables::user(issuer.account)).await?.as_ref(), issuer))

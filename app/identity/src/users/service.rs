@@ -71,6 +71,9 @@ impl Users {
     }
 
     /// Loads the current user's record. Fails with [`Refusal::NoSession`] if the session is no longer valid.
+    ///
+    /// # Errors
+    /// Fails if the session has ended or the store is unavailable.
     pub async fn load(&self, context: &SessionContext, now: Timestamp) -> Result<Option<(User, Revision)>> {
         let stored = self.repository.load(context.session.user, now).await?;
         check_session(context, stored.as_ref().map(|(user, _)| user), self.backend.settings.session_timeouts, now)?;
@@ -78,12 +81,18 @@ impl Users {
     }
 
     /// Begins a change to an account. Returns `None` if there is none with this id.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn edit(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<Option<UserEdit<'_>>, InternalError> {
         let user = tx.get(&tables::user(id)).await?.filter(|user| user.account.is_some());
         Ok(user.map(|user| self.edit_of(id, user, tx.now)))
     }
 
     /// Begins a change that a session makes to its own user. Fails with [`Refusal::NoSession`] if it has ended.
+    ///
+    /// # Errors
+    /// Fails if the session has ended or the store is unavailable.
     pub async fn edit_own(&self, tx: &mut Transaction<'_>, context: &SessionContext) -> Result<UserEdit<'_>> {
         let session = &context.session;
         session.check_live(tx.now)?;
@@ -146,6 +155,9 @@ impl Users {
 
     /// Adds the deletion of an account to the transaction. If `releases_address` is set, its address is free afterwards
     /// even if it had a second factor.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn delete(&self, tx: &mut Transaction<'_>, edit: UserEdit<'_>, releases_address: bool) -> Result<()> {
         let UserEdit { id, user, effects, before, .. } = edit;
         let after = Derived { unique_keys: before.unique_keys.after_deletion(), ..Derived::default() };
@@ -218,6 +230,9 @@ impl Users {
     }
 
     /// Applies `change` to the current user's record, and starts over after a conflict.
+    ///
+    /// # Errors
+    /// Fails if the user is gone, the change is refused, or the store is unavailable.
     pub async fn update<T>(
         &self,
         context: &SessionContext,
@@ -242,6 +257,9 @@ impl Users {
     }
 
     /// Like [`Self::update`], without a session. Fails with [`Refusal::NotEnrolled`] if the account does not exist.
+    ///
+    /// # Errors
+    /// Fails if the user is gone, the change is refused, or the store is unavailable.
     pub async fn update_account<T>(
         &self,
         id: UserId,
@@ -275,6 +293,9 @@ impl Users {
     }
 
     /// Adds an entry to the activity log of an account, without changing the account.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn log_event(&self, id: UserId, event: &Event) -> Result<(), InternalError> {
         Ok(self.backend.store.append(self.recorders.activity.external_event(id, event)?, event.at).await?)
     }
@@ -310,6 +331,9 @@ impl Users {
 
     /// Authorises an action and returns the assurance level that permits it. Where the walkthrough is open to them,
     /// anonymous users are always authorised, because their data expires within an hour.
+    ///
+    /// # Errors
+    /// Fails if the account policy refuses the action, or asks for a step-up.
     pub fn authorize(
         &self,
         action: AccountAction,
@@ -348,11 +372,17 @@ impl Users {
     }
 
     /// Checks that the session is authorised to add a factor.
+    ///
+    /// # Errors
+    /// Fails if the account policy refuses the action, or asks for a step-up.
     pub fn check_may_add(&self, context: &SessionContext, state: &SessionState) -> Result<()> {
         Ok(self.authorize(AccountAction::AddFactor, context, state.user(), state.now).map(drop)?)
     }
 
     /// Checks that the session is authorised for [`AccountAction::Manage`].
+    ///
+    /// # Errors
+    /// Fails if the account policy refuses the action, or asks for a step-up.
     pub fn check_may_manage(&self, context: &SessionContext, state: &SessionState) -> Result<()> {
         Ok(self.authorize(AccountAction::Manage, context, state.user(), state.now).map(drop)?)
     }

@@ -100,6 +100,9 @@ pub struct ApplicationAccess<'a> {
 impl Users {
     /// Audits the first access to an application. `remember` adds it to the account's record and returns whether it is
     /// new. If it is not new in `state`, this does not call the store.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn record_access(
         &self,
         state: &mut SessionState,
@@ -132,6 +135,9 @@ impl Users {
     }
 
     /// Like [`Self::save`], for a change that cannot be refused: it touches no unique key and is no limited action.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn save_without_refusal(
         &self,
         tx: &mut Transaction<'_>,
@@ -158,6 +164,9 @@ impl Users {
     }
 
     /// Returns when a network that is over its limit may begin the next session.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
     pub async fn new_sessions_limited_until(&self, network: Network) -> Result<Option<Timestamp>, InternalError> {
         self.backend.network_limited_until(network, "beginnings", &SESSION_RATE_LIMIT, self.backend.now()).await
     }
@@ -291,6 +300,9 @@ impl Users {
     }
 
     /// Returns whether a verification within the last `period` has invalidated this request's session id.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn was_just_superseded(&self, context: &SessionContext, period: Duration) -> Result<bool, InternalError> {
         let now = self.backend.now();
         let user = self.repository.load_or_default(context.session.user, now).await?;
@@ -299,6 +311,9 @@ impl Users {
     }
 
     /// Returns the account targeted by the pending sign-in, and the current time.
+    ///
+    /// # Errors
+    /// Fails if no sign-in is pending or the store is unavailable.
     pub async fn account_of_pending_sign_in(&self, context: &SessionContext) -> Result<(User, Timestamp)> {
         let now = self.backend.now();
         let (_, user) = self.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
@@ -321,6 +336,9 @@ impl Users {
     }
 
     /// Prepares the session for a passkey sign-in. Also returns the post-sign-in [`SessionContext`].
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn prepare_passkey_session(
         &self,
         context: &SessionContext,
@@ -340,6 +358,9 @@ impl Users {
     }
 
     /// Returns the pending sign-in and its account, or `None` if it expired, was revoked or the email address changed.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn pending_sign_in<'v>(
         &self,
         context: &'v SessionContext,
@@ -358,6 +379,9 @@ impl Users {
     }
 
     /// Adds a session to an account's record and remembers its browser. Notifies the owner if the browser is new.
+    ///
+    /// # Errors
+    /// Fails if the account is disabled or its invitation has expired.
     pub fn open_session(
         &self,
         user: &mut User,
@@ -453,6 +477,9 @@ impl Users {
     }
 
     /// Ends this session so that another account can sign in. Applications stay signed in.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn switch_account(&self, context: &SessionContext) -> Result<()> {
         self.leave(context, false).await?;
         metrics::count_session_end(context.session.kind);

@@ -46,6 +46,9 @@ impl SessionState {
     }
 
     /// Returns the name of the usable or suspended factor whose id is given as text, or [`Refusal::NotEnrolled`].
+    ///
+    /// # Errors
+    /// Fails if the user has no such factor.
     pub fn factor_name(&self, id: &str) -> Result<String, Refusal> {
         let factor = id.parse().ok().and_then(|id| self.user.any_factor(id));
         factor.map(|factor| factor.name.clone()).ok_or(Refusal::NotEnrolled)
@@ -60,6 +63,9 @@ impl SessionState {
     }
 
     /// Returns the account's email address, or [`Refusal::NoSession`] if not signed in.
+    ///
+    /// # Errors
+    /// Fails if nobody is signed in.
     pub fn account_address(&self) -> Result<EmailAddress> {
         Ok(self.account().and(self.address()?).ok_or(Refusal::NoSession)?)
     }
@@ -180,6 +186,9 @@ impl Privileges {
 }
 
 /// Returns whether this is the user's email address, after normalisation.
+///
+/// # Errors
+/// Fails if the state of a factor is unreadable.
 pub fn has_address(user: &User, address: &EmailAddress) -> Result<bool, Unreadable> {
     Ok(address_of(user)?.is_some_and(|current| current.normalized() == address.normalized()))
 }
@@ -194,6 +203,9 @@ pub fn address_factor(address: &EmailAddress, id: FactorId, now: Timestamp) -> F
 
 /// Sets the user's email address and returns the email factor's ID. If the address differs, the factor is replaced
 /// under `new_id`, and sessions that verified the old address are revoked, except `current_session`.
+///
+/// # Errors
+/// Fails if the state of a factor is unreadable.
 pub fn set_address(
     user: &mut User,
     address: &EmailAddress,

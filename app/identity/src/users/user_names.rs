@@ -11,6 +11,9 @@ use crate::backend::Backend;
 const MAX_COUNTED_SUFFIX: u32 = 9;
 
 /// Returns whether the account `id` can have a name. The commit fails if somebody takes it meanwhile.
+///
+/// # Errors
+/// Fails if the store is unavailable or a record is invalid.
 pub async fn is_available(
     backend: &Backend,
     tx: &mut Transaction<'_>,
@@ -23,6 +26,9 @@ pub async fn is_available(
 /// Returns an available name for the account `id`. Applications trust user names, so it is derived from the address
 /// only if the organisation vouches for the person, by an administrator's invitation or by its domain. Otherwise it is
 /// random.
+///
+/// # Errors
+/// Fails if the store is unavailable or a record is invalid.
 pub async fn generate(
     backend: &Backend,
     tx: &mut Transaction<'_>,
@@ -36,6 +42,9 @@ pub async fn generate(
 }
 
 /// Returns an available name that is derived from the one in a directory, or a random one if it has none.
+///
+/// # Errors
+/// Fails if the store is unavailable or a record is invalid.
 pub async fn generate_from(
     backend: &Backend,
     tx: &mut Transaction<'_>,

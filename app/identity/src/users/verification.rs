@@ -127,6 +127,9 @@ impl Users {
     }
 
     /// Counts an attempt, then verifies the submission.
+    ///
+    /// # Errors
+    /// Fails if the answer is wrong or replayed, the factor is throttled or locked, or the store is unavailable.
     pub async fn verify(
         &self,
         request: VerificationRequest<'_>,
@@ -142,6 +145,9 @@ impl Users {
     }
 
     /// Logs the outcome of a verification and passes it through. A failure for an account is also audited.
+    ///
+    /// # Errors
+    /// Fails if the given result is an error.
     pub fn log_verification<T>(&self, context: &SessionContext, kind: &FactorKind, outcome: Result<T>) -> Result<T> {
         if context.is_signed_in() {
             self.audit_failure(context, kind, &outcome);
@@ -171,6 +177,9 @@ impl Users {
     }
 
     /// Verifies an attempt that was already counted.
+    ///
+    /// # Errors
+    /// Fails if the answer is wrong or replayed, the factor is throttled or locked, or the store is unavailable.
     pub async fn verify_attempt(
         &self,
         request: VerificationRequest<'_>,
@@ -237,6 +246,9 @@ impl Users {
     }
 
     /// Returns when the user `id` may next try this factor kind. Does not count as an attempt.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn next_attempt_for_user(
         &self,
         id: UserId,

@@ -86,6 +86,9 @@ impl Provider {
     /// Ends the grants of one account that are no longer valid, and queues their back-channel logouts. The grants of
     /// each session in `new_proofs` first get its factor. A corrupt record is logged and skipped, because another
     /// attempt would not help.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn end_invalid_grants_of(
         &self,
         id: UserId,
@@ -95,6 +98,9 @@ impl Provider {
     }
 
     /// Tells every application that an account has ever signed in to that all its sessions have ended.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn log_out_everywhere(&self, id: UserId) -> Result<(), InternalError> {
         InternalError::skip_unreadable(self.grants.log_out_everywhere(id).await.map(Some)).map(drop)
     }
@@ -156,11 +162,17 @@ impl Provider {
     }
 
     /// Returns the claims about an account that an application gets with all scopes.
+    ///
+    /// # Errors
+    /// Fails if the state of a factor is unreadable.
     pub fn preview_claims(id: UserId, user: &User, groups: &Groups) -> Result<Claims, InternalError> {
         claims::about(id, user, groups, &Scope::ALL.into())
     }
 
     /// Publishes new signing keys and returns when they begin to sign: after a day, or with `drop_old` at once.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn rotate_keys(&self, drop_old: bool, event: AuditEvent) -> Result<Timestamp, InternalError> {
         self.keys.rotate(drop_old, &self.audit, event).await
     }

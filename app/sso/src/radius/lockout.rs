@@ -42,6 +42,9 @@ impl Radius {
 }
 
 /// Returns when an account may try again at the application with this id, or `None` if it need not wait.
+///
+/// # Errors
+/// Fails if the store is unavailable or a record is invalid.
 pub async fn back_off_end(
     backend: &Backend,
     account: UserId,

@@ -107,6 +107,9 @@ pub enum NoSession {
 
 impl ActiveSession {
     /// Resumes or starts the session of a request. The rest of the request uses the language of its account.
+    ///
+    /// # Errors
+    /// Fails if there is no session and none can be started.
     pub async fn extract(request: &Parts, start: StartSession) -> Result<Self, NoSession> {
         let current = CurrentSession::extract(request).await.map_err(|error| NoSession::Failed(error.into()))?;
         let may_start = || match start {

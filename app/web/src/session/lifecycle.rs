@@ -331,6 +331,9 @@ impl CurrentSession {
 
     /// Signs the browser out wherever it has signed in before its current session, and removes its list of accounts.
     /// `application` has asked for it.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn end_earlier_sign_ins(
         &self,
         context: &SessionContext,

@@ -42,6 +42,9 @@ impl Notes {
     }
 
     /// Like [`Self::put`], with a custom TTL.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the value is too large.
     pub async fn put_with_ttl<T: Serialize>(
         &self,
         context: &SessionContext,
@@ -56,6 +59,9 @@ impl Notes {
     }
 
     /// Counts a note of a kind of which a session can have many. Returns `false` if it already has `limit` of them.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
     pub async fn reserve(&self, context: &SessionContext, kind: &str, limit: u32) -> Result<bool, InternalError> {
         let key = tables::notes(context.session.handle, kind);
         let window = Window { limit, span: NOTE_LIFETIME };
@@ -77,6 +83,9 @@ impl Notes {
     }
 
     /// Deletes the value stored for `page`, if any.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
     pub async fn delete(&self, context: &SessionContext, page: impl Display) -> Result<(), InternalError> {
         let key = tables::note::<()>(context.session.handle, page);
         self.backend.store.remove(&key, self.backend.now()).await?;

@@ -70,6 +70,9 @@ impl RequestContext {
     }
 
     /// Returns the session and user state. If signed in, this is the snapshot from the start of the request.
+    ///
+    /// # Errors
+    /// Fails if the session has ended or the store is unavailable.
     pub async fn state(&self) -> Result<Arc<SessionState>> {
         match &self.loaded {
             Some(state) => Ok(Arc::clone(state)),
@@ -92,6 +95,9 @@ impl RequestContext {
     /// Sets the flash message for `page`. A success is shown once. Errors and a form's values last until the next form
     /// submission, up to two minutes, so they survive a reload or language switch. In an account, only this browser
     /// sees a message that carries values.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the value is too large.
     pub async fn set_flash(&self, page: Page, message: &FlashMessage) -> Result<(), InternalError> {
         let is_private = self.context.is_signed_in() && message.has_values();
         let mut message = message.clone();
@@ -100,6 +106,9 @@ impl RequestContext {
     }
 
     /// Returns the flash message for a page, and removes it if it reports a success.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn flash(&self, page: Page) -> Result<Option<FlashMessage>, InternalError> {
         let found: Option<(Page, FlashMessage)> = self.app.notes.get(&self.context, FLASH_KEY).await?;
         let message = found.filter(|(target, _)| *target == page).map(|(_, message)| message);
@@ -122,22 +131,34 @@ impl RequestContext {
     }
 
     /// Clears the session's flash message.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
     pub async fn clear_flash(&self) -> Result<(), InternalError> {
         self.app.notes.delete(&self.context, FLASH_KEY).await
     }
 
     /// Returns whether the browser is signed in anywhere apart from its current session.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn has_earlier_sign_ins(&self) -> Result<bool, InternalError> {
         Ok(!self.app.users.earlier_sign_ins(&self.context).await?.is_empty())
     }
 
     /// Ends this session and returns the context for a new anonymous session.
+    ///
+    /// # Errors
+    /// Fails if no new session can be started.
     pub async fn start_over(&self) -> Result<Self> {
         self.app.users.end_session(&self.context).await?;
         self.replace_with_visitor_session().await
     }
 
     /// Like [`Self::start_over`], but the limit on new sessions does not refuse it.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn sign_out(&self) -> Result<()> {
         self.app.users.end_session(&self.context).await?;
         provide_context(Self { context: self.session.begin_or_transient().await?, loaded: None, ..self.clone() });
@@ -145,6 +166,9 @@ impl RequestContext {
     }
 
     /// Switches to a new anonymous session and returns its context.
+    ///
+    /// # Errors
+    /// Fails if no new session can be started.
     pub async fn replace_with_visitor_session(&self) -> Result<Self> {
         let request = Self { context: self.session.begin().await?, loaded: None, ..self.clone() };
         // Ensure that the reply's flash message is stored in the new session.
@@ -165,6 +189,9 @@ pub(super) fn provide_request(site: &Site) {
 }
 
 /// Returns the session of the current request, whether or not it is valid.
+///
+/// # Errors
+/// Fails if the store is unavailable or a record is invalid.
 pub async fn current_session() -> Result<CurrentSession, InternalError> {
     CurrentSession::extract(&expect_context()).await
 }

@@ -19,6 +19,9 @@ const MAX_FORMS: u32 = 32;
 
 /// Returns the redirect for a rejected form. Saves the form if step-up is required; otherwise sets an error flash
 /// message.
+///
+/// # Errors
+/// Fails if the store is unavailable or a record is invalid.
 pub async fn handle_refusal(
     request: &RequestContext,
     form: RefusedForm,
@@ -75,6 +78,9 @@ impl PendingStepUp {
     }
 
     /// Returns the form that this browser submitted last, if it still waits.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is invalid.
     pub async fn load(request: &RequestContext) -> Result<Option<Self>, InternalError> {
         let Some(nonce) = NonceCookie::StepUp.read(request.app.is_https()) else { return Ok(None) };
         for note in [own_note(&nonce), NOTE.to_owned()] {
@@ -94,10 +100,14 @@ impl PendingStepUp {
         }
     }
 
+    /// # Errors
+    /// Fails if the store is unavailable or the value is too large.
     pub async fn save(&self, request: &RequestContext) -> Result<(), InternalError> {
         request.app.notes.put(&request.context, &self.note, self).await
     }
 
+    /// # Errors
+    /// Fails if the store is unavailable.
     pub async fn delete(&self, request: &RequestContext) -> Result<(), InternalError> {
         request.app.notes.delete(&request.context, &self.note).await
     }

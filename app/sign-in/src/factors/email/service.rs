@@ -182,6 +182,9 @@ impl EmailCodes {
 
     /// Counts the attempt, verifies the code and consumes it. Returns the address that the code was sent to. An attempt
     /// is refunded if an internal error prevented verifying or consuming it.
+    ///
+    /// # Errors
+    /// Fails if the code is missing, wrong, expired or out of attempts, or the store is unavailable.
     pub async fn consume(&self, context: &SessionContext, purpose: Purpose, code: &Code) -> Result<EmailAddress> {
         let now = self.backend.now();
         let handle = context.session.handle;

@@ -8,6 +8,9 @@ use postern_web::api::prelude::*;
 use serde::de::IgnoredAny;
 
 /// Rejects a `secret` member. Ignoring it like other unknown members would answer with a different secret.
+///
+/// # Errors
+/// Fails if the request contains a secret.
 pub fn reject_secret(secret: Option<IgnoredAny>) -> ApiResult<()> {
     let detail =
         "The member \"secret\" is not supported: the server generates the secret. Send the request without it.";
@@ -24,11 +27,15 @@ pub struct Otp {
 }
 
 impl Otp {
+    /// # Errors
+    /// Fails if the value is not a code.
     pub fn code(&self) -> Result<Code> {
         code(&self.otp)
     }
 }
 
+/// # Errors
+/// Fails if the value is not a code.
 pub fn code(input: &str) -> Result<Code> {
     input.parse().map_err(|_| Refusal::NotACode.into())
 }
@@ -83,6 +90,9 @@ impl From<&Provisioning> for EnrolmentResponse {
 }
 
 /// Returns whether the code was correct.
+///
+/// # Errors
+/// Fails if the error is anything but a wrong or replayed code.
 pub fn is_correct(verified: Result<Passed>) -> Result<bool> {
     match verified {
         Ok(_) => Ok(true),

@@ -39,6 +39,9 @@ fn summary(label: String) -> ActionSummary {
 }
 
 /// Responds to a completed enrolment: shows initial recovery codes if there are none, or continues on the next page.
+///
+/// # Errors
+/// Fails if the store is unavailable or a record is invalid.
 pub async fn after_setup(request: &RequestContext, users: &Users, factor: FactorId) -> UiResult {
     // Reload, because the state cached for this request predates the new factor.
     let state = users.load_session_state(&request.context).await?;

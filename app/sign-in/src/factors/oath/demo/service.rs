@@ -50,6 +50,9 @@ pub enum MovingFactor {
 
 impl DemoCode {
     /// Returns `None` for factors other than TOTP and HOTP. The HOTP token skips the codes that the server has consumed.
+    ///
+    /// # Errors
+    /// Fails if the state of a factor is unreadable.
     pub fn new(record: &FactorRecord, token_counter: u64, now: Timestamp) -> Result<Option<Self>> {
         let (key, account, moving_factor) = if record.kind == totp::KIND {
             let state = totp::State::read(&record.state)?;
@@ -148,6 +151,9 @@ impl DemoAuthenticator {
     }
 
     /// Removes an entry. The factor stays enrolled.
+    ///
+    /// # Errors
+    /// Fails if the removal is refused or the store is unavailable.
     pub async fn remove(&self, browser: DeviceId, factor: FactorId) -> Result<()> {
         self.update(Some(browser), |entries| entries.retain(|entry| entry.factor != factor)).await.map(drop)
     }
