@@ -84,7 +84,7 @@ impl Administration {
             OperationKind::SetName => self.accounts().set_display_name(account, value).await?,
             OperationKind::SetAddress => self.accounts().set_address(account, &parse(value, "address")?).await?,
             OperationKind::AddGroup => {
-                self.groups().change_memberships(account, &[parse(value, "group")?], &[]).await?
+                self.groups().change_memberships(account, &[parse(value, "group")?], &[]).await?;
             }
             OperationKind::RemoveGroup => self.groups().remove_member(account, &parse(value, "group")?).await?,
             OperationKind::GrantRole => self.accounts().grant_role(account, parse(value, "role")?, fingerprint).await?,

@@ -32,6 +32,7 @@ pub struct ProxyReport {
 /// # Errors
 ///
 /// Fails if the request has no valid proof, with status 404.
+#[allow(clippy::unused_async, reason = "an axum handler")]
 pub async fn handler(
     State((maintenance, trusted)): State<(Maintenance, TrustedProxies)>,
     ConnectInfo(peer): ConnectInfo<SocketAddr>,

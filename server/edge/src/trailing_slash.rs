@@ -4,6 +4,7 @@ use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, Uri, header};
 
 /// Fallback handler: strips trailing slashes with a redirect, or returns 404.
+#[allow(clippy::unused_async, reason = "an axum handler")]
 pub async fn redirect(uri: Uri) -> Response {
     match strip_trailing_slashes(&uri) {
         // 308 keeps method and body (RFC 9110 §15.4.9), so it suits every method.

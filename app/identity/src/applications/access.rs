@@ -82,6 +82,7 @@ impl Principal {
     }
 
     /// Returns the account as if its last email code were long ago.
+    #[must_use]
     pub fn with_old_email_code(&self) -> Self {
         Self { mailbox_verified_at: Some(Timestamp::from_secs(0)), ..self.clone() }
     }

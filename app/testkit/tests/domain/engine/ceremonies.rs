@@ -33,7 +33,6 @@ async fn expired_ceremony_is_not_found() {
     let records = Context::new(&[]).await.records;
     let expires_at = NOW + CEREMONY_LIFETIME;
 
-    use super::*;
     for (now, expected) in [(expires_at - MILLISECOND, Some(7_u8)), (expires_at, None)] {
         store(&records, ("ada", Registration), "hash", &7_u8, NOW).await.expect("a write");
         assert_eq!(take(&records, ("ada", Registration), "hash", now).await.expect("a read"), expected);

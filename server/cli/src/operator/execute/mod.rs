@@ -42,7 +42,7 @@ pub(super) async fn execute(
 ) {
     let command = request.name();
     let admin = services.admin.for_command(user);
-    let (result, problem, reply) = match dispatch(services, &admin, request, mail_failure, &replies).await {
+    let (result, problem, reply) = match Box::pin(dispatch(services, &admin, request, mail_failure, &replies)).await {
         Ok(reply) => ("done", None, reply),
         Err(CommandError::Refused { code, message }) => ("refused", Some(code), failed(&message)),
         Err(CommandError::Internal(error)) => {
