@@ -130,7 +130,7 @@ impl<W: Write> Write for Batches<W> {
     }
 }
 
-/// Flushes buffered lines when dropped, for at most [`FLUSH_TIMEOUT`].
+/// Flushes buffered lines when dropped, for at most `FLUSH_TIMEOUT`.
 #[must_use]
 pub struct FlushGuard(Option<WorkerGuard>);
 
