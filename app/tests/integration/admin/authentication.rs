@@ -6,7 +6,6 @@ use std::time::Duration;
 
 use postern_admin::{Admin, AdminAuthenticator, Login};
 use postern_core::model::{Network, Refusal};
-use postern_core::port::Clock as _;
 use postern_core::seal::PasswordHash;
 
 use crate::harness::{CountingPool, Options, ResultExt, TestApp};

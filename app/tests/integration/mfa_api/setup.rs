@@ -5,7 +5,6 @@ use std::time::Duration;
 use postern_core::factor::security_key::{AuthenticationResponse, RegistrationResponse, RelyingParty};
 use postern_core::factor::totp::Setting;
 use postern_core::model::{KeyResponseError, Refusal, Secret, SubjectId, Timestamp};
-use postern_core::port::Store;
 use postern_mfa_api::{
     ApiCredentials, Caller, CeremonyParams, ClientRefusal, CredentialId, Preference, Result, Rotation, TotpEnrolment,
 };

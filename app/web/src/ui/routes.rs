@@ -74,7 +74,7 @@ pub struct Routes {
 ///
 /// ```no_run
 /// # use postern_web::ui::prelude::*;
-/// # async fn load() -> UiResult { Ok(Reply::sign_in()) }
+/// # async fn load() -> UiResult { Ok(Reply::redirect(Page::SIGN_IN)) }
 /// let routes = Routes::new().page(Page::ACCOUNT, load).require_enrolment();
 /// ```
 ///
@@ -82,7 +82,7 @@ pub struct Routes {
 ///
 /// ```compile_fail
 /// # use postern_web::ui::prelude::*;
-/// # async fn load() -> UiResult { Ok(Reply::sign_in()) }
+/// # async fn load() -> UiResult { Ok(Reply::redirect(Page::SIGN_IN)) }
 /// let routes = Routes::new().require_enrolment().page(Page::ACCOUNT, load);
 /// ```
 #[must_use]
