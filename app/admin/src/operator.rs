@@ -9,6 +9,7 @@ use postern_core::model::{FactorId, FactorStrength, Issuer, Network, Permission,
 use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
 use postern_identity::backend::Backend;
 use postern_identity::users::{Users, tables};
+use strum::VariantArray as _;
 
 use super::error::{RequestRefusal, Result};
 
@@ -28,7 +29,14 @@ impl Identity {
     /// Returns an operator who may do everything.
     pub fn unrestricted(kind: ActorKind, name: Option<String>) -> Self {
         let actor = Actor { kind, name, ..Actor::ANONYMOUS };
-        Self { actor, permissions: Permission::ALL.to_vec(), network: None, is_stale: false, key: None, session: None }
+        Self {
+            actor,
+            permissions: Permission::VARIANTS.to_vec(),
+            network: None,
+            is_stale: false,
+            key: None,
+            session: None,
+        }
     }
 }
 

@@ -4,6 +4,7 @@ use postern_admin::{Administration, ApiTokenRefusal, NewAdminToken, RequestRefus
 use postern_core::model::{AdminToken, Permission};
 use postern_web::ui::path::API_REFERENCE;
 use postern_web::ui::prelude::*;
+use strum::VariantArray as _;
 
 use super::components::{
     Banner, Checkbox, Column, Confirmation, ConsolePage, CopyValue, EmptyState, Fieldset, FormPanel, Panel, Place,
@@ -61,7 +62,7 @@ async fn own_token(id: &str) -> Result<AdminToken> {
 #[server(prefix = "/forms", endpoint = "admin/api-tokens/create", protocol = HtmlForm)]
 async fn create(name: Input, #[server(default)] scope: Vec<String>, days: Input) -> UiResult {
     let admin = authorize().await?;
-    let find = |name: &String| Permission::ALL.into_iter().find(|permission| permission.scope() == name);
+    let find = |name: &String| Permission::VARIANTS.iter().copied().find(|permission| permission.scope() == name);
     let scopes: Vec<_> =
         scope.iter().map(find).collect::<Option<_>>().ok_or_else(|| RequestRefusal::invalid("scope"))?;
     let new = NewAdminToken { name: name.text(), scopes: &scopes, days: parse(days.text(), "days")? };

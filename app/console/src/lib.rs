@@ -47,6 +47,7 @@ use postern_identity::users::SessionState;
 use postern_web::ui::path::OPEN_DEMO_CONSOLE;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{RefusedForm, handle_refusal, sign_in_first};
+use strum::VariantArray as _;
 
 #[cfg(debug_assertions)]
 pub use samples::samples;
@@ -90,7 +91,8 @@ impl Frame {
     /// Returns the frame of a page, without a flash message.
     async fn load(admin: &Administration, page: Page) -> Result<Self> {
         let request = request()?;
-        let permissions = Permission::ALL.into_iter().filter(|permission| admin.operator().has(*permission)).collect();
+        let permissions =
+            Permission::VARIANTS.iter().copied().filter(|permission| admin.operator().has(*permission)).collect();
         let role = if request.context.is_signed_in() {
             request.state().await?.user().role().map(|grant| grant.role)
         } else {

@@ -17,6 +17,7 @@ use postern_core::model::{
 use postern_core::rules::limits::MAX_KEYS;
 use postern_identity::audit::Actor;
 use serde::{Deserialize, Serialize};
+use strum::IntoEnumIterator as _;
 
 use super::error::{ClientRefusal, Result, UseCaseError};
 use super::factors::CredentialId;
@@ -127,7 +128,7 @@ impl Clients {
     pub async fn begin_export(&self, credentials: ApiCredentials<'_>) -> Result<Export> {
         let caller = self.verify_not_rotating(credentials).await?.ok_or(ClientRefusal::InvalidCredentials)?;
         let mut remaining = Vec::new();
-        for kind in UserKind::ALL {
+        for kind in UserKind::iter() {
             remaining
                 .extend(caller.user_slots(kind).await?.iter().map(|slot| ClientUser::in_slot(&caller, kind, slot).key));
         }

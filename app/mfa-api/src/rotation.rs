@@ -24,6 +24,7 @@ use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
 use postern_identity::audit::{AuditEvent, AuditLog};
 use postern_identity::backend::Backend;
+use strum::IntoEnumIterator as _;
 
 use super::error::{ClientRefusal, Result, UseCaseError};
 use super::records::{Caller, ClientSlot, delete_all};
@@ -188,7 +189,7 @@ async fn roll_back(source: &Caller, started_at: Timestamp) -> Result<(ClientId, 
         _ => Err(ClientRefusal::RotatedElsewhere),
     };
     let (id, target) = source.slot.update(abandon).await?.ok_or(ClientRefusal::InvalidCredentials)?;
-    for kind in UserKind::ALL {
+    for kind in UserKind::iter() {
         for slot in source.user_slots(kind).await? {
             // Unfreezing bumps the revision, so a concurrent migration cannot delete this user.
             set_frozen(&ClientUser::in_slot(source, kind, &slot), false).await?;

@@ -21,6 +21,7 @@ use postern_identity::backend::Backend;
 use postern_identity::email::{self, EmailQueue, Envelope};
 use postern_identity::users::{SessionState, UserRepository, Users};
 use serde::{Deserialize, Serialize};
+use strum::IntoEnumIterator as _;
 use subtle::ConstantTimeEq as _;
 
 use super::error::{ClientRefusal, Result, UseCaseError};
@@ -516,7 +517,7 @@ impl Clients {
                 break client;
             }
         };
-        for kind in UserKind::ALL {
+        for kind in UserKind::iter() {
             delete_all(&self.backend, &kind.record_name(&client)).await?;
         }
         delete_all(&self.backend, &credential_index(&client)).await?;

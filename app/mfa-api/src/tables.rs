@@ -10,6 +10,7 @@ use postern_core::model::{ApiKey, Client, ClientId, EmailAddress, FactorKind, Ne
 use postern_core::port::{IndexRange, Key, Order};
 use postern_core::seal::LookupKey;
 use serde::{Deserialize, Serialize};
+use strum::EnumIter;
 
 use super::secrets::DerivedKeys;
 
@@ -21,7 +22,7 @@ const CLIENT: &str = "client";
 pub(super) const FAILURES: &str = "usage/failures";
 
 /// The factor kind of an API client's user. Each user has exactly one.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, EnumIter)]
 pub(super) enum UserKind {
     Totp,
     /// WebAuthn and U2F.
@@ -29,8 +30,6 @@ pub(super) enum UserKind {
 }
 
 impl UserKind {
-    pub const ALL: [Self; 2] = [Self::Totp, Self::SecurityKeys];
-
     pub fn record_name(self, client: &Client) -> String {
         match self {
             Self::Totp => format!("totp/{}", client.id),

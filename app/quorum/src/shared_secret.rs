@@ -7,6 +7,7 @@ use postern_core::factor::setup_key::{MovingFactor, SetupError, SetupKey};
 use postern_core::factor::totp::State;
 use postern_core::model::{Secret, Timestamp};
 use sha2::{Digest, Sha256};
+use strum::IntoEnumIterator as _;
 use zeroize::Zeroizing;
 
 const SALT_BYTES: usize = 16;
@@ -71,7 +72,7 @@ impl SharedSecret {
     /// Deserializes the output of [`Self::payload`]. Returns `None` if it is invalid.
     pub(super) fn from_payload(payload: &[u8]) -> Option<Self> {
         let (header, key) = payload.split_at_checked(HEADER_BYTES)?;
-        let algorithm = Algorithm::ALL.into_iter().find(|algorithm| algorithm_id(*algorithm) == header[SALT_BYTES])?;
+        let algorithm = Algorithm::iter().find(|algorithm| algorithm_id(*algorithm) == header[SALT_BYTES])?;
         let digits = header[SALT_BYTES + 1];
         let period = header[SALT_BYTES + 2];
         Self::new(algorithm, digits, period.into(), key.to_vec()).ok()

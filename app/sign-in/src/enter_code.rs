@@ -8,6 +8,7 @@ use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 use postern_identity::email::CodeForm;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, ReturnAddress};
+use strum::IntoEnumIterator as _;
 
 use super::service::SignIn;
 use crate::paths;
@@ -36,7 +37,7 @@ fn note_key(page: &str) -> String {
 async fn load_page() -> UiResult {
     let (request, sign_in) = context::<SignIn>()?;
     let name = query("form").unwrap_or_default();
-    let form = CodeForm::ALL.into_iter().find(|form| form.name() == name).unwrap_or(CodeForm::SignIn);
+    let form = CodeForm::iter().find(|form| form.name() == name).unwrap_or(CodeForm::SignIn);
     let context = &request.context;
     if let Some(destination) = sign_in.notes.get::<Destination>(context, note_key(form.path())).await? {
         ReturnAddress::new(&request.app, destination)?.set_current();

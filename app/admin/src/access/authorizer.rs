@@ -17,6 +17,7 @@ use postern_identity::users::SessionState;
 use postern_web::api::ToProblem;
 use postern_web::api::header::bearer_token;
 use postern_web::session::Notes;
+use strum::VariantArray as _;
 
 use super::error::{AccessRefusal, Result};
 use crate::administration::Administration;
@@ -116,7 +117,7 @@ impl Authorizer {
         {
             return Ok(None);
         }
-        let permissions = Permission::ALL.into_iter().filter(|it| *it != Permission::ManageRoles).collect();
+        let permissions = Permission::VARIANTS.iter().copied().filter(|it| *it != Permission::ManageRoles).collect();
         let network = Some(context.network);
         Ok(Some(self.0.acting_as(Identity { permissions, network, ..Identity::unrestricted(ActorKind::Demo, None) })))
     }

@@ -11,6 +11,7 @@ use postern_identity::audit::Action;
 use postern_identity::backend::Backend;
 use postern_identity::email::AccountChange;
 use postern_identity::users::{Users, checked_name};
+use strum::VariantArray as _;
 
 use super::error::{ApiTokenRefusal, Result};
 use crate::administration::Administration;
@@ -82,7 +83,7 @@ impl ApiTokenService {
         }
         let entropy = &*self.backend.entropy;
         let value = AdminTokenValue(AppPasswordValue::new(id, entropy.id(), entropy.id()));
-        let scopes: Vec<_> = Permission::ALL.into_iter().filter(|scope| new.scopes.contains(scope)).collect();
+        let scopes: Vec<_> = Permission::VARIANTS.iter().copied().filter(|scope| new.scopes.contains(scope)).collect();
 
         let mut tx = self.backend.begin();
         loop {

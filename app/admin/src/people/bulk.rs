@@ -8,6 +8,7 @@ use postern_core::model::Permission::{self, ManageAccounts, ManageRoles, ReadAcc
 use postern_core::model::{Group, GroupName, User, UserId};
 use postern_identity::users::{FoundAccount, address_of};
 use serde::{Deserialize, Serialize};
+use strum::{EnumIter, IntoEnumIterator as _};
 
 use super::error::{BulkRefusal, Result};
 use super::service::PeopleService;
@@ -20,30 +21,21 @@ use crate::invitations::{InvitationRefusal, has_administrators_grants};
 /// The most people whom one request changes. A form has a field for each, and a flash message a result.
 pub const MAX_BULK: usize = 500;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+/// An action on several people. The console offers them in the order of the variants.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumIter)]
 pub enum BulkAction {
     AddToGroup,
+    /// Asks for a second factor.
+    Remind,
+    Disable,
     RemoveFromGroup,
     /// Sends the first invitation to joiners from the directory.
     SendInvitation,
     ResendInvitation,
     RevokeInvitation,
-    /// Asks for a second factor.
-    Remind,
-    Disable,
 }
 
 impl BulkAction {
-    pub const ALL: [Self; 7] = [
-        Self::AddToGroup,
-        Self::Remind,
-        Self::Disable,
-        Self::RemoveFromGroup,
-        Self::SendInvitation,
-        Self::ResendInvitation,
-        Self::RevokeInvitation,
-    ];
-
     pub const fn name(self) -> &'static str {
         match self {
             Self::AddToGroup => "add-group",
@@ -247,7 +239,7 @@ impl PeopleService {
     /// Returns the actions that this operator may apply to a person, and that would not skip them.
     pub(super) fn applicable_actions(&self, FoundAccount { id, user }: &FoundAccount) -> Vec<BulkAction> {
         let applies = |action: &BulkAction| self.predict_skip(*action, None, *id, user).is_none();
-        BulkAction::ALL.into_iter().filter(|action| self.operator.has(action.permission())).filter(applies).collect()
+        BulkAction::iter().filter(|action| self.operator.has(action.permission())).filter(applies).collect()
     }
 
     fn predict_skip(&self, action: BulkAction, group: Option<&Group>, id: UserId, user: &User) -> Option<Skip> {

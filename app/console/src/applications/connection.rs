@@ -9,6 +9,7 @@ use postern_core::model::Timestamp;
 use postern_identity::applications::{RemoteUser, Scope, Warning};
 use postern_sso::oidc::path;
 use postern_web::ui::prelude::*;
+use strum::IntoEnumIterator as _;
 
 use super::page::{Tab, can_change, warnings};
 use super::proxies::{Proxy, ProxyFile};
@@ -87,7 +88,7 @@ pub fn client_values(issuer: &str, client_id: &str) -> AnyView {
 
 /// Returns the scopes that a client can request.
 pub fn scopes() -> AnyView {
-    copy("scopes", t!("console-app-scopes"), Scope::ALL.map(Scope::name).join(" "))
+    copy("scopes", t!("console-app-scopes"), Scope::iter().map(Scope::name).collect::<Vec<_>>().join(" "))
 }
 
 fn secret(frame: &Frame, application: &ApplicationView) -> AnyView {
@@ -158,7 +159,7 @@ fn proxy_url(id: &str, proxy: Proxy) -> String {
 
 fn proxy_links(id: &str) -> AnyView {
     let link = |proxy: Proxy| view! { <ButtonLink label=proxy.name() href=proxy_url(id, proxy) kind=Kind::Quiet /> };
-    let links = Proxy::ALL.into_iter().map(link).collect_view();
+    let links = Proxy::iter().map(link).collect_view();
     view! { <div><p class="hint">{t!("console-app-configuration")}</p><p class="inline-links">{links}</p></div> }
         .into_any()
 }
@@ -173,7 +174,7 @@ pub fn proxy_tab(
 ) -> AnyView {
     let id = &profile.application.id;
     let choice = |proxy: Proxy| NavLink::new(proxy.name(), proxy_url(id, proxy)).current(proxy == chosen);
-    let choices: Vec<NavLink> = Proxy::ALL.map(choice).into();
+    let choices: Vec<NavLink> = Proxy::iter().map(choice).collect();
     let actions = status(profile, frame.now);
     let values = proxy_values(settings);
     let side = view! { <Panel title=t!("console-app-connection") actions is_padded=true>{values}</Panel> }.into_any();

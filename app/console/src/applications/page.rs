@@ -5,11 +5,12 @@ use postern_core::model::Permission::ManageAccounts;
 use postern_identity::applications::{Source, Warning};
 use postern_identity::i18n::SLOT;
 use postern_web::ui::prelude::*;
+use strum::{EnumIter, IntoEnumIterator as _};
 
 use crate::components::{Banner, ConsolePage, Menu, NavLink, TimeOrNever, application_url, url};
 use crate::{Frame, action_summary, authorize, paths};
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter)]
 pub enum Tab {
     Overview,
     People,
@@ -20,8 +21,6 @@ pub enum Tab {
 }
 
 impl Tab {
-    const ALL: [Self; 5] = [Self::Overview, Self::People, Self::Connection, Self::Activity, Self::Settings];
-
     /// Returns the value of the parameter `tab`.
     pub const fn name(self) -> &'static str {
         match self {
@@ -34,7 +33,7 @@ impl Tab {
     }
 
     pub fn from_name(name: &str) -> Self {
-        Self::ALL.into_iter().find(|tab| tab.name() == name).unwrap_or(Self::Overview)
+        Self::iter().find(|tab| tab.name() == name).unwrap_or(Self::Overview)
     }
 
     pub fn url(self, id: &str) -> String {
@@ -108,7 +107,7 @@ pub fn view(frame: &Frame, profile: &ApplicationProfile, current: Tab, content: 
         let choice = NavLink::new(tab.label(), tab.url(&application.id)).current(tab == current);
         if tab == Tab::People { choice.count(profile.admitted) } else { choice }
     };
-    let tabs: Vec<NavLink> = Tab::ALL.map(tab).into();
+    let tabs: Vec<NavLink> = Tab::iter().map(tab).collect();
     let title = application.name.clone();
     let emblem = view! { <Monogram name=title.clone() /> }.into_any();
     let badges = [kind_name(application.connection)].into_iter().chain(source_name(application.source));

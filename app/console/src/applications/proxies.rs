@@ -5,6 +5,7 @@
 
 use askama::Template;
 use postern_admin::PortalAddress;
+use strum::{EnumIter, IntoEnumIterator as _};
 
 /// The portal's address in those files.
 const EXAMPLE_ADDRESS: &str = "127.0.0.1:3000";
@@ -25,7 +26,7 @@ const TRAEFIK: &str = deploy_file!("traefik.yml");
 const HAPROXY: &str = deploy_file!("haproxy.cfg");
 const HAPROXY_LUA: &str = deploy_file!("haproxy.lua");
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter)]
 pub enum Proxy {
     Nginx,
     Caddy,
@@ -47,8 +48,6 @@ impl ProxyFile {
 }
 
 impl Proxy {
-    pub const ALL: [Self; 4] = [Self::Nginx, Self::Caddy, Self::Traefik, Self::Haproxy];
-
     pub const fn name(self) -> &'static str {
         match self {
             Self::Nginx => "nginx",
@@ -60,7 +59,7 @@ impl Proxy {
 
     /// Returns nginx for an unknown name.
     pub fn from_name(name: &str) -> Self {
-        Self::ALL.into_iter().find(|proxy| proxy.name().eq_ignore_ascii_case(name)).unwrap_or(Self::Nginx)
+        Self::iter().find(|proxy| proxy.name().eq_ignore_ascii_case(name)).unwrap_or(Self::Nginx)
     }
 
     /// Returns the hosts that [`Self::files`] should name, but leaves out.
@@ -196,7 +195,7 @@ mod tests {
 
     #[test]
     fn every_proxy_gets_the_address_of_the_portal() {
-        for proxy in Proxy::ALL {
+        for proxy in Proxy::iter() {
             let text = text(proxy, &behind_proxy(), &["notes.example.org"]);
             assert!(text.contains("10.0.0.5:8000") && !text.contains(":3000"), "{}", proxy.name());
         }
@@ -253,7 +252,7 @@ mod tests {
     #[test]
     fn wildcards_are_reported_as_omitted_by_each_proxy_whose_files_name_hosts() {
         let hosts = ["a.example.org".to_owned(), "*.example.net".to_owned()];
-        for proxy in Proxy::ALL {
+        for proxy in Proxy::iter() {
             let names_hosts = text(proxy, &behind_proxy(), &["a.example.org"]).contains("a.example.org");
             let expected = if names_hosts { vec!["*.example.net"] } else { Vec::new() };
             assert_eq!(proxy.omitted_hosts(&hosts), expected, "{}", proxy.name());

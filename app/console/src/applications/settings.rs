@@ -5,6 +5,7 @@ use postern_core::model::Permission::ManageAccounts;
 use postern_identity::applications::{Algorithm, ApplicationFields, Source};
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
+use strum::IntoEnumIterator as _;
 
 use super::fields::{Fields, entries, host_entries, yes_if_checked};
 use super::new::client_type;
@@ -135,7 +136,7 @@ fn form(frame: &Frame, application: &ApplicationView) -> AnyView {
         ConnectionKind::Radius => fields.radius_clients(),
         ConnectionKind::OpenId => {
             let name = field!(Change.algorithm);
-            let options: Vec<_> = Algorithm::ALL.map(|it| (it.name().to_owned(), it.name().to_owned())).into();
+            let options: Vec<_> = Algorithm::iter().map(|it| (it.name().to_owned(), it.name().to_owned())).collect();
             let chosen = fields.value(name, saved.algorithm.as_deref());
             let algorithm = view! { <Select name label=t!("console-app-algorithm") options chosen /> };
             (fields.redirect_uris(), fields.post_logout_uris(), fields.backchannel_uri(), algorithm).into_any()

@@ -2,9 +2,10 @@
 
 use postern_identity::audit::Action;
 use postern_web::ui::prelude::*;
+use strum::EnumIter;
 
 /// Every action belongs to exactly one category.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter)]
 pub enum Category {
     Opened,
     SignIns,
@@ -20,20 +21,6 @@ pub enum Category {
 }
 
 impl Category {
-    pub const ALL: [Self; 11] = [
-        Self::Opened,
-        Self::SignIns,
-        Self::Failures,
-        Self::Warnings,
-        Self::Sessions,
-        Self::Methods,
-        Self::Accounts,
-        Self::Groups,
-        Self::Settings,
-        Self::Api,
-        Self::System,
-    ];
-
     /// Returns its name in a URL, which differs from the names and prefixes of all actions.
     pub const fn name(self) -> &'static str {
         match self {
@@ -191,6 +178,8 @@ pub fn mark(action: Action) -> (IconName, Tone) {
 
 #[cfg(test)]
 mod tests {
+    use strum::IntoEnumIterator as _;
+
     use super::*;
     use postern_identity::audit::DailyCounts;
 
@@ -203,7 +192,7 @@ mod tests {
 
     #[test]
     fn no_category_hides_an_action_or_a_prefix_of_the_same_name() {
-        for category in Category::ALL {
+        for category in Category::iter() {
             assert!(!Action::ALL.iter().any(|action| action.is_selected_by(category.name())), "{category:?}");
         }
     }

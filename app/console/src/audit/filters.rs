@@ -6,6 +6,7 @@ use postern_admin::{AuditChoices, AuditQuery, RequestRefusal};
 use postern_core::model::Timestamp;
 use postern_web::ui::prelude::*;
 use serde::Deserialize;
+use strum::{EnumIter, IntoEnumIterator as _};
 use time::{Date, OffsetDateTime};
 
 use super::category::Category;
@@ -86,13 +87,13 @@ impl AuditFilters {
         let [since, until] = match self.period() {
             "" | DATES => self.dates().map(str::to_owned),
             name => {
-                let period = Period::ALL.into_iter().find(|period| period.name() == name);
+                let period = Period::iter().find(|period| period.name() == name);
                 let days =
                     period.and_then(|period| period.days(now)).ok_or_else(|| RequestRefusal::invalid("period"))?;
                 days.map(|day| day.to_string())
             }
         };
-        let category = Category::ALL.into_iter().find(|category| category.name() == self.action);
+        let category = Category::iter().find(|category| category.name() == self.action);
         Ok(AuditQuery {
             account: Some(self.account.clone()),
             application: Some(self.application.clone()),
@@ -104,7 +105,7 @@ impl AuditFilters {
     }
 }
 
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, EnumIter)]
 enum Period {
     Today,
     Last7Days,
@@ -114,8 +115,6 @@ enum Period {
 }
 
 impl Period {
-    const ALL: [Self; 5] = [Self::Today, Self::Last7Days, Self::Last30Days, Self::ThisMonth, Self::LastMonth];
-
     const fn name(self) -> &'static str {
         match self {
             Self::Today => "today",
@@ -190,7 +189,7 @@ fn search_field(value: String) -> AnyView {
 }
 
 fn filter_lists(filters: &AuditFilters, choices: AuditChoices, total_people: usize) -> [FilterList<'_>; 4] {
-    let periods = Period::ALL.map(|period| (period.name().to_owned(), period.label()));
+    let periods = Period::iter().map(|period| (period.name().to_owned(), period.label()));
     let hint = (choices.people.len() < total_people).then(|| t!("console-audit-search-for-others"));
     let people = choices.people.into_iter().map(|person| match person.display_name {
         Some(name) => (person.id.to_string(), format!("{name} ({})", person.user_name)),
@@ -201,7 +200,7 @@ fn filter_lists(filters: &AuditFilters, choices: AuditChoices, total_people: usi
             name: "period",
             label: t!("console-audit-period"),
             any: t!("console-audit-any-time"),
-            options: periods.into_iter().chain([(DATES.to_owned(), t!("console-audit-period-dates"))]).collect(),
+            options: periods.chain([(DATES.to_owned(), t!("console-audit-period-dates"))]).collect(),
             chosen: filters.period(),
             hint: None,
         },
@@ -225,7 +224,7 @@ fn filter_lists(filters: &AuditFilters, choices: AuditChoices, total_people: usi
             name: "action",
             label: t!("console-audit-kind"),
             any: t!("console-audit-any-kind"),
-            options: Category::ALL.map(|category| (category.name().to_owned(), category.label())).into(),
+            options: Category::iter().map(|category| (category.name().to_owned(), category.label())).collect(),
             chosen: &filters.action,
             hint: None,
         },

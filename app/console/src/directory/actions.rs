@@ -4,6 +4,7 @@ use postern_admin::{AdminRefusal, Administration, DirectoryRefusal, DirectoryReq
 use postern_core::model::Permission::ManageAccounts;
 use postern_directory::{Health, Hold, Outcome, Report, Run, RunKind};
 use postern_web::ui::prelude::*;
+use strum::{EnumIter, IntoEnumIterator as _};
 
 use super::counts::counts_in_words;
 use super::{Directory, PAGE};
@@ -18,7 +19,7 @@ pub fn routes() -> Routes {
 }
 
 /// A button in the header of the page.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, EnumIter)]
 enum Action {
     Test,
     Preview,
@@ -26,11 +27,8 @@ enum Action {
 }
 
 impl Action {
-    const ALL: [Self; 3] = [Self::Test, Self::Preview, Self::Sync];
-
     fn parse(name: &str) -> Result<Self, AdminRefusal> {
-        Self::ALL
-            .into_iter()
+        Self::iter()
             .find(|action| action.name() == name)
             .ok_or_else(|| AdminRefusal::Request(RequestRefusal::invalid("action")))
     }
@@ -127,7 +125,7 @@ pub fn buttons(frame: &Frame, directory: &Directory) -> Option<AnyView> {
         let hidden = vec![(field!(StartRun.action), action.name().to_owned())];
         view! { <ButtonForm once=true action=StartRun::PATH label=action.label() kind hidden /> }
     };
-    frame.has(ManageAccounts).then(|| Action::ALL.into_iter().map(button).collect_view().into_any())
+    frame.has(ManageAccounts).then(|| Action::iter().map(button).collect_view().into_any())
 }
 
 /// The button that applies the waiting changes of `report`, which have this digest, and no others.

@@ -8,6 +8,7 @@ use postern_admin::{
 use postern_core::model::{GroupName, UserId};
 use postern_identity::i18n;
 use postern_web::ui::prelude::*;
+use strum::IntoEnumIterator as _;
 use url::form_urlencoded;
 
 use super::bulk_result::{self, BulkReport};
@@ -64,8 +65,7 @@ async fn propose(admin: &Administration, list_query: &ListQuery) -> Result<Optio
 }
 
 fn parse_action(name: &str) -> Result<BulkAction, AdminRefusal> {
-    BulkAction::ALL
-        .into_iter()
+    BulkAction::iter()
         .find(|action| action.name() == name)
         .ok_or_else(|| AdminRefusal::Request(RequestRefusal::invalid("action")))
 }

@@ -4,6 +4,7 @@ use postern_admin::GroupView;
 use postern_core::rules::level;
 use postern_identity::users::{AccountOrder, AccountSort, StatusCounts, StatusFilter};
 use postern_web::ui::prelude::*;
+use strum::IntoEnumIterator as _;
 
 use super::export;
 use super::list_query::ListQuery;
@@ -126,7 +127,7 @@ pub fn sort_bar(query: &ListQuery, total: usize) -> AnyView {
         NavLink::new(order_label(order), query.with("sort", &AccountSort::from(order).to_string()))
             .current(order == current)
     };
-    let links = AccountOrder::ALL.into_iter().map(choice).collect();
+    let links = AccountOrder::iter().map(choice).collect();
     view! {
         <div class="sort-bar">
             <p>{t_count!("console-people-total", count = total)}</p>

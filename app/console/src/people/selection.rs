@@ -4,6 +4,7 @@
 use postern_admin::{BulkAction, ListedPerson};
 use postern_identity::i18n::{self, SLOT};
 use postern_web::ui::prelude::*;
+use strum::IntoEnumIterator as _;
 
 use super::bulk_texts;
 use super::list_query::ListQuery;
@@ -27,7 +28,7 @@ pub enum Preselection {
 pub fn actions(frame: &Frame, people: &[ListedPerson]) -> Vec<BulkAction> {
     let has_joiners = people.iter().any(|it| it.account.directory.is_some() || it.account.has_unsent_invitation);
     let is_useful = |action: &BulkAction| *action != BulkAction::SendInvitation || has_joiners;
-    BulkAction::ALL.into_iter().filter(|action| frame.has(action.permission())).filter(is_useful).collect()
+    BulkAction::iter().filter(|action| frame.has(action.permission())).filter(is_useful).collect()
 }
 
 pub fn checkbox(id: &str, name: &str, selected: Preselection) -> AnyView {

@@ -4,6 +4,7 @@ use postern_admin::{AccountView, Administration, DisabledBy, Reason, Reminder, R
 use postern_core::model::Permission::{self, ManageAccounts, ManageRoles, SupportAccounts};
 use postern_identity::users::AccountState;
 use postern_web::ui::prelude::*;
+use strum::{EnumIter, IntoEnumIterator as _};
 
 use super::context::{PersonContext, changed, factor_name, summarize};
 use crate::components::{NavLink, url};
@@ -14,7 +15,7 @@ pub fn routes() -> Routes {
     Routes::new().form::<ChangePerson>(paths::PERSON, &echoed).with_summary(summarize_change)
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter)]
 pub enum PersonAction {
     Unblock,
     RemindOfFactor,
@@ -39,26 +40,6 @@ pub enum PersonAction {
 }
 
 impl PersonAction {
-    const ALL: [Self; 17] = [
-        Self::Unblock,
-        Self::RemindOfFactor,
-        Self::RemindOfPasskey,
-        Self::SendInvitation,
-        Self::ResendInvitation,
-        Self::InviteAgain,
-        Self::RevokeInvitation,
-        Self::RemoveFactor,
-        Self::ResetFactors,
-        Self::SignOutDevice,
-        Self::EndSessions,
-        Self::RevokeRole,
-        Self::Disable,
-        Self::Enable,
-        Self::ConfirmAddress,
-        Self::Unlink,
-        Self::Delete,
-    ];
-
     const fn name(self) -> &'static str {
         match self {
             Self::Unblock => "unblock",
@@ -82,7 +63,7 @@ impl PersonAction {
     }
 
     pub fn parse(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|action| action.name() == name)
+        Self::iter().find(|action| action.name() == name)
     }
 
     pub const fn permission(self) -> Permission {

@@ -2,7 +2,7 @@
 //! because it can be sent before there is an account.
 
 use serde::{Deserialize, Serialize};
-use strum::IntoStaticStr;
+use strum::{EnumIter, IntoStaticStr};
 use subtle::ConstantTimeEq;
 
 use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
@@ -37,7 +37,7 @@ impl Factor for EmailFactor {
 }
 
 /// The purpose of an email code. The code is accepted for no other purpose.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, EnumIter)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Purpose {
     /// Verifying ownership of an email address.
@@ -49,9 +49,6 @@ pub enum Purpose {
 }
 
 impl Purpose {
-    /// All purposes.
-    pub const ALL: [Self; 3] = [Self::Prove, Self::SignIn, Self::ChangeAddress];
-
     /// Returns the name used in store keys.
     pub fn name(self) -> &'static str {
         self.into()

@@ -3,6 +3,7 @@
 use std::iter;
 
 use serde::{Deserialize, Serialize};
+use strum::IntoEnumIterator as _;
 
 use super::oath::{Algorithm, OathKey, checked_digits};
 use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
@@ -228,7 +229,7 @@ fn setting_hint(state: &State, code: &Code) -> Option<Hint> {
         (*algorithm, digits) != (state.key.algorithm, state.key.digits)
             && with_algorithm(*algorithm).find(code.digits(), 0, state.look_ahead).is_some()
     };
-    let algorithm = Algorithm::ALL.into_iter().find(is_match)?;
+    let algorithm = Algorithm::iter().find(is_match)?;
     Some(Hint::Setting { algorithm: algorithm.name().to_owned(), digits, period: None })
 }
 

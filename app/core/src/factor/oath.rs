@@ -1,13 +1,13 @@
 //! HMAC-based codes (RFC 4226 §5.3), the basis of both HOTP and TOTP.
 
 use serde::{Deserialize, Serialize};
-use strum::IntoStaticStr;
+use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 use subtle::ConstantTimeEq;
 
 use crate::model::{Refusal, Secret, secret};
 
 /// The hash function of the HMAC (RFC 6238 §1.2). SHA1 is the default, because some apps ignore other settings.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, EnumIter)]
 pub enum Algorithm {
     /// HMAC-SHA-1, with secrets of 20 bytes.
     #[default]
@@ -19,9 +19,6 @@ pub enum Algorithm {
 }
 
 impl Algorithm {
-    /// All algorithms.
-    pub const ALL: [Self; 3] = [Self::SHA1, Self::SHA256, Self::SHA512];
-
     /// Returns the name in `otpauth:` URIs and in the API.
     pub fn name(self) -> &'static str {
         self.into()
@@ -45,7 +42,7 @@ impl Algorithm {
 
     /// Returns the algorithm with exactly this name.
     pub fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|algorithm| algorithm.name() == name)
+        Self::iter().find(|algorithm| algorithm.name() == name)
     }
 
     /// Returns the algorithm with this name, or the default if there is no name.

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
+use strum::IntoEnumIterator as _;
 
 use super::oath::{OathKey, checked_digits};
 use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
@@ -219,7 +220,7 @@ fn clock_hint(state: &State, input: &Code, now: Timestamp, max_steps: u64) -> Op
 /// Detects an authenticator app that ignored the configured OTP parameters.
 fn setting_hint(state: &State, input: &Code, now: Timestamp, skew: u64) -> Option<Hint> {
     let digits = u8::try_from(input.digits().len()).ok()?;
-    for algorithm in Algorithm::ALL {
+    for algorithm in Algorithm::iter() {
         for period in [state.period, 30, 60] {
             let key = OathKey { algorithm, digits, ..state.key.clone() };
             let other = State { key, period, ..state.clone() };
@@ -289,7 +290,7 @@ mod tests {
             (20_000_000_000, ["65353130", "77737706", "47863826"]),
         ];
         for (time, codes) in test_vectors {
-            for (algorithm, expected) in Algorithm::ALL.into_iter().zip(codes) {
+            for (algorithm, expected) in Algorithm::iter().zip(codes) {
                 let state = state(algorithm, 8, 30);
                 assert_eq!(state.code_at(at(time)).expose(), expected, "{algorithm:?} at {time}");
                 assert!(matches!(verify(&state, expected, time), Verdict::Correct { .. }), "{algorithm:?} at {time}");

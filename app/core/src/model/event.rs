@@ -3,7 +3,7 @@
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
-use strum::IntoStaticStr;
+use strum::{EnumIter, IntoStaticStr};
 
 use super::{FactorKind, Network, RadiusRefusal, Timestamp};
 
@@ -142,29 +142,28 @@ pub enum EventKind {
 }
 
 /// An activity log category. Each has its own capacity, so that frequent events cannot evict important ones.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+///
+/// Events with the same time are listed in the order of the variants, which puts an effect above its cause.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, EnumIter)]
 pub enum ActivityCategory {
-    /// Account-wide changes and security warnings.
-    #[strum(serialize = "activity")]
-    Account,
-    /// Factors added and removed.
-    #[strum(serialize = "activity/factors")]
-    Factors,
-    /// Sign-ins and sign-outs.
-    #[strum(serialize = "activity/sign-ins")]
-    SignIns,
     /// Events that a session can cause any number of times.
     #[strum(serialize = "activity/routine")]
     Routine,
+    /// Sign-ins and sign-outs.
+    #[strum(serialize = "activity/sign-ins")]
+    SignIns,
+    /// Factors added and removed.
+    #[strum(serialize = "activity/factors")]
+    Factors,
+    /// Account-wide changes and security warnings.
+    #[strum(serialize = "activity")]
+    Account,
     /// Refused attempts that a stranger can cause.
     #[strum(serialize = "activity/refusals")]
     Refusals,
 }
 
 impl ActivityCategory {
-    /// All categories. Events with the same time are listed in this order, which puts an effect above its cause.
-    pub const ALL: [Self; 5] = [Self::Routine, Self::SignIns, Self::Factors, Self::Account, Self::Refusals];
-
     /// The greatest [capacity](Self::capacity).
     pub const MAX_CAPACITY: usize = Self::Account.capacity();
 

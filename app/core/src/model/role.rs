@@ -3,13 +3,13 @@
 use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
-use strum::IntoStaticStr;
+use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr, VariantArray};
 use subtle::ConstantTimeEq as _;
 
 use super::{AppPasswordId, AppPasswordValue, FactorId, IdError, Secret, Timestamp, secret};
 
 /// What an account may do in the admin console and API.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, EnumIter)]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum Role {
@@ -27,9 +27,6 @@ pub enum Role {
 pub struct UnknownRole;
 
 impl Role {
-    /// All roles.
-    pub const ALL: [Self; 3] = [Self::Administrator, Self::HelpDesk, Self::Auditor];
-
     /// Returns the name used in commands, the API and the audit log.
     pub fn name(self) -> &'static str {
         self.into()
@@ -38,7 +35,7 @@ impl Role {
     /// Returns the permissions of the role.
     pub const fn permissions(self) -> &'static [Permission] {
         match self {
-            Self::Administrator => &Permission::ALL,
+            Self::Administrator => Permission::VARIANTS,
             Self::HelpDesk => &[Permission::ReadAccounts, Permission::SupportAccounts],
             Self::Auditor => &[Permission::ReadAccounts, Permission::ReadAuditLog],
         }
@@ -49,12 +46,12 @@ impl FromStr for Role {
     type Err = UnknownRole;
 
     fn from_str(text: &str) -> Result<Self, UnknownRole> {
-        Self::ALL.into_iter().find(|role| role.name() == text).ok_or(UnknownRole)
+        Self::iter().find(|role| role.name() == text).ok_or(UnknownRole)
     }
 }
 
 /// A group of admin operations. Permissions are also the scopes of an [`AdminToken`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray)]
 pub enum Permission {
     /// Reading accounts, invitations and hardware tokens.
     #[strum(serialize = "accounts:read")]
@@ -76,10 +73,6 @@ pub enum Permission {
 }
 
 impl Permission {
-    /// All permissions.
-    pub const ALL: [Self; 5] =
-        [Self::ReadAccounts, Self::SupportAccounts, Self::ManageAccounts, Self::ManageRoles, Self::ReadAuditLog];
-
     /// Returns the name of the scope.
     pub fn scope(self) -> &'static str {
         self.into()

@@ -15,6 +15,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
+use strum::EnumIter;
 
 use crate::model::Timestamp;
 use crate::rules::throttle::{Attempt, Policy, ThrottleState};
@@ -382,7 +383,7 @@ pub enum Count {
 pub const MAX_POSTPONEMENT: Duration = Duration::from_hours(2);
 
 /// A part of the job queue. Workers poll each lane separately.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, EnumIter)]
 pub enum Lane {
     /// Emails that somebody waits for, such as a verification code.
     Urgent,
@@ -394,11 +395,6 @@ pub enum Lane {
     FollowUp,
     /// Invitations and reminders, of which an operator can queue thousands at once.
     Mass,
-}
-
-impl Lane {
-    /// All lanes.
-    pub const ALL: [Self; 5] = [Self::Urgent, Self::Bulk, Self::Logout, Self::FollowUp, Self::Mass];
 }
 
 /// A job to be queued.

@@ -1,9 +1,9 @@
 //! The signature algorithms that an application can choose (RFC 7518 §3.1).
 
 use serde::{Deserialize, Serialize};
-use strum::IntoStaticStr;
+use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, EnumIter)]
 #[strum(serialize_all = "UPPERCASE")]
 pub enum Algorithm {
     #[default]
@@ -12,13 +12,11 @@ pub enum Algorithm {
 }
 
 impl Algorithm {
-    pub const ALL: [Self; 2] = [Self::Rs256, Self::Es256];
-
     pub fn name(self) -> &'static str {
         self.into()
     }
 
     pub(super) fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|algorithm| algorithm.name().eq_ignore_ascii_case(name))
+        Self::iter().find(|algorithm| algorithm.name().eq_ignore_ascii_case(name))
     }
 }

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use strum::IntoStaticStr;
+use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr, EnumIter)]
 #[strum(serialize_all = "snake_case")]
 pub enum Scope {
     #[strum(serialize = "openid")]
@@ -19,19 +19,17 @@ pub enum Scope {
 pub type Scopes = BTreeSet<Scope>;
 
 impl Scope {
-    pub const ALL: [Self; 5] = [Self::OpenId, Self::Profile, Self::Email, Self::Groups, Self::OfflineAccess];
-
     pub fn name(self) -> &'static str {
         self.into()
     }
 
     pub(super) fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|scope| scope.name() == name)
+        Self::iter().find(|scope| scope.name() == name)
     }
 
     /// Parses a list of scopes. Unknown ones are ignored, and `openid` is implied.
     pub fn parse_list(text: &str) -> Scopes {
         let is_requested = |scope: &Self| *scope == Self::OpenId || text.split(' ').any(|name| name == scope.name());
-        Self::ALL.into_iter().filter(is_requested).collect()
+        Self::iter().filter(is_requested).collect()
     }
 }

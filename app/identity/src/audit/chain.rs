@@ -9,7 +9,7 @@ use std::time::Duration;
 use postern_core::model::Timestamp;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
-use strum::IntoStaticStr;
+use strum::{EnumIter, IntoStaticStr};
 
 use super::event::{Action, ActorKind, AuditEvent, first_id_at};
 use super::packed::PackedEvent;
@@ -33,7 +33,7 @@ const MAX_SEGMENT_SPAN: Duration = Duration::from_hours(24);
 pub(super) const COUNTED_DAYS: i64 = 30;
 
 /// A part of the log that has its own share of the space.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, EnumIter)]
 #[strum(serialize_all = "snake_case")]
 pub(super) enum Class {
     /// Changes to accounts, and what operators do.
@@ -43,8 +43,6 @@ pub(super) enum Class {
 }
 
 impl Class {
-    pub const ALL: [Self; 2] = [Self::Changes, Self::Activity];
-
     pub fn of(event: &AuditEvent) -> Self {
         match event.action {
             Action::ApplicationOpened

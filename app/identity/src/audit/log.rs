@@ -8,6 +8,7 @@ use data_encoding::HEXLOWER;
 use postern_core::engine::{InternalError, Paged, Transaction};
 use postern_core::model::Network;
 use postern_core::port::{Expect, Order, Revision};
+use strum::IntoEnumIterator as _;
 use tokio::sync::Notify;
 
 use super::chain::{Class, Head, Position, Segment};
@@ -184,7 +185,7 @@ impl AuditLog {
     /// Returns a replacement for a missing head, so that the log goes on. Its mark keeps verification failing.
     pub(super) async fn derive_head(&self) -> Result<Head, InternalError> {
         let mut head = Head { lost_at: Some(self.backend.now()), ..Head::default() };
-        for class in Class::ALL {
+        for class in Class::iter() {
             for name in class.chain_names() {
                 for order in [Order::Ascending, Order::Descending] {
                     let outermost = self.segments(&name, order, None, 1).await?.pop();

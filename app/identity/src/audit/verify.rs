@@ -5,6 +5,7 @@ use data_encoding::HEXLOWER;
 use postern_core::engine::InternalError;
 use postern_core::port::Order;
 use serde::{Deserialize, Serialize};
+use strum::IntoEnumIterator as _;
 use utoipa::ToSchema;
 
 use super::chain::{Chain, Class, Position};
@@ -155,7 +156,7 @@ impl AuditLog {
     /// Checks that there are no segments beyond the head, which would hide them from readers.
     async fn verify_head_is_current(&self, result: &mut Verification) -> Result<(), InternalError> {
         let mut newest = Vec::new();
-        for class in Class::ALL {
+        for class in Class::iter() {
             for name in class.chain_names() {
                 let stored = self.segments(&name, Order::Descending, None, 1).await?.pop();
                 newest.extend(stored.and_then(|stored| stored.segment));

@@ -6,7 +6,7 @@ use askama::Template;
 use postern_core::factor::email_code::Purpose;
 use postern_core::model::{ApiKey, Email, EmailAddress, EmailKind, Language, Secret, SessionHandle, Timestamp};
 use postern_core::rules::limits::{INVITATION_LIFETIME, NOTIFICATION_LIFETIME};
-use strum::IntoStaticStr;
+use strum::{EnumIter, IntoStaticStr};
 
 use crate::branding::{Accent, Branding};
 use crate::i18n::{self, Message, time};
@@ -88,7 +88,7 @@ impl Content {
 }
 
 /// A form that requests an email code.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, EnumIter)]
 #[strum(serialize_all = "kebab-case")]
 pub enum CodeForm {
     ConfirmAddress,
@@ -100,9 +100,6 @@ pub enum CodeForm {
 }
 
 impl CodeForm {
-    pub const ALL: [Self; 6] =
-        [Self::ConfirmAddress, Self::SignIn, Self::StepUp, Self::ChangeAddress, Self::ApiKeys, Self::DisableApiKey];
-
     /// Returns the purpose that this form's codes are bound to.
     pub const fn purpose(self) -> Purpose {
         match self {

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use postern_core::model::{ApiKey, BrowserName, Email, EmailAddress, EventKind, EventSource, Language, Timestamp};
+use strum::IntoEnumIterator as _;
 
 use super::notification::Digest;
 use super::*;
@@ -123,7 +124,7 @@ fn digest_sample() -> Sample {
 
 /// Returns all kinds of emails, in the current language.
 fn samples() -> Vec<Sample> {
-    let codes = CodeForm::ALL.into_iter().map(|form| Sample {
+    let codes = CodeForm::iter().map(|form| Sample {
         name: format!("Code{form:?}"),
         email: email_code(sender(), envelope(Duration::from_mins(5)), form, "042917"),
         link: Some(format!("{ORIGIN}{}", form.link())),

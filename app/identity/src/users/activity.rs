@@ -7,6 +7,7 @@ use postern_core::factor::Notice;
 use postern_core::metrics;
 use postern_core::model::{ActivityCategory, Event, EventKind, FactorKind, SessionContext, Timestamp, UserId};
 use postern_core::port::LogEntry;
+use strum::IntoEnumIterator as _;
 
 use super::tables;
 use crate::backend::Backend;
@@ -65,8 +66,8 @@ impl ActivityLog {
     /// # Errors
     /// Fails if the store is unavailable or a record is invalid.
     pub async fn list(&self, id: UserId, now: Timestamp) -> Result<Vec<Event>, InternalError> {
-        let logs = ActivityCategory::ALL.map(|category| tables::activity(id, category));
-        let keys = logs.each_ref().map(RecordKey::untyped);
+        let logs: Vec<_> = ActivityCategory::iter().map(|category| tables::activity(id, category)).collect();
+        let keys: Vec<_> = logs.iter().map(RecordKey::untyped).collect();
         let entries_per_log = self.backend.store.recent_each(&keys, ActivityCategory::MAX_CAPACITY, now).await?;
         let mut events = Vec::new();
         for (log, entries) in logs.iter().zip(entries_per_log) {

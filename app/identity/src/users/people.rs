@@ -14,7 +14,7 @@ use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{EmailAddress, FactorStrength, GroupId, Timestamp, UserId};
 use postern_core::port::{Key, Revision, StoreError};
-use strum::IntoStaticStr;
+use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 use tokio::sync::{Mutex, MutexGuard};
 
 use super::account_state::{AccountState, Standing};
@@ -62,7 +62,7 @@ impl StatusFilter {
 }
 
 /// The order of a list of accounts.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, IntoStaticStr, EnumIter)]
 #[strum(serialize_all = "kebab-case")]
 pub enum AccountOrder {
     #[default]
@@ -89,7 +89,7 @@ impl AccountSort {
     /// Parses the name of an order. A `-` before it reverses the order.
     pub fn parse(text: &str) -> Option<Self> {
         let name = text.strip_prefix('-').unwrap_or(text);
-        let order = AccountOrder::ALL.into_iter().find(|order| order.name() == name)?;
+        let order = AccountOrder::iter().find(|order| order.name() == name)?;
         Some(Self { order, is_reversed: name != text })
     }
 
@@ -114,8 +114,6 @@ impl fmt::Display for AccountSort {
 type SortKey<'a> = (i64, &'a str, UserId);
 
 impl AccountOrder {
-    pub const ALL: [Self; 6] = [Self::Newest, Self::Name, Self::Address, Self::LastSignIn, Self::Status, Self::Level];
-
     pub fn name(self) -> &'static str {
         self.into()
     }

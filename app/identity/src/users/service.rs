@@ -10,6 +10,7 @@ use postern_core::model::{
     ActivityCategory, EmailAddress, Event, FactorKind, FactorStrength, Refusal, SessionContext, Timestamp, User, UserId,
 };
 use postern_core::port::{Expect, Lane, LogEntry, NewJob, Revision};
+use strum::IntoEnumIterator as _;
 use tokio::sync::Notify;
 
 use super::activity::ActivityLog;
@@ -191,7 +192,7 @@ impl Users {
         for kind in self.factors.kinds() {
             tx.reset_attempts(tables::attempts(id, &kind));
         }
-        for category in ActivityCategory::ALL {
+        for category in ActivityCategory::iter() {
             tx.clear_log(tables::activity(id, category).untyped());
         }
     }

@@ -14,6 +14,7 @@ use postern_core::model::{
 use postern_core::port::{Count, Expect, Window, WriteOutcome};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits;
+use strum::IntoEnumIterator as _;
 
 use super::activity::{AuthEvent, log};
 use super::devices::SignInDevice;
@@ -263,7 +264,7 @@ impl Users {
     /// Deletes the session's email codes, attempt counters and demo outbox. Its email rate limit is left to expire.
     async fn purge_session(&self, handle: SessionHandle, now: Timestamp) -> Result<(), InternalError> {
         let mut tx = Transaction::new(&self.backend.records, now);
-        for purpose in email_code::Purpose::ALL {
+        for purpose in email_code::Purpose::iter() {
             tx.delete(&tables::email_code(handle, purpose));
             tx.reset_attempts(tables::email_code_attempts(handle, purpose));
         }

@@ -5,10 +5,11 @@ use std::sync::Arc;
 use postern_admin::status_api::Process;
 use postern_core::engine::InternalError;
 use postern_web::ui::prelude::*;
+use strum::{EnumIter, IntoEnumIterator as _};
 
 use crate::service::Setup;
 
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, EnumIter)]
 pub enum Step {
     Details,
     Passkey,
@@ -16,8 +17,6 @@ pub enum Step {
 }
 
 impl Step {
-    const ALL: [Self; 3] = [Self::Details, Self::Passkey, Self::RecoveryCodes];
-
     fn label(self) -> String {
         match self {
             Self::Details => t!("setup-step-details"),
@@ -110,7 +109,7 @@ fn step_item(step: Step, number: usize, current: Step) -> AnyView {
 
 #[component]
 pub fn SetupPage(step: Step, server: ServerState, children: Children) -> impl IntoView {
-    let steps: Vec<_> = Step::ALL.into_iter().zip(1..).map(|(other, number)| step_item(other, number, step)).collect();
+    let steps: Vec<_> = Step::iter().zip(1..).map(|(other, number)| step_item(other, number, step)).collect();
     let checks = [server.address_check(), server.storage_check(), server.mail_check()];
     let class = if step == Step::RecoveryCodes { "setup-form codes-page" } else { "setup-form" };
     view! {

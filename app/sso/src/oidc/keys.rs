@@ -20,6 +20,7 @@ use rsa::pkcs8::EncodePrivateKey as _;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use strum::IntoEnumIterator as _;
 
 use super::tables::{self, StoredKeys};
 
@@ -126,7 +127,9 @@ impl KeyRing {
         let current = self.current(now);
         let others =
             self.0.iter().filter(move |it| it.id != current.id && it.published_until.is_none_or(|end| now < end));
-        std::iter::once(current).chain(others).flat_map(|keys| Algorithm::ALL.map(|algorithm| (keys, algorithm)))
+        std::iter::once(current)
+            .chain(others)
+            .flat_map(|keys| Algorithm::iter().map(move |algorithm| (keys, algorithm)))
     }
 
     /// Returns the JWK set (RFC 7517 §5).

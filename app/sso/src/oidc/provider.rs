@@ -10,6 +10,7 @@ use postern_identity::backend::Backend;
 use postern_identity::users::{UserRepository, Users};
 use serde::Deserialize;
 use serde_json::{Value, json};
+use strum::IntoEnumIterator as _;
 
 use super::claims::{self, Claims, acr};
 use super::error::{Result, UseCaseError};
@@ -119,7 +120,7 @@ impl Provider {
             "jwks_uri": url(path::JWKS),
             "revocation_endpoint": url(path::REVOKE),
             "end_session_endpoint": url(path::LOGOUT),
-            "scopes_supported": Scope::ALL.map(Scope::name),
+            "scopes_supported": Scope::iter().map(Scope::name).collect::<Vec<_>>(),
             "claims_supported": claims.split(' ').collect::<Vec<_>>(),
             "acr_values_supported": ([1, 2, 3].map(acr)),
             "prompt_values_supported": ["none", "login", "select_account"],
@@ -127,7 +128,7 @@ impl Provider {
             "response_modes_supported": ["query", "form_post"],
             "grant_types_supported": ["authorization_code", "refresh_token"],
             "subject_types_supported": ["public"],
-            "id_token_signing_alg_values_supported": Algorithm::ALL.map(Algorithm::name),
+            "id_token_signing_alg_values_supported": Algorithm::iter().map(Algorithm::name).collect::<Vec<_>>(),
             "token_endpoint_auth_methods_supported": authentication_methods,
             "revocation_endpoint_auth_methods_supported": authentication_methods,
             "code_challenge_methods_supported": ["S256"],
@@ -166,7 +167,7 @@ impl Provider {
     /// # Errors
     /// Fails if the state of a factor is unreadable.
     pub fn preview_claims(id: UserId, user: &User, groups: &Groups) -> Result<Claims, InternalError> {
-        claims::about(id, user, groups, &Scope::ALL.into())
+        claims::about(id, user, groups, &Scope::iter().collect())
     }
 
     /// Publishes new signing keys and returns when they begin to sign: after a day, or with `drop_old` at once.

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use postern_core::model::Timestamp;
 use postern_core::port::{JobId, Lane, LeasedJob, MAX_POSTPONEMENT, NewJob};
+use strum::IntoEnumIterator as _;
 
 use super::{MILLISECOND, MINUTE, NOW, SharedStore, run_concurrently};
 
@@ -139,9 +140,9 @@ pub async fn queue_priorities_are_independent(store: SharedStore) {
 }
 
 pub async fn job_is_leased_only_from_its_own_lane(store: SharedStore) {
-    for lane in Lane::ALL {
+    for lane in Lane::iter() {
         enqueue_in(&store, lane, 1, NOW).await;
-        for other in Lane::ALL.into_iter().filter(|other| *other != lane) {
+        for other in Lane::iter().filter(|other| *other != lane) {
             assert_eq!(lease_from(&store, other, NOW).await, None, "{lane:?} in {other:?}");
         }
         let job = lease_from(&store, lane, NOW).await.expect("a job");
@@ -222,7 +223,8 @@ pub async fn fifty_concurrent_workers_get_different_jobs(store: SharedStore) {
 }
 
 pub async fn finishing_or_postponing_a_missing_job_does_nothing(store: SharedStore) {
-    let ids = [0, 1, 12_345, u64::MAX].into_iter().flat_map(|number| Lane::ALL.map(|lane| JobId { lane, number }));
+    let ids =
+        [0, 1, 12_345, u64::MAX].into_iter().flat_map(|number| Lane::iter().map(move |lane| JobId { lane, number }));
     for id in ids {
         store.finish(id).await.expect("store call");
         store.postpone(id, NOW).await.expect("store call");

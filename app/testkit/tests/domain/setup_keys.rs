@@ -8,6 +8,7 @@ use postern_core::factor::{hotp, totp};
 use postern_core::model::Secret;
 use proptest::prelude::*;
 use serde::Deserialize;
+use strum::IntoEnumIterator as _;
 
 use crate::spelling::spelled;
 
@@ -177,7 +178,7 @@ fn any_setup_key() -> impl Strategy<Value = SetupKey> {
         (1..=u64::from(u32::MAX)).prop_map(|period| MovingFactor::Time { period }),
         (0..1_u64 << 53).prop_map(|counter| MovingFactor::Count { counter }),
     ];
-    let algorithm = proptest::sample::select(Algorithm::ALL.to_vec());
+    let algorithm = proptest::sample::select(Algorithm::iter().collect::<Vec<_>>());
     let key = (proptest::collection::vec(any::<u8>(), 1..=64), algorithm, 6..=8_u8);
     (key, moving_factor, name(), name()).prop_map(|((secret, algorithm, digits), moving_factor, issuer, account)| {
         let key = OathKey { secret: Secret::new(secret), algorithm, digits };

@@ -6,6 +6,7 @@ use postern_admin::{
 };
 use postern_core::model::{GroupName, Language, Refusal, UserId};
 use postern_identity::users::Invitee;
+use strum::IntoEnumIterator as _;
 
 use crate::harness::accounts::{BOB, HOUR, email_account, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp};
@@ -27,7 +28,7 @@ async fn invite(app: &TestApp, address: &str) -> UserId {
 #[tokio::test]
 async fn preview_predicts_the_result_of_every_action_for_every_person() {
     // Only a directory adds people without sending their invitation.
-    for action in BulkAction::ALL.into_iter().filter(|action| *action != BulkAction::SendInvitation) {
+    for action in BulkAction::iter().filter(|action| *action != BulkAction::SendInvitation) {
         let app = TestApp::open().await;
         let admin = &app.portal.admin;
         let staff: GroupName = "staff".parse().expect("a group");

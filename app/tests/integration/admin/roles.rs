@@ -6,6 +6,7 @@ use postern_admin::{
 use postern_core::factor::security_key;
 use postern_core::model::{Network, Permission, Refusal, Role};
 use postern_testing::Authenticator;
+use strum::VariantArray as _;
 
 use crate::account::reports::report_latest;
 use crate::harness::accounts::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, link_token_in, with_key};
@@ -138,7 +139,8 @@ async fn admin_token_is_limited_by_its_scopes_its_lifetime_and_the_current_role(
     let permissions = async |token: &str| {
         let service = authorizer.for_token(token, Network::LOCAL).await.ok()?;
         assert_eq!(service.api_tokens().create(new(1)).await.refusal(), RequestRefusal::Forbidden.into());
-        Some(Permission::ALL.into_iter().filter(|permission| service.operator().has(*permission)).collect::<Vec<_>>())
+        let permissions = Permission::VARIANTS.iter().copied();
+        Some(permissions.filter(|permission| service.operator().has(*permission)).collect::<Vec<_>>())
     };
     assert_eq!(permissions(short.expose()).await, Some(scopes.to_vec()));
     app.advance(HOUR * 24);
@@ -152,7 +154,7 @@ async fn admin_token_is_limited_by_its_scopes_its_lifetime_and_the_current_role(
 
 /// Creates an admin token with all scopes.
 async fn create_token(browser: &Visitor) -> String {
-    let new = NewAdminToken { name: "Personnel", scopes: &Permission::ALL, days: 30 };
+    let new = NewAdminToken { name: "Personnel", scopes: Permission::VARIANTS, days: 30 };
     browser.as_operator().await.expect("an operator").api_tokens().create(new).await.done().expose().clone()
 }
 

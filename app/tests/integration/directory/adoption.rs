@@ -3,6 +3,7 @@
 use postern_admin::{Administration, Authorizer, DirectoryRequest, NewAdminToken, RequestRefusal};
 use postern_core::model::{Network, Permission, Refusal, Role};
 use postern_directory::{ChangeKind, ConflictKind, Entry, Outcome, Report};
+use strum::VariantArray as _;
 
 use super::{account, connect, count_accounts, follow_ada_and_bob, groups_of, is_disabled, kinds, link};
 use crate::admin::roles::operator;
@@ -116,7 +117,7 @@ async fn account_with_a_role_is_linked_only_singly_and_by_a_person() {
     assert_eq!(conflicts(&app.confirm_directory().await), [(ConflictKind::HasRole, "ada")]);
     let without_roles = with_token(&administrator, &[Permission::ManageAccounts]).await;
     assert_eq!(without_roles.directory().run(link("ada", ADA)).await.refusal(), RequestRefusal::Forbidden.into());
-    let with_roles = with_token(&administrator, &Permission::ALL).await;
+    let with_roles = with_token(&administrator, Permission::VARIANTS).await;
     assert_eq!(with_roles.directory().run(link("ada", ADA)).await.refusal(), RequestRefusal::NotWithToken.into());
     assert_eq!(account(&app, ADA).await.groups, []);
 

@@ -7,6 +7,7 @@ use postern_admin::AuditQuery;
 use postern_core::model::{Language, MAX_REPETITIONS, Refusal, Role, Secret};
 use postern_core::port::{Key, Lane, Store as _};
 use postern_identity::users::Invitee;
+use strum::IntoEnumIterator as _;
 
 use crate::admin::roles::operator;
 use crate::harness::accounts::{BOB, HOUR, email_account, with_key};
@@ -20,7 +21,7 @@ fn identity_records(app: &TestApp) -> BTreeMap<Key, Vec<u8>> {
 
 async fn take_jobs(app: &TestApp) -> usize {
     let mut jobs = 0;
-    for lane in Lane::ALL {
+    for lane in Lane::iter() {
         while let Some(job) = app.store.lease(lane, app.now() + HOUR, app.now()).await.expect("a store") {
             app.store.finish(job.id).await.expect("a store");
             jobs += 1;

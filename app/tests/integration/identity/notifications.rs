@@ -10,6 +10,7 @@ use postern_identity::i18n;
 use postern_identity::i18n::Locale;
 use postern_testing::Authenticator;
 use postern_web::ui::path::Page;
+use strum::IntoEnumIterator as _;
 
 use crate::harness::accounts::{
     BOB, MINUTE, email_account, link_token_sent_to, plain_codes, recovery, totp, with_key, with_recovery_codes,
@@ -385,5 +386,5 @@ fn code_form_paths_match_page_routes() {
         Page::CLIENTS,
         postern_mfa_api::paths::DISABLE_CLIENT,
     ];
-    assert_eq!(CodeForm::ALL.map(CodeForm::path), pages.map(Page::path));
+    assert_eq!(CodeForm::iter().map(CodeForm::path).collect::<Vec<_>>(), pages.map(Page::path));
 }

@@ -9,9 +9,10 @@ use std::sync::Arc;
 
 use percent_encoding::{AsciiSet, CONTROLS, percent_decode_str, utf8_percent_encode};
 use postern_core::port::{IDENTITY, Key, Lane};
+use strum::{EnumIter, IntoEnumIterator as _};
 
 /// The value type, which gives each type its own key namespace.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, EnumIter)]
 #[repr(u8)]
 pub(super) enum Kind {
     Record = b'r',
@@ -20,8 +21,6 @@ pub(super) enum Kind {
     Log = b'l',
     Tally = b't',
 }
-
-const KINDS: [Kind; 5] = [Kind::Record, Kind::Count, Kind::Window, Kind::Log, Kind::Tally];
 
 /// Builds and parses Redis key names. Deployments can share a Redis by using different prefixes.
 #[derive(Clone, Debug)]
@@ -63,7 +62,7 @@ impl KeyNames {
         let (hash_tag, rest) = name.strip_prefix('{')?.split_once('}')?;
         let (owner, rest) = rest.split_once(':')?;
         let (kind, name) = rest.split_once(':')?;
-        let kind = KINDS.into_iter().find(|known| kind.as_bytes() == [*known as u8])?;
+        let kind = Kind::iter().find(|known| kind.as_bytes() == [*known as u8])?;
         let slot = if owner.is_empty() {
             slot(hash_tag)?
         } else {

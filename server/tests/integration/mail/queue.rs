@@ -10,6 +10,7 @@ use postern_core::port::{Clock, Lane, LeasedJob, NewJob, Store};
 use postern_mail::{EmailSource, MailHealth, OpenEmailError, Queue, QueueOptions, Transport};
 use postern_store::EmbeddedStore;
 use postern_testing::{ManualClock, MemoryStore};
+use strum::IntoEnumIterator as _;
 use testkit::smtp::{SmtpBehavior, SmtpServer};
 use testkit::wait::{until, within};
 use tokio::sync::Notify;
@@ -89,7 +90,7 @@ pub async fn enqueue_in(store: &dyn Store, lane: Lane, email: &Email, clock: &Ma
 /// Returns whether no job is due, even after all leases and back-offs have ended.
 pub async fn is_empty(store: &dyn Store, clock: &ManualClock) -> bool {
     let later = clock.now() + Duration::from_secs(90);
-    for lane in Lane::ALL {
+    for lane in Lane::iter() {
         if store.lease(lane, later, later).await.expect("the store is up").is_some() {
             return false;
         }

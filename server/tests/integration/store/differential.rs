@@ -19,6 +19,7 @@ use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::TestRunner;
+use strum::IntoEnumIterator as _;
 use testkit::redis::RedisServer;
 use tokio::runtime::Runtime;
 
@@ -138,7 +139,7 @@ fn tally_change() -> impl Strategy<Value = TallyChange> {
 }
 
 fn lane() -> impl Strategy<Value = Lane> {
-    select(Lane::ALL.to_vec())
+    select(Lane::iter().collect::<Vec<_>>())
 }
 
 fn job() -> impl Strategy<Value = Job> {

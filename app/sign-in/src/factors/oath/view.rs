@@ -5,6 +5,7 @@ use postern_core::model::{FactorKind, FactorRecord, Hint};
 use postern_identity::i18n::Message;
 use postern_web::ui::factor::{AnswerState, ChallengeForm, ChallengeRequest};
 use postern_web::ui::prelude::*;
+use strum::IntoEnumIterator as _;
 
 use super::demo::authenticator_panel;
 use super::explanation::ExplanationSection;
@@ -27,8 +28,9 @@ pub fn SettingsCard(
     let algorithm = page.flash.echoed("algorithm").and_then(Algorithm::from_name).unwrap_or_default();
     let digits = page.flash.echoed("digits").and_then(|digits| digits.parse().ok()).unwrap_or(6);
     let is_open = is_customized || page.bad_setting().is_some() || algorithm != Algorithm::default() || digits != 6;
-    let algorithms =
-        Algorithm::ALL.map(|option| radio("algorithm", option.name().to_owned(), option == algorithm)).collect_view();
+    let algorithms = Algorithm::iter()
+        .map(|option| radio("algorithm", option.name().to_owned(), option == algorithm))
+        .collect_view();
     let lengths = [6, 8].map(|option: u8| radio("digits", option.to_string(), option == digits)).collect_view();
     view! {
         <Card>

@@ -3,6 +3,7 @@
 use postern_identity::applications::ApplicationFields;
 use postern_testing::Authenticator;
 use reqwest::StatusCode;
+use strum::{EnumIter, IntoEnumIterator as _};
 use testkit::account::{ADA, GRACE, Owner, emailed_link, forms, pass_email_step, signed_in, wait_for_code};
 use testkit::app::TestApp;
 use testkit::on_each_store;
@@ -16,7 +17,7 @@ use super::client::{
 use super::levels::verify_key;
 use crate::http::sign_in::step_up::add_key;
 
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, EnumIter)]
 enum Cause {
     Disabled,
     LeftGroup,
@@ -31,19 +32,6 @@ enum Cause {
 }
 
 impl Cause {
-    const ALL: [Self; 10] = [
-        Self::Disabled,
-        Self::LeftGroup,
-        Self::Reported,
-        Self::FactorRemoved,
-        Self::FactorsReset,
-        Self::SignedOut,
-        Self::EndedByOtherSession,
-        Self::EndedByOperator,
-        Self::DeviceSignedOut,
-        Self::Deleted,
-    ];
-
     async fn apply(self, app: &TestApp, owner: &mut Owner, address: &str) {
         let admin = &app.services().admin;
         match self {
@@ -88,7 +76,7 @@ async fn loss_of_access_stops_tokens_at_once_and_sends_a_logout() {
     let fields = ApplicationFields { who: Some(vec!["group:staff".into(), ADA.into()]), ..receiver.settings("Notes") };
     let client = Client::register(&app, fields).await;
     let mut bystander = client.sign_in(&mut ada, &[ALL_SCOPES]).await;
-    for cause in Cause::ALL {
+    for cause in Cause::iter() {
         println!("{cause:?}");
         app.advance(721);
         let address = format!("{cause:?}@example.org").to_lowercase();
