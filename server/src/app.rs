@@ -205,13 +205,13 @@ impl App {
         if let Some(logger) = platform.logger.clone().filter(|_| config.store().is_shared()) {
             self.tasks.add(follow_log_filter(self.services.admin.log_filters(), logger, platform.clock.now()));
         }
-        Some(Operators(Arc::new(AdminState {
+        Some(Operators::new(AdminState {
             authenticator: AdminAuthenticator::new(self.services.backend.clone(), Admin { user, password }),
             process,
             log_filters: self.services.admin.log_filters(),
             clock: Arc::clone(&platform.clock),
             started_at: platform.clock.now(),
-        })))
+        }))
     }
 
     async fn set_up_store_tasks(&mut self, config: &Config, platform: &Platform) -> Result<()> {

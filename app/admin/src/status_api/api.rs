@@ -1,49 +1,27 @@
 //! `/api/v1/admin`: the status of the process and its store, and the log level. Operators authenticate with a name and
 //! a password; without configured credentials these routes do not exist. They use neither sessions nor cookies.
 
-use std::sync::Arc;
-
-use axum::extract::Request;
-use axum::middleware::{Next, from_fn_with_state};
-use http::{HeaderValue, header};
-use postern_core::model::{Network, Timestamp};
-use postern_core::port::{Clock, StoreStatus};
-use postern_identity::audit::{Action, Actor};
-use postern_web::api::header::basic_credentials;
+use postern_core::model::Network;
+use postern_core::port::StoreStatus;
 use postern_web::api::prelude::*;
 use postern_web::api::schemas::ServiceStatus;
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 use utoipa::openapi::{ComponentsBuilder, OpenApi, OpenApiBuilder};
 
-use super::auth::{AdminAuthenticator, Login};
-use super::log_filter::LogFilters;
-use super::process::Process;
-use crate::problems::{self, AdminRoute};
+use super::guard::{Authenticated, Operators};
+use crate::problems::AdminRoute;
 
 /// The maximum length of a log filter, in bytes.
 const MAX_FILTER_BYTES: usize = 1_000;
-
-/// The state of the operator routes. Cheap to clone.
-#[derive(Clone)]
-pub struct Operators(pub Arc<AdminState>);
-
-pub struct AdminState {
-    pub authenticator: AdminAuthenticator,
-    pub process: Arc<dyn Process>,
-    pub log_filters: LogFilters,
-    pub clock: Arc<dyn Clock>,
-    pub started_at: Timestamp,
-}
 
 const TAG: Tag =
     Tag { name: "Operators", description: "Status of the server and the database, and the log level.", position: 160 };
 
 pub fn routes<S: Clone + Send + Sync + 'static>(operators: Operators) -> ApiRouter<S> {
-    let routes = ApiRouter::tagged(TAG)
+    let routes = ApiRouter::<Operators>::tagged(TAG)
         .merge(routes!(server))
         .merge(routes!(database))
-        .merge(routes!(logging, set_log_filter))
-        .map(|routes| routes.route_layer(from_fn_with_state(operators.clone(), authenticate)));
+        .merge(routes!(logging, set_log_filter));
     routes.with_prefix("/api/v1/admin").with_state(operators).describe(description)
 }
 
@@ -72,7 +50,7 @@ struct Server {
     security(("operator" = [])),
     responses((status = OK, description = "The server is running.", body = Server), ErrorResponses<AdminRoute>),
 )]
-async fn server(State(Operators(state)): State<Operators>) -> Json<Server> {
+async fn server(Authenticated(state): Authenticated) -> Json<Server> {
     let now = state.clock.now();
     Json(Server {
         status: ServiceStatus::Up,
@@ -116,7 +94,7 @@ enum Kind {
     security(("operator" = [])),
     responses((status = OK, description = "The status.", body = Database), ErrorResponses<AdminRoute>),
 )]
-async fn database(State(Operators(state)): State<Operators>) -> Json<Database> {
+async fn database(Authenticated(state): Authenticated) -> Json<Database> {
     let StoreStatus { is_shared, version, is_up } = state.process.store_status().await;
     let kind = if is_shared { Kind::Redis } else { Kind::Embedded };
     Json(Database { status: is_up.into(), kind, version, datetime: state.clock.now().rfc3339() })
@@ -140,7 +118,7 @@ struct Logging {
     security(("operator" = [])),
     responses((status = OK, description = "The log level.", body = Logging), ErrorResponses<AdminRoute>),
 )]
-async fn logging(State(Operators(state)): State<Operators>) -> Json<Logging> {
+async fn logging(Authenticated(state): Authenticated) -> Json<Logging> {
     Json(Logging { level: state.process.log_filter() })
 }
 
@@ -160,7 +138,7 @@ async fn logging(State(Operators(state)): State<Operators>) -> Json<Logging> {
     ),
 )]
 async fn set_log_filter(
-    State(Operators(state)): State<Operators>,
+    Authenticated(state): Authenticated,
     Extension(network): Extension<Network>,
     Json(Logging { level }): Json<Logging>,
 ) -> Result<Json<Logging>, Problem> {
@@ -181,37 +159,6 @@ const SCHEME: &str = "operator";
 
 const SCHEME_DESCRIPTION: &str =
     "The admin username and password. A network is rate limited after five consecutive failures.";
-
-const BASIC_CHALLENGE: &str = "Basic realm=\"Postern operators\", charset=\"UTF-8\"";
-
-async fn authenticate(
-    State(Operators(state)): State<Operators>,
-    Extension(network): Extension<Network>,
-    request: Request,
-    next: Next,
-) -> Response {
-    // A request without credentials is not an attempt and is not counted.
-    let Some((user, password)) = basic_credentials(request.headers()) else { return unauthorized() };
-    match state.authenticator.authenticate(network, Login { user, password }).await {
-        Ok(true) => next.run(request).await,
-        Ok(false) => {
-            let audit = &state.log_filters.audit;
-            audit.count_failure(
-                audit.event(Action::OperatorRefused, Actor::ANONYMOUS, Some(network)).detail("password"),
-            );
-            unauthorized()
-        }
-        Err(error) => error.to_problem().into_response(),
-    }
-}
-
-fn unauthorized() -> Response {
-    let problem =
-        Problem::new(problems::WRONG_ADMIN_CREDENTIALS, "The operator's name or password is missing or wrong.");
-    let mut response = problem.into_response();
-    response.headers_mut().insert(header::WWW_AUTHENTICATE, HeaderValue::from_static(BASIC_CHALLENGE));
-    response
-}
 
 /// Describes the authentication of operators for the OpenAPI document.
 fn description() -> OpenApi {

@@ -2,12 +2,14 @@
 
 mod api;
 mod auth;
+mod guard;
 mod log_filter;
 mod process;
 mod tables;
 
-pub use api::{AdminState, Operators, routes};
+pub use api::routes;
 pub use auth::{Admin, AdminAuthenticator, Login};
+pub use guard::{AdminState, Operators};
 pub use log_filter::LogFilters;
 pub use process::{BackupStatus, Process};
 pub use tables::LogFilter;
