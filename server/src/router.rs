@@ -101,7 +101,7 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let gate = services.gate.clone();
     let proxies = Proxies::new(&config.trusted_proxies);
     let forward_auth = Arc::new(ForwardAuth { gate, site: site.clone(), proxies: Box::new(proxies.clone()) });
-    let mut openapi = Description::new(&site.origin, config.quorum_max_shares);
+    let mut openapi = Description::new(&site.origin);
     let vault_api = (features.vault != Availability::Off).then(|| postern_vault::api::routes().with_state(vaults));
     let routes = vault_api
         .map(|routes| openapi.register(routes))

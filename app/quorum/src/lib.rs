@@ -55,5 +55,5 @@ translations!();
 
 /// Returns the routes below `/quorum` and `/api/v1/quorum`.
 pub fn routes(quorum: Quorum, streams: Streams) -> Routes {
-    pages::routes(quorum.clone(), streams).api(api::routes().with_state(quorum))
+    pages::routes(quorum.clone(), streams).api(api::routes(quorum.max_shares()).with_state(quorum))
 }

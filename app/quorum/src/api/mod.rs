@@ -8,6 +8,7 @@ mod problems;
 use postern_core::model::typed_text::display_name;
 use postern_core::model::{DrillId, Network, QuorumId, Secret, Timestamp};
 use postern_web::api::prelude::*;
+use utoipa::openapi::{OpenApi, RefOr, Schema};
 
 use self::body::JsonOrForm;
 use self::problems::{
@@ -27,7 +28,7 @@ const TAG: Tag = Tag {
     position: 110,
 };
 
-pub(super) fn routes() -> ApiRouter<Quorum> {
+pub(super) fn routes(max_shares: u8) -> ApiRouter<Quorum> {
     let routes = ApiRouter::tagged(TAG)
         .problems(problems::ALL)
         .merge(routes!(deal))
@@ -39,7 +40,24 @@ pub(super) fn routes() -> ApiRouter<Quorum> {
         .merge(routes!(get_session, end_session))
         .merge(routes!(submit_share))
         .merge(routes!(create_code));
-    routes.with_prefix("/api/v1/quorum")
+    routes.with_prefix("/api/v1/quorum").map_description(move |document| limit_shares(document, max_shares))
+}
+
+/// Limits the numbers of shares and recipients in the schemas to what this portal allows.
+fn limit_shares(mut document: OpenApi, max_shares: u8) -> OpenApi {
+    let Some(components) = &mut document.components else { return document };
+    for name in ["DealShares", "AskTogether"] {
+        let Some(RefOr::T(Schema::Object(body))) = components.schemas.get_mut(name) else { continue };
+        for member in ["shares", "threshold"] {
+            if let Some(RefOr::T(Schema::Object(number))) = body.properties.get_mut(member) {
+                number.maximum = Some(f64::from(max_shares).into());
+            }
+        }
+        if let Some(RefOr::T(Schema::Array(recipients))) = body.properties.get_mut("recipients") {
+            recipients.max_items = Some(max_shares.into());
+        }
+    }
+    document
 }
 
 /// A request to split a secret into shares. For farMFA compatibility, `totp_secret_key` and `encryption_keys` are

@@ -77,7 +77,7 @@ impl Pages {
         let site = SiteData::new(Arc::clone(&portal.backend), portal.users.clone(), Assets::default(), false);
         let store = EncryptedSessionStore::new(portal.backend.clone());
         Self {
-            router: Description::new(ORIGIN, u8::MAX).register(routes.into_router()).with_state(site),
+            router: Description::new(ORIGIN).register(routes.into_router()).with_state(site),
             sessions: Arc::new(Sessions::new(store, portal.users.clone(), true)),
         }
     }

@@ -45,19 +45,11 @@ pub struct Description {
     parts: Vec<Describe>,
     tags: Vec<Tag>,
     problems: Vec<Kind>,
-    /// The configured maximum number of shares per quorum group.
-    max_shares: u8,
 }
 
 impl Description {
-    pub fn new(origin: &str, max_shares: u8) -> Self {
-        Self {
-            origin: origin.to_owned(),
-            parts: Vec::new(),
-            tags: Vec::new(),
-            problems: problem_kind::ALL.to_vec(),
-            max_shares,
-        }
+    pub fn new(origin: &str) -> Self {
+        Self { origin: origin.to_owned(), parts: Vec::new(), tags: Vec::new(), problems: problem_kind::ALL.to_vec() }
     }
 
     /// Returns the shared problem types and those of the registered routers, by status and code.
@@ -114,9 +106,6 @@ impl Description {
     pub fn finish(self) -> OpenApi {
         let mut document = self.outline();
         document.merge(merge(self.parts));
-        if let Some(components) = &mut document.components {
-            limit_shares(&mut components.schemas, self.max_shares);
-        }
 
         let schemas = document.components.as_ref().map(|components| components.schemas.clone()).unwrap_or_default();
         for operation in document.paths.paths.values_mut().flat_map(operations) {
@@ -126,21 +115,6 @@ impl Description {
             }
         }
         document
-    }
-}
-
-/// Limits the numbers of shares and recipients in the schemas to what this portal allows.
-fn limit_shares(schemas: &mut Schemas, max_shares: u8) {
-    for name in ["DealShares", "AskTogether"] {
-        let Some(RefOr::T(Schema::Object(body))) = schemas.get_mut(name) else { continue };
-        for member in ["shares", "threshold"] {
-            if let Some(RefOr::T(Schema::Object(number))) = body.properties.get_mut(member) {
-                number.maximum = Some(f64::from(max_shares).into());
-            }
-        }
-        if let Some(RefOr::T(Schema::Array(recipients))) = body.properties.get_mut("recipients") {
-            recipients.max_items = Some(max_shares.into());
-        }
     }
 }
 

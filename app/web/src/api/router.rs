@@ -63,6 +63,12 @@ impl<S: Clone + Send + Sync + 'static> ApiRouter<S> {
         self
     }
 
+    /// Changes the description of these routes, for example to state a limit that is configured.
+    pub fn map_description(self, change: impl FnOnce(OpenApi) -> OpenApi + Send + 'static) -> Self {
+        let describe = move || change(merge(self.parts));
+        Self { parts: vec![Box::new(describe)], ..self }
+    }
+
     #[doc(hidden)]
     pub fn described_by(routes: fn() -> UtoipaMethodRouter<S>) -> Self {
         Self::new().describe(move || OpenApiRouter::new().routes(routes()).into_openapi())
