@@ -22,7 +22,6 @@ account-program = Programm
 
 ## App password
 
-app-password-created = erstellt am { $time }
 app-password-create = App-Passwort erstellen
 app-password-heading = App-Passwort erstellen
 app-password-intro = Verwenden Sie für jedes Programm ein eigenes. Dann können Sie es entfernen, ohne dass es die anderen betrifft.

@@ -22,7 +22,6 @@ account-program = Program
 
 ## App password
 
-app-password-created = created { $time }
 app-password-create = Create app password
 app-password-heading = Create an app password
 app-password-intro = Use a separate one for each program. Then you can remove it without affecting the others.

@@ -22,7 +22,6 @@ account-program = Programme
 
 ## App password
 
-app-password-created = créé le { $time }
 app-password-create = Créer un mot de passe d’application
 app-password-heading = Créer un mot de passe d’application
 app-password-intro = Utilisez-en un par programme. Vous pourrez ainsi le supprimer sans toucher aux autres.
