@@ -96,7 +96,7 @@ impl Accounts {
     ///
     /// # Errors
     /// [`Refusal::NoSession`] unless the session is signed in.
-    pub async fn dismiss_passkey_suggestion(&self, context: &SessionContext) -> Result<()> {
+    pub(crate) async fn dismiss_passkey_suggestion(&self, context: &SessionContext) -> Result<()> {
         self.users
             .update(context, |user, effects| {
                 user.account.as_mut().ok_or(Refusal::NoSession)?.passkey_suggestion_dismissed_at = Some(effects.now);

@@ -123,7 +123,7 @@ impl Csv {
     }
 
     /// Removes the rows that begin with `#`.
-    pub fn remove_comments(&mut self) {
+    pub(crate) fn remove_comments(&mut self) {
         self.0.retain(|(_, cells)| !is_comment(cells));
     }
 

@@ -34,7 +34,7 @@ include!(concat!(env!("OUT_DIR"), "/assets.rs"));
 const PREFIX: &str = Assets::PREFIX;
 
 const CSS: &str = "text/css; charset=utf-8";
-pub const JAVASCRIPT: &str = "text/javascript; charset=utf-8";
+pub(crate) const JAVASCRIPT: &str = "text/javascript; charset=utf-8";
 
 /// `Cache-Control` value for fingerprinted assets: one year, without revalidation (RFC 8246).
 const CACHE_CONTROL_IMMUTABLE: &str = "public, max-age=31536000, immutable";

@@ -23,7 +23,7 @@ use utoipa::ToSchema;
 
 const CHECK_INTERVAL: Duration = Duration::from_secs(2);
 
-pub const PATHS: [&str; 2] = ["/healthz", "/readyz"];
+pub(crate) const PATHS: [&str; 2] = ["/healthz", "/readyz"];
 
 #[derive(Clone)]
 pub struct Health {

@@ -18,7 +18,7 @@ pub const INITIAL_COUNT: &str = "initial_count";
 pub const RESYNC_THRESHOLD: &str = "resync_threshold";
 
 /// The number of counter values searched during resynchronisation (RFC 4226 §7.4).
-pub const RESYNC_WINDOW: u64 = 100;
+pub(crate) const RESYNC_WINDOW: u64 = 100;
 
 /// The number of past counter values checked for replays: the maximum look-ahead plus one. This keeps a code single-use
 /// even if two counters in the window produce it.
@@ -125,7 +125,7 @@ impl State {
 
     /// Moves the counter past `matched`, invalidating that code and all earlier ones.
     #[must_use]
-    pub fn advance_past(self, matched: u64) -> Self {
+    pub(crate) fn advance_past(self, matched: u64) -> Self {
         Self { counter: matched.saturating_add(1), ..self }
     }
 

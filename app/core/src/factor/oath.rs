@@ -25,7 +25,7 @@ impl Algorithm {
     }
 
     /// Returns the secret length in bytes, equal to the hash output size (RFC 4226 §4 R6, RFC 6238 §5.1).
-    pub const fn secret_len(self) -> usize {
+    pub(crate) const fn secret_len(self) -> usize {
         match self {
             Self::SHA1 => 20,
             Self::SHA256 => 32,

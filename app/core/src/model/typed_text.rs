@@ -26,7 +26,7 @@ pub fn overrides_direction(c: char) -> bool {
 /// Returns the value of a decimal digit of any script (general category Nd). Unicode encodes the digits of a script in
 /// a contiguous row from zero to nine (The Unicode Standard, 4.6), so the value follows from the distance to the start
 /// of the row.
-pub fn digit_value(c: char) -> Option<u8> {
+pub(crate) fn digit_value(c: char) -> Option<u8> {
     if let Some(value) = c.to_digit(10) {
         return u8::try_from(value).ok();
     }
@@ -47,7 +47,7 @@ pub fn ascii_digit(c: char) -> char {
 }
 
 /// Strips separators from a code and converts its digits to ASCII. Returns `None` if `input` exceeds `max_chars`.
-pub fn code_chars(input: &str, max_chars: usize) -> Option<impl Iterator<Item = char>> {
+pub(crate) fn code_chars(input: &str, max_chars: usize) -> Option<impl Iterator<Item = char>> {
     is_within_length(input, max_chars).then(|| input.chars().filter(|c| !is_filler(*c)).map(ascii_digit))
 }
 
@@ -57,7 +57,7 @@ pub fn token_chars(input: &str) -> impl Iterator<Item = char> {
 }
 
 /// Removes white space and invisible characters at both ends.
-pub fn trim_invisible(text: &str) -> &str {
+pub(crate) fn trim_invisible(text: &str) -> &str {
     text.trim_matches(|c: char| c.is_whitespace() || is_invisible(c))
 }
 
@@ -101,7 +101,7 @@ pub fn display_name(text: &str, max_chars: usize) -> Result<String, NameError> {
 
 /// Sanitises a name from an imported setup key: strips invisible characters, and collapses control characters and white
 /// space into single spaces. The result may be empty. Returns `None` if it exceeds `max_chars`.
-pub fn imported_name(text: &str, max_chars: usize) -> Option<String> {
+pub(crate) fn imported_name(text: &str, max_chars: usize) -> Option<String> {
     let visible = text.chars().map(|c| if c.is_control() { ' ' } else { c }).filter(|c| !is_invisible(*c));
     let name = visible.collect::<String>().split_whitespace().collect::<Vec<_>>().join(" ");
     is_within_length(&name, max_chars).then_some(name)

@@ -52,7 +52,7 @@ impl Level {
 
     /// Returns the level that a visitor has reached: 1 for email; 2 for email and a code; 3 for email and a security
     /// key. It is for display only and grants nothing.
-    pub fn for_visitor(proofs: &[Proof]) -> Self {
+    pub(crate) fn for_visitor(proofs: &[Proof]) -> Self {
         let passed = |strength| proofs.iter().any(|proof| proof.strength == strength);
         match (passed(FactorStrength::Mail), passed(FactorStrength::Code), passed(FactorStrength::Key)) {
             (false, _, _) => Self(0),

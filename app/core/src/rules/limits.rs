@@ -64,7 +64,7 @@ pub const MAX_APP_PASSWORDS: usize = 20;
 pub const MAX_KEYS: usize = 20;
 
 /// Maximum number of security keys per anonymous visitor. Kept low to limit unauthenticated storage use.
-pub const MAX_VISITOR_KEYS: usize = 10;
+pub(crate) const MAX_VISITOR_KEYS: usize = 10;
 
 /// Returns the maximum number of security keys for a browser session.
 pub const fn max_keys(is_signed_in: bool) -> usize {

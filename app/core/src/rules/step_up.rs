@@ -8,7 +8,7 @@ use crate::model::{FactorStrength, Proof, Timestamp};
 pub const MAX_PROOF_AGE: Duration = Duration::from_mins(10);
 
 /// Returns the highest assurance level verified within `max_age`.
-pub fn strength_within(max_age: Duration, proofs: &[Proof], now: Timestamp) -> Option<FactorStrength> {
+pub(crate) fn strength_within(max_age: Duration, proofs: &[Proof], now: Timestamp) -> Option<FactorStrength> {
     proofs.iter().filter(|proof| now <= proof.at + max_age).map(|proof| proof.strength).max()
 }
 

@@ -130,7 +130,7 @@ impl<T: 'static> Field<T> {
         Self { settings, read: Box::new(read) }
     }
 
-    pub fn allow_boolean(mut self) -> Self {
+    pub(crate) fn allow_boolean(mut self) -> Self {
         self.settings[0].is_boolean = true;
         self
     }

@@ -176,7 +176,7 @@ impl<'a> Effects<'a> {
     ///
     /// # Errors
     /// Fails if a record is unreadable or too large.
-    pub fn copy_to_former_addresses(&mut self, user: &User) -> Result<(), InternalError> {
+    pub(crate) fn copy_to_former_addresses(&mut self, user: &User) -> Result<(), InternalError> {
         for to in former_addresses(user, self.now)? {
             self.copy_to(to);
         }

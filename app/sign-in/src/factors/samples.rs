@@ -27,7 +27,7 @@ pub fn factor_cards(email: FactorCardState, app: FactorCardState, token: FactorC
 }
 
 /// Returns the walkthrough step that follows the given page.
-pub fn next_step_link(cards: &[CardView], current_path: &str) -> Option<NextStep> {
+pub(crate) fn next_step_link(cards: &[CardView], current_path: &str) -> Option<NextStep> {
     next_step(cards, current_path, "/")
 }
 

@@ -73,7 +73,7 @@ impl GateRefusal {
     }
 
     /// Returns the gate cookie state implied by this denial.
-    pub const fn pass_state(self) -> PassState {
+    pub(crate) const fn pass_state(self) -> PassState {
         match self {
             Self::SignIn(state) => state,
             Self::Unmatched(_) | Self::Session(_) | Self::SecondFactorNeeded => PassState::Valid,

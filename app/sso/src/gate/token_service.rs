@@ -42,7 +42,7 @@ impl Tokens {
 
     /// Decrypts the gate cookie. Any subdomain can set a cookie with the same name, so all values are checked and the
     /// request is rejected if they belong to different sessions.
-    pub fn read_pass(&self, domain: &str, values: &[&str]) -> Result<Pass, PassState> {
+    pub(crate) fn read_pass(&self, domain: &str, values: &[&str]) -> Result<Pass, PassState> {
         let open = |value: &&str| {
             let key = tables::cached_pass(domain, value);
             self.passes.get_or_open(&key, Vec::new(), |_| self.decrypt(&tables::pass(domain), value)).ok()
@@ -59,11 +59,11 @@ impl Tokens {
         }
     }
 
-    pub fn issue_ticket(&self, request: ApplicationRequest, pass: PassState) -> Result<String, InternalError> {
+    pub(crate) fn issue_ticket(&self, request: ApplicationRequest, pass: PassState) -> Result<String, InternalError> {
         self.encrypt(&tables::ticket(), &Ticket { request, pass })
     }
 
-    pub fn read_ticket(&self, text: &str) -> Option<Ticket> {
+    pub(crate) fn read_ticket(&self, text: &str) -> Option<Ticket> {
         self.decrypt(&tables::ticket(), text).ok()
     }
 
@@ -75,7 +75,12 @@ impl Tokens {
 
     /// Issues a one-time code for the gate cookie and returns its redemption URL. The URL is always HTTPS, since an
     /// attacker who chose the nonce could otherwise intercept and redeem the code.
-    pub async fn issue_code(&self, target: &Target, pass: PassCookie, nonce: String) -> Result<String, InternalError> {
+    pub(crate) async fn issue_code(
+        &self,
+        target: &Target,
+        pass: PassCookie,
+        nonce: String,
+    ) -> Result<String, InternalError> {
         let code = self.random();
         let now = self.backend.now();
         let records = &self.backend.records;
@@ -86,7 +91,7 @@ impl Tokens {
     }
 
     /// Consumes a code. Only a browser that passes [`Grant::is_for`] may receive the cookie.
-    pub async fn redeem_code(&self, code: &str) -> Result<Option<Grant>, InternalError> {
+    pub(crate) async fn redeem_code(&self, code: &str) -> Result<Option<Grant>, InternalError> {
         self.backend.records.take(&tables::code(&self.backend.lookup, code), self.backend.now()).await
     }
 

@@ -104,17 +104,17 @@ impl Grant {
     }
 
     /// Returns the session that a `sid` claim names, unless the account's epoch has advanced since.
-    pub fn session_of(sid: &str, user: &User) -> Option<SessionHandle> {
+    pub(crate) fn session_of(sid: &str, user: &User) -> Option<SessionHandle> {
         let (handle, epoch) = sid.split_once('.')?;
         handle.parse().ok().filter(|_| epoch.parse().ok() == user.sign_in_epoch())
     }
 
-    pub const fn is_redeemed(&self) -> bool {
+    pub(crate) const fn is_redeemed(&self) -> bool {
         self.last_exchange.is_some()
     }
 
     /// Ends all tokens. The grant stays, so that the application still gets its back-channel logout.
-    pub fn revoke_tokens(&mut self) {
+    pub(crate) fn revoke_tokens(&mut self) {
         self.access_tokens.clear();
         self.refresh_token = None;
     }
@@ -125,12 +125,12 @@ impl Grant {
     }
 
     /// Returns whether the grant has a refresh token that has not expired.
-    pub fn can_refresh(&self, application: &OpenIdApplication, now: Timestamp) -> bool {
+    pub(crate) fn can_refresh(&self, application: &OpenIdApplication, now: Timestamp) -> bool {
         self.refresh_token.is_some() && now < self.last_used_at() + application.connection.refresh_lifetime
     }
 
     /// Makes the grant depend on further factors that its session has proved. Returns whether any is new.
-    pub fn add_factors(&mut self, factors: impl IntoIterator<Item = FactorId>) -> bool {
+    pub(crate) fn add_factors(&mut self, factors: impl IntoIterator<Item = FactorId>) -> bool {
         let known = &mut self.authentication.factors;
         let before = known.len();
         for factor in factors {

@@ -226,7 +226,7 @@ impl Problem {
         Self::new(kind::BAD_SETTING, format!("{name} must be {expected}."))
     }
 
-    pub fn invalid_json(error: &serde_json::Error) -> Self {
+    pub(crate) fn invalid_json(error: &serde_json::Error) -> Self {
         let detail = format!("The body is not valid JSON (line {}, column {}).", error.line(), error.column());
         Self::new(kind::MALFORMED, detail)
     }

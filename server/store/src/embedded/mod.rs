@@ -59,7 +59,7 @@ impl EmbeddedStore {
     }
 
     /// Returns whether `dir` contains a database file.
-    pub fn exists_in(dir: &Path) -> bool {
+    pub(crate) fn exists_in(dir: &Path) -> bool {
         Self::path_in(dir).exists()
     }
 

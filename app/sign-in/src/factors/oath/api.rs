@@ -93,7 +93,7 @@ impl From<&Provisioning> for EnrolmentResponse {
 ///
 /// # Errors
 /// Fails if the error is anything but a wrong or replayed code.
-pub fn is_correct(verified: Result<Passed>) -> Result<bool> {
+pub(crate) fn is_correct(verified: Result<Passed>) -> Result<bool> {
     match verified {
         Ok(_) => Ok(true),
         Err(UseCaseError::Refused(Refusal::Wrong { .. } | Refusal::Replayed { .. })) => Ok(false),
