@@ -11,8 +11,6 @@ pub mod browser;
 pub mod directory_server;
 pub mod fake_directory;
 pub mod faulty_store;
-#[path = "../../../app/tests/integration/harness/healthy_process.rs"]
-mod healthy_process;
 pub mod mfa_api;
 pub mod openapi;
 pub mod operator;

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use axum::Router;
 use postern::router::{self, RouterConfig};
+use postern_admin::status_api::HealthyProcess;
 use postern_app::Services;
 use postern_config::{Config, ConfigSources};
 use postern_core::model::{ApiKey, Network, Secret};
@@ -25,7 +26,6 @@ use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
 use crate::browser::Browser;
-use crate::healthy_process::HealthyProcess;
 
 pub struct TestPortal {
     pub router: Router,

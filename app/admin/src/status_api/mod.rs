@@ -3,6 +3,7 @@
 mod api;
 mod auth;
 mod guard;
+mod healthy_process;
 mod log_filter;
 mod process;
 mod tables;
@@ -10,6 +11,7 @@ mod tables;
 pub use api::routes;
 pub use auth::{Admin, AdminAuthenticator, Login};
 pub use guard::{AdminState, Operators};
+pub use healthy_process::HealthyProcess;
 pub use log_filter::LogFilters;
 pub use process::{BackupStatus, Process};
 pub use tables::LogFilter;

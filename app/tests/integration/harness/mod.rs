@@ -6,7 +6,6 @@ mod app;
 mod concurrency;
 mod counting_pool;
 mod directory;
-mod healthy_process;
 mod interleaved;
 mod log;
 pub mod oidc;

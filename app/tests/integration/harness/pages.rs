@@ -7,6 +7,7 @@ use axum::Router;
 use axum::body::{Body, to_bytes};
 use cookie::Cookie;
 use http::{HeaderMap, HeaderValue, Request, header};
+use postern_admin::status_api::HealthyProcess;
 use postern_identity::users::SignedIn;
 use postern_sign_in::factors;
 use postern_web::api::Description;
@@ -16,7 +17,6 @@ use scraper::{Html, Selector};
 use tower::ServiceExt as _;
 use url::form_urlencoded::Serializer;
 
-use super::healthy_process::HealthyProcess;
 use super::{ORIGIN, TestApp, Visitor};
 
 const SESSION_COOKIE: &str = cookies::session_name(true);

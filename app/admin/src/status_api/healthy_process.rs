@@ -1,10 +1,12 @@
-//! A [`Process`] that reports no trouble. The server's tests include this file too.
+//! A [`Process`] that reports no trouble.
 
 use async_trait::async_trait;
-use postern_admin::status_api::{BackupStatus, Process};
 use postern_core::model::Email;
 use postern_core::port::{DeliveryError, MailServer, Mailer, StoreMemory, StoreStatus};
 
+use super::process::{BackupStatus, Process};
+
+/// Stands in for the server where tests mount the routes without one. It discards emails.
 pub struct HealthyProcess;
 
 #[async_trait]
