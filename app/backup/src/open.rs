@@ -22,7 +22,8 @@ const CANARY: &[u8] = b"postern canary";
 /// Opens a store, and initialises it if it is empty. A store that is rejected is not modified.
 ///
 /// # Errors
-/// Fails if the store is unavailable, has another version or identity, or no master key decrypts it.
+/// Fails if the store is unavailable or no master key decrypts it. Rejects a store that has another version or
+/// identity, was moved, is partly restored, or is a demo's while this is a real portal.
 pub async fn open_store(
     adapters: Adapters,
     masters: &[MasterBytes],

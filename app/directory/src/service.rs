@@ -87,7 +87,7 @@ impl DirectorySync {
     /// Returns the report of the latest run that has made a plan.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable. An unreadable report is logged and counts as none.
     pub async fn report(&self) -> Result<Option<Report>, InternalError> {
         let report = self.backend.records.load(&tables::report(), self.backend.now()).await;
         Ok(InternalError::skip_unreadable(report)?.map(|(report, _)| report))
@@ -97,7 +97,7 @@ impl DirectorySync {
     /// run is not due.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable, the lease is unreadable, or the commit keeps conflicting.
     pub async fn begin(&self, kind: RunKind, started_by: Option<String>) -> Result<Option<ActiveRun>, InternalError> {
         let Some(connection) = self.connection.get() else { return Ok(None) };
         ActiveRun::begin(&self.backend, connection, kind, started_by).await

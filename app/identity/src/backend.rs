@@ -158,7 +158,7 @@ impl Backend {
     /// Builds the URL of a page of the portal, with an encrypted ticket.
     ///
     /// # Errors
-    /// Fails if the value exceeds its size limit.
+    /// Fails if the ticket exceeds the size limit of `purpose`.
     pub fn seal_link<T: Serialize>(
         &self,
         path: &str,
@@ -185,8 +185,8 @@ impl Backend {
         &self.settings.name
     }
 
-    /// Fails during the replay window after a restore. TOTP records owned by API clients are encrypted with the
-    /// client's secret, so the restore cannot mark recent codes as used.
+    /// Checks that the replay window after a restore has passed. TOTP records owned by API clients are encrypted with
+    /// the client's secret, so the restore cannot mark recent codes as used.
     ///
     /// # Errors
     /// Fails if the store was restored in the last three minutes.

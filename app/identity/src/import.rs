@@ -74,11 +74,10 @@ pub struct Csv(Vec<(usize, StringRecord)>);
 impl Csv {
     /// Reads a file that is separated by commas, semicolons or tabs, or as its first line says (Excel's `sep=;`).
     ///
-    /// Fails if the text has U+FFFD, which a decoder has put in the place of bytes that it could not read, or U+0000,
-    /// which is what UTF-16 without a byte order mark looks like.
-    ///
     /// # Errors
-    /// Fails if the text cannot be read as CSV.
+    /// Fails if there are too many rows or columns, or a quote is not closed. Also fails if the text has U+FFFD, which
+    /// a decoder has put in the place of bytes that it could not read, or U+0000, which is what UTF-16 without a byte
+    /// order mark looks like.
     pub fn parse(text: &str) -> Result<Self, FileProblem> {
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
         if let Some(index) = text.lines().position(|line| line.contains([char::REPLACEMENT_CHARACTER, '\0'])) {
@@ -127,10 +126,10 @@ impl Csv {
         self.0.retain(|(_, cells)| !is_comment(cells));
     }
 
-    /// Finds the column of each field in `header`. Fails if there are no rows or too many.
+    /// Finds the column of each field in `header`.
     ///
     /// # Errors
-    /// Fails if the header or the rows do not fit the fields.
+    /// Fails if there are no rows or too many.
     pub fn into_table(self, header: &[impl AsRef<str>], fields: &[Field]) -> Result<Table, FileProblem> {
         match self.0.len() {
             0 => return Err(FileProblem::new("", t!("import-empty"))),
@@ -207,10 +206,10 @@ impl Table {
         ignored
     }
 
-    /// Converts every row, and returns the values with their places. Fails with the problems of all rows.
+    /// Converts every row, and returns the values with their places.
     ///
     /// # Errors
-    /// Fails if any row is invalid, and lists the problems.
+    /// Returns a problem for each row that `convert` rejects or that has more values than the header has columns.
     pub fn convert<T>(
         &self,
         convert: impl Fn(&Row<'_>) -> Result<T, String>,

@@ -200,7 +200,7 @@ impl Catalog {
     /// Returns `None` if the request is public.
     ///
     /// # Errors
-    /// Fails if no rule covers the request.
+    /// Fails if no rule or no cookie domain covers the request, or its path is ambiguous.
     pub fn requirements(
         &self,
         target: &Target,

@@ -91,7 +91,7 @@ impl Monitor {
     /// Returns when each of these applications last reached the portal.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable. Unreadable records are logged and skipped.
     pub async fn last_requests(&self, ids: &[&str]) -> Result<Vec<Option<Timestamp>>, InternalError> {
         let keys: Vec<_> = ids.iter().map(|id| tables::last_request(id).untyped()).collect();
         let records = self.backend.store.load_each(&keys, self.backend.now()).await?;
@@ -148,7 +148,7 @@ impl Monitor {
     /// Returns an application's last refusals within 30 days, newest first.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable. Unreadable records are logged and skipped.
     pub async fn refusals(&self, id: &str) -> Result<Vec<RefusedRequest>, InternalError> {
         let now = self.backend.now();
         let mut refusals = Vec::new();

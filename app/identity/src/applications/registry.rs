@@ -60,7 +60,7 @@ impl Registry {
     /// Loads the stored applications and groups. Nothing is declared yet.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable. Unreadable records are logged and skipped.
     pub async fn open(backend: Arc<Backend>, audit: AuditLog) -> Result<Self, InternalError> {
         let catalog = Catalog::new(Arc::default(), Arc::new(load(&backend).await?), &backend.settings, backend.now());
         let state = State { catalog: Arc::new(catalog), checked_at: Some(backend.now()), is_audit_due: false };
@@ -113,7 +113,7 @@ impl Registry {
     /// instance is found too.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or this application's record is unreadable.
     pub async fn find_client(&self, client_id: &str) -> Result<Option<Arc<OpenIdApplication>>, InternalError> {
         match self.current().await?.client(client_id)? {
             None if Application::is_client_id(client_id) => self.refresh().await?.client(client_id),
@@ -206,7 +206,7 @@ impl Registry {
     /// Returns the catalog for a transaction, whose commit then fails if an application or a group changes meanwhile.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable.
     pub async fn read(&self, tx: &mut Transaction<'_>) -> Result<Arc<Catalog>, InternalError> {
         let catalog = self.refresh().await?;
         tx.expect(&tables::marker(), catalog.stored.revision.map_or(Expect::Absent, Expect::Revision));
@@ -216,7 +216,7 @@ impl Registry {
     /// Creates or replaces an application. Here and below, the transaction must have [read](Self::read) the catalog.
     ///
     /// # Errors
-    /// Fails if a record exceeds its size limit.
+    /// Fails if the application exceeds its size limit.
     pub fn put_application(
         &self,
         tx: &mut Transaction<'_>,
@@ -229,7 +229,7 @@ impl Registry {
     /// Deletes an application, with what is known about its requests.
     ///
     /// # Errors
-    /// Fails if a record exceeds its size limit.
+    /// Fails only if the catalog's marker cannot be sealed.
     pub fn delete_application(&self, tx: &mut Transaction<'_>, id: &str) -> Result<(), InternalError> {
         tx.delete(&tables::application(id));
         tx.delete(&tables::last_request(id));
@@ -238,8 +238,10 @@ impl Registry {
         self.mark_changed(tx)
     }
 
+    /// Creates or replaces a group.
+    ///
     /// # Errors
-    /// Fails if a record exceeds its size limit.
+    /// Fails if the group exceeds its size limit.
     pub fn put_group(&self, tx: &mut Transaction<'_>, group: &Group) -> Result<(), InternalError> {
         tx.put(&tables::group(group.id), &Some(group.clone()), None)?;
         self.mark_changed(tx)
@@ -249,7 +251,7 @@ impl Registry {
     /// tombstone keeps a restore from giving it a meaning again.
     ///
     /// # Errors
-    /// Fails if a record exceeds its size limit.
+    /// Fails only if the tombstone or the catalog's marker cannot be sealed.
     pub fn delete_group(&self, tx: &mut Transaction<'_>, id: GroupId) -> Result<(), InternalError> {
         tx.put(&tables::group(id), &None, Some(tx.now + TOMBSTONE_RETENTION))?;
         self.mark_changed(tx)

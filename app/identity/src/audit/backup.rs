@@ -25,7 +25,8 @@ pub struct AuditSnapshot {
 }
 
 impl AuditSnapshot {
-    /// Returns `None` if the head is missing or unreadable. The backup then holds the log as it finds it.
+    /// Reads the head and the pending events at one moment. Returns `None` if the head is missing or unreadable. The
+    /// backup then holds the log as it finds it.
     ///
     /// # Errors
     /// Fails if the store is unavailable or the log keeps changing.
@@ -78,7 +79,7 @@ impl AuditSnapshot {
     /// Returns the values that complete the backup after its scan: the head and the pending events.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or the head of the log is unreadable.
     pub async fn finish(self) -> Result<Vec<StoredValue>, InternalError> {
         let Self { backend, mut head, record, pending: mut values } = self;
         let key = tables::head();

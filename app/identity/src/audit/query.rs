@@ -123,7 +123,7 @@ impl AuditLog {
     /// bounded, so a filter that few events match gives short or empty pages with a cursor.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or the head of the log is unreadable.
     pub async fn page(
         &self,
         filter: &AuditFilter,
@@ -201,7 +201,7 @@ impl AuditLog {
     /// Returns the counts of the last 30 days, oldest first, with the start of each day.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or the head of the log is unreadable.
     pub async fn daily_counts(&self) -> Result<Vec<(Timestamp, DailyCounts)>, InternalError> {
         let mut head = self.head().await?;
         let pending = self.pending(Order::Descending, None, MAX_PENDING).await?;

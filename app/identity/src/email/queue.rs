@@ -68,7 +68,7 @@ impl EmailQueue {
     /// Queues an email. Does not depend on the mail server.
     ///
     /// # Errors
-    /// Fails if the store is unavailable.
+    /// Fails if the store is unavailable or the email exceeds its size limit.
     pub async fn enqueue(&self, lane: Lane, email: &Email) -> Result<(), InternalError> {
         // The demo bypasses the queue, so that the page after the form already shows the email.
         if let Some(session) = email.requested_by.filter(|_| self.backend.settings.is_demo) {
@@ -83,7 +83,7 @@ impl EmailQueue {
     /// Queues an invitation or a reminder with a change to identity data. See also [`Self::count_mass_email`].
     ///
     /// # Errors
-    /// Fails if a record exceeds its size limit.
+    /// Fails if the email exceeds its size limit.
     pub fn stage(&self, tx: &mut Transaction<'_>, email: Email) -> Result<(), InternalError> {
         let expires_at = email.expires_at;
         self.stage_job(tx, Lane::Mass, &EmailJob::Email(email), expires_at)
@@ -160,7 +160,7 @@ impl EmailQueue {
     /// starting the server: somebody who has left must not be invited to sign in again.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable.
     pub async fn enqueue_restore_notice(
         &self,
         account: Key,
@@ -237,10 +237,10 @@ impl EmailQueue {
         Sender { portal: &settings.name, origin: &settings.origin, branding: &settings.branding }
     }
 
-    /// Counts an email against all applicable rate limits. Fails with [`Refusal::TooManySends`] if any is exceeded.
+    /// Counts an email against all applicable rate limits.
     ///
     /// # Errors
-    /// Fails if a rate limit is reached or the store is unavailable.
+    /// Fails with [`Refusal::TooManySends`] if a limit is exceeded. Also fails if the store is unavailable.
     pub async fn count_send(&self, to: &EmailAddress, network: Network, now: Timestamp) -> Result<()> {
         self.count_against_limits(self.send_limits(to, Some(network)), now).await
     }
@@ -249,7 +249,7 @@ impl EmailQueue {
     /// All addresses are counted alike, so that the limits do not reveal which ones are.
     ///
     /// # Errors
-    /// Fails if a rate limit is reached or the store is unavailable.
+    /// Fails with [`Refusal::TooManySends`] if a limit is exceeded. Also fails if the store is unavailable.
     pub async fn count_known_address_send(&self, to: &EmailAddress, network: Network, now: Timestamp) -> Result<()> {
         self.count_against_limits(self.known_address_limits(to, network), now).await
     }
@@ -280,7 +280,7 @@ impl EmailQueue {
     /// attacker cannot lock the owner out by exhausting them.
     ///
     /// # Errors
-    /// Fails if a rate limit is reached or the store is unavailable.
+    /// Fails with [`Refusal::TooManySends`] if the device is over its limit. Also fails if the store is unavailable.
     pub async fn count_device_send(&self, to: &EmailAddress, device: DeviceId, now: Timestamp) -> Result<()> {
         self.count_against_limits(vec![self.device_limit(to, device)], now).await
     }
@@ -369,7 +369,7 @@ impl EmailQueue {
     /// Returns when the mail server last accepted an email, to the minute, if it did in the last 24 hours.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable. An unreadable time is logged and counts as none.
     pub async fn last_sent_at(&self) -> Result<Option<Timestamp>, InternalError> {
         let stored = self.backend.records.load(&tables::last_sent(), self.backend.now()).await;
         Ok(InternalError::skip_unreadable(stored)?.map(|(at, _)| at))

@@ -36,10 +36,11 @@ impl ReportTicket {
         user.account.as_ref().map_or(self.scope.since, |account| account.changes.first_reportable(self.scope))
     }
 
-    /// Previews the effects of the "This wasn't me" link. Fails if the link is used or invalidated.
+    /// Previews the effects of the "This wasn't me" link.
     ///
     /// # Errors
-    /// Fails if the link was used or has expired.
+    /// Fails with [`Refusal::LinkUsed`] if the change was already reported, and with [`Refusal::LinkExpired`] if the
+    /// link was invalidated or its account or address is gone.
     pub fn effects(&self, user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Result<ReportEffects, Refusal> {
         let account = user.account.as_ref().ok_or(Refusal::LinkExpired)?;
         let is_address_gone = user.factor(self.scope.address).is_none() && self.former_address(user, now).is_none();

@@ -49,7 +49,7 @@ impl TokenState {
     /// Returns the later of this state and a factor's, which may be empty.
     ///
     /// # Errors
-    /// Fails if the state of a factor is unreadable.
+    /// Fails if `used` is not a state of the same kind of token.
     pub fn merge(self, used: &FactorState) -> Result<Self, Unreadable> {
         Ok(match self {
             _ if used.expose().is_empty() => self,

@@ -26,7 +26,7 @@ impl ActivityLog {
     /// Builds an activity log entry for the current user.
     ///
     /// # Errors
-    /// Fails if a record exceeds its size limit.
+    /// Fails if the entry exceeds its size limit.
     pub fn event(
         &self,
         context: &SessionContext,
@@ -64,7 +64,7 @@ impl ActivityLog {
     /// Returns a user's events, newest first. The caller must authorise access.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable. Unreadable records are logged and skipped.
     pub async fn list(&self, id: UserId, now: Timestamp) -> Result<Vec<Event>, InternalError> {
         let logs: Vec<_> = ActivityCategory::iter().map(|category| tables::activity(id, category)).collect();
         let keys: Vec<_> = logs.iter().map(RecordKey::untyped).collect();
@@ -145,7 +145,7 @@ fn log_outcome(context: &SessionContext, factor: &FactorKind, result: &str, prob
 /// later, when the response is built.
 ///
 /// # Errors
-/// Fails if the given result is an error.
+/// Returns the error of `outcome` unchanged.
 pub fn log_result<T>(
     context: &SessionContext,
     factor: &FactorKind,

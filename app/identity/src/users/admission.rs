@@ -50,10 +50,11 @@ impl Invitee {
 }
 
 impl Users {
-    /// Returns the account for somebody who signs up. Fails with [`Refusal::SignUpClosed`] unless `sign_up` admits them.
+    /// Returns the account for somebody who signs up.
     ///
     /// # Errors
-    /// Fails if sign-up is closed to the address, its account is disabled, or the store is unavailable.
+    /// Fails with [`Refusal::SignUpClosed`] unless `sign_up` admits the address, and with [`Refusal::AccountDisabled`]
+    /// if it reaches the mailbox of a disabled account. Also fails if the store is unavailable.
     pub async fn admit(
         &self,
         tx: &mut Transaction<'_>,
@@ -74,7 +75,7 @@ impl Users {
     /// Returns whether an address such as `ada+x@example.org` reaches the mailbox of a disabled account.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable, or the address's index entry or account is unreadable.
     pub async fn is_subaddress_of_disabled_account(&self, address: &EmailAddress) -> Result<bool, InternalError> {
         match address.without_subaddress().parse() {
             Ok(mailbox) if address.without_subaddress() != address.normalized() => {
@@ -87,7 +88,7 @@ impl Users {
     /// Revokes an account's invitation, with the groups and the user name that it gave. What is from the directory stays.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable, the account's address is unreadable, or no free user name is found.
     pub async fn revoke_invitation(
         &self,
         tx: &mut Transaction<'_>,
@@ -110,7 +111,7 @@ impl Users {
     /// whether either was so.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable, a sender's account is unreadable, or the invitation cannot be revoked.
     pub async fn end_withdrawn_invitation(
         &self,
         tx: &mut Transaction<'_>,
@@ -134,7 +135,7 @@ impl Users {
 /// Returns whether an invitation admits its person now.
 ///
 /// # Errors
-/// Fails if the store is unavailable or a record is invalid.
+/// Fails if the store is unavailable, or the account that issued or resent it is unreadable.
 pub async fn is_valid_invitation(
     tx: &mut Transaction<'_>,
     invitation: PendingInvitation,
@@ -167,7 +168,7 @@ pub async fn check_invitation_link(
 /// this, because a display name is free text and could pass for a message from the portal.
 ///
 /// # Errors
-/// Fails if the store is unavailable or a record is invalid.
+/// Fails if the store is unavailable or the inviter's account is unreadable.
 pub async fn inviter_address(
     tx: &mut Transaction<'_>,
     invitation: PendingInvitation,
@@ -180,7 +181,7 @@ pub async fn inviter_address(
 /// Returns the inviter's display name, or else their address, for operators. `None` for the command line.
 ///
 /// # Errors
-/// Fails if the store is unavailable or a record is invalid.
+/// Fails if the store is unavailable or the inviter's account is unreadable.
 pub async fn inviter_name(
     tx: &mut Transaction<'_>,
     invitation: PendingInvitation,

@@ -28,7 +28,7 @@ impl Users {
     /// previous ID in the cookie without revealing the account.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable.
     pub async fn new_device(&self, id: UserId, user: &User, browser: &Browser) -> Result<SignInDevice, InternalError> {
         let mut bytes: [u8; 16] = self.backend.entropy.id();
         bytes[..4].copy_from_slice(&self.backend.lookup.hash("device", &[id.as_bytes()])[..4]);
@@ -55,7 +55,7 @@ impl Users {
     /// Returns whether a device has a session or grants that a sign-out would end.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable, or the account or its index of grants is unreadable.
     pub async fn is_signed_in_on(&self, id: UserId, device: DeviceHandle) -> Result<bool, InternalError> {
         // The account is read first: without a session in it, the device can get no further grant.
         let user = self.repository.load_or_default(id, self.backend.now()).await?;
@@ -70,7 +70,7 @@ impl Users {
     /// Returns where the browser is still signed in, apart from its current session. Corrupt accounts are skipped.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or the current user's record is unreadable.
     pub async fn earlier_sign_ins(
         &self,
         context: &SessionContext,
@@ -108,7 +108,7 @@ impl Users {
     /// Signs a device out at the request of somebody who has no session on it. `application` has asked for it.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or the account cannot be read or saved. A deleted account is not an error.
     pub async fn sign_out_without_session(
         &self,
         id: UserId,

@@ -86,7 +86,8 @@ impl UserEdit<'_> {
     /// later addresses become invalid.
     ///
     /// # Errors
-    /// Fails if the address can no longer be restored.
+    /// Fails with [`Refusal::LinkExpired`] if the account is disabled or can no longer restore the address. Also fails
+    /// if a stored address is unreadable.
     pub fn restore_address(&mut self, id: FactorId, context: &SessionContext) -> Result<()> {
         let Self { user, effects, .. } = self;
         if user.is_disabled() {

@@ -64,7 +64,7 @@ impl<'a> Effects<'a> {
     /// Adds an entry to the activity log and, for an account, the audit event.
     ///
     /// # Errors
-    /// Fails if a record exceeds its size limit.
+    /// Fails if the entry exceeds its size limit or the account's address is unreadable.
     pub fn log(
         &mut self,
         user: &User,
@@ -91,7 +91,7 @@ impl<'a> Effects<'a> {
     /// Adds an entry to the activity log, for something that none of the account's sessions did.
     ///
     /// # Errors
-    /// Fails if a record exceeds its size limit.
+    /// Fails if the entry exceeds its size limit.
     pub fn log_external(&mut self, kind: EventKind, source: EventSource) -> Result<(), InternalError> {
         self.log_event(&Event::new(self.now, kind, email_code::KIND, source))
     }
@@ -99,7 +99,7 @@ impl<'a> Effects<'a> {
     /// Adds an entry to the activity log of an account, without an audit event.
     ///
     /// # Errors
-    /// Fails if a record exceeds its size limit.
+    /// Fails if the entry exceeds its size limit.
     pub fn log_event(&mut self, event: &Event) -> Result<(), InternalError> {
         self.activity.push(self.recorders.activity.external_event(self.id, event)?);
         Ok(())
@@ -108,7 +108,7 @@ impl<'a> Effects<'a> {
     /// Tells the account's current address about a change that a browser made.
     ///
     /// # Errors
-    /// Fails if a record is unreadable or too large.
+    /// Fails if the account's address is unreadable or the "This wasn't me" link cannot be sealed.
     pub fn notify(
         &mut self,
         user: &User,
@@ -131,7 +131,7 @@ impl<'a> Effects<'a> {
     /// Tells the account's current address about a change that an operator made.
     ///
     /// # Errors
-    /// Fails if a record is unreadable or too large.
+    /// Fails if the account's address is unreadable.
     pub fn notify_of_operator(&mut self, user: &User, change: &AccountChange) -> Result<(), InternalError> {
         self.render(user, ChangeOrigin::operator(self.now), change)
     }
@@ -139,7 +139,7 @@ impl<'a> Effects<'a> {
     /// Tells the account's current address about something that was caused from this network, without a session.
     ///
     /// # Errors
-    /// Fails if a record is unreadable or too large.
+    /// Fails if the account's address is unreadable or the "This wasn't me" link cannot be sealed.
     pub fn notify_of_stranger(
         &mut self,
         user: &User,
@@ -154,7 +154,7 @@ impl<'a> Effects<'a> {
     /// Logs a change and notifies the owner of it.
     ///
     /// # Errors
-    /// Fails if a record is unreadable or too large.
+    /// Fails if [`Self::log`] or [`Self::notify`] does.
     pub fn record(
         &mut self,
         user: &User,
@@ -175,7 +175,7 @@ impl<'a> Effects<'a> {
     /// the address, and a deletion voids the link that would undo that.
     ///
     /// # Errors
-    /// Fails if a record is unreadable or too large.
+    /// Fails if a former address is unreadable.
     pub(crate) fn copy_to_former_addresses(&mut self, user: &User) -> Result<(), InternalError> {
         for to in former_addresses(user, self.now)? {
             self.copy_to(to);
@@ -217,7 +217,7 @@ impl<'a> Effects<'a> {
     /// Adds the effects to a transaction.
     ///
     /// # Errors
-    /// Fails if a record exceeds its size limit.
+    /// Fails if an audit event or a notification exceeds its size limit.
     pub fn stage(self, tx: &mut Transaction<'_>) -> Result<(), InternalError> {
         for counter in self.resets {
             tx.reset_attempts(counter);

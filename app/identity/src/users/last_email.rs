@@ -97,7 +97,7 @@ impl UserRepository {
     /// one, which is logged.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable.
     pub async fn last_emails(&self, accounts: &[FoundAccount]) -> Result<Vec<Option<EmailRecord>>, InternalError> {
         let keys: Vec<_> = accounts.iter().map(|found| tables::last_email(found.id).untyped()).collect();
         let loaded = self.backend.store.load_each(&keys, self.backend.now()).await?;
@@ -115,7 +115,7 @@ impl UserRepository {
 /// Records that an email to an account is queued by this transaction.
 ///
 /// # Errors
-/// Fails if a record exceeds its size limit.
+/// Fails if the record of the email exceeds its size limit.
 pub fn stage_queued_email(tx: &mut Transaction<'_>, id: UserId, email: &Email) -> Result<(), InternalError> {
     tx.put(&tables::last_email(id), &EmailRecord::new(email, EmailOutcome::Waiting(None), tx.now), None)
 }

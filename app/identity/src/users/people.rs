@@ -268,7 +268,7 @@ impl People {
     /// number of rows, so changes between two pages make the list neither skip nor repeat other accounts.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable.
     pub async fn page(
         &self,
         filter: &AccountFilter,
@@ -282,7 +282,7 @@ impl People {
     /// Like [`Self::page`], with a further condition.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable.
     pub async fn page_where(
         &self,
         filter: &AccountFilter,
@@ -333,7 +333,7 @@ impl People {
     /// Returns the number of accounts, including invited and disabled ones.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable.
     pub async fn total(&self) -> Result<usize, InternalError> {
         Ok(self.refresh().await?.iter().map(|bucket| bucket.rows.len()).sum())
     }
@@ -359,7 +359,7 @@ impl People {
     /// Returns the accounts that have or had an address.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable.
     pub async fn with_address(&self, address: &EmailAddress) -> Result<Vec<UserId>, InternalError> {
         let address = address.normalized();
         self.select(|row| row.addresses.contains(&address)).await
@@ -368,7 +368,7 @@ impl People {
     /// Returns the accounts with an invitation from `inviter` that was neither accepted nor revoked.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable.
     pub async fn invited_by(&self, inviter: UserId) -> Result<Vec<UserId>, InternalError> {
         self.select(|row| row.invited_by.contains(&inviter)).await
     }
@@ -376,16 +376,16 @@ impl People {
     /// Returns at least those active accounts that can expire and have not signed in since `time`.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable.
     pub async fn absent_since(&self, time: Timestamp) -> Result<Vec<UserId>, InternalError> {
         let can_expire = |row: &PersonRow| !row.has_role && row.entry.is_none() && StatusFilter::ACTIVE.applies_to(row);
         self.select(|row| row.last_sign_in <= time && can_expire(row)).await
     }
 
-    /// Fails while the rows are being rebuilt after a restore, because some may be missing.
+    /// Checks that every account has its row.
     ///
     /// # Errors
-    /// Fails if the list is incomplete or the store is unavailable.
+    /// Fails while the rows are being rebuilt after a restore, and if the store is unavailable.
     pub async fn check_complete(&self) -> Result<(), InternalError> {
         match self.backend.store.load(&tables::rebuild_marker(), self.backend.now()).await? {
             Some(_) => Err(StoreError("the list of people is being rebuilt".to_owned()).into()),
@@ -396,7 +396,7 @@ impl People {
     /// Calls `inspect` with the row of each account.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable.
     pub async fn for_each(&self, mut inspect: impl FnMut(UserId, &PersonRow)) -> Result<(), InternalError> {
         rows(&self.refresh().await?).for_each(|(id, row)| inspect(id, row));
         Ok(())

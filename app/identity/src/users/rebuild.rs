@@ -19,7 +19,7 @@ impl Users {
     /// it up since, so that one gets a new name.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable, an account or a unique key is unreadable, or no free user name is found.
     pub async fn rebuild(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<(), InternalError> {
         self.rebuild_address(tx, id).await?;
         self.rebuild_user_name(tx, id).await?;

@@ -40,8 +40,10 @@ impl UserRepository {
         Self { backend, cache: Arc::new(RecordCache::keeping(|user: &User| user.account.is_some())) }
     }
 
+    /// Loads a user's record and its revision, or returns `None` if there is none.
+    ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or the user's record is unreadable.
     pub async fn load(&self, id: UserId, now: Timestamp) -> Result<Option<(User, Revision)>, InternalError> {
         let key = tables::user(id);
         let Some(LoadedRecord { value, revision }) = self.backend.store.load(&key, now).await? else {
@@ -53,7 +55,7 @@ impl UserRepository {
     /// Loads a [`User`], defaulting to an empty record.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or the user's record is unreadable.
     pub async fn load_or_default(&self, id: UserId, now: Timestamp) -> Result<User, InternalError> {
         Ok(self.load(id, now).await?.map(|(user, _)| user).unwrap_or_default())
     }
@@ -61,7 +63,7 @@ impl UserRepository {
     /// Loads accounts in one round trip. Deleted ones are left out, and so are corrupt ones, which are logged.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable.
     pub async fn load_accounts(&self, ids: &[UserId]) -> Result<Vec<FoundAccount>, InternalError> {
         let keys: Vec<_> = ids.iter().map(|id| tables::user(*id).untyped()).collect();
         let mut accounts = Vec::new();
@@ -73,8 +75,10 @@ impl UserRepository {
         Ok(accounts)
     }
 
+    /// Loads the index of an account's OpenID grants, which is empty if none is stored.
+    ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or the account's index of grants is unreadable.
     pub async fn grant_index(&self, id: UserId) -> Result<GrantIndex, InternalError> {
         let index = self.backend.records.load(&tables::grant_index(id), self.backend.now()).await?;
         Ok(index.map(|(index, _)| index).unwrap_or_default())
@@ -83,7 +87,7 @@ impl UserRepository {
     /// Decrypts a record that the caller has loaded.
     ///
     /// # Errors
-    /// Fails if the record cannot be decrypted.
+    /// Fails if the record cannot be decrypted or decoded.
     pub fn decrypt(&self, key: &RecordKey<User>, ciphertext: Vec<u8>) -> Result<User, InternalError> {
         self.cache.get_or_open(key, ciphertext, |ciphertext| self.backend.records.open(key, ciphertext))
     }
@@ -96,7 +100,7 @@ impl UserRepository {
     /// Returns the account that has an address now. Hits and misses take the same number of round trips.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable, or the address's index entry or account is unreadable.
     pub async fn find_by_address(
         &self,
         address: &EmailAddress,
@@ -111,7 +115,7 @@ impl UserRepository {
     /// Returns the account that has a security key. Hits and misses take the same number of round trips.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable, or the key's index entry or account is unreadable.
     pub async fn find_by_credential(
         &self,
         credential: &[u8],
@@ -128,7 +132,7 @@ impl UserRepository {
     /// cache, because a login changes the record.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable, or the index entry or the account is unreadable.
     pub async fn find_by_login(
         &self,
         text: &str,
@@ -157,7 +161,7 @@ impl UserRepository {
     /// Returns the id of the account that has or had a user name.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or the name's index entry is unreadable.
     pub async fn find_by_name(&self, name: &UserName) -> Result<Option<UserId>, InternalError> {
         let key = tables::user_name(&self.backend.lookup, name);
         Ok(self.backend.records.load(&key, self.backend.now()).await?.map(|(id, _)| id))
@@ -166,7 +170,7 @@ impl UserRepository {
     /// Returns the account that has, can restore or reserves an address. It may have been deleted.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or the address's index entry is unreadable.
     pub async fn address_owner(
         &self,
         tx: &mut Transaction<'_>,
@@ -178,7 +182,7 @@ impl UserRepository {
     /// Returns whether an address stays taken although its account has given it up or was deleted.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or the address's index entry is unreadable.
     pub async fn is_reserved(&self, address: &EmailAddress) -> Result<bool, InternalError> {
         let key = tables::address(&self.backend.lookup, &address.normalized());
         Ok(self.backend.records.load(&key, self.backend.now()).await?.is_some_and(|(entry, _)| entry.is_reserved))
@@ -187,7 +191,7 @@ impl UserRepository {
     /// Returns those of these normalised addresses that an account has, can restore or reserves.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable.
     pub async fn in_use(&self, addresses: &[String]) -> Result<HashSet<String>, InternalError> {
         let mut in_use = HashSet::new();
         for batch in addresses.chunks(ADDRESS_BATCH) {
@@ -201,7 +205,7 @@ impl UserRepository {
     /// Returns whether an address belongs to an account, or is reserved for one.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable, or the address's index entry or account is unreadable.
     pub async fn has_account(&self, address: &EmailAddress, now: Timestamp) -> Result<bool, InternalError> {
         Ok(self.find_by_address(address, now).await?.is_some() || self.is_reserved(address).await?)
     }
@@ -209,7 +213,7 @@ impl UserRepository {
     /// Returns whether an address belongs to a disabled account, or is reserved for one.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable, or the address's index entry or account is unreadable.
     pub async fn is_disabled(&self, address: &EmailAddress, now: Timestamp) -> Result<bool, InternalError> {
         let key = tables::address(&self.backend.lookup, &address.normalized());
         let Some((entry, _)) = self.backend.records.load(&key, now).await? else { return Ok(false) };
@@ -219,7 +223,7 @@ impl UserRepository {
     /// Returns whether the store remembers the removal of a security key.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or the key's index entry is unreadable.
     pub async fn is_removed(&self, credential: &[u8], now: Timestamp) -> Result<bool, InternalError> {
         let entry = self.backend.records.load(&tables::credential(&self.backend.lookup, credential), now).await?;
         Ok(entry.is_some_and(|(entry, _)| entry.is_removed))
@@ -228,7 +232,7 @@ impl UserRepository {
     /// Returns the first id from the device cookie that is known to the account with this address.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable, or the address's index entry or account is unreadable.
     pub async fn known_device(
         &self,
         address: &EmailAddress,
@@ -248,7 +252,7 @@ impl UserRepository {
 /// Returns whether an invitation or a recovery link still has the backing of its issuer, if it has one.
 ///
 /// # Errors
-/// Fails if the store is unavailable or a record is invalid.
+/// Fails if the store is unavailable or the issuer's account is unreadable.
 pub async fn is_upheld(tx: &mut Transaction<'_>, issuer: Option<Issuer>) -> Result<bool, InternalError> {
     let Some(issuer) = issuer else { return Ok(true) };
     Ok(assurance::upholds(tx.get(&tables::user(issuer.account)).await?.as_ref(), issuer))

@@ -71,10 +71,11 @@ impl Users {
         &self.factors
     }
 
-    /// Loads the current user's record. Fails with [`Refusal::NoSession`] if the session is no longer valid.
+    /// Loads the current user's record.
     ///
     /// # Errors
-    /// Fails if the session has ended or the store is unavailable.
+    /// Fails with [`Refusal::NoSession`] if the session has ended. Also fails if the store is unavailable or the record
+    /// is unreadable.
     pub async fn load(&self, context: &SessionContext, now: Timestamp) -> Result<Option<(User, Revision)>> {
         let stored = self.repository.load(context.session.user, now).await?;
         check_session(context, stored.as_ref().map(|(user, _)| user), self.backend.settings.session_timeouts, now)?;
@@ -84,16 +85,17 @@ impl Users {
     /// Begins a change to an account. Returns `None` if there is none with this id.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or the account is unreadable.
     pub async fn edit(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<Option<UserEdit<'_>>, InternalError> {
         let user = tx.get(&tables::user(id)).await?.filter(|user| user.account.is_some());
         Ok(user.map(|user| self.edit_of(id, user, tx.now)))
     }
 
-    /// Begins a change that a session makes to its own user. Fails with [`Refusal::NoSession`] if it has ended.
+    /// Begins a change that a session makes to its own user.
     ///
     /// # Errors
-    /// Fails if the session has ended or the store is unavailable.
+    /// Fails with [`Refusal::NoSession`] if the session has ended. Also fails if the store is unavailable or the record
+    /// is unreadable.
     pub async fn edit_own(&self, tx: &mut Transaction<'_>, context: &SessionContext) -> Result<UserEdit<'_>> {
         let session = &context.session;
         session.check_live(tx.now)?;
@@ -158,7 +160,8 @@ impl Users {
     /// even if it had a second factor.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable, a record that is derived from the account is unreadable, or an effect exceeds
+    /// its size limit.
     pub async fn delete(&self, tx: &mut Transaction<'_>, edit: UserEdit<'_>, releases_address: bool) -> Result<()> {
         let UserEdit { id, user, effects, before, .. } = edit;
         let after = Derived { unique_keys: before.unique_keys.after_deletion(), ..Derived::default() };
@@ -233,7 +236,8 @@ impl Users {
     /// Applies `change` to the current user's record, and starts over after a conflict.
     ///
     /// # Errors
-    /// Fails if the user is gone, the change is refused, or the store is unavailable.
+    /// Returns the errors of [`Self::edit_own`], `change` and [`Self::save`]. Also fails if the commit fails or keeps
+    /// conflicting.
     pub async fn update<T>(
         &self,
         context: &SessionContext,
@@ -257,10 +261,10 @@ impl Users {
         }
     }
 
-    /// Like [`Self::update`], without a session. Fails with [`Refusal::NotEnrolled`] if the account does not exist.
+    /// Like [`Self::update`], without a session.
     ///
     /// # Errors
-    /// Fails if the user is gone, the change is refused, or the store is unavailable.
+    /// Fails with [`Refusal::NotEnrolled`] if the account does not exist, and otherwise like [`Self::update`].
     pub async fn update_account<T>(
         &self,
         id: UserId,
@@ -296,7 +300,7 @@ impl Users {
     /// Adds an entry to the activity log of an account, without changing the account.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or the entry exceeds its size limit.
     pub async fn log_event(&self, id: UserId, event: &Event) -> Result<(), InternalError> {
         Ok(self.backend.store.append(self.recorders.activity.external_event(id, event)?, event.at).await?)
     }
@@ -334,7 +338,8 @@ impl Users {
     /// anonymous users are always authorised, because their data expires within an hour.
     ///
     /// # Errors
-    /// Fails if the account policy refuses the action, or asks for a step-up.
+    /// Fails if the action is reserved for operators, the account must first add a second factor, or the account policy
+    /// refuses it or asks for a step-up. Refuses anonymous users if the walkthrough is closed to them.
     pub fn authorize(
         &self,
         action: AccountAction,
@@ -375,7 +380,7 @@ impl Users {
     /// Checks that the session is authorised to add a factor.
     ///
     /// # Errors
-    /// Fails if the account policy refuses the action, or asks for a step-up.
+    /// Returns the refusals of [`Self::authorize`].
     pub fn check_may_add(&self, context: &SessionContext, state: &SessionState) -> Result<()> {
         Ok(self.authorize(AccountAction::AddFactor, context, state.user(), state.now).map(drop)?)
     }
@@ -383,7 +388,7 @@ impl Users {
     /// Checks that the session is authorised for [`AccountAction::Manage`].
     ///
     /// # Errors
-    /// Fails if the account policy refuses the action, or asks for a step-up.
+    /// Returns the refusals of [`Self::authorize`].
     pub fn check_may_manage(&self, context: &SessionContext, state: &SessionState) -> Result<()> {
         Ok(self.authorize(AccountAction::Manage, context, state.user(), state.now).map(drop)?)
     }

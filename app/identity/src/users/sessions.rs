@@ -103,7 +103,7 @@ impl Users {
     /// new. If it is not new in `state`, this does not call the store.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the account cannot be updated in a shared store. With the embedded store, the request goes on.
     pub async fn record_access(
         &self,
         state: &mut SessionState,
@@ -138,7 +138,7 @@ impl Users {
     /// Like [`Self::save`], for a change that cannot be refused: it touches no unique key and is no limited action.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Returns the internal errors of [`Self::save`].
     pub async fn save_without_refusal(
         &self,
         tx: &mut Transaction<'_>,
@@ -303,7 +303,7 @@ impl Users {
     /// Returns whether a verification within the last `period` has invalidated this request's session id.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or the user's record is unreadable.
     pub async fn was_just_superseded(&self, context: &SessionContext, period: Duration) -> Result<bool, InternalError> {
         let now = self.backend.now();
         let user = self.repository.load_or_default(context.session.user, now).await?;
@@ -314,7 +314,7 @@ impl Users {
     /// Returns the account targeted by the pending sign-in, and the current time.
     ///
     /// # Errors
-    /// Fails if no sign-in is pending or the store is unavailable.
+    /// Fails with [`Refusal::NoSignIn`] if no valid sign-in is pending. Also fails if the store is unavailable.
     pub async fn account_of_pending_sign_in(&self, context: &SessionContext) -> Result<(User, Timestamp)> {
         let now = self.backend.now();
         let (_, user) = self.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
@@ -339,7 +339,7 @@ impl Users {
     /// Prepares the session for a passkey sign-in. Also returns the post-sign-in [`SessionContext`].
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable.
     pub async fn prepare_passkey_session(
         &self,
         context: &SessionContext,
@@ -361,7 +361,7 @@ impl Users {
     /// Returns the pending sign-in and its account, or `None` if it expired, was revoked or the email address changed.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or the account is unreadable.
     pub async fn pending_sign_in<'v>(
         &self,
         context: &'v SessionContext,
@@ -382,7 +382,7 @@ impl Users {
     /// Adds a session to an account's record and remembers its browser. Notifies the owner if the browser is new.
     ///
     /// # Errors
-    /// Fails if the account is disabled or its invitation has expired.
+    /// Fails if the account is disabled or still only invited, or the notification cannot be prepared.
     pub fn open_session(
         &self,
         user: &mut User,
@@ -480,7 +480,7 @@ impl Users {
     /// Ends this session so that another account can sign in. Applications stay signed in.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails with [`Refusal::NoSession`] if the session has already ended. Also fails if the store is unavailable.
     pub async fn switch_account(&self, context: &SessionContext) -> Result<()> {
         self.leave(context, false).await?;
         metrics::count_session_end(context.session.kind);

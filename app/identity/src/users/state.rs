@@ -45,10 +45,10 @@ impl SessionState {
         self.factors().find(|factor| factor.kind == *kind)
     }
 
-    /// Returns the name of the usable or suspended factor whose id is given as text, or [`Refusal::NotEnrolled`].
+    /// Returns the name of the usable or suspended factor whose id is given as text.
     ///
     /// # Errors
-    /// Fails if the user has no such factor.
+    /// Fails with [`Refusal::NotEnrolled`] if `id` is malformed or the user has no such factor.
     pub fn factor_name(&self, id: &str) -> Result<String, Refusal> {
         let factor = id.parse().ok().and_then(|id| self.user.any_factor(id));
         factor.map(|factor| factor.name.clone()).ok_or(Refusal::NotEnrolled)
@@ -62,10 +62,10 @@ impl SessionState {
         Ok(address_of(&self.user)?)
     }
 
-    /// Returns the account's email address, or [`Refusal::NoSession`] if not signed in.
+    /// Returns the account's email address.
     ///
     /// # Errors
-    /// Fails if nobody is signed in.
+    /// Fails with [`Refusal::NoSession`] if nobody is signed in. Also fails if the stored address is unreadable.
     pub fn account_address(&self) -> Result<EmailAddress> {
         Ok(self.account().and(self.address()?).ok_or(Refusal::NoSession)?)
     }
@@ -188,7 +188,7 @@ impl Privileges {
 /// Returns whether this is the user's email address, after normalisation.
 ///
 /// # Errors
-/// Fails if the state of a factor is unreadable.
+/// Fails if the user's stored address is unreadable.
 pub fn has_address(user: &User, address: &EmailAddress) -> Result<bool, Unreadable> {
     Ok(address_of(user)?.is_some_and(|current| current.normalized() == address.normalized()))
 }
@@ -205,7 +205,7 @@ pub fn address_factor(address: &EmailAddress, id: FactorId, now: Timestamp) -> F
 /// under `new_id`, and sessions that verified the old address are revoked, except `current_session`.
 ///
 /// # Errors
-/// Fails if the state of a factor is unreadable.
+/// Fails if the user's stored address is unreadable.
 pub fn set_address(
     user: &mut User,
     address: &EmailAddress,

@@ -147,7 +147,7 @@ impl Users {
     /// Logs the outcome of a verification and passes it through. A failure for an account is also audited.
     ///
     /// # Errors
-    /// Fails if the given result is an error.
+    /// Returns the error of `outcome` unchanged.
     pub fn log_verification<T>(&self, context: &SessionContext, kind: &FactorKind, outcome: Result<T>) -> Result<T> {
         if context.is_signed_in() {
             self.audit_failure(context, kind, &outcome);
@@ -248,7 +248,7 @@ impl Users {
     /// Returns when the user `id` may next try this factor kind. Does not count as an attempt.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable, or the factor is locked and the user's record is unreadable.
     pub async fn next_attempt_for_user(
         &self,
         id: UserId,

@@ -89,7 +89,7 @@ impl Provider {
     /// attempt would not help.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or the commit keeps conflicting.
     pub async fn end_invalid_grants_of(
         &self,
         id: UserId,
@@ -101,7 +101,7 @@ impl Provider {
     /// Tells every application that an account has ever signed in to that all its sessions have ended.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable. An unreadable record is logged and skipped.
     pub async fn log_out_everywhere(&self, id: UserId) -> Result<(), InternalError> {
         InternalError::skip_unreadable(self.grants.log_out_everywhere(id).await.map(Some)).map(drop)
     }
@@ -165,7 +165,7 @@ impl Provider {
     /// Returns the claims about an account that an application gets with all scopes.
     ///
     /// # Errors
-    /// Fails if the state of a factor is unreadable.
+    /// Fails if the account's address is unreadable.
     pub fn preview_claims(id: UserId, user: &User, groups: &Groups) -> Result<Claims, InternalError> {
         claims::about(id, user, groups, &Scope::iter().collect())
     }
@@ -173,7 +173,8 @@ impl Provider {
     /// Publishes new signing keys and returns when they begin to sign: after a day, or with `drop_old` at once.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable, keys cannot be generated, or the stored keys are unreadable and `drop_old` is
+    /// not set.
     pub async fn rotate_keys(&self, drop_old: bool, event: AuditEvent) -> Result<Timestamp, InternalError> {
         self.keys.rotate(drop_old, &self.audit, event).await
     }

@@ -65,7 +65,7 @@ const MAX_EXACT_FLOAT: f64 = 9_007_199_254_740_992.0;
 /// Members that may be missing also need `#[serde(default)]`.
 ///
 /// # Errors
-/// Fails if the value is not an integer in the range of `T`.
+/// Fails if the value is neither `null` nor a non-negative integer in the range of `T`.
 pub fn optional_integer<'de, D: Deserializer<'de>, T: TryFrom<u64>>(deserializer: D) -> Result<Option<T>, D::Error> {
     let number = Option::<Integer>::deserialize(deserializer)?;
     number.map(|Integer(number)| T::try_from(number).map_err(|_| D::Error::custom("too large"))).transpose()
@@ -102,10 +102,10 @@ impl Visitor<'_> for IntegerVisitor {
     }
 }
 
-/// Like [`optional_integer`], for a required member: fails if the value is `null`.
+/// Like [`optional_integer`], for a required member.
 ///
 /// # Errors
-/// Fails if the value is not an integer in the range of `T`.
+/// Fails if the value is `null` or not a non-negative integer in the range of `T`.
 pub fn required_integer<'de, D: Deserializer<'de>, T: TryFrom<u64>>(deserializer: D) -> Result<T, D::Error> {
     optional_integer(deserializer)?.ok_or_else(|| D::Error::custom("expected an integer"))
 }

@@ -109,7 +109,8 @@ impl ActiveSession {
     /// Resumes or starts the session of a request. The rest of the request uses the language of its account.
     ///
     /// # Errors
-    /// Fails if there is no session and none can be started.
+    /// Fails if there is no valid session and `start` allows no new one. [`NoSession::Failed`] means that a session
+    /// could not be loaded or started, as when the store is unavailable or the network is rate limited.
     pub async fn extract(request: &Parts, start: StartSession) -> Result<Self, NoSession> {
         let current = CurrentSession::extract(request).await.map_err(|error| NoSession::Failed(error.into()))?;
         let may_start = || match start {

@@ -333,7 +333,7 @@ impl CurrentSession {
     /// `application` has asked for it.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or an account cannot be updated. The browser then keeps its list.
     pub async fn end_earlier_sign_ins(
         &self,
         context: &SessionContext,

@@ -44,7 +44,7 @@ impl Notes {
     /// Like [`Self::put`], with a custom TTL.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the value is too large.
+    /// Fails if the store is unavailable or the note exceeds its size limit.
     pub async fn put_with_ttl<T: Serialize>(
         &self,
         context: &SessionContext,

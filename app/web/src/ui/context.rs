@@ -97,7 +97,7 @@ impl RequestContext {
     /// sees a message that carries values.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the value is too large.
+    /// Fails if the store is unavailable or the message exceeds its size limit.
     pub async fn set_flash(&self, page: Page, message: &FlashMessage) -> Result<(), InternalError> {
         let is_private = self.context.is_signed_in() && message.has_values();
         let mut message = message.clone();
@@ -108,7 +108,7 @@ impl RequestContext {
     /// Returns the flash message for a page, and removes it if it reports a success.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or the message is unreadable.
     pub async fn flash(&self, page: Page) -> Result<Option<FlashMessage>, InternalError> {
         let found: Option<(Page, FlashMessage)> = self.app.notes.get(&self.context, FLASH_KEY).await?;
         let message = found.filter(|(target, _)| *target == page).map(|(_, message)| message);
@@ -141,7 +141,7 @@ impl RequestContext {
     /// Returns whether the browser is signed in anywhere apart from its current session.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the store is unavailable or the current user's record is unreadable.
     pub async fn has_earlier_sign_ins(&self) -> Result<bool, InternalError> {
         Ok(!self.app.users.earlier_sign_ins(&self.context).await?.is_empty())
     }
@@ -149,7 +149,8 @@ impl RequestContext {
     /// Ends this session and returns the context for a new anonymous session.
     ///
     /// # Errors
-    /// Fails if no new session can be started.
+    /// Fails if the session has already ended, the network is over its limit on new sessions, or the store is
+    /// unavailable.
     pub async fn start_over(&self) -> Result<Self> {
         self.app.users.end_session(&self.context).await?;
         self.replace_with_visitor_session().await
@@ -158,7 +159,7 @@ impl RequestContext {
     /// Like [`Self::start_over`], but the limit on new sessions does not refuse it.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is invalid.
+    /// Fails if the session has already ended or the store is unavailable.
     pub async fn sign_out(&self) -> Result<()> {
         self.app.users.end_session(&self.context).await?;
         provide_context(Self { context: self.session.begin_or_transient().await?, loaded: None, ..self.clone() });
@@ -168,7 +169,7 @@ impl RequestContext {
     /// Switches to a new anonymous session and returns its context.
     ///
     /// # Errors
-    /// Fails if no new session can be started.
+    /// Fails if the network is over its limit on new sessions or the store is unavailable.
     pub async fn replace_with_visitor_session(&self) -> Result<Self> {
         let request = Self { context: self.session.begin().await?, loaded: None, ..self.clone() };
         // Ensure that the reply's flash message is stored in the new session.
@@ -191,7 +192,7 @@ pub(super) fn provide_request(site: &Site) {
 /// Returns the session of the current request, whether or not it is valid.
 ///
 /// # Errors
-/// Fails if the store is unavailable or a record is invalid.
+/// Fails if the store is unavailable or the route lacks the session middleware.
 pub async fn current_session() -> Result<CurrentSession, InternalError> {
     CurrentSession::extract(&expect_context()).await
 }

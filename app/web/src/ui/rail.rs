@@ -60,7 +60,7 @@ fn last_verified_at(state: &SessionState, kind: &FactorKind) -> Option<Timestamp
 /// Wraps a factor page's content in the sidebar layout.
 ///
 /// # Errors
-/// Fails if the state of a factor is unreadable.
+/// Fails if the account's address is unreadable.
 pub fn with_rail(
     state: &SessionState,
     current_page: Page,
@@ -75,7 +75,7 @@ pub fn with_rail(
 /// Builds the session summary for the sidebar and overview page.
 ///
 /// # Errors
-/// Fails if the state of a factor is unreadable.
+/// Fails if the account's address is unreadable.
 pub fn session_view(state: &SessionState) -> Result<SessionView> {
     let address = if state.account().is_some() { Some(state.address()?) } else { None };
     Ok(SessionView {

@@ -24,10 +24,10 @@ pub struct ReturnAddress {
 }
 
 impl ReturnAddress {
-    /// Encrypts a destination. Fails if it exceeds the size limit for its kind of record.
+    /// Encrypts a destination.
     ///
     /// # Errors
-    /// Fails if the value exceeds its size limit.
+    /// Fails if the destination exceeds its size limit.
     pub fn new(site: &Site, destination: Destination) -> Result<Self, InternalError> {
         let token = BASE64URL_NOPAD.encode(&site.records().seal(&tables::return_address(), &destination)?);
         Ok(Self { destination, token })

@@ -148,7 +148,7 @@ impl Draft {
     /// Returns the settings that the draft changes. A new level applies at once.
     ///
     /// # Errors
-    /// `ApplicationChangedMeanwhile` unless the draft was made for these settings. A field that is missing or that
+    /// `ChangedMeanwhile` unless the draft was made for these settings. A field that is missing or that
     /// contradicts another is refused, because a default could open something.
     pub async fn settings(&self, admin: &Administration, application: &ApplicationView) -> Result<ApplicationFields> {
         if self.version != application.settings.version() {

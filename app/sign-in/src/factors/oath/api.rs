@@ -10,7 +10,7 @@ use serde::de::IgnoredAny;
 /// Rejects a `secret` member. Ignoring it like other unknown members would answer with a different secret.
 ///
 /// # Errors
-/// Fails if the request contains a secret.
+/// Returns the problem for a malformed request if the member is present.
 pub fn reject_secret(secret: Option<IgnoredAny>) -> ApiResult<()> {
     let detail =
         "The member \"secret\" is not supported: the server generates the secret. Send the request without it.";
@@ -27,15 +27,19 @@ pub struct Otp {
 }
 
 impl Otp {
+    /// Parses the submitted one-time code.
+    ///
     /// # Errors
-    /// Fails if the value is not a code.
+    /// Fails with [`Refusal::NotACode`] if `otp` does not have the form of a code.
     pub fn code(&self) -> Result<Code> {
         code(&self.otp)
     }
 }
 
+/// Parses a one-time code.
+///
 /// # Errors
-/// Fails if the value is not a code.
+/// Fails with [`Refusal::NotACode`] if `input` does not have the form of a code.
 pub fn code(input: &str) -> Result<Code> {
     input.parse().map_err(|_| Refusal::NotACode.into())
 }
@@ -92,7 +96,7 @@ impl From<&Provisioning> for EnrolmentResponse {
 /// Returns whether the code was correct.
 ///
 /// # Errors
-/// Fails if the error is anything but a wrong or replayed code.
+/// Returns every error of `verified` other than a wrong or replayed code.
 pub(crate) fn is_correct(verified: Result<Passed>) -> Result<bool> {
     match verified {
         Ok(_) => Ok(true),

@@ -41,7 +41,8 @@ fn summary(label: String) -> ActionSummary {
 /// Responds to a completed enrolment: shows initial recovery codes if there are none, or continues on the next page.
 ///
 /// # Errors
-/// Fails if the store is unavailable or a record is invalid.
+/// Fails if the session's state cannot be loaded or its recovery codes are unreadable. A failure to create new codes is
+/// not an error.
 pub async fn after_setup(request: &RequestContext, users: &Users, factor: FactorId) -> UiResult {
     // Reload, because the state cached for this request predates the new factor.
     let state = users.load_session_state(&request.context).await?;

@@ -49,10 +49,11 @@ pub enum MovingFactor {
 }
 
 impl DemoCode {
-    /// Returns `None` for factors other than TOTP and HOTP. The HOTP token skips the codes that the server has consumed.
+    /// Simulates the authenticator of a TOTP or HOTP factor, and returns `None` for other kinds. The HOTP token skips
+    /// the codes that the server has consumed.
     ///
     /// # Errors
-    /// Fails if the state of a factor is unreadable.
+    /// Fails if the factor's state is unreadable.
     pub fn new(record: &FactorRecord, token_counter: u64, now: Timestamp) -> Result<Option<Self>> {
         let (key, account, moving_factor) = if record.kind == totp::KIND {
             let state = totp::State::read(&record.state)?;
@@ -153,7 +154,7 @@ impl DemoAuthenticator {
     /// Removes an entry. The factor stays enrolled.
     ///
     /// # Errors
-    /// Fails if the removal is refused or the store is unavailable.
+    /// Fails if the store is unavailable or the browser's entries are unreadable.
     pub async fn remove(&self, browser: DeviceId, factor: FactorId) -> Result<()> {
         self.update(Some(browser), |entries| entries.retain(|entry| entry.factor != factor)).await.map(drop)
     }
