@@ -1,8 +1,8 @@
 //! The composition root: connects the features in `app/` with the adapters in `server/`, and serves them.
 //!
-//! This crate may use all others, and is the only one in `server/` that uses [`postern_app`]. It is compiled again
-//! after every change, so it contains nothing but wiring. The adapters return their large futures boxed, because the
-//! body of an `async fn` is compiled in the crate that awaits it.
+//! This crate may use all others. No adapter uses it or [`postern_app`]. It is compiled again after every change, so it
+//! contains nothing but wiring. The adapters return their large futures boxed, because the body of an `async fn` is
+//! compiled in the crate that awaits it.
 //!
 //! | Crate | Contents |
 //! |---|---|

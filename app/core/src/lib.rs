@@ -1,8 +1,8 @@
-//! Postern's domain: the types, the rules and the verification engine that every product shares. The crate has no HTTP
+//! Postern's domain: the types, the rules and the verification engine that every feature shares. The crate has no HTTP
 //! and no HTML, opens no sockets or files, and does not read the clock. Everything that it needs from outside is a
 //! trait in [`port`].
 //!
-//! A module imports only modules above it in this list:
+//! May use no other crate of the workspace. A module imports only modules above it in this list:
 //!
 //! | module | contents |
 //! |---|---|

@@ -1,5 +1,5 @@
 //! Accounts that follow a directory. A directory can take access away and grant mapped groups, but never takes over an
-//! account. The use cases that apply a plan are those of `DirectoryService`.
+//! account. The use cases that apply a plan are those of `DirectoryService` in `postern-admin`.
 //!
 //! May use `postern-core` and `postern-identity`.
 //!

@@ -1,4 +1,4 @@
-//! Accounts, groups, applications, the audit log and emails.
+//! What all features share below the pages: accounts, groups, applications, settings, the audit log and emails.
 //!
 //! May use `postern-core`.
 //!

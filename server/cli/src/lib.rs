@@ -1,8 +1,8 @@
 //! The command line. A new command is a variant of `Command`; settings get their flags from [`SETTINGS`].
 //!
-//! May use the adapters in `server/`, and the services of `postern-admin`, `postern-backup`, `postern-quorum` and the
-//! crates below them. It reaches the assembled portal through [`Portal`], so that it depends on neither the console,
-//! the vault nor the demo.
+//! May use the adapters in `server/`, and the services of `postern-admin`, `postern-backup`, `postern-mfa-api`,
+//! `postern-quorum`, `postern-setup` and the crates below them. It reaches the assembled portal through [`Portal`], so
+//! that it does not depend on the console, the vault or the demo.
 
 mod check;
 mod dev_cert;

@@ -13,8 +13,8 @@
 //! | `headers` | Sets the security headers; the metrics follow |
 //! | `body` | Drains what was not read of the request body |
 //!
-//! May use `postern-web`, `postern-sso`, the configuration and the listener. The [`health`] probes also ask the store,
-//! `postern-backup` and the mail worker.
+//! May use `postern-identity`, `postern-web`, `postern-sso`, the configuration and the listener. The [`health`] probes
+//! also ask the store, `postern-backup` and the mail worker.
 
 mod admission;
 mod body;

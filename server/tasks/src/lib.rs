@@ -1,6 +1,6 @@
 //! The background tasks of a serving process. This crate decides when they run, and the features what they do.
 //!
-//! May use the stores, and the services of `postern-admin` and the crates below it.
+//! May use the stores, and the services of `postern-admin`, `postern-backup` and the crates below them.
 
 pub mod applications;
 pub mod audit;

@@ -2,6 +2,8 @@
 //!
 //! Most tests start an [`app::TestApp`] and use it through a [`browser::Browser`]. Tests of the real binary use
 //! [`process::Process`]. Every function panics if its fixture fails.
+//!
+//! May use every other crate. Only tests and benchmarks may depend on it.
 
 #![allow(clippy::return_self_not_must_use, clippy::len_without_is_empty, reason = "only tests call these functions")]
 
