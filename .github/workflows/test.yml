@@ -1,4 +1,4 @@
-# Runs both test tiers, and checks the dependencies for security advisories.
+# Runs both test tiers and the lints, and checks the dependencies for security advisories.
 name: test
 on:
   push:
