@@ -121,6 +121,7 @@ impl Services {
             monitor.clone(),
         );
         let hardware_tokens = HardwareTokens::new(backend.clone(), users.clone());
+
         let api_keys: Arc<dyn ApiKeys> = Arc::new(clients.clone());
         let deletion = AccountDeletion { users: users.clone(), api_keys: api_keys.clone() };
         let upkeep = Upkeep {
@@ -139,6 +140,7 @@ impl Services {
         let sample_company = Self::sample_company(&backend, &identity, &audit, &registry, &methods);
         let maintenance =
             Maintenance::new(backend.clone(), users.clone(), emails.clone(), hardware_tokens.clone(), identity);
+
         Self {
             setup: Setup::new(backend.clone(), users.clone(), people, audit.clone()),
             radius: Radius::new(
@@ -206,6 +208,7 @@ impl Services {
         let identity = Arc::clone(identity);
         let shared_registry = registry.clone();
         let methods = methods.to_vec();
+
         SampleCompany::new(backend.clone(), registry.clone(), audit.clone(), move |backend| {
             let audit = AuditLog::new(backend.clone());
             let emails = EmailQueue::new(backend.clone(), Arc::new(|| ()));

@@ -123,14 +123,17 @@ impl App {
         let clock = Arc::clone(&platform.clock);
         let emails = QueuedEmails { emails: services.emails.clone(), users: services.users.clone() };
         let queue = Queue::new(store.store(), mail.clone(), clock, emails, email_queued, QueueOptions::default());
+
         let health = Health {
             store: Arc::new(StoreHealth::new(services.maintenance.clone()).with_shards_of(store.clone())),
             mail: queue.health(),
             draining: CancellationToken::new(),
         };
+
         let mut tasks = Tasks::default();
         let deliveries = queue.clone().run(tasks.shutdown_token());
         tasks.add_graceful(|_| deliveries);
+
         let listener = Listener {
             caps: ConnectionCaps::within_descriptor_limit(config.max_connections),
             limits: config.connections,
@@ -150,6 +153,7 @@ impl App {
             listener,
             tasks,
         };
+
         app.set_up_routes(config, &platform, queue);
         app.set_up_store_tasks(config, &platform).await?;
         if let Some(address) = config.metrics_address {
@@ -169,14 +173,17 @@ impl App {
             logger: platform.logger.clone().unwrap_or_else(|| Logger::detached(&config.log)),
         });
         let operators = self.set_up_status_api(config, platform, process.clone());
+
         let services = &self.services;
         let vaults = Vaults::new(services.backend.clone())
             .with_max_bytes(config.vault_max_bytes)
             .with_unused_ttl(config.unused_vault_ttl);
         self.tasks.add_graceful(|shutdown| sweep_vaults(vaults.clone(), shutdown));
+
         let streams = Streams::new(self.listener.caps.per_network);
         let open_streams = streams.clone();
         self.tasks.add_graceful(|shutdown| shutdown.map(move |()| open_streams.close()));
+
         let session_store = match self.store.session_records(Arc::clone(&platform.clock)) {
             Some(records) => EncryptedSessionStore::with_records(records, services.backend.clone()),
             None => EncryptedSessionStore::new(services.backend.clone()),
@@ -367,6 +374,7 @@ async fn open_services(
         expected_store: postern_store::read_marker(&config.data_dir)?,
         ..config.settings.clone()
     };
+
     match Services::open(adapters, keys, settings, factor_modules(config, platform).methods()).await {
         Ok(services) => {
             services.applications.declare(config.declarations());

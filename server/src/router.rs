@@ -52,6 +52,7 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
     let clients = services.clients.clone().with_gateway_key(config.gateway_key.clone());
     let quorum = Quorum::new(services.backend.clone(), services.audit.clone());
     let quorum = quorum.with_max_shares(config.quorum_max_shares);
+
     let unless_off = |availability, routes| if availability == Availability::Off { Routes::new() } else { routes };
     let routes = Routes::from_iter([
         Routes::new().merge_guarded(factors.routes(&services.users, features.walkthrough)),
@@ -78,6 +79,7 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
         unless_off(features.quorum, postern_quorum::routes(quorum, dependencies.streams.clone())),
         walkthrough::routes(services.users.clone(), features.walkthrough),
     ]);
+
     let routes = if services.backend.settings.is_demo { with_demo(routes, services) } else { routes };
     routes.provide(factors.clone())
 }
@@ -94,10 +96,12 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let routes = features(&dependencies);
     let RouterConfig { config, services, sessions, vaults, health, operators, requests_per_network, .. } = dependencies;
     let (asset_routes, assets) = postern_assets::routes(&config.branding);
+
     let features = config.settings.features;
     let is_walkthrough_public = features.walkthrough == Availability::Everyone;
     let walkthrough_is_home = is_walkthrough_public && (config.is_demo() || config.front == FrontPage::Walkthrough);
     let site = SiteData::new(Arc::clone(&services.backend), services.users.clone(), assets, walkthrough_is_home);
+
     let gate = services.gate.clone();
     let proxies = Proxies::new(&config.trusted_proxies);
     let forward_auth = Arc::new(ForwardAuth { gate, site: site.clone(), proxies: Box::new(proxies.clone()) });
@@ -125,6 +129,7 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
         .merge(reference::routes(openapi).layer(CompressionLayer::new().quality(CompressionLevel::Fastest)))
         .fallback(trailing_slash::redirect)
         .with_state(site.clone());
+
     Edge::new(config, site, sessions, proxies, requests_per_network).wrap(routes)
 }
 

@@ -33,6 +33,7 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     tokio::spawn(ignore(signal(SignalKind::user_defined2())?, "SIGUSR2"));
     // The handler outlives the stream.
     drop(signal(SignalKind::from_raw(nix::libc::SIGXFSZ))?);
+
     if let Err(error) = process::raise_descriptor_limit() {
         tracing::warn!(%error, "cannot raise the file descriptor limit");
     }
@@ -44,6 +45,7 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
             return Ok(());
         }
     };
+
     if app.services.maintenance.is_store_new() {
         tracing::warn!(
             store = describe_store(config),
@@ -56,6 +58,7 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
         let program = operator_program();
         tracing::info!("there is no administrator yet: run `{program} setup-link` to create one");
     }
+
     let socket = bind("address", config.address).await?;
 
     let drain = config.drain;
@@ -71,8 +74,10 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
         tracing::info!("stopping");
         shutdown.cancel();
     });
+
     tokio::spawn(telemetry::watch_descriptors());
     tokio::spawn(logger.clone().report_dropped_lines());
+
     let reloader = Reloader {
         sources,
         initial: config.clone(),
@@ -88,10 +93,12 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     if let Some(address) = app.radius_address {
         tracing::info!(%address, "radius listening");
     }
+
     let stop = app.shutdown_token().cancelled_owned();
     let commands = listen_for_commands(config, operator_services(&app.services), Arc::clone(&app.health.mail), stop);
     let store = app.store.store();
     let lease = if config.store().is_shared() { Some(InstanceLease::acquire(store).await) } else { None };
+
     let address = socket.local_addr()?;
     tracing::info!(%address, origin = config.public_origin.as_str(), demo = config.is_demo(), "ready");
     if io::stderr().is_terminal() {
@@ -100,6 +107,7 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     if let Err(error) = process::notify_ready() {
         tracing::warn!(%error, "cannot notify systemd");
     }
+
     let serving = Box::pin(async { tokio::try_join!(app.run(socket), commands.map(Ok)).map(drop) });
     match lease {
         Some(lease) => lease.hold_during(serving).await,

@@ -109,6 +109,7 @@ impl Accounts {
                 effects.record(user, context, &EMAIL, &AccountChange::Exported)
             })
             .await?;
+
         let factors = state.enrolled().chain(state.suspended()).map(|factor| ExportedFactor {
             kind: factor.kind.to_string(),
             name: factor.name.clone(),
@@ -118,6 +119,7 @@ impl Accounts {
         let devices = self.devices(&state).await?;
         let activity = self.activity(context).await?.into_iter().map(ExportedEvent::from);
         let catalog = self.registry.current().await?;
+
         Ok(Export {
             exported_at: state.now.rfc3339(),
             address: state.address()?.map(|address| address.to_string()).unwrap_or_default(),

@@ -56,6 +56,7 @@ impl Accounts {
         let id = context.session.user;
         let signed_in_context = self.users.account_context(context, id, now);
         let device = self.users.new_device(id, &User::default(), &context.browser).await?;
+
         let mut tx = self.backend.begin();
         let address = loop {
             let mut edit = self.users.edit_own(&mut tx, context).await?;
@@ -72,6 +73,7 @@ impl Accounts {
                 break address;
             }
         };
+
         let signed_in = self.users.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
     }

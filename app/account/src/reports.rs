@@ -148,6 +148,7 @@ impl Reports {
         let now = self.backend.now();
         let former = &ticket.former_address(&user, now).ok_or(Refusal::LinkExpired)?.record;
         let address = email_code::State::read(&former.state)?.address;
+
         // An operator may have released the address, and somebody else may have it now.
         let owner = self.repository.find_by_address(&address, now).await?;
         if owner.is_some_and(|owner| owner.id != id) {
@@ -161,6 +162,7 @@ impl Reports {
                 PendingSignIn { user: id, address, proved_at: now, epoch, expires_at, restores: Some(former.id) };
             return Ok(Some(Session { pending: Some(pending), ..session }));
         }
+
         let owner = self.users.account_context(context, id, now);
         let mut tx = self.backend.begin();
         loop {

@@ -113,11 +113,13 @@ impl Accounts {
     pub async fn end_other_sessions(&self, context: &SessionContext) -> Result<()> {
         let current = context.session.handle;
         let state = self.users.load_session_state(context).await?;
+
         // A corrupt list of grants must not keep the owner from ending them.
         let devices = self.provider.devices(state.session.user, state.user()).await;
         let devices = InternalError::skip_unreadable(devices.map(Some))?.unwrap_or_default();
         let has_other_devices = devices.iter().any(|device| Some(device.handle) != state.device());
         let has_grants = devices.iter().any(|device| !device.applications.is_empty());
+
         self.users
             .update(context, |user, effects| {
                 self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
@@ -138,6 +140,7 @@ impl Accounts {
                 Ok(())
             })
             .await?;
+
         // A new session id also locks out whoever has a copy of this session's cookie.
         context.rotation.request();
         Ok(())
@@ -197,6 +200,7 @@ impl Accounts {
     async fn change_address(&self, context: &SessionContext, address: EmailAddress) -> Result<EmailAddress> {
         let handle = context.session.handle;
         let new_id = self.backend.entropy.id::<FactorId>();
+
         self.users
             .update(context, |user, effects| {
                 let strength =

@@ -61,6 +61,7 @@ impl Accounts {
         if let Some((application, upcoming)) = self.upcoming_levels(state).await?.into_iter().next() {
             return Ok(Some(Suggestion::MeetUpcomingLevel { application, upcoming }));
         }
+
         if !state.has_second_factor() {
             return Ok(Some(Suggestion::AddSecondFactor));
         }
@@ -71,6 +72,7 @@ impl Accounts {
         if let Some(address) = self.proposed_address(state).filter(|address| !is_former_address(state, address)) {
             return Ok(Some(Suggestion::ConfirmAddress { address: address.to_string() }));
         }
+
         let dismissed_at = state.account().and_then(|account| account.passkey_suggestion_dismissed_at);
         let is_dismissed = dismissed_at.is_some_and(|at| state.now < at + DISMISSAL_PERIOD);
         if is_dismissed || state.enrolled().any(|factor| factor.kind == security_key::KIND) {

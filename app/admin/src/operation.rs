@@ -72,6 +72,7 @@ impl Administration {
     ) -> Result<Option<IssuedRecoveryLink>> {
         let value = operation.value.as_deref().unwrap_or_default().trim();
         let fingerprint = non_blank(operation.fingerprint.as_ref());
+
         match operation.action {
             OperationKind::RecoveryLink => return Ok(Some(self.accounts().issue_recovery_link(account).await?)),
             OperationKind::Unblock => self.accounts().unblock(account).await?,

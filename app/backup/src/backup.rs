@@ -63,9 +63,11 @@ impl Maintenance {
         if self.store_emptied_at().is_some() || self.backend.store.load(&emptied_key(), now).await?.is_some() {
             return Err(StoreError("it was wiped, so backups are paused: restore it first".to_owned()).into());
         }
+
         let last_commit = self.backend.store.scan(Scope::Everything, now).await?.position();
         self.add_checkpoint(last_commit).await;
         let audit = if last_commit.is_none() { AuditSnapshot::take(&self.backend).await? } else { None };
+
         let scan = self.backend.store.scan(Scope::Everything, now).await?;
         let position = scan.position();
         let pages = stream::try_unfold(Some((scan, audit)), move |state| async move {

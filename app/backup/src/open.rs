@@ -36,21 +36,25 @@ pub async fn open_store(
         check_not_demo(store, now).await?;
     }
     let state = check(store, masters, settings.expected_store.as_deref(), now).await?;
+
     let version_key = portal_key("version");
     let version = load_or_create(store, &version_key, || STORE_VERSION.to_string().into_bytes(), now).await?.value;
     // Another instance may have initialised the store since the check.
     check_version(&version)?;
+
     let (canary_record, canary) = open_secret(&adapters, &sealer, "canary", CANARY).await?;
     // The lookup key never changes, because all indexes and keyed hashes depend on it.
     let mut random = Zeroizing::new([0; 32]);
     adapters.entropy.fill(&mut *random);
     let (lookup_record, lookup) = open_secret(&adapters, &sealer, "lookup-key", &*random).await?;
     let lookup = lookup_key(&lookup).filter(|_| *canary == CANARY).ok_or(OpenError::WrongMasterKey)?;
+
     let records = [(version_key, version), canary_record, lookup_record];
     let is_new = state == StoreState::Empty;
     let identity = StoreIdentity { records, text: identity_text(&lookup), is_new, lost_at: AtomicI64::new(0) };
     master_keys::register_newest(store, &sealer, now).await?;
     let restored_at = restored_at(store, now).await?;
+
     let Adapters { store, clock, entropy, blocking_pool, .. } = adapters;
     let records = Records { store: Arc::clone(&store), sealer: Arc::new(sealer), entropy: Arc::clone(&entropy) };
     Ok((Backend { settings, store, clock, entropy, blocking_pool, records, lookup, restored_at }, identity))
@@ -148,11 +152,13 @@ async fn check_identity(
         // new lookup key would orphan every account.
         found = load_identity(store, now).await?;
     }
+
     let [_, canary, lookup] = found.map_err(|missing| OpenError::IdentityLost(missing.to_owned()))?;
     let sealer = sealer.ok_or(OpenError::NoMasterKey)?;
     let lookup = sealer.open(&portal_key("lookup-key"), &lookup).ok().and_then(|bytes| lookup_key(&bytes));
     let Some(lookup) = lookup.filter(|_| is_canary(sealer, &canary)) else { return Err(OpenError::WrongMasterKey) };
     master_keys::check_keys(store, sealer, now).await?;
+
     let identity = identity_text(&lookup);
     match expected {
         Some(expected) if expected != identity => {

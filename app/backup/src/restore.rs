@@ -175,6 +175,7 @@ impl Restorer {
         // These records are regenerated. The vault inactivity period restarts at the restore.
         let obsolete = [portal_key("version"), master_keys::list_key(), Key::new(SHARED_VAULT_SLOT, "unused-began")];
         backup.retain(|(key, _), _| !obsolete.contains(key) && !tables::is_derived(key));
+
         let mut merge = Merge {
             deleted_accounts: take_log(&mut backup, tables::deletions()),
             checkpoints: take_log(&mut backup, checkpoints()),
@@ -190,6 +191,7 @@ impl Restorer {
             merge.report.problems.insert(format!("cannot read all of the existing store: {error}"));
         }
         merge.drop_deleted_accounts();
+
         let Merge { backup, mut merged, deleted_accounts, checkpoints: mut history, position, mut report } = merge;
         history.insert(0, new_checkpoint(&*self.entropy, position));
         for ((key, kind), mut content) in backup {
@@ -210,6 +212,7 @@ impl Restorer {
             }
             merged.insert((key, kind), content);
         }
+
         merged.insert(
             (tables::deletions(), ValueKind::Log),
             Content::Log(deleted_accounts, Some(self.now + DELETIONS_LIMITS.0)),
@@ -228,6 +231,7 @@ impl Restorer {
         let version = version.map(|found| String::from_utf8_lossy(&found.value).into_owned()).unwrap_or_default();
         let is_closed = [MOVED, RESTORING].contains(&version.as_str());
         merge.report.is_move &= is_closed;
+
         let mut scan = store.scan(Scope::Everything, self.now).await?;
         // Restores append without trimming the log.
         let history = store.recent(&checkpoints(), 2 * MAX_CHECKPOINTS, self.now).await?;
@@ -242,12 +246,14 @@ impl Restorer {
         if version.parse::<u32>().is_ok_and(|version| version > STORE_VERSION) {
             return Ok(());
         }
+
         merge.checkpoints = history;
         merge.position = scan.position();
         merge.report.used_newer_store = true;
         if let Err(error) = master_keys::check_keys(store, &self.sealer, self.now).await {
             merge.report.problems.insert(error.to_string());
         }
+
         let mut vaults = BTreeMap::<String, Values>::new();
         while let Some(values) = scan.next().await? {
             for value in values {
@@ -259,6 +265,7 @@ impl Restorer {
             }
         }
         self.keep_newer_vaults(merge, vaults);
+
         let audit_log = self.take_audit_log(merge);
         self.drop_deleted(merge, store, with_vaults).await;
         merge.backup.extend(audit_log.into_iter().map(map_entry));
@@ -362,6 +369,7 @@ impl Restorer {
                 Content::Log(..) => {}
             }
         }
+
         for id in &absent {
             merge.backup.remove(id);
             merge.report.deleted_records += usize::from(id.1 == ValueKind::Record);
@@ -390,6 +398,7 @@ impl Restorer {
             Content::Log(entries, _) => entries.as_slice(),
             Content::Attempts(..) | Content::Sum(_) => &[],
         };
+
         if master_keys::is_sealed_by_portal(key.name())
             && let Some(error) = sealed.iter().find_map(|sealed| self.sealer.open(key, sealed).err())
         {
@@ -454,6 +463,7 @@ impl RestorePlan {
             clear_log(store, checkpoints(), now).await?;
         }
         write_version(store, RESTORING, now).await?;
+
         let mut scan = store.scan(Scope::Everything, now).await?;
         let mut seen = BTreeSet::new();
         while let Some(page) = scan.next().await? {
@@ -464,6 +474,7 @@ impl RestorePlan {
             }
         }
         drop(scan);
+
         // Order matters for retries: missing accounts signal an incomplete import, and checkpoints signal a complete
         // one.
         let mut written = 0;
@@ -478,6 +489,7 @@ impl RestorePlan {
                 on_progress(written, total);
             }
         }
+
         if !report.is_move {
             let at = now.as_millis().to_string().into_bytes();
             store.put(restored_key(), at, Some(now + CODE_REPLAY_WINDOW), now).await?;

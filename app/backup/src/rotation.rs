@@ -127,11 +127,13 @@ impl Maintenance {
             }
             Content::Attempts(..) | Content::Sum(_) => return Ok(counts),
         };
+
         let now = self.backend.now();
         let is_encrypted = is_sealed_by_portal(key.name()) || is_sealed_by_client(key.name());
         if !is_encrypted || expires_at.is_some_and(|expires_at| expires_at <= now + grace) {
             return Ok(counts);
         }
+
         match self.backend.records.sealer.age(ciphertext) {
             KeyAge::Newest => counts.newest += 1,
             KeyAge::Older => match self.reencrypt_content(&key, content, now).await {

@@ -172,6 +172,7 @@ impl Maintenance {
                 Some(stored) => self.check_changed(key, expected, &stored.value)?,
             }
         }
+
         // Another instance may have retired the master key that this instance still uses.
         register_newest(store, &self.backend.records.sealer, now).await?;
         let was_recently_wiped = self.store_emptied_at().is_some_and(|lost_at| now < lost_at + LOSS_REPORT_PERIOD);

@@ -122,6 +122,7 @@ fn table(frame: &Frame, tokens: Vec<AdminToken>) -> AnyView {
         Column::new(t!("console-api-token-valid-until"), Place::End),
         Column::new(t!("console-actions"), Place::Actions),
     ];
+
     let row = |token: AdminToken| {
         let label = t!("console-revoke-api-token", "short");
         let described = t!("console-action-on", action = label.as_str(), name = token.name.as_str());
@@ -139,6 +140,7 @@ fn table(frame: &Frame, tokens: Vec<AdminToken>) -> AnyView {
         ]
     };
     let rows = tokens.into_iter().map(row).collect();
+
     view! { <Table columns rows /><p class="hint">{t!("console-api-tokens-own")}</p> }.into_any()
 }
 
@@ -159,6 +161,7 @@ pub fn new_view(frame: Frame) -> AnyView {
     let chosen = frame.entered(Create::PATH, field!(Create.days), &DEFAULT_LIFETIME.to_string());
     let value = frame.entered(Create::PATH, field!(Create.name), "");
     let hint = t!("console-api-token-name-hint");
+
     let fields = view! {
         <TextField label=t!("console-name") name=field!(Create.name) value hint autocomplete="off" />
         <Fieldset legend=t!("console-api-token-scopes") hint=t!("console-api-token-scopes-hint")>{checkboxes}</Fieldset>

@@ -130,6 +130,7 @@ fn details(LastEmail { kind, status, at, reply }: &LastEmail, now: Timestamp) ->
     };
     let (tone, icon) =
         if *status == EmailStatus::Sent { (Tone::Positive, IconName::Check) } else { appearance(*status) };
+
     view! {
         <div class="last-email">
             <p>{kind}" · "<TimeOrNever at=at.clone() now /></p>

@@ -190,6 +190,7 @@ async fn load_with(page: Page, load: Loader<'_>) -> UiResult {
             reply => reply,
         }
     };
+
     match reply.await {
         Ok(reply) => Ok(reply),
         Err(AdminError::InternalError(error)) => Err(error.into()),

@@ -26,6 +26,7 @@ pub fn explain(refusal: &AdminRefusal) -> String {
         AdminRefusal::Application(ApplicationRefusal::InvalidHost { host, problem }) => return problem.describe(host),
         _ => return refusal.message(),
     };
+
     let label = match field {
         InvalidField::Name => t!("console-name"),
         InvalidField::Description => t!("console-description"),
@@ -44,6 +45,7 @@ pub fn explain(refusal: &AdminRefusal) -> String {
         InvalidField::ShadowedPath(_) | InvalidField::RuleForAllPaths => return field.expectation(),
         _ => return refusal.message(),
     };
+
     let expectation = match field {
         InvalidField::Hosts => t!("console-app-expects-hosts"),
         InvalidField::RedirectUris | InvalidField::PostLogoutRedirectUris => {
@@ -52,6 +54,7 @@ pub fn explain(refusal: &AdminRefusal) -> String {
         }
         _ => field.expectation(),
     };
+
     t!("console-app-invalid", label = label, expectation = expectation)
 }
 

@@ -53,6 +53,7 @@ fn api_token_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame)
     let now = frame(Page::ADMIN_API_TOKENS).now;
     let valid = token("Reports", now + Duration::from_hours(48));
     let tokens = vec![valid.clone(), token("Old script", now)];
+
     samples.add("console-api-tokens", Page::ADMIN_API_TOKENS, || {
         api_tokens::list_view(frame(Page::ADMIN_API_TOKENS), Some(tokens))
     });

@@ -159,10 +159,12 @@ pub fn add_factor(
     {
         account.forget_removed_credential(&credential);
     }
+
     let id = factor.id;
     let strength = strength(&factor);
     user.factors.push(factor);
     record_addition(user, &[id], now);
+
     // An attacker with mailbox access can trigger a notification during a recovery. Its link must not suspend the new
     // factor.
     if is_recovering(user, actor, now)

@@ -53,6 +53,7 @@ impl ActiveRun {
         let started_at = tx.now;
         let progress = Progress { kind, started_at: started_at.rfc3339(), done: 0, total: None };
         let run = Run::begun(kind, started_by, started_at);
+
         loop {
             let mut history = load_history(&mut tx).await?;
             let is_early = started_at < history.next_run_at(connection.settings.every, started_at);
@@ -152,6 +153,7 @@ impl ActiveRun {
         let mut tx = self.backend.begin();
         run.duration_ms = self.started_at.until(tx.now).as_millis().try_into().unwrap_or(u64::MAX);
         let report = report.map(Report::shortened);
+
         loop {
             self.check_lease(&mut tx).await?;
             let mut history = load_history(&mut tx).await?;

@@ -87,6 +87,7 @@ impl Csv {
             [b's', b'e', b'p', b'=', delimiter, rest @ ..] if rest.starts_with(b"\n") => (*delimiter, rest),
             bytes => (find_delimiter(&text), bytes),
         };
+
         // The reader accepts a quote that is never closed, and puts all further rows into its cell, this one included.
         let last_row = StringRecord::from(vec!["\0"]);
         let text = [text, b"\n\0"].concat();
@@ -102,6 +103,7 @@ impl Csv {
             }
             rows.push((line, cells));
         }
+
         match rows.pop() {
             Some((line, cells)) if cells != last_row => Err(FileProblem::in_line(line, t!("import-open-quote"))),
             _ => Ok(Self(rows)),

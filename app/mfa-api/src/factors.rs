@@ -165,6 +165,7 @@ impl Caller {
             Ok(keys) if keys.is_empty() => user.change(|user_record| Ok(usable_credentials(user_record)?)).await,
             existing => existing,
         };
+
         let mut keys = match shared_refusal(&existing) {
             Some(Refusal::NotEnrolled) => user.create(&User::new_subject(id)).await.map(|()| Vec::new())?,
             _ => existing?,
@@ -172,6 +173,7 @@ impl Caller {
         if keys.len() >= limits::MAX_KEYS {
             return Err(Refusal::TooManyKeys.into());
         }
+
         let CeremonyParams { rp, name, display_name, resident_key, user_verification } = params.clone();
         keys.retain(|key| is_usable_for(key, &rp));
         let entity = UserEntity { handle: self.user_handle(&id), name, display_name };
@@ -182,6 +184,7 @@ impl Caller {
         if user_verification == Preference::Discouraged {
             options.discourage_user_verification();
         }
+
         let slot = (user.key.slot(), CeremonyKind::Registration);
         ceremony::store(&self.records, slot, &state.challenge_hash(), &state, self.now()).await?;
         Ok((id, options))
@@ -310,6 +313,7 @@ impl Caller {
             "u2f" => is_u2f(key),
             _ => CredentialId(key.credential_id.clone()).hash() == hash,
         };
+
         let user = self.user(SecurityKeys, id).await?;
         let mut update = user.update();
         loop {

@@ -33,6 +33,7 @@ impl ApiKeys for Clients {
         if user.is_invited() {
             return Ok(());
         }
+
         let history = user.account.iter().flat_map(Account::address_history).cloned();
         let addresses: Vec<EmailAddress> = address_of(user)?.into_iter().chain(history).collect();
         for address in addresses {
@@ -72,6 +73,7 @@ impl Clients {
         let owner = self.owner(&state).await?;
         let slot = self.slot(self.find_owned(&owner, id).await?.key.as_str());
         let account_id = context.session.user;
+
         let mut tx = self.backend.begin();
         loop {
             let found = tx.get(&slot.key).await?.filter(|client| client.awaits_review_by(account_id));
@@ -101,6 +103,7 @@ impl Clients {
     pub async fn resume_for_operator(&self, key: &str, operator: &Actor) -> Result<()> {
         let slot = self.slot(key);
         let mut tx = self.backend.begin();
+
         loop {
             let mut client = tx.get(&slot.key).await?.ok_or(ClientRefusal::UnknownApiKey)?;
             if client.disabled_at.is_some() {

@@ -178,6 +178,7 @@ impl Clients {
                 self.import_client(credentials, client.ok_or(ClientRefusal::UnknownApiKey)?, dry_run, operator).await?
             }
         };
+
         let mut total = ImportSummary::default();
         let mut users = users.into_iter();
         while users.len() > 0 {
@@ -244,10 +245,12 @@ async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> 
     let now = caller.now();
     let is_totp = matches!(portable, PortableUser::Totp(_));
     let user = ClientUser::new(caller, if is_totp { UserKind::Totp } else { UserKind::SecurityKeys }, &uuid);
+
     let existing = ImportSummary { existing: 1, ..ImportSummary::default() };
     if caller.records.store.load(&user.key, now).await?.is_some() {
         return Ok(existing);
     }
+
     let mut states = Vec::new();
     let mut left_out = Vec::new();
     match portable {
@@ -273,6 +276,7 @@ async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> 
             }
         }
     }
+
     if states.is_empty() {
         return Ok(ImportSummary { left_out, ..ImportSummary::default() });
     }
@@ -286,6 +290,7 @@ async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> 
             created => created?,
         }
     }
+
     Ok(ImportSummary { totp: is_totp.into(), webauthn: (!is_totp).into(), existing: 0, left_out })
 }
 

@@ -109,11 +109,13 @@ async fn begin(
             return Err(ClientRefusal::InvalidCredentials.into());
         }
         ensure_not_target(backend, &mut tx, &source).await?;
+
         let target = tx.get(&to.slot.key).await?.filter(|target| target.disabled_at.is_none());
         let mut target = target.ok_or(ClientRefusal::InvalidCredentials)?;
         if target.rotated.is_some() {
             return Err(ClientRefusal::RotatedElsewhere.into());
         }
+
         let is_marked = target.incoming.as_ref().is_some_and(|marker| marker.from == source.id);
         if is_started && is_marked {
             return Ok(NextStep::MoveUsers);
@@ -195,6 +197,7 @@ async fn roll_back(source: &Caller, started_at: Timestamp) -> Result<(ClientId, 
             set_frozen(&ClientUser::in_slot(source, kind, &slot), false).await?;
         }
     }
+
     let slot = ClientSlot::new(source.backend(), target.key.as_str());
     let Some((client, _)) = slot.load().await? else { return Ok((id, Rotation::default())) };
     let target = source.unwrap_keys(slot, client, &target.keys)?;

@@ -522,6 +522,7 @@ impl Clients {
         }
         delete_all(&self.backend, &credential_index(&client)).await?;
         slot.reset_usage().await?;
+
         let mut tx = self.backend.begin();
         // Another call may have deleted the client meanwhile.
         while tx.get(&slot.key).await?.is_some_and(|current| current.id == client.id) {
@@ -532,6 +533,7 @@ impl Clients {
                 break;
             }
         }
+
         tracing::info!(target: "postern::auth", client = %client.id, result = "deleted", by = "operator", "client");
         Ok(())
     }
@@ -554,6 +556,7 @@ impl Clients {
             }
         }
         clients.sort_by_key(|client| client.requested_at);
+
         let mut summaries = Vec::new();
         for client in clients {
             let is_suspended = client.is_suspended() && client.disabled_at.is_none();

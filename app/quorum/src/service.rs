@@ -231,6 +231,7 @@ impl Quorum {
         let SessionRequest { share, ttl_secs, reason, threshold_and_size } = request;
         let share: Share = share.parse().map_err(QuorumRefusal::from)?;
         let Group { threshold, size, .. } = share.group;
+
         self.check_size(size.into())?;
         let differs =
             |expected: Option<u64>, actual: u8| expected.is_some_and(|expected| expected != u64::from(actual));
@@ -245,6 +246,7 @@ impl Quorum {
         if redeal.is_none() {
             self.check_group_limit(&GROUP_SESSION_LIMIT, &share.group).await?;
         }
+
         let now = self.now();
         let identity = Identity::generate();
         let id: QuorumId = self.backend.entropy.id();
@@ -252,9 +254,11 @@ impl Quorum {
         let expires_at = now + Duration::from_secs(ttl_secs);
         let mut session = Session::begin(&share, &self.hash_network(&id, network), &public_key, reason, expires_at)?;
         session.redeal = redeal;
+
         self.audit.record(self.event(Action::QuorumRequested, network, share.group.prefix())).await?;
         self.backend.records.create(&tables::session(&id), &session, Some(expires_at), now).await?;
         self.write_tombstone(&id, expires_at).await?;
+
         let private_key = Secret::new(identity.to_string().expose_secret().to_owned());
         Ok(NewSession { id, private_key, group: share.group, public_key: session.public_key, expires_at })
     }
@@ -297,6 +301,7 @@ impl Quorum {
         self.check_network_limit(&SHARE_SUBMISSION_LIMIT, network).await?;
         let source = self.hash_network(id, network);
         self.check_session_limit(&SESSION_SHARE_LIMIT, &source).await?;
+
         match share {
             SubmittedShare::Plain(line) => {
                 let share: Share = line.parse().map_err(QuorumRefusal::from)?;
@@ -371,6 +376,7 @@ impl Quorum {
         let key = tables::session(id);
         let mut is_counted = false;
         let mut update = self.backend.records.update(&key, now);
+
         loop {
             let mut session = self.require_session(id, update.load().await?, now).await?;
             let identity = self.authenticate(id, &session, network, private_key).await?;
@@ -379,6 +385,7 @@ impl Quorum {
                 self.check_network_limit(&CODE_REQUEST_LIMIT, network).await?;
                 self.check_session_limit(&SESSION_CODE_LIMIT, &id.to_string()).await?;
             }
+
             if session.redeal.is_some() != is_redeal {
                 return Err(QuorumRefusal::ReplacesShares.into());
             }
@@ -386,6 +393,7 @@ impl Quorum {
             if let Some(refusal) = session.known_refusal() {
                 return Err(refusal.into());
             }
+
             let recover = move || {
                 let before = session.search_state();
                 let secret = session.decrypt_waiting(&identity).and_then(|()| session.recover_secret(&identity));
@@ -394,6 +402,7 @@ impl Quorum {
             };
             let order = WorkOrder::new(WorkPriority::Creation, network).for_subject(format!("quorum {id}"));
             let (session, secret, changed) = self.backend.blocking_pool.execute(order, recover).await?;
+
             if !changed || update.write(&session, Some(session.expires_at)).await?.is_done() {
                 if secret.is_ok() && !is_redeal {
                     self.check_group_limit(&GROUP_CODE_LIMIT, &session.group).await?;
@@ -501,6 +510,7 @@ impl Quorum {
         let session = self.find(id, self.now()).await?;
         self.authenticate(id, &session, network, private_key).await?;
         let redeal = session.redeal.ok_or(QuorumRefusal::NoSession)?;
+
         if redeal.new_shares.is_none() {
             let secret = self.recover_secret(id, network, private_key, true).await?;
             let entropy = Arc::clone(&self.backend.entropy);
@@ -517,6 +527,7 @@ impl Quorum {
             .await?;
             self.write_tombstone(id, expires_at).await?;
         }
+
         if self.retired_by(&session.group).await?.is_none() {
             self.audit.record(self.event(Action::QuorumRedealt, network, session.group.prefix())).await?;
             let key = tables::retired(&session.group);

@@ -145,12 +145,14 @@ fn parse_data(prefix: &str, index: u8, data: &[u8]) -> Option<Result<Share, Shar
     if body[0] != VERSION {
         return Some(Err(ShareError::Version));
     }
+
     let (header, bytes) = body.split_at(HEADER_BYTES);
     let mut id = [0; 16];
     let mut commitment = [0; 32];
     id.copy_from_slice(&header[1..17]);
     commitment.copy_from_slice(&header[20..]);
     let group = Group { id, threshold: header[17], size: header[18], commitment };
+
     let is_consistent = header[19] == index
         && (1..=group.size).contains(&index)
         && (2..=group.size).contains(&group.threshold)

@@ -65,6 +65,7 @@ impl<'a> Challenge<'a> {
         let contact = support_contact(self.support);
         let Some(current) = self.current() else { return unsupported(&contact) };
         let others: Vec<&Choice> = self.choices.iter().filter(|choice| choice.kind != current.kind).collect();
+
         let form = self.form(current, others.iter().any(|choice| choice.next_attempt != NextAttempt::Never));
         let links = (!others.is_empty()).then(|| {
             view! {
@@ -78,6 +79,7 @@ impl<'a> Challenge<'a> {
         if self.is_first_factor(current) {
             return form;
         }
+
         let lost_device = (self.flow.page == Page::STEP_UP)
             .then(|| view! { <ButtonLink label=t!("lost-title") href=Page::LOST_DEVICE.path() kind=Kind::Outlined /> });
         view! {
@@ -129,6 +131,7 @@ impl<'a> Challenge<'a> {
                 view! { <Note note=NoteView::refused(Message::new(t!("challenge-locked"), text)) /> }.into_any(),
             );
         }
+
         let factor = self.factors.get(&choice.kind)?;
         let ChallengeForm { note: banner, form } = factor.challenge(ChallengeRequest {
             choice,
@@ -144,6 +147,7 @@ impl<'a> Challenge<'a> {
         if self.is_first_factor(choice) {
             return Some((banner, form).into_any());
         }
+
         let title = factor.account_label().name;
         let name = choice.name.clone().filter(|name| *name != title);
         let card = view! {

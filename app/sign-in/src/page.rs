@@ -50,11 +50,13 @@ async fn load_page() -> UiResult {
     if request.context.is_signed_in() {
         return Ok(Reply::redirect(next_page()));
     }
+
     let flash = request.flash(PAGE).await?.unwrap_or_default();
     let application = return_application();
     if let Some(step) = load_later_step(&request, &sign_in, &flash).await? {
         return Ok(Reply::page(t!("sign-in-title"), SCRIPTS, view! { <SignInPage application step /> }));
     }
+
     // Every day, this is all that somebody with a passkey loads.
     let scripts = if flash.refusal().is_some() { SCRIPTS } else { &["security-key.js"] };
     let is_blank = flash.echoed(field!(SendCode.address)).is_none() && flash.refusal().is_none();
@@ -263,6 +265,7 @@ impl FirstStep {
         let remembered = remembered.filter(|_| value.is_empty() && !is_invalid);
         let forget = remembered.is_some().then(not_you);
         let value = remembered.unwrap_or(value);
+
         let note = match flash.outcome() {
             Some(Outcome::SignedOut) => Some(NoteView::done(message!("sign-in-signed-out"))),
             Some(Outcome::AccountDeleted) => Some(NoteView::done(message!("sign-in-account-deleted"))),
@@ -276,6 +279,7 @@ impl FirstStep {
                 <ButtonLink label=t!("save-account-heading") href=Page::SAVE_SESSION.path() kind=Kind::Outlined />
             }
         });
+
         view! {
             <CardPage class="sign-in">
                 {heading}

@@ -71,6 +71,7 @@ fn first_steps(samples: &mut Samples) {
         let step = FirstStep { flash, application, remembered, can_sign_up, has_factors: name == "ask-unsaved" };
         samples.add(format!("sign-in-{name}"), Page::SIGN_IN, || step.view(ORIGIN, at()));
     }
+
     let resent =
         SentCodeView { attempts_left: 5, note: Some(NoteView::info(message!("email-code-new-code"))), ..sent(None) };
     add(samples, "sent", || code_step(sent(None)));
@@ -131,6 +132,7 @@ fn second_steps(samples: &mut Samples) {
     let token = hotp::KIND;
     let recovery = recovery_codes::KIND;
     let key = security_key::KIND;
+
     for (name, kind, refusal) in [
         ("app", &app, None),
         ("app-missing", &app, Some(Refusal::Missing)),
@@ -165,6 +167,7 @@ fn second_steps(samples: &mut Samples) {
     ] {
         add(samples, &format!("second-{name}"), || challenge(page::FLOW, kind, refusal, 4));
     }
+
     add(samples, "second-app-alone", || challenge(page::FLOW, &app, None, 1));
     add(samples, "second-app-alone-locked", || challenge(page::FLOW, &app, Some(Refusal::Blocked), 1));
     add(samples, "second-key-alone", || challenge(page::FLOW, &key, None, 1));
@@ -228,15 +231,18 @@ fn step_ups(samples: &mut Samples) {
             refusal,
         )
     };
+
     add("mail", &|| ask("add", email(false, None)));
     add("mail-wait", &|| ask("export", email(false, Some(too_many_sends()))));
     add("mail-sent", &|| ask("recovery-codes", email(true, None)));
     add("mail-wrong", &|| ask("address/send", email(true, Some(wrong_code()))));
+
     add("app", &|| ask("delete", factor(totp::KIND, None)));
     add("rename", &|| ask("rename", factor(totp::KIND, None)));
     add("role", &|| ask("role", factor(security_key::KIND, None)));
     add("key", &|| ask("end-others", factor(security_key::KIND, None)));
     add("app-wrong", &|| ask("remove", factor(totp::KIND, WRONG_CODE)));
+
     add("confirmed", &|| confirmed_step(interrupted_form("address/send")));
     add("confirmed-role", &|| confirmed_step(interrupted_form("role")));
     add("confirmed-remove", &|| confirmed_step(interrupted_form("remove")));

@@ -218,15 +218,18 @@ impl SignIn {
                 false
             }
         };
+
         let is_remembered = assurance::requires_second_factor(user) && !is_recovery;
         let origin = Some(SessionOrigin { is_remembered, is_recovery, ..session_origin(context, device) });
         let entry = SessionEntry { origin, ..session_entry(context, device, user.find_by_kind(&EMAIL), tx.now)? };
         let new_session = NewAccountSession::new(entry, attempt.epoch, attempt.device);
+
         // Recheck, because a second factor may have been added or the email address changed concurrently.
         let may_sign_in = !is_remembered || self.trusts_browser(user, context, tx.now);
         if !may_sign_in || !has_address(user, attempt.address)? || !new_session.is_valid(user) {
             return Err(Refusal::NoSignIn.into());
         }
+
         let account = user.account.as_mut().ok_or(Refusal::NoSignIn)?;
         let is_first = accept_invitation(tx, account).await?;
         if is_first {
@@ -235,6 +238,7 @@ impl SignIn {
         if is_recovery {
             assurance::redeem_recovery_link(user, tx.now);
         }
+
         self.users.open_session(user, context, &new_session, effects)?;
         if is_first {
             // The invitation has announced the account, and every browser is new to it.
@@ -301,6 +305,7 @@ impl SignIn {
     ) -> Result<SignedIn> {
         let now = self.backend.now();
         let (pending, user) = self.users.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
+
         let signed_in_context = self.users.account_context(context, pending.user, now);
         let device = self.users.new_device(pending.user, &user, &context.browser).await?;
         let restores = restored_address(pending, &user, now);
@@ -314,6 +319,7 @@ impl SignIn {
             restored_address: restores,
             ..NewAccountSession::new(entry, pending.epoch, device)
         };
+
         self.verify_factor(
             VerificationRequest { context: &signed_in_context, new_session: Some(&new_session) },
             answer,

@@ -31,6 +31,7 @@ async fn load_page() -> UiResult {
     let pending = PendingStepUp::load(&request).await?;
     let state = request.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
+
     let (form, kinds, is_confirmed) =
         pending.map(|pending| (Some(pending.form), pending.accepted_kinds, pending.is_confirmed)).unwrap_or_default();
     // Tabs share the form. If another tab has used or replaced it, the application's page decides again what this tab
@@ -40,11 +41,13 @@ async fn load_page() -> UiResult {
     {
         return Ok(Reply::redirect(page));
     }
+
     // An enrolment is cancelled to where it began.
     let origin = ReturnAddress::current().map(|address| address.page());
     let origin = origin.filter(|page| !page.opens_application()).map(|page| page.to_string());
     let form_page = form.as_ref().filter(|form| !form.page.opens_application()).map(RefusedForm::page_url);
     let back = origin.or(form_page).unwrap_or_else(|| Page::ACCOUNT.to_string());
+
     let step = match form {
         Some(form) if is_confirmed && sign_in.users.check_may_manage(&request.context, &state).is_ok() => {
             confirmed_step(form)

@@ -47,10 +47,12 @@ impl Vaults {
         let now = self.backend.now();
         let store = &*self.backend.store;
         let idle_cutoff = self.idle_cutoff(now).await?;
+
         let key = tables::last_count();
         let records = &self.backend.records;
         let last_count = records.load(&key, now).await?;
         let reserved = self.quota.begin_count(store).await?;
+
         let mut usage = 0;
         let mut deleted = 0;
         let mut seen = HashSet::new();
@@ -69,6 +71,7 @@ impl Vaults {
                 }
             }
         }
+
         // Compare-and-set ensures that only one of several concurrent sweeps corrects the quota.
         let expect = last_count.map_or(Expect::Absent, |(_, revision)| Expect::Revision(revision));
         if records.write(&key, expect, &now, None, now).await?.is_done() {

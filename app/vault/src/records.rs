@@ -108,6 +108,7 @@ impl Contents {
         let mut position =
             |entry| *positions.entry(EncSecret::expose(entry)).or_insert_with(|| (end, added.next().unwrap_or(0)));
         let positions: Vec<_> = entries.iter().map(|entry| position(&entry.enc_secret)).collect();
+
         self.0.push(Page { number: None, entries: Vec::new() });
         let mut has_changed = false;
         for (entry, (page, offset)) in entries.iter().zip(positions) {
@@ -120,6 +121,7 @@ impl Contents {
             page.number = None;
             has_changed = true;
         }
+
         if self.0.pop_if(|added| added.entries.is_empty()).is_none()
             && let [.., last, _] = &mut self.0[..]
         {

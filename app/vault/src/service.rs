@@ -120,6 +120,7 @@ impl Vaults {
         let mut is_counted = false;
         let mut charged = 0;
         let mut tx = Transaction::new(&self.backend.records, now);
+
         loop {
             let found = self.load(&mut tx, &keys).await?;
             let is_new = found.is_none();
@@ -130,16 +131,19 @@ impl Vaults {
                     refusal => Err(refusal.into()),
                 };
             }
+
             let mut vault = found.unwrap_or_else(|| Vault::empty(VaultRecord::NONE));
             let has_changed = vault.contents.put(&entries);
             if vault.contents.len() > MAX_ENTRIES {
                 return Err(VaultRefusal::TooManyEntries.into());
             }
+
             if is_new && !is_counted {
                 self.count_new_vault(network, now).await?;
                 is_counted = true;
             }
             self.count_growth(network, &vault, &mut charged, now).await?;
+
             let needs_write = has_changed || self.needs_touch(&vault, now);
             if !needs_write || self.save(&mut tx, &keys, &vault).await?.is_done() {
                 if is_new {
@@ -232,11 +236,13 @@ impl Vaults {
         for number in obsolete {
             tx.delete(&keys.page(number));
         }
+
         let growth = record.usage.saturating_sub(vault.original.usage);
         if !self.quota.reserve(store, growth).await? {
             tracing::warn!(max_bytes = self.quota.max_bytes(), "vault storage quota exceeded (vault.max_bytes)");
             return Err(VaultRefusal::VaultsFull.into());
         }
+
         let outcome = tx.commit().await?;
         let unused = if outcome.is_done() { vault.original.usage.saturating_sub(record.usage) } else { growth };
         // If this fails, the next sweep corrects the quota.

@@ -166,6 +166,7 @@ pub fn routes<S: Clone + Send + Sync + 'static>(branding: &Branding) -> (Router<
         social_card: path("social-card.png").to_owned(),
         scripts: scripts.map(|(source, path)| source.script(path)).collect(),
     };
+
     let mut routes = FILES.iter().fold(Router::new(), |router, (source, path)| {
         router.route(path, get(async move |headers: HeaderMap| source.respond(&headers)))
     });

@@ -139,14 +139,17 @@ pub fn prune(dir: &Path, retention: Retention, created: &Path) -> io::Result<()>
     others.retain(|path| path != created);
     newest_first.extend(others.into_iter().rev());
     newest_first.extend(future_dated.into_iter().filter(|path| path != created));
+
     let created = newest_first.iter().map(|path| age(path).map(|age| SystemClock.now() - age));
     let retained = retained(&created.collect::<Vec<_>>(), retention);
     let prunable = (0..).zip(&newest_first).filter(|(number, _)| !retained.contains(number));
     prunable.map(|(_, path)| path).try_for_each(std::fs::remove_file)?;
+
     let oldest = newest_first.iter().take(retention.newest).next_back();
     if let Some(Ok(oldest)) = oldest.map(|path| read_header(path)) {
         remove_journals_before(dir, oldest.created_at)?;
     }
+
     for entry in std::fs::read_dir(dir)? {
         let path = entry?.path();
         let is_partial = path.to_str().is_some_and(|path| path.ends_with(".backup.part"));

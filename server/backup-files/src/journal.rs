@@ -219,6 +219,7 @@ impl JournalReader {
             (Err(_), true, true) => return Ok(None),
             _ => return Err(FormatError::Corrupt),
         };
+
         let encrypted_hash = match self.read_length()? {
             Some(ENCRYPTED_HASH_LEN) => self.read_up_to(ENCRYPTED_HASH_LEN)?,
             Some(_) => return Err(FormatError::Corrupt),
@@ -227,6 +228,7 @@ impl JournalReader {
         if encrypted_hash.len() < ENCRYPTED_HASH_LEN as usize {
             return Ok(None);
         }
+
         self.hash.update(frame(&bytes));
         if !verify_hash(&self.hash.clone().finalize().into(), &encrypted_hash) {
             return Err(FormatError::Corrupt);

@@ -69,10 +69,12 @@ impl Replay {
             let path = path.display().to_string();
             move |error| ReplayError::File(path, error)
         };
+
         let mut journals = files::list_journals(dir).map_err(|error| file_error(dir)(error.into()))?;
         // Skip older files and other stores' files, which may be encrypted with a retired master key.
         journals.retain(|(first, _)| first.abs_diff(next) < MAX_COMMIT_DISTANCE);
         let first = journals.iter().rposition(|(first, _)| *first <= next).unwrap_or(0);
+
         for (_, path) in &journals[first..] {
             let reader = JournalReader::open(path).map_err(file_error(path))?;
             self.is_truncated = reader.is_none();

@@ -52,9 +52,11 @@ pub async fn probe_store(config: &Config) -> Result<String> {
             return Ok(format!("not created yet; the first start creates it in {} (data_dir)", dir.display()));
         }
     }
+
     let open_store = config.store().open().await?;
     open_store.store().ping().await?;
     open_store.probe_shards().await?;
+
     let master_keys = config.existing_master_keys()?.unwrap_or_default();
     let now = SystemClock.now();
     let expected = postern_store::read_marker(&config.data_dir)?;
@@ -64,6 +66,7 @@ pub async fn probe_store(config: &Config) -> Result<String> {
         postern_backup::check_not_demo(&*open_store.store(), now).await?;
     }
     let state = postern_backup::check(&*open_store.store(), &master_keys, expected.as_deref(), now).await?;
+
     let status = open_store.status().await;
     let kind = if status.is_shared { "Redis" } else { "the embedded store" };
     let version = status.version.map(|version| format!(" {version}")).unwrap_or_default();

@@ -48,6 +48,7 @@ pub(super) fn run(DevCertArgs { folder, host }: &DevCertArgs) -> Result<()> {
             unknown_file.display()
         );
     }
+
     let [ca, certificate, key] = generate(host).context("cannot create the certificate")?;
     for (path, pem, mode) in [(&ca_file, ca, 0o644), (&files.certificate, certificate, 0o644), (&files.key, key, 0o600)]
     {
@@ -59,6 +60,7 @@ pub(super) fn run(DevCertArgs { folder, host }: &DevCertArgs) -> Result<()> {
             .with_context(|| format!("cannot write {}", path.display()))?;
         outln!("Wrote {}.", path.display());
     }
+
     outln!("Trust {} in your browser; for Chromium on Linux:", ca_file.display());
     outln!("  certutil -d sql:$HOME/.pki/nssdb -A -t C,, -n postern-dev -i {}", ca_file.display());
     Ok(())

@@ -234,6 +234,7 @@ fn run(portal: &dyn Portal, Invocation { command, sources }: Invocation) -> Resu
                 Command::CheckConfig { .. } => anyhow!("{errors}\nThe configuration is invalid."),
                 _ => errors.into(),
             })?;
+
             // Only `serve` logs to stdout; other commands use it for their output.
             let (logger, _flush) = match command {
                 Command::Serve => {
@@ -248,6 +249,7 @@ fn run(portal: &dyn Portal, Invocation { command, sources }: Invocation) -> Resu
             for path in config.exposed_secret_files() {
                 tracing::warn!(path = %path.display(), "secret file is accessible to other users; chmod 600 it");
             }
+
             postern_platform::prepare_tls();
             any_spawner::Executor::init_tokio()?;
             tokio::runtime::Runtime::new()?.block_on(run_with_config(portal, command, &config, sources, logger))?;

@@ -62,9 +62,11 @@ pub async fn restore(portal: &dyn Portal, config: &Config, args: RestoreArgs) ->
         outln!("The store can be opened again. Delete the backup that was made with --move.");
         return Ok(());
     };
+
     let master_keys = config.existing_master_keys()?.ok_or_else(|| config.missing_master_key_error())?;
     let restorer = portal.restorer(config, &master_keys, now).ok_or_else(|| config.missing_master_key_error())?;
     let command = Restore { portal, config, args: &args, master_keys, restorer, now };
+
     let mut snapshot = command.read(path, args.at)?;
     let vaults_as_of = snapshot.as_of;
     if args.at.is_some() && !args.discard_newer {
@@ -76,6 +78,7 @@ pub async fn restore(portal: &dyn Portal, config: &Config, args: RestoreArgs) ->
         outln!("Accounts: {}. Vaults: {}.", report.accounts_from_backup.len(), report.vaults_from_backup);
         return Ok(());
     }
+
     let as_of = snapshot.as_of;
     config.make_data_dir()?;
     let (report, identity) = if config.store().is_shared() {
@@ -85,6 +88,7 @@ pub async fn restore(portal: &dyn Portal, config: &Config, args: RestoreArgs) ->
     };
     postern_store::write_marker(&config.data_dir, &identity);
     config.store().chown_files()?;
+
     print_report(&report, as_of, vaults_as_of);
     if args.at.is_some() && !args.discard_newer {
         outln!("--at applied to vaults only. To roll back accounts and API keys too, add --discard-newer.");
@@ -184,6 +188,7 @@ impl Restore<'_> {
         let spinner = progress::spinner("Verifying");
         let plan = self.restorer.plan(snapshot, old_store).await;
         drop(spinner);
+
         ensure!(
             self.config.is_demo() || !plan.is_of_demo(),
             "the backup, or the store that continues it, has held the demo's sample company, so only the demo may \
@@ -300,9 +305,11 @@ fn print_report(report: &RestoreReport, as_of: Timestamp, vaults_as_of: Timestam
         return;
     }
     outln!("Every enabled account gets an email when the portal starts.");
+
     outln!("Vaults kept as they are in the newer store: {}", report.vaults_from_newer_store);
     outln!("Vaults taken from the backup, as of {vaults_as_of}: {}", report.vaults_from_backup);
     outln!("Records that stay deleted: {}", report.deleted_records);
+
     if report.used_newer_store {
         outln!("Accounts kept as they are in the newer store: {}", report.accounts_from_newer_store);
         if report.accounts_from_backup.is_empty() && report.records_from_backup.is_empty() {
@@ -317,6 +324,7 @@ fn print_report(report: &RestoreReport, as_of: Timestamp, vaults_as_of: Timestam
             outln!("  {kind} records: {count}");
         }
     }
+
     outln!(
         "Accounts taken from the backup: {}. Their recovery codes, app passwords, admin tokens and trusted browsers are \
          revoked.\n\

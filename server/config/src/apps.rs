@@ -50,6 +50,7 @@ impl ConfiguredApps {
         let earlier_errors = values.errors.0.len();
         let mut client_id = None;
         let mut secret = None;
+
         for (name, value) in table {
             let key = &format!("{KEY}.{}", name.get_ref());
             match (name.get_ref().as_ref(), value.get_ref()) {
@@ -89,6 +90,7 @@ impl ConfiguredApps {
                 _ => values.error(key, value.span().start, "unknown key; settings belong above the first [[apps]]"),
             }
         }
+
         let find = |name: &str| table.keys().find(|key| key.get_ref() == name).map(|key| key.span().start);
         let secrets = ["client_secret", "client_secret_file"].into_iter().filter_map(find).count();
         if fields.radius_clients.is_some() && secrets != 1 {
@@ -100,6 +102,7 @@ impl ConfiguredApps {
             values.error("apps.client_id", offset, "required");
         }
         let Some(client_id) = client_id.filter(|_| values.errors.0.len() == earlier_errors) else { return };
+
         let is_taken = |new: &Application| {
             let name = new.name.to_lowercase();
             self.applications.iter().any(|other| other.id == new.id || other.name.to_lowercase() == name)

@@ -71,6 +71,7 @@ impl RulesParser<'_> {
         let mut rules = Vec::<Option<Rule>>::new();
         let mut origins = Vec::new();
         let mut number = 0;
+
         for (key, value) in &self.values.file.parse(self.values.errors) {
             let (DeValue::Array(items), "rule") = (value.get_ref(), key.get_ref().as_ref()) else {
                 self.values.error(key.get_ref(), key.span().start, "expected [[rule]]");
@@ -90,6 +91,7 @@ impl RulesParser<'_> {
                 }
             }
         }
+
         let rules = Rules::new(rules.into_iter().collect::<Option<_>>()?);
         for (index, earlier) in rules.unreachable() {
             let message = format!(
@@ -107,6 +109,7 @@ impl RulesParser<'_> {
         let mut level = None;
         let mut fresh = None;
         let mut allowed_members = vec![Member::Everyone];
+
         for (key, value) in table {
             let key = key.get_ref().as_ref();
             match key {
@@ -123,6 +126,7 @@ impl RulesParser<'_> {
                 }
             }
         }
+
         let has_key = |name: &str| table.keys().any(|key| key.get_ref() == name);
         if !has_key("hosts") {
             self.values.error("hosts", offset, "required");
@@ -133,6 +137,7 @@ impl RulesParser<'_> {
             (false, true) if !has_key("level") => self.values.error("level", offset, "required with fresh and who"),
             _ => {}
         }
+
         if !is_public {
             rule.access = Access::Restricted(Requirement {
                 max_age: fresh,

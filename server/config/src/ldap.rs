@@ -129,6 +129,7 @@ fn validate(section: LdapSection, reader: &mut Reader) -> Option<LdapSettings> {
     if kind == LdapKind::OpenLdap && section.bind_dn.is_some() {
         reader.parse("ldap.bind_dn", parse_bind_dn);
     }
+
     let url = section.url?;
     let roots = if has_tls(&url) {
         section.roots.unwrap_or_else(|| system_roots(reader))
@@ -136,6 +137,7 @@ fn validate(section: LdapSection, reader: &mut Reader) -> Option<LdapSettings> {
         validate_plaintext(&url, allow_plaintext, reader);
         RootCertStore::empty()
     };
+
     Some(LdapSettings {
         url,
         kind,

@@ -101,6 +101,7 @@ impl SmtpServer {
         if !matches!(url.path(), "" | "/") || url.fragment().is_some() {
             return Err(invalid("unexpected path or fragment (percent-encode special characters)"));
         }
+
         let decode = |part| {
             percent_decode_str(part).decode_utf8().map(String::from).map_err(|_| invalid("credentials are not UTF-8"))
         };
@@ -109,6 +110,7 @@ impl SmtpServer {
             ("", _) | (_, None) => return Err(invalid("missing user or password")),
             (user, Some(password)) => Some((decode(user)?, decode(password)?.into())),
         };
+
         let (encryption, default_port) = match (url.scheme(), url.query().unwrap_or_default()) {
             ("smtps", "" | "tls=required") => (SmtpEncryption::Tls, 465),
             ("smtp", "tls=required") => (SmtpEncryption::StartTls, 587),

@@ -66,6 +66,7 @@ pub(super) fn merge(sources: &ConfigSources, settings: &'static [Setting]) -> (R
             merger.set(setting, default, Source::Default);
         }
     }
+
     let mut config_file = None;
     if let Some((path, source)) = sources.file() {
         match TomlFile::read(&path) {
@@ -78,6 +79,7 @@ pub(super) fn merge(sources: &ConfigSources, settings: &'static [Setting]) -> (R
             Err(message) => merger.reader.errors.add("config", &source, message),
         }
     }
+
     for (name, value) in sources.variables.iter().filter(|(name, _)| name.starts_with(VARIABLE_PREFIX)) {
         merger.add_variable(name, value);
     }
@@ -227,6 +229,7 @@ fn toml_to_text(setting: &Setting, value: &DeValue<'_>) -> ParseResult<String> {
     let default = setting.default.unwrap_or_default();
     let is_number = default.parse::<u64>().is_ok() || humantime::parse_duration(default).is_ok();
     let is_boolean = setting.is_boolean || default.parse::<bool>().is_ok();
+
     let expected = match value {
         DeValue::String(text) => return Ok(text.to_string()),
         DeValue::Integer(number) if is_number => return decimal(number),

@@ -71,6 +71,7 @@ fn validate(section: TlsSection, reader: &mut Reader) -> Option<TlsSettings> {
     if !origin.is_https() {
         reader.error("public_origin", "must be https when TLS is configured");
     }
+
     let certificate = if reader.is_set("tls.acme.contact") {
         if certificate.is_some() || key.is_some() {
             reader.error("tls.acme.contact", "conflicts with tls.certificate_file and tls.key_file");

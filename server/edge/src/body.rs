@@ -62,6 +62,7 @@ impl RequestBody {
         if stream.size_hint().lower() > limit as u64 {
             return Err(StatusCode::PAYLOAD_TOO_LARGE.into_response());
         }
+
         // After an error or a timeout, the start of the next request is unknown.
         let can_drain = &mut self.can_drain;
         *can_drain = false;
@@ -82,6 +83,7 @@ impl RequestBody {
             }
             Ok(bytes)
         };
+
         let bytes = timeout(time, read).await.map_err(|_| StatusCode::REQUEST_TIMEOUT.into_response())??;
         self.stream = None;
         Ok(bytes.into())

@@ -106,8 +106,10 @@ impl Edge {
             format: ErrorFormat::for_path(path),
             is_forward_auth: FORWARD_AUTH_PATHS.contains(&path),
         };
+
         let in_flight = parts.extensions.remove::<Arc<InFlight>>();
         let mut body = RequestBody::new(body, &parts.headers, self.limits.body);
+
         let is_from_proxy = client.via_trusted_proxy && summary.is_forward_auth;
         let limited_network = client.limited_network(summary.is_forward_auth);
         let may_shed = !(is_from_proxy || health::PATHS.contains(&parts.uri.path()));
@@ -116,6 +118,7 @@ impl Edge {
         if is_from_proxy || matches!(admission, Err(Rejection::NetworkLimit)) {
             body.ignore();
         }
+
         let mut response = match admission {
             Ok(Admitted { permit, handlers }) => {
                 if let Some(in_flight) = &in_flight {
@@ -127,6 +130,7 @@ impl Edge {
             }
             Err(rejection) => rejection.into_response(summary.format),
         };
+
         self.finish(&summary, &mut response);
         if !body.drain().await {
             response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));

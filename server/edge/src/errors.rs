@@ -51,6 +51,7 @@ pub fn render(response: Response, site: &Site, uri: &Uri, format: ErrorFormat) -
     if !(status.is_client_error() || status.is_server_error()) || is_rendered() {
         return response;
     }
+
     let target = path::target(uri);
     let mut rendered = match format {
         ErrorFormat::Problem => problem(&response, site).into_response(),

@@ -58,6 +58,7 @@ impl Proxies {
         {
             tracing::warn!(%peer, suppressed, "ignored X-Forwarded-For: its sender is not in trusted_proxies");
         }
+
         // Health checks originate at the load balancer, so they have no `X-Forwarded-For`.
         let Some(header_error) = client.header_error.filter(|_| !health::PATHS.contains(&request.uri.path())) else {
             return;

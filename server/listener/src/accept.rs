@@ -97,8 +97,10 @@ impl Listener {
                 near_limit_log: RateLimit::default(),
                 rejection_log: RateLimit::default(),
             };
+
             CloseReason::register_metrics();
             shutdown.run_until_cancelled(acceptor.run(&socket)).await;
+
             if let Err(error) = acceptor.accept_backlog(socket) {
                 tracing::warn!(%error, "cannot accept the last connections");
             }
@@ -181,6 +183,7 @@ impl Acceptor {
                 return self.reject(stream, network);
             }
         };
+
         if self.registry.is_near_limit()
             && let Some(suppressed) = self.near_limit_log.permit()
         {
@@ -188,6 +191,7 @@ impl Acceptor {
             let limit = self.registry.caps().total;
             tracing::warn!(open, limit, suppressed, "connections are near their limit (limits.connections)");
         }
+
         // Nagle's algorithm would delay small writes such as server-sent events.
         let _ = stream.set_nodelay(true);
         let server = Arc::clone(&self.server);

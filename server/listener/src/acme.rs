@@ -88,6 +88,7 @@ impl AcmeClient {
         let now = SystemClock.now();
         let mut is_valid = false;
         let mut interval = ORDER_INTERVAL;
+
         if let Some(stored) = self.store.load().await?
             && stored.host == *host
             && stored.directory == self.settings.directory
@@ -107,6 +108,7 @@ impl AcmeClient {
                 return Ok(now.until(renew_at).min(POLL_INTERVAL));
             }
         }
+
         if self.store.begin_order(interval).await? {
             tracing::info!(host, "ordering a certificate");
             let issued = timeout(ORDER_TIMEOUT, self.order(host)).await.context("ACME order timed out")??;
@@ -151,6 +153,7 @@ impl AcmeClient {
             }
             order => order?,
         };
+
         let uses_alpn = self.settings.uses_tls_alpn;
         let (kind, port) = if uses_alpn { (ChallengeType::TlsAlpn01, 443) } else { (ChallengeType::Http01, 80) };
         let mut authorizations = order.authorizations();
@@ -166,6 +169,7 @@ impl AcmeClient {
             self.store.save_challenge(key, key_authorization.as_str()).await?;
             challenge.set_ready().await?;
         }
+
         if order.poll_ready(&ORDER_POLLING).await? != OrderStatus::Ready {
             bail!("the CA could not validate {host} on port {port}: {}", challenge_errors(&mut order).await);
         }

@@ -71,6 +71,7 @@ impl Server {
                 Arc::clone(&server).respond(request.map(Body::new), protocol, peer, in_flight)
             }
         });
+
         match protocol {
             Protocol::Http1 => {
                 let mut http = http1::Builder::new();

@@ -234,6 +234,7 @@ impl Queue {
             let mut limit = ConcurrencyLimit::new();
             let mut store_is_up = true;
             let mut last_attempt = None;
+
             loop {
                 match self.start_due_deliveries(&mut deliveries, &limit).await {
                     Ok(()) => store_is_up = true,
@@ -243,6 +244,7 @@ impl Queue {
                     }
                     Err(_) => {}
                 }
+
                 if deliveries.is_empty() && self.is_probe_due(last_attempt) {
                     deliveries.bulk.spawn(self.clone().probe(shutdown.clone()));
                 }
@@ -250,6 +252,7 @@ impl Queue {
                     last_attempt = Some(Instant::now());
                 }
                 self.transport.close_idle_connections();
+
                 let is_at_limit = deliveries.len() >= limit.total() || deliveries.bulk.len() >= limit.bulk();
                 tokio::select! {
                     () = shutdown.cancelled() => break,
@@ -262,6 +265,7 @@ impl Queue {
                     () = sleep(self.options.poll_interval) => {}
                 }
             }
+
             let drain = async { while deliveries.join_next().await.is_some() {} };
             if timeout(self.options.grace, drain).await.is_err() {
                 tracing::warn!(target: "postern::mail", "stopping during deliveries; unfinished emails are sent again when their leases expire");
@@ -332,10 +336,12 @@ impl Queue {
             self.finish(job.id).await;
             return Feedback::None;
         }
+
         let result = self.with_lease_renewal(job, self.transport.deliver(email, &message_id(job))).await;
         // Read once, so that the reported failure and the next attempt are based on the same time.
         let now = self.clock.now();
         self.update_health(&result, now);
+
         let feedback = match &result {
             Ok(()) => {
                 result_counter("delivered").increment(1);
@@ -359,6 +365,7 @@ impl Queue {
                 Feedback::Objected
             }
         };
+
         self.source.on_attempted(email, result.as_ref().copied()).await;
         feedback
     }

@@ -11,6 +11,7 @@ pub fn describe(error: &(dyn Error + 'static), section: &str) -> Option<String> 
     let mut causes = iter::successors(Some(error), |error| (*error).source());
     let error =
         causes.find_map(|error| error.downcast_ref::<io::Error>()?.get_ref()?.downcast_ref::<rustls::Error>())?;
+
     Some(match error {
         rustls::Error::InvalidCertificate(error) => match error {
             CertificateError::Expired

@@ -80,10 +80,12 @@ async fn load_page() -> UiResult {
     let Some((reason, minimum)) = find_reason(&accounts, &state, page).await? else {
         return Ok(Reply::redirect(next_page()));
     };
+
     let catalog = catalog();
     let count = |kind: FactorKind| state.enrolled().filter(|factor| factor.kind == kind).count();
     let kinds = catalog.by_recommendation().filter(|it| it.strength() >= minimum && it.can_add(count(it.kind())));
     let tokens = HardwareTokens::unconfirmed(state.user()).filter(|_| minimum < FactorStrength::Key);
+
     let has_key = !assurance::kinds_with_strength(state.user(), FactorStrength::Key).is_empty();
     // A fresh code is enough to add a key, so no step-up with an approved key will come first.
     let has_fresh_code =
@@ -91,6 +93,7 @@ async fn load_page() -> UiResult {
     let needs_approval = assurance::required_strength(state.user()) == FactorStrength::Key
         && (has_fresh_code || !has_key)
         && !state.must_enrol;
+
     let card = AddFactorCard {
         page,
         reason,
@@ -102,6 +105,7 @@ async fn load_page() -> UiResult {
         approver: needs_approval.then(contact),
         flash: request.flash(page).await?.unwrap_or_default(),
     };
+
     let title = card.title();
     let view = card.view(&catalog, &request.app.origin, state.now);
     Ok(Reply::page(title, &["local-time.js", "countdown.js", "security-key.js"], view))
@@ -127,6 +131,7 @@ async fn find_reason(
     if page == Page::PASSKEY_OFFER && !accounts.upcoming_levels(state).await?.is_empty() {
         return Ok(None);
     }
+
     let minimum = if page == Page::ADD_FACTOR { FactorStrength::Code } else { FactorStrength::Key };
     let has_factor = !assurance::kinds_with_strength(state.user(), minimum).is_empty();
     let reason = match application {
@@ -186,6 +191,7 @@ impl AddFactorCard {
             }
             None => benefits(),
         };
+
         let others = self.kinds.iter().filter(|kind| **kind != security_key::KIND).filter_map(|kind| catalog.get(kind));
         let (apps, rare): (Vec<_>, Vec<_>) = others.partition(|module| module.kind() == totp::KIND);
         let apps: Vec<_> = apps.into_iter().map(|module| begin_button(module, Kind::Outlined)).collect();
@@ -193,6 +199,7 @@ impl AddFactorCard {
         let rare = rare.into_iter().filter(|_| self.tokens.is_empty());
         let rare: Vec<_> = rare.map(|module| begin_button(module, Kind::Quiet)).collect();
         let tokens: Vec<_> = self.tokens.iter().map(|serial| token_link(serial, Kind::Outlined)).collect();
+
         let footnote = match self.reason {
             Reason::Offer => Some(t!("passkey-offer-text")),
             _ => (!self.has_recovery_codes).then(|| t!("add-factor-codes-follow")),
@@ -202,6 +209,7 @@ impl AddFactorCard {
             view! { <p class="footnote">{with_addresses(&t!("gate-signed-in-as", address = &self.address))}</p> }
         });
         let exit = self.exit();
+
         view! {
             <CardPage>
                 <Emblem icon=IconName::Key />
@@ -287,6 +295,7 @@ pub(super) fn samples(samples: &mut postern_web::ui::samples::Samples) {
     let another = |reason| AddFactorCard { has_second_factor: true, has_recovery_codes: true, ..first(reason) };
     let passkey = |reason| AddFactorCard { kinds: vec![security_key::KIND], ..another(reason) };
     let late = Refusal::BadRegistration(KeyResponseError::NoCeremony).into();
+
     for (name, card) in [
         ("first", first(Reason::Choice)),
         ("required", AddFactorCard { tokens: vec!["TK0001".to_owned()], ..first(Reason::Required) }),

@@ -75,6 +75,7 @@ pub(super) fn DeletePage(address: String, is_reserved: bool, flash: FlashMessage
         }
     });
     let refused = note.is_some();
+
     view! {
         <CardPage>
             <Heading title=t!("delete-account-heading") lede=t!("delete-account-intro") />

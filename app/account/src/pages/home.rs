@@ -75,6 +75,7 @@ fn HomePage(home: Home) -> impl IntoView {
         let links = tools.into_iter().map(|Link { label, path }| view! { <li><a href=path>{label}</a></li> });
         view! { <section class="tools"><h2>{t!("applications-tools")}</h2><ul>{links.collect_view()}</ul></section> }
     });
+
     view! {
         <SingleColumn class="wide">
             <Heading title=t!("applications-heading") />
@@ -94,6 +95,7 @@ fn tile(application: ApplicationVerdict, has_unapproved_key: bool) -> AnyView {
         Some(url) if !uses_radius => (url, IconName::ArrowUpRight, description),
         _ => (connect::url(&id), IconName::ChevronRight, description.or_else(|| Some(t!("connect-tile")))),
     };
+
     let obstacle = match access {
         AccessVerdict::LevelTooLow { level, .. } if level < FactorStrength::Key.level() => {
             Some((t!("applications-needs"), Page::ADD_FACTOR.to_string()))
@@ -113,6 +115,7 @@ fn tile(application: ApplicationVerdict, has_unapproved_key: bool) -> AnyView {
         Some((text, href)) => (href, Some(view! { <Icon name=IconName::Key />{text} }.into_any())),
         None => (href, description.map(IntoAny::into_any)),
     };
+
     view! {
         <li>
             <a class="tile" class:locked=is_locked href=href>
@@ -169,6 +172,7 @@ fn nudge(suggestion: Suggestion) -> AnyView {
             (IconName::Key, t!("suggest-passkey"), text.into_any(), actions)
         }
     };
+
     view! {
         <section class="nudge">
             <Emblem icon />
@@ -197,6 +201,7 @@ pub(super) fn samples(samples: &mut postern_web::ui::samples::Samples) {
         application("Wiki", "Handbook", AccessVerdict::Allowed { level: 2 }),
     ];
     let upcoming = UpcomingLevel { level: 3, from: postern_web::ui::samples::at() };
+
     for (name, suggestion) in [
         ("passkey", Suggestion::AddPasskey { needed_by: Some("Payroll".to_owned()) }),
         ("factor", Suggestion::AddSecondFactor),
@@ -209,6 +214,7 @@ pub(super) fn samples(samples: &mut postern_web::ui::samples::Samples) {
         let home = Home { suggestion: Some(suggestion), applications: applications.clone(), ..Home::default() };
         samples.add(format!("home-{name}"), PAGE, || view! { <HomePage home /> });
     }
+
     let verdicts = [
         AccessVerdict::Allowed { level: 2 },
         AccessVerdict::NoAuthenticator,

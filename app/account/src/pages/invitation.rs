@@ -102,6 +102,7 @@ fn InvitationPage(
     let switch =
         signed_in_as.map(|address| view! { <p class="panel">{t!("invitation-signs-out", address = &address)}</p> });
     let hidden = vec![(field!(AcceptInvitation.ticket), ticket)];
+
     view! {
         <CardPage>
             {emblem}
@@ -166,6 +167,7 @@ pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
     };
     let few = ["Wiki", "Chat", "Files", "Expenses"].map(str::to_owned).to_vec();
     let many = (1..=11).map(|number| format!("Application {number}")).collect();
+
     for (name, offer, applications, signed_in_as) in [
         ("invitation", offer(Some("Zoë"), Some("Ada Okafor")), few, None),
         ("invitation-command-line", offer(None, None), Vec::new(), None),
@@ -178,6 +180,7 @@ pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
             || view! { <InvitationPage offer applications signed_in_as ticket portal="Postern" /> },
         );
     }
+
     let support = || Some("help@example.org".to_owned());
     samples.add("invitation-used", PAGE, || view! { <UsedLinkPage support=support() /> });
     samples.add("invitation-expired", PAGE, || view! { <ExpiredLinkPage support=support() /> });

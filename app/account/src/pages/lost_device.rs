@@ -53,10 +53,12 @@ async fn load_page() -> UiResult {
         let step_up = Refusal::StepUp { with: vec![kind] };
         return Ok(handle_refusal(&request, form, step_up.into()).await?);
     }
+
     let mut devices = accounts.devices(&state).await?;
     devices.retain(|device| Some(device.handle) != state.device());
     let has_fresh_key =
         assurance::fresh_strength(state.user(), state.session.handle, state.now) == Some(FactorStrength::Key);
+
     let next = ReturnAddress::current().map(|it| it.destination.last().clone()).filter(|next| next.page() != PAGE);
     let after_step = match &next {
         Some(next) => {
@@ -65,6 +67,7 @@ async fn load_page() -> UiResult {
         }
         None => Destination::Page(PAGE),
     };
+
     let lost = LostDevice {
         methods: Method::usable(&state, &catalog()),
         codes_left: state.recovery_codes_left()?.map_or(0, |(left, _)| left),
@@ -79,6 +82,7 @@ async fn load_page() -> UiResult {
         next: next.as_ref().map_or(Page::SECURITY, Destination::page),
         return_address: Some(ReturnAddress::new(&request.app, after_step)?),
     };
+
     let page = view! { <LostDevicePage lost now=state.now /> };
     Ok(Reply::page(t!("lost-title"), &["local-time.js", "countdown.js"], page))
 }
@@ -133,6 +137,7 @@ fn steps(lost: LostDevice, contact: &str, now: Timestamp) -> AnyView {
     let approvals: Vec<_> =
         lost.methods.iter().filter(|it| it.needs_approval()).map(|it| approval(it, contact)).collect();
     let advice = advice(&lost, contact);
+
     // Under an owner of their own, only the steps pass on the address of this page.
     Owner::current().unwrap_or_default().child().with(|| {
         if let Some(address) = lost.return_address.clone() {
@@ -148,6 +153,7 @@ fn steps(lost: LostDevice, contact: &str, now: Timestamp) -> AnyView {
         } else {
             view! { <ul class="items">{devices}</ul> }.into_any()
         };
+
         view! {
             <ol class="lost-steps">
                 <li id="add">

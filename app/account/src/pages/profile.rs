@@ -108,6 +108,7 @@ pub(super) fn ProfilePage(profile: Profile, now: Timestamp) -> impl IntoView {
     let refused_value = |field| flash.refusal().and(flash.echoed(field)).map(str::to_owned);
     let refused_name = refused_value(field!(SetName.display_name));
     let refused_address = refused_value(field!(ReleaseAddress.address));
+
     let name = match display_name {
         Some(name) if directory.as_ref().is_some_and(|directory| directory.sets_name) => synced_name(name),
         current => name_form(current, refused_name),
@@ -124,6 +125,7 @@ pub(super) fn ProfilePage(profile: Profile, now: Timestamp) -> impl IntoView {
     } else {
         t!("profile-address-managed", contact = contact())
     };
+
     let mut account_facts = vec![embed_date(&t!("account-codes-created", time = SLOT), created_at)];
     if directory.is_some() {
         account_facts.push(t!("profile-deletion-directory").into_any());
@@ -131,6 +133,7 @@ pub(super) fn ProfilePage(profile: Profile, now: Timestamp) -> impl IntoView {
         account_facts.push(t!("profile-deletion-managed", contact = contact()).into_any());
     }
     let proposal = directory.and_then(|directory| directory.proposed_address).map(proposed_address);
+
     view! {
         <SingleColumn class="wide topics">
             <Heading title=t!("profile-title") />

@@ -24,6 +24,7 @@ async fn load_page() -> UiResult {
     let request = request()?;
     let state = request.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
+
     // The factor ID comes from the query string (links) or from a flash message (form redirects).
     let flash = request.flash(PAGE).await?.unwrap_or_default();
     let Some(id) = query("factor").as_deref().or(flash.echoed("factor")).and_then(|id| id.parse().ok()) else {
@@ -32,6 +33,7 @@ async fn load_page() -> UiResult {
     let Some(record) = find_removable(&state, id) else {
         return Ok(Reply::flash(Refusal::NotEnrolled, starting_page()));
     };
+
     let required = assurance::required_strength_without(state.user(), id);
     let warning = match (required, assurance::strength(record)) {
         (FactorStrength::Mail, _) => Some(message!("remove-factor-is-last")),
@@ -79,6 +81,7 @@ pub(super) fn RemoveFactorPage(
     let lost = (starting_page() != Page::LOST_DEVICE)
         .then(|| view! { <p class="footnote"><a href=Page::LOST_DEVICE.path()>{t!("lost-title")}</a></p> });
     let warning = warning.map(|message| view! { <Note note=NoteView::wait(message) /> });
+
     view! {
         <CardPage>
             <Emblem icon=IconName::Alert />

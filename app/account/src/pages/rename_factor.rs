@@ -53,6 +53,7 @@ pub(super) fn RenameFactorPage(id: FactorId, name: String, flash: FlashMessage, 
     let refused = matches!(flash.refusal(), Some(Refusal::BadSetting(_)));
     let title = t!("security-rename", "label", name = &name);
     let value = flash.echoed(field!(Rename.name)).map_or(name, str::to_owned);
+
     view! {
         <CardPage>
             <Heading title />

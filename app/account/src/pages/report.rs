@@ -49,6 +49,7 @@ async fn load_page() -> UiResult {
         let result = expect_context::<Notes>().get(&request.context, RESULT_SESSION_KEY).await?;
         result.map_or((String::new(), Stage::Expired), |(ticket, effects)| (ticket, Stage::Done(effects)))
     };
+
     let restore = if ticket.is_empty() || matches!(stage, Stage::Expired) {
         None
     } else {
@@ -57,6 +58,7 @@ async fn load_page() -> UiResult {
             requirement => requirement?,
         }
     };
+
     let page = view! { <ReportPage stage ticket restore support=request.app.support.clone() /> };
     Ok(Reply::page(t!("report-title"), &["local-time.js"], page))
 }
@@ -130,6 +132,7 @@ fn confirmation(details: ReportLinkDetails, ticket: String, restore: Option<AnyV
         .chain(effects.suspended.iter().map(|name| t!("report-will-suspend", name = name)))
         .chain(effects.needs_recovery.then(|| t!("report-will-need-recovery", contact = contact())));
     let consequences = consequences.map(|consequence| view! { <li>{consequence}</li> }).collect_view();
+
     view! {
         <Heading title=t!("report-heading") lede=t!("report-intro") />
         {restore}

@@ -147,6 +147,7 @@ fn access() -> Access {
             expires_at: ago(-2_000_000),
         }
     };
+
     Access {
         current: Some([1; 16].into()),
         devices: vec![
@@ -170,6 +171,7 @@ fn usual_account(flash: impl Into<FlashMessage>) -> Security {
     access.devices.truncate(2);
     access.trusted.clear();
     access.app_passwords.truncate(1);
+
     Security {
         address: ADDRESS.to_owned(),
         origin: "http://localhost:3000".to_owned(),
@@ -206,6 +208,7 @@ fn security(samples: &mut Samples) {
     let mut with_new_key = usual();
     with_new_key.methods.push(new_key());
     let added = FlashMessage::from(Outcome::FactorAdded).with("name", "iCloud Keychain");
+
     for (name, security) in [
         ("usual", usual()),
         ("mail-only", with_methods(Vec::new(), SignInMethod::Email, 1)),
@@ -225,6 +228,7 @@ fn security(samples: &mut Samples) {
     ] {
         samples.add(format!("security-{name}"), Page::SECURITY, || view! { <SecurityPage security now=at() /> });
     }
+
     let bad_name = FlashMessage::from(Refusal::BadSetting("name".to_owned())).with("name", "x".repeat(50));
     for (name, flash) in [("ask", FlashMessage::default()), ("bad-name", bad_name)] {
         let page = || view! { <RenameFactorPage id=[1; 16].into() name=PHONE.to_owned() flash now=at() /> };
@@ -274,6 +278,7 @@ fn lost_device(samples: &mut Samples) {
     };
     let all = || usual_account(FlashMessage::default()).methods;
     let key = || method(1, Authenticator::SecurityKey, "The blue key", Some(900_000));
+
     for (name, lost) in [
         ("confirm", LostDevice { is_confirmed: false, ..with(all()) }),
         ("several", with(all())),
@@ -298,6 +303,7 @@ fn confirmations(samples: &mut Samples) {
         let page = || view! { <RemoveFactorPage id=[1; 16].into() name=PHONE.to_owned() label warning ends_session /> };
         samples.add(format!("remove-{name}"), Page::REMOVE_FACTOR, page);
     }
+
     for (name, flash) in [
         ("ask", FlashMessage::default()),
         ("missing", refused(Refusal::Missing, "")),
@@ -306,6 +312,7 @@ fn confirmations(samples: &mut Samples) {
         let page = || view! { <DeletePage address=ADDRESS.to_owned() is_reserved=true flash now=at() /> };
         samples.add(format!("delete-{name}"), paths::DELETE_ACCOUNT, page);
     }
+
     for (name, others) in [("none", 0), ("one", 1), ("three", 3)] {
         samples.add(format!("end-sessions-{name}"), paths::END_SESSIONS, || view! { <EndSessionsPage others /> });
     }
@@ -346,6 +353,7 @@ fn save_session(samples: &mut Samples) {
         factor(3, hotp::KIND, "The grey token", Some(2000)),
         factor(4, security_key::KIND, "The other key", None),
     ];
+
     for (name, factors, refusal, support) in [
         ("all", &all[..3], None, None),
         ("some-first", &all[..], None, None),
@@ -376,6 +384,7 @@ fn report(samples: &mut Samples) {
     };
     let details =
         |kind| ReportLinkDetails { kind, at: ago(90_000), network: "198.51.100.23".to_owned(), effects: effects(true) };
+
     for (name, stage, restore) in [
         ("ask", Stage::Confirm(details(EventKind::Removed)), None),
         ("ask-address", Stage::Confirm(details(EventKind::AddressChanged)), Some(RestoreRequirement::Operator)),

@@ -67,6 +67,7 @@ pub(super) fn SaveSessionPage(
         }
         .into_any()
     };
+
     let lede = match email {
         Some(email) => t!("save-account-intro", address = email.record.name),
         None => t!("save-account-intro", "no-address"),
@@ -125,12 +126,14 @@ fn checkbox(factor: ClaimableFactor, catalog: &FactorCatalog, now: Timestamp) ->
             <span class="quiet small">{kind}{verified}</span>
         </span>
     };
+
     if is_fresh {
         let name = field!(CreateAccount.keep);
         let id = record.id.to_string();
         return view! { <label class="tick"><input type="checkbox" name=name value=id checked=true />{text}</label> }
             .into_any();
     }
+
     let page = catalog.get(&record.kind).and_then(FactorModule::page).unwrap_or(Page::OVERVIEW);
     let label = format!("{}: {kind_name}", t!("save-account-confirm-again"));
     view! {

@@ -85,6 +85,7 @@ impl Authorizer {
                 session: None,
             }));
         }
+
         let id = value.map(|value| value.0.id.to_string()).unwrap_or_default();
         if let Count::Over(until) =
             backend.count_auth_failure(network, "admin-token-refusals", &id, backend.now()).await?

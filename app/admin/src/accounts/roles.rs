@@ -28,6 +28,7 @@ impl AccountService {
             if role != Role::Administrator {
                 self.require_successor(&mut tx, &edit).await?;
             }
+
             let account = account_mut(&mut edit.user)?;
             // The help desk may have issued it.
             account.recovery_link = None;
@@ -42,6 +43,7 @@ impl AccountService {
             if let Some(fingerprint) = fingerprint {
                 self.confirm_key(&mut edit, fingerprint)?;
             }
+
             self.targets
                 .save(&mut tx, edit, self.targets.notified_change(AccountChange::RoleChanged(Some(role))))
                 .await?;

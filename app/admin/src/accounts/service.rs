@@ -217,6 +217,7 @@ impl AccountService {
                 break link;
             }
         };
+
         let url =
             self.backend.seal_link(RECOVER, &tables::recovery_ticket(), &RecoveryTicket { user: found.id, link })?;
         let expires_at = (link.issued_at + limits::RECOVERY_LINK_LIFETIME).rfc3339();
@@ -240,6 +241,7 @@ impl AccountService {
             if !has_address(user, new)? {
                 effects.notify_of_operator(user, &AccountChange::AddressReplaced(new.masked()))?;
             }
+
             set_address(user, new, None, self.backend.entropy.id(), tx.now)?;
             // Nobody has shown yet that they can read this mailbox.
             user.find_by_kind_mut(&email_code::KIND).into_iter().for_each(|email| email.last_used_at = None);
@@ -247,6 +249,7 @@ impl AccountService {
             let account = account_mut(user)?;
             account.recovery_link = None;
             account.changes.invalidate_links(tx.now);
+
             if let Some(invitation) = &mut account.invitation {
                 invitation.link_nonce = None;
                 invitation.is_rejected = false;
@@ -262,6 +265,7 @@ impl AccountService {
                     self.email_service.count_email_to(new).await?;
                 }
             }
+
             let Change { event, notification } =
                 self.targets.notified_change(AccountChange::AddressChanged(new.masked()));
             self.targets.save(&mut tx, edit, Change { event: event.address(new), notification }).await?;

@@ -52,6 +52,7 @@ impl ApplicationService {
         self.operator.require(ReadAccounts)?;
         let catalog = self.registry.current().await?;
         let requirement = &catalog.find(application).ok_or(ApplicationRefusal::NotFound)?.requirement;
+
         let now = self.backend.now();
         let mut coverage = LevelCoverage::default();
         let count = |_, row: &PersonRow| {
@@ -85,6 +86,7 @@ impl ApplicationService {
         let keeps_start = before.upcoming_level == after.upcoming_level;
         let before = if keeps_start { with_upcoming_level(before) } else { before.clone() };
         let differences = differences(&before, &with_upcoming_level(after));
+
         let mut impact = Impact {
             public_urls: urls(differences.iter().filter(|difference| difference.after.is_empty())),
             ..Impact::default()
@@ -92,6 +94,7 @@ impl ApplicationService {
         if differences.is_empty() && immediate.is_empty() {
             return Ok(impact);
         }
+
         let now = self.backend.now();
         let add = |id, row: &PersonRow| {
             if row.standing.state != AccountState::Disabled
@@ -102,6 +105,7 @@ impl ApplicationService {
             }
         };
         self.people.for_each(add).await?;
+
         for people in
             [&mut impact.lose_access, &mut impact.need_factor, &mut impact.gain_access, &mut impact.may_need_email_code]
         {
@@ -130,6 +134,7 @@ impl Impact {
         let with_old_code = principal.with_old_email_code();
         let needs_code =
             |requirements| with_old_code.explain_all(requirements, now) == AccessVerdict::MailboxNotVerified;
+
         for difference in differences {
             let before = principal.explain_all(&difference.before, now);
             let after = principal.explain_all(&difference.after, now);
@@ -150,6 +155,7 @@ impl Impact {
                 out_of_reach.push(difference);
             }
         }
+
         if row.standing.state == AccountState::Invited {
             self.invited += usize::from(is_admitted || lacks_factor);
         } else {
@@ -242,6 +248,7 @@ fn differences(before: &Application, after: &Application) -> Vec<Difference> {
         let after = vec![after.requirement.clone()];
         return Vec::from_iter((before != after).then_some(Difference { urls: Vec::new(), before, after }));
     };
+
     // The hosts of an application have the same rules, so one stands for those that are kept, removed or added.
     let kept = old.hosts.iter().find(|host| new.hosts.contains(host));
     let removed = old.hosts.iter().find(|host| !new.hosts.contains(host));
@@ -250,6 +257,7 @@ fn differences(before: &Application, after: &Application) -> Vec<Difference> {
         hosts: [kept, removed, added].into_iter().flatten().cloned().collect(),
         paths: [old.paths.as_slice(), &new.paths].concat(),
     };
+
     // One method stands for all those that no rule names.
     let mut methods = vec![Method::get()];
     for method in both.paths.iter().flat_map(|rule| rule.methods.clone()).chain(Method::parse("ANY-OTHER")) {
@@ -257,6 +265,7 @@ fn differences(before: &Application, after: &Application) -> Vec<Difference> {
             methods.push(method);
         }
     }
+
     let old_rules = before.rules().unwrap_or_default();
     let new_rules = after.rules().unwrap_or_default();
     let mut differences = Vec::<Difference>::new();

@@ -56,6 +56,7 @@ impl ApplicationService {
         // These are the people of the review. The change itself leaves out those for whom its date is not new.
         let impact =
             if sends_reminders { self.preview_change(&before.id, &settings).await?.impact } else { Impact::default() };
+
         let raises_level = settings.level.is_some_and(|level| level > before.level);
         if raises_level {
             let start = start.ok_or(ApplicationRefusal::Invalid(InvalidField::LevelFrom))?;
@@ -65,6 +66,7 @@ impl ApplicationService {
             };
         }
         let after = self.change_as_previewed(&before.id, version, digest, &settings).await?.application;
+
         let announced_level = after.upcoming_level().filter(|_| raises_level);
         let reminder = Reminder {
             level: impact.needed_level,
@@ -73,6 +75,7 @@ impl ApplicationService {
         };
         let people = impact.need_factor.items;
         let reminders_sent = self.send_reminders(&people, &reminder).await;
+
         Ok(ChangeReport {
             has_raised_level: after.level > before.level,
             application: after,

@@ -54,11 +54,13 @@ impl DiagnosisService {
         let found = self.targets.find_account(account).await?;
         let user = &found.user;
         let now = self.backend.now();
+
         let account = self.inspection.account_view(&found).await?;
         let activity = self.activity.list(found.id, now).await?;
         let circumstances = Circumstances { network: last_network(&activity), mail_failure };
         let catalog = self.registry.current().await?;
         let devices = InternalError::skip_unreadable(self.provider.devices(found.id, user).await.map(Some))?;
+
         let mut groups = if account.groups.is_empty() { Vec::new() } else { self.groups.list().await? };
         groups.retain(|group| account.groups.iter().any(|name| name.as_str() == group.name));
         let inviter = match user.invitation() {
@@ -66,6 +68,7 @@ impl DiagnosisService {
             None => None,
         };
         let tokens = user.account.iter().flat_map(|account| &account.hardware_tokens);
+
         Ok(Person {
             account,
             sign_in: self.examine_account(&found, &circumstances).await?,

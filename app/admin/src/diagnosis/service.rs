@@ -105,6 +105,7 @@ impl DiagnosisService {
         self.operator.require(ReadAccounts)?;
         let circumstances = Circumstances { network: source.map(Network::from), mail_failure };
         let given = account.to_string().parse::<EmailAddress>().ok();
+
         let (address, Findings { methods, reasons }, applications) = match self.targets.find_account(account).await {
             Ok(found) => {
                 let address = address_of(&found.user)?.ok_or(RequestRefusal::NoAccount)?;
@@ -128,6 +129,7 @@ impl DiagnosisService {
             }
             Err(error) => return Err(error),
         };
+
         Ok(Diagnosis { address: (&address).into(), sign_in_methods: methods, reasons, applications })
     }
 
@@ -163,6 +165,7 @@ impl DiagnosisService {
             });
             return Ok(Findings { methods: Vec::new(), reasons: reasons.collect() });
         }
+
         let Findings { mut methods, mut reasons } = match user.invitation() {
             Some(_) if user.account.as_ref().is_some_and(Account::has_unsent_invitation) => {
                 Findings { methods: Vec::new(), reasons: vec![Reason::InvitationNotSent] }
@@ -170,6 +173,7 @@ impl DiagnosisService {
             Some(invitation) => self.examine_invitation(*invitation).await?,
             None => self.examine_factors(found).await?,
         };
+
         let address = address_of(user)?.ok_or(RequestRefusal::NoAccount)?;
         let record = self.repository.last_emails(std::slice::from_ref(found)).await?.pop().flatten();
         // The demo shows every code in its outbox, whatever became of another email.
@@ -180,6 +184,7 @@ impl DiagnosisService {
             self.check_rate_limits(&address, user.account.as_ref(), circumstances.network, &mut reasons).await?;
         let has_link = is_deliverable || last_email.is_some_and(|email| email.status == EmailStatus::Sent);
         reasons.extend(self.store_problem().await);
+
         methods.retain(|method| match method {
             SignInMethod::Passkey => true,
             SignInMethod::Invitation => has_link,
@@ -208,6 +213,7 @@ impl DiagnosisService {
         } else {
             vec![SignInMethod::EmailCode]
         };
+
         if let Some(until) = self.recovery_link_expiry(found).await? {
             methods.push(SignInMethod::RecoveryLink);
             reasons.retain(|reason| *reason != Reason::RecoveryLinkNeeded);
@@ -258,6 +264,7 @@ impl DiagnosisService {
         {
             reasons.push(Reason::ApprovedKeyNeeded);
         }
+
         // Failed attempts do not count against a sign-in with a passkey.
         let has_passkey = records.iter().any(|record| is_passkey(record));
         for kind in self.users.factors().kinds() {
@@ -272,6 +279,7 @@ impl DiagnosisService {
             });
             records.retain(|record| record.kind != kind);
         }
+
         let methods = [
             (has_passkey, SignInMethod::Passkey),
             (has_second_step && records.iter().any(|record| is_second_factor(record)), SignInMethod::SecondFactor),
@@ -315,6 +323,7 @@ impl DiagnosisService {
                 reasons.push(Reason::SendsUsedUp { limit, until: until.rfc3339() });
             }
         }
+
         let mut works_in_known_browser = false;
         let mut limited_until = None;
         for device in account.map(Account::known_devices).unwrap_or_default() {
@@ -325,11 +334,13 @@ impl DiagnosisService {
         }
         let limit = SendLimit::AddressAndDevice;
         reasons.extend(limited_until.map(|until| Reason::SendsUsedUp { limit, until: until.rfc3339() }));
+
         if let Some(network) = network
             && let Some(until) = self.users.new_sessions_limited_until(network).await?
         {
             reasons.push(Reason::TooManySessions { until: until.rfc3339() });
         }
+
         let guesses = store.throttle_state(&self.users.code_failures_key(address), now).await?;
         if guesses.failures >= limits::FAILURES_FOR_LONG_CODES {
             reasons.push(Reason::LongerCodes);

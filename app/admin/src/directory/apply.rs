@@ -192,6 +192,7 @@ impl Applier {
     ) -> Result<()> {
         let address = address_of(&edit.user)?.ok_or(RequestRefusal::NoAccount)?;
         let account = account_mut(&mut edit.user)?;
+
         let mut events = Vec::new();
         match change.kind() {
             ChangeKind::Create => {
@@ -200,6 +201,7 @@ impl Applier {
             ChangeKind::Adopt => events.push(self.operator.event(Action::DirectoryLinked).detail(&entry.dn)),
             ChangeKind::Disable | ChangeKind::Update | ChangeKind::Enable => {}
         }
+
         if entry.display_name.is_some() && entry.display_name != account.display_name {
             account.display_name.clone_from(&entry.display_name);
             if change.kind() != ChangeKind::Create {
@@ -214,6 +216,7 @@ impl Applier {
         for (action, name) in follow_groups(account, &entry.groups, groups)? {
             events.push(self.operator.event(action).detail(name));
         }
+
         let disabled_at = account.disabled_by_directory_at();
         let is_enabled = entry.is_enabled();
         account.directory = Some(Box::new(DirectoryLink { entry, disabled_at }));
@@ -224,6 +227,7 @@ impl Applier {
             self.mark_disabled(tx, edit).await?;
             events.push(self.operator.event(Action::AccountDisabled));
         }
+
         Ok(events.into_iter().try_for_each(|event| record_change(edit, event.into()))?)
     }
 

@@ -85,9 +85,11 @@ impl MembershipChange<'_> {
         if let Some(group) = leaving.find(|group| account.has_group_from_directory(group.id)) {
             return Err(GroupRefusal::FromDirectory(group.name.clone()));
         }
+
         let ids = &mut account.groups;
         let mut changes = Vec::new();
         ids.retain(|id| !groups.is_deleted(*id));
+
         for name in self.leave {
             let group = find_group(groups, name)?;
             if ids.contains(&group.id) {
@@ -95,6 +97,7 @@ impl MembershipChange<'_> {
                 changes.push((Action::GroupLeft, group));
             }
         }
+
         for name in self.join {
             let group = find_group(groups, name)?;
             if ids.contains(&group.id) {
@@ -106,6 +109,7 @@ impl MembershipChange<'_> {
             ids.push(group.id);
             changes.push((Action::GroupJoined, group));
         }
+
         ids.sort();
         Ok(changes)
     }

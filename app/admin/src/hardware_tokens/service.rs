@@ -102,6 +102,7 @@ impl HardwareTokenService {
         SeedFile { tokens, skipped, ignored_columns }: SeedFile,
     ) -> Result<TokenImportReport> {
         self.operator.require(ManageAccounts)?;
+
         let mut report = TokenImportReport { skipped, ignored_columns, ..TokenImportReport::default() };
         let mut problems = Vec::new();
         let mut serials = BTreeSet::new();
@@ -128,9 +129,11 @@ impl HardwareTokenService {
                 new_tokens.push(token);
             }
         }
+
         if !problems.is_empty() {
             return Err(HardwareTokenRefusal::from(problems).into());
         }
+
         for token in new_tokens {
             self.add_token(token).await?;
             report.imported += 1;

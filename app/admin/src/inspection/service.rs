@@ -200,6 +200,7 @@ impl InspectionService {
         let sessions = sessions(user, self.backend.settings.session_timeouts, self.backend.now());
         let last_seen = sessions.iter().map(|origin| origin.seen_at).max();
         let last_used_at = last_seen.unwrap_or(account.last_sign_in).max(account.last_sign_in);
+
         Ok(Some(AccountSummary {
             id: id.to_string(),
             user_name: account.user_name.to_string(),
@@ -237,6 +238,7 @@ impl InspectionService {
         let last_email = self.repository.last_emails(std::slice::from_ref(found)).await?.pop().flatten();
         let summary = self.summarize(found, last_email, catalog.groups())?.ok_or(RequestRefusal::NoAccount)?;
         let user = &found.user;
+
         let factors = second_factors(user)
             .chain(user.suspended())
             .map(|record| factor(user, record, self.operator.is_command_line()));
@@ -244,6 +246,7 @@ impl InspectionService {
         let activity = self.activity.list(found.id, now).await?;
         let devices = InternalError::skip_unreadable(self.provider.devices(found.id, user).await.map(Some))?;
         let history = user.account.iter().flat_map(Account::address_history);
+
         Ok(AccountView {
             id: summary.id,
             user_name: summary.user_name,

@@ -119,6 +119,7 @@ impl InvitationService {
         self.operator.require(SupportAccounts)?;
         let InviteeFile { rows, skipped, ignored_columns } =
             InviteeFile::read(csv, groups, language).map_err(InvitationRefusal::from)?;
+
         let mut report = InvitationReport { skipped, ignored_columns, ..InvitationReport::default() };
         let mut problems = Vec::new();
         let mut trials = Vec::new();
@@ -134,6 +135,7 @@ impl InvitationService {
                 continue;
             }
             first_places.extend(keys.into_iter().flatten().map(|key| (key, place.clone())));
+
             // A trial, whose transaction is dropped.
             match self.stage_invitation(&mut self.backend.begin(), &invitee, EarlierGroups::Replace).await {
                 Ok(staged) if staged.is_repetition => report.already_invited += 1,
@@ -155,15 +157,18 @@ impl InvitationService {
                 Err(error) => return Err(error),
             }
         }
+
         if !problems.is_empty() {
             return Err(InvitationRefusal::from(problems).into());
         }
+
         let existing = Arc::clone(self.registry.refresh().await?.groups());
         let named = trials.iter().flat_map(|(invitee, _)| &invitee.groups);
         let new_groups: BTreeSet<&GroupName> = named.filter(|name| existing.find(name).is_none()).collect();
         if existing.count() + new_groups.len() > MAX_GROUPS {
             return Err(GroupRefusal::TooMany.into());
         }
+
         let digest = import_digest(&trials, &existing);
         Ok(ImportPlan { trials, report, digest })
     }

@@ -123,6 +123,7 @@ impl InviteeFile {
         if !table.has(ADDRESS) {
             return Err(no_address_column());
         }
+
         // Entra also lists accounts without a mailbox. A user principal name looks like an address, but need not be
         // one.
         let is_from_entra = header.iter().any(|name| column_key(name) == "userprincipalname");
@@ -131,6 +132,7 @@ impl InviteeFile {
             Some(address) if !is_active(row)? => Ok(Person::Inactive { address: address.to_owned() }),
             _ => read_invitee(row, groups, language).map(Person::Active),
         })?;
+
         let mut file = Self { rows: Vec::new(), skipped: Vec::new(), ignored_columns: table.ignored_columns() };
         for (line, person) in people {
             match person {

@@ -199,9 +199,11 @@ impl InvitationService {
             Some(edit) => edit,
             None => self.create_invited(tx, invitee).await?,
         };
+
         let groups = self.groups.stage_groups(tx, &invitee.groups).await?;
         let account = account_mut(&mut edit.user)?;
         account.groups.retain(|id| groups.all.name(*id).is_some());
+
         let earlier = account.clone();
         let is_from_administrator = self.operator.has(ManageAccounts);
         let invitation = if is_from_administrator || !has_administrators_grants(&edit.user) {
@@ -227,12 +229,14 @@ impl InvitationService {
             };
             PendingInvitation { resent_by: issuer, ..invitation }
         };
+
         let had_the_same =
             |it: PendingInvitation| it.is_open(tx.now) && it.is_from_administrator == invitation.is_from_administrator;
         let is_repetition =
             earlier.invitation.is_some_and(had_the_same) && gives_the_same(&earlier, account_mut(&mut edit.user)?);
         let sent = self.send_invitation(tx, &mut edit, invitation, &groups.all).await?;
         let invitation = Invitation { created_groups: groups.created, ..sent };
+
         self.users.save(tx, edit).await?;
         Ok(Staged { invitation, earlier_groups: groups.all.names(&earlier.groups), is_repetition, is_new })
     }

@@ -105,6 +105,7 @@ impl InvitationReport {
         let list = |groups: &BTreeMap<String, usize>| {
             first_entries(groups.iter().map(|(group, count)| format!("{group} ({count})")), max_listed).join(", ")
         };
+
         let inactive = skipped.len() - have_account;
         let mut numbers = vec![t!("admin-invitation-report", count = invited)];
         if *already_invited > 0 {
@@ -116,6 +117,7 @@ impl InvitationReport {
         if inactive > 0 {
             numbers.push(t!("admin-invitation-report", "inactive", count = inactive));
         }
+
         let mut lines = vec![numbers.join(" ")];
         if !groups.is_empty() {
             lines.push(t!("import-groups-given", groups = list(groups)));

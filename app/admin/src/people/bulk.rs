@@ -145,6 +145,7 @@ impl PeopleService {
     ) -> Result<BulkPreview> {
         self.operator.require(action.permission())?;
         let group = self.existing_group(group).await?;
+
         let mut preview = BulkPreview::default();
         let ids = match selection {
             Selection::People(ids) => distinct(&ids)?,
@@ -155,6 +156,7 @@ impl PeopleService {
                 page.ids
             }
         };
+
         let users = self.load_users(&ids).await?;
         for id in ids {
             let user = users.get(&id);

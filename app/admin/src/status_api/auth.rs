@@ -80,16 +80,19 @@ impl AdminAuthenticator {
             log(network, metrics::refusal_label(&refusal));
             Err(refusal.into())
         };
+
         if let Ok(Some(until)) =
             backend.network_limited_until(network, FAILURE_COUNTER, &FAILURES_PER_NETWORK, now).await
         {
             return reject(Refusal::Throttled { until });
         }
+
         let hash = self.key.hash("login", &[login.user.expose().as_bytes(), login.password.expose().as_bytes()]);
         let is_cached = lock(&self.last_accepted).is_some_and(|(accepted, until)| accepted == hash && now < until);
         // Reserve a pool slot first, so that a full queue does not consume an attempt.
         let order = WorkOrder::new(WorkPriority::Verification, network);
         let slot = if is_cached { None } else { Some(backend.blocking_pool.reserve(order)?) };
+
         let attempts_key = tables::password_attempts(backend, network);
         let stored = backend.store.attempt(&attempts_key, &limits::ADMIN, &attempts_key, now).await.ok();
         let is_stored = stored.is_some();
@@ -98,6 +101,7 @@ impl AdminAuthenticator {
             Attempt::Wait(until) => return reject(Refusal::Throttled { until }),
             Attempt::Blocked => return reject(Refusal::Blocked),
         };
+
         // If the store fails from here on, the attempt stays counted until the next correct password.
         if let Some(slot) = slot {
             let verified = self.verify_password(login, slot).await;
@@ -118,6 +122,7 @@ impl AdminAuthenticator {
             log(network, metrics::PASSED);
             *lock(&self.last_accepted) = Some((hash, now + CACHE_TTL));
         }
+
         if is_stored {
             let _ = backend.store.reset_attempts(&attempts_key).await;
         } else {

@@ -44,6 +44,7 @@ pub fn view(frame: Frame, application: &ApplicationView, people: AdmittedPeople)
     let parents = parents(application);
     let hidden = vec![(field!(Remove.id), application.id.clone())];
     let cancel = application_url(&application.id);
+
     let consequence = match &application.settings.hosts {
         Some(hosts) => t!("console-app-delete-hosts", hosts = hosts.join(", ")),
         None if application.connection == ConnectionKind::Radius => t!("console-radius-delete"),
@@ -55,6 +56,7 @@ pub fn view(frame: Frame, application: &ApplicationView, people: AdmittedPeople)
     }
     items.push(t!("console-app-delete", "final"));
     let affected = affected(&application.id, people);
+
     view! {
         <ConsolePage frame title parents>
             <Confirmation action=Remove::PATH hidden label=t!("console-app-delete") cancel>

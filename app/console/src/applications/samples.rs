@@ -23,20 +23,24 @@ use crate::{Frame, paths};
 pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     tab_samples(samples, frame);
     access::samples(samples, &frame(paths::APPLICATION, Role::Administrator));
+
     let mut add = |name: &str, page, view: &dyn Fn(Frame) -> AnyView| {
         samples.add(format!("admin-{name}"), page, || view(frame(page, Role::Administrator)));
     };
     let all = ListQuery::default();
     add("applications", paths::APPLICATIONS, &|frame| list::view(frame, &all, vec![forge(), wiki()]));
     add("applications-none", paths::APPLICATIONS, &|frame| list::view(frame, &all, Vec::new()));
+
     add("application-new", paths::NEW_APPLICATION, &new::choice_view);
     add("application-new-proxy", paths::NEW_PROXY_APPLICATION, &|frame| new::proxy_view(frame, Vec::new(), &portal()));
     add("application-new-openid", paths::NEW_OPENID_APPLICATION, &|frame| new::openid_view(frame, Vec::new()));
     add("application-new-radius", paths::NEW_RADIUS_APPLICATION, &|frame| new::radius_view(frame, Vec::new()));
+
     add("application-check", paths::CHECK_ACCESS, &|frame| check::view(frame, check()));
     add("application-replace-secret", paths::REPLACE_SECRET, &|frame| secrets::replace_view(frame, &forge()));
     add("application-remove-secret", paths::REMOVE_SECRET, &|frame| secrets::remove_view(frame, &forge()));
     add("application-delete", paths::DELETE_APPLICATION, &|frame| delete::view(frame, &forge(), admitted()));
+
     add("application-credentials", paths::NEW_OPENID_APPLICATION, &|frame| {
         let credentials = ApplicationCredentials {
             id: forge().id,
@@ -73,6 +77,7 @@ fn tab_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
         let main = access_column(frame, &profile.application, Access::default());
         tabs::overview_tab(frame, profile, main, &portal(), refusals())
     };
+
     add("application", forge(), Tab::Overview, &overview);
     add("application-behind-proxy", wiki(), Tab::Overview, &overview);
     add("application-radius", bastion(), Tab::Overview, &|frame, it| {
@@ -85,6 +90,7 @@ fn tab_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     add("application-radius-settings", bastion(), Tab::Settings, &|frame, it| {
         settings::settings_tab(frame, &it.application)
     });
+
     add("application-people", forge(), Tab::People, &|_, it| people::people_tab(&it.application, "", admitted()));
     add("application-connection", forge(), Tab::Connection, &|frame, it| {
         connection_tab(frame, it, &portal(), Proxy::Nginx)
@@ -97,6 +103,7 @@ fn tab_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
         let settings = ConnectionSettings { address, has_trusted_proxies: false, ..portal() };
         connection_tab(frame, it, &settings, Proxy::Traefik)
     });
+
     add("application-activity", forge(), Tab::Activity, &|frame, it| {
         tabs::activity_tab(frame, &it.application.id, Some(sample_entries()), refusals())
     });

@@ -117,6 +117,7 @@ pub fn credentials_view(
     };
     let href = application_url(&id);
     let parents = vec![NavLink::new(name, &href)];
+
     let values = if let Some(secret) = secret {
         radius::credential_values(&settings.radius, secret.expose())
     } else {
@@ -126,6 +127,7 @@ pub fn credentials_view(
     };
     let listener_off = warnings.iter().find(|warning| **warning == Warning::RadiusOff).map(Warning::describe);
     let listener_off = listener_off.map(|text| view! { <Banner tone=Tone::Warning>{text}</Banner> });
+
     let panel = view! {
         <Panel is_narrow=true is_padded=true>
             <Banner tone=Tone::Positive>{text}</Banner>

@@ -68,6 +68,7 @@ async fn change(
     if version.optional().is_some_and(|shown| shown != version_of(&saved.settings)) {
         return Err(ApplicationRefusal::ChangedMeanwhile.into());
     }
+
     let text = |input: &Input| Some(input.text().to_owned());
     let common =
         ApplicationFields { name: text(&name), description: text(&description), url: text(&url), ..Default::default() };
@@ -87,7 +88,9 @@ async fn change(
             ..common
         },
     };
+
     let change = admin.applications().change_version(&saved.id, &saved.settings.version(), &fields).await?;
+
     let changed = change.application.settings.hosts.unwrap_or_default();
     let removed = saved.settings.hosts.into_iter().flatten().filter(|host| !changed.contains(host));
     let removed = removed.map(|host| t!("console-app-host-removed", host = host));
@@ -166,6 +169,7 @@ fn facts(settings: &ApplicationFields) -> AnyView {
         (t!("console-radius-clients"), list(&settings.radius_clients)),
         (t!("console-radius-exception"), is_excepted.then(|| t!("console-settings-yes"))),
     ];
+
     let fact = |(name, value): (String, Option<String>)| {
         value.filter(|value| !value.is_empty()).map(|value| view! { <Fact name><bdi>{value}</bdi></Fact> })
     };

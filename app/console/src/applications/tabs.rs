@@ -27,6 +27,7 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
     let profile = admin.applications().profile(&requested_id()).await?;
     let id = &profile.application.id;
     let tab = Tab::from_name(&query("tab").unwrap_or_default());
+
     let content = match tab {
         Tab::Settings => return Ok(Reply::redirect_to(&tab.url(id))),
         Tab::Overview => {
@@ -54,6 +55,7 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
             activity_tab(&frame, id, events, refusals)
         }
     };
+
     Ok(Reply::page(&profile.application.name, SCRIPTS, page::view(&frame, &profile, tab, content)))
 }
 

@@ -195,6 +195,7 @@ fn filter_lists(filters: &AuditFilters, choices: AuditChoices, total_people: usi
         Some(name) => (person.id.to_string(), format!("{name} ({})", person.user_name)),
         None => (person.id.to_string(), person.user_name),
     });
+
     [
         FilterList {
             name: "period",

@@ -68,6 +68,7 @@ fn details(entry: &AuditEntry) -> AnyView {
     let event = &entry.event;
     let subject = event.subject.as_ref().filter(|subject| Some(subject.id) != event.actor.id);
     let is_renamed = |name: &String| entry.application.as_ref().is_some_and(|now| now.name.to_lowercase() != *name);
+
     let facts = [
         (t!("console-audit-time"), Some(exact_time(event.at))),
         (t!("console-audit-actor"), event.actor.name.clone()),
@@ -84,6 +85,7 @@ fn details(entry: &AuditEntry) -> AnyView {
         let value = value.filter(|value| !value.is_empty())?;
         Some(view! { <div><dt>{label}</dt><dd><bdi>{value}</bdi></dd></div> })
     });
+
     let action = event.action.name();
     let href = url(paths::AUDIT, &[("action", action)]);
     view! {

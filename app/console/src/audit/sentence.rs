@@ -32,6 +32,7 @@ fn template(event: &AuditEvent) -> String {
     let is_own = event.actor.id.is_some() && event.actor.id == event.subject_id();
     let is_from_file = event.actor.kind == ActorKind::System;
     let is_by_password = event.actor.kind == ActorKind::AppPassword;
+
     match event.action {
         Action::AccountCreated => with_slots!("console-event-account-created", subject),
         Action::AccountDeleted if is_own => with_slots!("console-event-own-account-deleted", actor),
@@ -156,6 +157,7 @@ fn template(event: &AuditEvent) -> String {
 fn fill(slot: &str, entry: &AuditEntry) -> AnyView {
     let event = &entry.event;
     let address = event.address.as_ref().map(ToString::to_string);
+
     match slot {
         "actor" => actor(entry),
         "subject" => {

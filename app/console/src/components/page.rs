@@ -77,10 +77,12 @@ pub fn ConsolePage(
             </nav>
         }
     });
+
     let tabs: Vec<_> = tabs.into_iter().map(|tab| view! { <li>{tab.link(None)}</li> }).collect();
     let tabs =
         (!tabs.is_empty()).then(|| view! { <nav class="tabs" aria-label=t!("console-tabs")><ul>{tabs}</ul></nav> });
     let outcome = outcome(&frame.flash);
+
     view! {
         <SidebarPage sidebar>
             {breadcrumb}
@@ -109,6 +111,7 @@ fn sidebar(frame: &Frame) -> Sidebar {
         count: count.map(i18n::number),
         is_current: page == frame.page || (page != Page::ADMIN && here.starts_with(page.path())),
     };
+
     let mut main = vec![
         link(Page::ADMIN, t!("console-overview"), IconName::Chart, None),
         link(paths::PEOPLE, t!("console-people"), IconName::User, Some(frame.totals.people)),
@@ -118,6 +121,7 @@ fn sidebar(frame: &Frame) -> Sidebar {
     if frame.has(Permission::ReadAuditLog) {
         main.push(link(paths::AUDIT, t!("console-audit-log"), IconName::FileText, None));
     }
+
     let mut other = Vec::new();
     if frame.has_directory || frame.page == paths::DIRECTORY {
         other.push(link(paths::DIRECTORY, t!("console-directory"), IconName::BookUser, None));
@@ -127,6 +131,7 @@ fn sidebar(frame: &Frame) -> Sidebar {
         link(Page::ADMIN_API_TOKENS, t!("console-api-tokens"), IconName::Code, None),
         link(paths::SETTINGS, t!("console-settings"), IconName::Sliders, None),
     ]);
+
     Sidebar { lists: vec![main, other], role: frame.role.map_or_else(|| t!("layout-demo"), i18n::role) }
 }
 

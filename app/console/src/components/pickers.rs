@@ -108,6 +108,7 @@ pub fn PersonPicker(
     } else {
         (total > items.len()).then(|| t!("console-picker-first", shown = items.len(), total = i18n::number(total)))
     };
+
     let option = |person: AccountSummary| {
         let reason = unavailable.iter().find(|(id, _)| *id == person.id).map(|(_, reason)| reason.clone());
         let kind = if is_multiple { "checkbox" } else { "radio" };
@@ -118,6 +119,7 @@ pub fn PersonPicker(
         person_option(input.into_any(), person, reason)
     };
     let options: Vec<_> = items.into_iter().map(option).collect();
+
     view! {
         <fieldset>
             <legend>{legend}</legend>

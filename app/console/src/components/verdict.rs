@@ -17,6 +17,7 @@ pub struct AccessStatus {
 pub fn describe_verdict(verdict: &AccessVerdict, admitted_as: Option<&Member>) -> AccessStatus {
     let allowed = |text| AccessStatus { tone: Tone::Positive, icon: IconName::Check, text };
     let refused = |text| AccessStatus { tone: Tone::Neutral, icon: IconName::Ban, text };
+
     match verdict {
         AccessVerdict::Public => allowed(t!("console-person-allowed", "public")),
         AccessVerdict::Allowed { .. } => allowed(match admitted_as {

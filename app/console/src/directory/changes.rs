@@ -20,6 +20,7 @@ pub fn waiting_panel(frame: &Frame, report: &Report, invites: bool) -> Option<An
         Some(hold @ Hold::FirstRun) => (Tone::Neutral, hold_reason(hold)),
         Some(hold @ (Hold::Empty | Hold::MassChange)) => (Tone::Negative, hold_reason(hold)),
     };
+
     let lists = lists_by_kind(&report.waiting, counts, omitted);
     let new_groups = new_groups(report).filter(|_| creates_groups_on_confirmation(report));
     let invitations = invitations(counts, invites);
@@ -28,6 +29,7 @@ pub fn waiting_panel(frame: &Frame, report: &Report, invites: bool) -> Option<An
     } else {
         view! { <p class="quiet">{t!("console-directory-waiting", "reader")}</p> }.into_any()
     };
+
     let note = view! { <Badge text=i18n::number(counts.total()) tone=Tone::Warning /> }.into_any();
     let panel = view! {
         <Panel title=t!("console-directory-waiting") note>

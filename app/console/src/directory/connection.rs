@@ -21,6 +21,7 @@ pub fn section(status: &DirectoryStatus, now: Timestamp) -> AnyView {
     } else {
         t!("console-directory-invitations", "off")
     };
+
     let facts = facts([
         (
             t!("console-directory-connection", "server"),

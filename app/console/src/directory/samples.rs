@@ -158,6 +158,7 @@ pub fn held() -> Directory {
         proposals: vec![Proposal { person: with_account("Carmen"), address: "c.ruiz@example.org".into() }],
         ..Report::default()
     };
+
     let runs = vec![
         run(RunKind::Confirmation, Outcome::ChangedSincePreview, counts),
         Run { repetitions: 95, ..run(RunKind::Scheduled, Outcome::Completed, Counts::default()) },

@@ -89,6 +89,7 @@ fn confirmation(group: GroupView, members: Vec<AccountSummary>) -> AnyView {
         }
         .into_any()
     };
+
     let cancel = group_url(&group.id);
     let hidden = vec![(field!(DeleteGroup.group), group.id)];
     view! {

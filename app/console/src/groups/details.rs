@@ -88,6 +88,7 @@ fn member_list(frame: &Frame, group: &GroupView, Members { search, is_first_page
     });
     let summary = t_count!("console-group-member-count", count = people.total);
     let pager = (first.is_some() || next.is_some()).then(|| view! { <Pager summary first next /> });
+
     let mut columns = vec![
         Column::new(t!("console-name"), Place::FirstLine),
         Column::new(t!("console-email"), Place::SecondLine),
@@ -100,6 +101,7 @@ fn member_list(frame: &Frame, group: &GroupView, Members { search, is_first_page
     } else {
         view! { <Table columns rows /> }.into_any()
     };
+
     let hidden = vec![("id", group.id.clone())];
     let in_list = url(paths::PEOPLE, &[("group", &group.name)]);
     let actions = quiet_link(t!("console-group-in-people"), in_list);

@@ -39,6 +39,7 @@ pub fn view(
         Some((person.id.clone(), reason))
     };
     let unavailable = people.items.iter().filter_map(obstacle).collect();
+
     let fields = vec![("action", "add-group".to_owned()), ("to", group.name.clone()), ("from", group.id.clone())];
     let form = view! {
         <form method="get" action=paths::BULK_ACTION.path() class="form" novalidate=true>
@@ -51,6 +52,7 @@ pub fn view(
         </form>
     }
     .into_any();
+
     let parents = parents(&group);
     let hidden = vec![("id", group.id)];
     view! {

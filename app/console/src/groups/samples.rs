@@ -16,6 +16,7 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     let mut add = |name: &str, page, role, view: &dyn Fn(Frame) -> AnyView| {
         samples.add(format!("console-{name}"), page, || view(frame(page, role)));
     };
+
     add("groups", paths::GROUPS, Administrator, &|frame| list::view(frame, vec![staff().group, team(1)], "", 0));
     add("groups-empty", paths::GROUPS, Administrator, &|frame| list::view(frame, Vec::new(), "", 0));
     for (name, role) in [("group", Administrator), ("group-read-only", Auditor)] {
@@ -29,6 +30,7 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
         people.items[0].directory = Some(link());
         details::view(frame, details, Members { search: String::new(), is_first_page: true, people })
     });
+
     add("group-new", paths::NEW_GROUP, Administrator, &edit::new_view);
     for (name, is_in_file) in [("group-edit", false), ("group-edit-in-file", true)] {
         let details = || GroupDetails { is_in_file, ..staff() };

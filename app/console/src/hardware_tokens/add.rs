@@ -47,6 +47,7 @@ async fn import(file: Input, password: Input) -> UiResult {
 async fn add(serial: Input, seed: Input, encoding: Input, kind: Input, algorithm: Input, digits: Input) -> UiResult {
     let admin = authorize().await?;
     admin.operator().require(ManageAccounts)?;
+
     let encoding = if encoding.text() == "hex" { SeedEncoding::Hex } else { SeedEncoding::Base32 };
     let mut kind = kind.text().split('-');
     let fields = SeedFields {
@@ -61,11 +62,13 @@ async fn add(serial: Input, seed: Input, encoding: Input, kind: Input, algorithm
     let token = fields
         .validate_with(invalid_field)
         .map_err(|reason| HardwareTokenRefusal::from(vec![FileProblem::new("", reason)]))?;
+
     let serial = token.serial.clone();
     let report = admin.hardware_tokens().add_tokens(SeedFile { tokens: vec![token], ..SeedFile::default() }).await?;
     if !report.skipped.is_empty() {
         return Err(HardwareTokenRefusal::from(report.skipped).into());
     }
+
     let outcome = if report.imported == 0 {
         t!("console-add-token", "known", serial = serial)
     } else {
@@ -110,6 +113,7 @@ pub fn new_view(frame: Frame) -> AnyView {
         select(field!(Add.algorithm), t!("console-token-algorithm"), plain(&["SHA1", "SHA256", "SHA512"])),
         select(field!(Add.digits), t!("console-token-digits"), plain(&["6", "8"])),
     ];
+
     let serial = frame.entered(Add::PATH, field!(Add.serial), "");
     let fields = view! {
         <TextField label=t!("console-token-serial") name=field!(Add.serial) value=serial autocomplete="off" />

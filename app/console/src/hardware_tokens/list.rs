@@ -88,6 +88,7 @@ fn results(frame: &Frame, filter: &TokenFilter, tokens: Paged<InventoryToken>, i
     if count == 0 && is_complete {
         return view! { <EmptyState icon=IconName::Search title=t!("console-no-matching-tokens") /> }.into_any();
     }
+
     let mut columns = vec![
         Column::new(t!("console-token-serial"), Place::FirstLine),
         Column::new(t!("console-type"), Place::WideOnly),
@@ -96,6 +97,7 @@ fn results(frame: &Frame, filter: &TokenFilter, tokens: Paged<InventoryToken>, i
     ];
     columns.extend(frame.has(SupportAccounts).then(|| Column::new(t!("console-actions"), Place::Actions)));
     let rows = tokens.items.into_iter().map(|token| row(frame, token)).collect();
+
     let summary = if is_complete {
         t!("console-token-count", count = count)
     } else {

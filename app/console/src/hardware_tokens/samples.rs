@@ -15,6 +15,7 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     let mut sample = |name: &str, page, role, view: &dyn Fn(Frame) -> AnyView| {
         samples.add(format!("console-hardware-{name}"), page, || view(frame(page, role)));
     };
+
     let inventory = vec![token("TK1", Some(assignee(true))), token("TK2", Some(assignee(false))), token("TK3", None)];
     for (name, role, items) in [
         ("tokens", Administrator, inventory.clone()),
@@ -27,6 +28,7 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     }
     sample("token-import", paths::IMPORT_TOKENS, Administrator, &add::import_view);
     sample("token-new", paths::NEW_TOKEN, Administrator, &add::new_view);
+
     for (name, items) in [("token-assign", vec![token("TK3", None)]), ("token-assign-none", Vec::new())] {
         sample(name, paths::ASSIGN_TOKEN, Administrator, &|frame| {
             let tokens = Paged { items: items.clone(), next: None };

@@ -45,6 +45,7 @@ pub fn panel(frame: &Frame, report: &Report) -> AnyView {
         full_audit_log(frame, report),
     ];
     let items: Vec<_> = problems.into_iter().flatten().map(item).collect();
+
     let title = t!("console-attention");
     if items.is_empty() {
         return view! { <Panel title><EmptyState icon=IconName::Check title=t!("console-attention", "none") /></Panel> }

@@ -77,6 +77,7 @@ fn table(days: Days<'_>) -> AnyView {
 fn chart(days: Days<'_>) -> AnyView {
     let step = axis_step(days.iter().map(|(_, counts)| counts.sign_ins + counts.failures).max().unwrap_or_default());
     let grid = (0..=STEPS).map(|index| grid_line(FULL - FULL * index / STEPS, step * index));
+
     let pitch = FULL / (days.len() as u64).max(1);
     let mut marks = Vec::new();
     for (index, (at, counts)) in days.iter().enumerate() {
@@ -93,6 +94,7 @@ fn chart(days: Days<'_>) -> AnyView {
             marks.push(day_label(centre, *at));
         }
     }
+
     let DailyCounts { sign_ins, failures } = total(days);
     let label = t!("console-chart-summary", sign_ins = sign_ins_text(sign_ins), failures = failures_text(failures));
     view! { <div class="bar-chart"><svg role="img" aria-label=label>{grid.collect_view()}{marks}</svg></div> }

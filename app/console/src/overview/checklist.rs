@@ -50,11 +50,13 @@ pub fn view(frame: &Frame, report: &Report) -> Option<AnyView> {
     if report.overview.is_checklist_hidden || !frame.has(Permission::ManageAccounts) {
         return None;
     }
+
     let steps = steps(frame, report);
     let current = steps.iter().position(|step| !step.is_done)?;
     let done = steps.iter().filter(|step| step.is_done).count();
     let progress = t!("console-steps-done", done = done, total = steps.len());
     let items = steps.into_iter().enumerate().map(|(index, step)| item(step, index + 1, index == current));
+
     let checklist = view! {
         <section class="checklist">
             <div class="section-header">

@@ -69,6 +69,7 @@ pub fn view(frame: &Frame, overview: &Overview) -> AnyView {
             detail_href: None,
         },
     ];
+
     view! { <ul class="figures">{figures.into_iter().map(figure).collect_view()}</ul> }.into_any()
 }
 
@@ -108,6 +109,7 @@ pub fn enrolment_panel(coverage: Coverage) -> AnyView {
         return view! { <Panel title><EmptyState icon=IconName::Users title=t!("console-enrolment", "nobody") /></Panel> }
             .into_any();
     }
+
     let share = |series, level, count, hint| Share {
         series,
         count,
@@ -120,6 +122,7 @@ pub fn enrolment_panel(coverage: Coverage) -> AnyView {
         share("fair", level::SECOND_FACTOR, coverage.with_code, t!("console-enrolment", "second-factor")),
         share("weak", level::EMAIL_CODE, coverage.not_enrolled, t!("console-enrolment", "email")),
     ];
+
     let note = t_count!("console-enrolment", "note", count = active).into_any();
     let actions =
         view! { <a href=people_url(StatusFilter::ACTIVE)>{t!("console-overview-show-people")}</a> }.into_any();

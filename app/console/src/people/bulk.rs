@@ -118,6 +118,7 @@ pub fn content(Proposal { action, group, groups, preview, query }: Proposal) -> 
     let group = group.map(String::from);
     let BulkPreview { entries, remaining, next } = preview;
     let (affected, skipped): (Vec<_>, Vec<_>) = entries.into_iter().partition(|entry| entry.skip.is_none());
+
     let needs_choice = action.needs_group() && group.is_none();
     if needs_choice && groups.is_empty() {
         return no_groups();
@@ -127,10 +128,12 @@ pub fn content(Proposal { action, group, groups, preview, query }: Proposal) -> 
         let next = next.map(|next| bulk_result::next_url(&list_query, action, &group.unwrap_or_default(), &next));
         return nothing_to_do(skipped, &list_query, next);
     }
+
     let mut hidden = vec![(field!(ChangePeople.action), action.name().to_owned()), (field!(ChangePeople.page), query)];
     hidden.extend(group.map(|group| (field!(ChangePeople.to), group)));
     hidden.extend(next.map(|next| (field!(ChangePeople.next), next)));
     hidden.extend(affected.iter().map(|entry| (field!(ChangePeople.person), entry.id.to_string())));
+
     let kind = match action {
         BulkAction::AddToGroup | BulkAction::SendInvitation | BulkAction::ResendInvitation | BulkAction::Remind => {
             Kind::Filled
@@ -140,6 +143,7 @@ pub fn content(Proposal { action, group, groups, preview, query }: Proposal) -> 
     let choice = needs_choice.then(|| group_field(action, groups, &list_query));
     let remaining = (remaining > 0)
         .then(|| view! { <p class="hint">{t!("console-bulk-remaining", count = i18n::number(remaining))}</p> });
+
     view! {
         <Confirmation action=ChangePeople::PATH hidden label=bulk_texts::label(action) kind cancel>
             <p>{bulk_texts::consequence(action)}</p>

@@ -64,6 +64,7 @@ pub fn view(frame: Frame, action: BulkAction, group: &str, mut entries: Vec<Bulk
         0 => NoteView::done(Message::new(t!("admin-done"), summary)),
         count => NoteView::wait(Message::new(t_count!("console-bulk-skipped", count = count), summary)),
     };
+
     entries.sort_by_key(|entry| entry.skip.is_none());
     let row = |BulkEntry { id, name, address, is_invited, skip }| {
         let (tone, icon, text) = match skip {
@@ -82,6 +83,7 @@ pub fn view(frame: Frame, action: BulkAction, group: &str, mut entries: Vec<Bulk
         Column::new(t!("console-email"), Place::SecondLine),
         Column::new(t!("console-bulk-result"), Place::End),
     ];
+
     view! {
         <ConsolePage frame title=bulk_texts::label(action) actions>
             <Note note />

@@ -23,10 +23,12 @@ pub fn filters(query: &ListQuery, counts: &StatusCounts, groups: &[GroupView]) -
     first.extend(statuses(&[StatusFilter::ACTIVE, StatusFilter::INVITED]));
     let second = statuses(&[StatusFilter::DISABLED, StatusFilter::NotEnrolled]);
     let rare = statuses(&[StatusFilter::Rejected, StatusFilter::HasRole]);
+
     let levels = level_choices(query);
     let groups = group_choices(query, groups);
     let applied = applied_filters(query, &second, &rare, &levels);
     let narrow = narrow_menu(query, [second.clone(), rare.clone()].concat(), levels.clone(), groups.clone());
+
     let value = query.search.clone();
     let mut hidden = query.fields();
     hidden.retain(|(name, _)| *name != "search");

@@ -76,6 +76,7 @@ pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
     let picker = (frame.has(ManageAccounts) && !groups.is_empty())
         .then(|| view! { <GroupPicker name legend=t!("console-import-groups") groups chosen /> });
     let side = format_help(frame.has(ManageAccounts));
+
     let hint = t!("console-import-file", "hint", count = i18n::number(postern_identity::import::MAX_ROWS));
     let file = view! {
         <FileField name=field!(Preview.file) label=t!("console-import-file") hint />
@@ -88,6 +89,7 @@ pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
         <PostForm action=Preview::PATH class="form">{file}{picker}<div class="actions">{actions}</div></PostForm>
     }
     .into_any();
+
     view! {
         <ConsolePage frame title=t!("console-import")>
             <Columns side><Panel is_narrow=true is_padded=true>{form}</Panel></Columns>

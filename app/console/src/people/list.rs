@@ -80,6 +80,7 @@ fn people(frame: &Frame, query: &ListQuery, list: &PeopleList, selects_all: bool
         (true, false) => Preselection::AllPages,
     };
     let may_act = !actions.is_empty();
+
     let row = |person: &ListedPerson| {
         let mut cells = cells(person, frame.now);
         if may_act {
@@ -89,11 +90,13 @@ fn people(frame: &Frame, query: &ListQuery, list: &PeopleList, selects_all: bool
         cells
     };
     let rows = list.people.iter().map(row).collect();
+
     let mut columns = columns(query);
     if may_act {
         columns.insert(0, Column::new(t!("console-people-selection"), Place::Select));
         columns.push(Column::new(t!("console-actions"), Place::Actions));
     }
+
     let table = view! { {sort_bar(query, list.total)}<Table columns rows />{pager(query, list)} }.into_any();
     if may_act {
         selection::form(query, &actions, selected, list.total, table)

@@ -25,6 +25,7 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     let admin = Role::Administrator;
     let everybody = ListQuery::default();
     let filtered = ListQuery::parse("search=zed&group=staff&level=2&status=disabled");
+
     add("", paths::PEOPLE, admin, &|frame| list::view(frame, &everybody, &people(), &groups(), false));
     add("-all-selected", paths::PEOPLE, Role::HelpDesk, &|frame| list::view(frame, &everybody, &people(), &[], true));
     add("-read-only", paths::PEOPLE, Role::Auditor, &|frame| list::view(frame, &everybody, &people(), &[], false));
@@ -36,6 +37,7 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
         let links = bulk_result::onward_links(&ListQuery::default(), None);
         bulk_result::view(frame, BulkAction::AddToGroup, "staff", entries(), links)
     });
+
     add("-invite", paths::INVITE, admin, &|frame| invite::view(frame, groups()));
     add("-release", paths::RELEASE_ADDRESS, admin, &release::view);
     add("-import-refused", paths::IMPORT, admin, &|frame| {
@@ -83,6 +85,7 @@ fn person(number: u8, name: &str, state: AccountState) -> ListedPerson {
         groups: vec!["staff".parse().expect("a group")],
         last_email: None,
     };
+
     let actions = match state {
         AccountState::Invited => vec![BulkAction::Disable, BulkAction::ResendInvitation],
         AccountState::Active => vec![BulkAction::Remind, BulkAction::Disable],
@@ -150,6 +153,7 @@ fn preview() -> ImportPreview {
         until: at().rfc3339(),
         expired: false,
     };
+
     let report = InvitationReport {
         invited: 1,
         already_invited: 2,
@@ -160,6 +164,7 @@ fn preview() -> ImportPreview {
         created_groups: vec!["sales".to_owned()],
         ignored_columns: vec!["Office".to_owned()],
     };
+
     let people = vec![PlannedInvitation { invitation, is_new: false, has_chosen_user_name: true, is_external: true }];
     ImportPreview { people, report, digest: String::new() }
 }

@@ -113,6 +113,7 @@ impl PersonAction {
         let is_revoked = context.has_reason(|reason| *reason == Reason::InvitationRevoked);
         let was_invited = account.state == AccountState::Invited && !account.has_unsent_invitation;
         let may_replace_invitation = !person.has_administrators_grants || context.may(ManageAccounts);
+
         let applies = match self {
             Self::Unblock => {
                 !account.locked_applications.is_empty()
@@ -199,6 +200,7 @@ impl PersonAction {
         let name = account.name();
         let address = account.address.address.as_str();
         let method = describe_item(account, item).unwrap_or_default();
+
         match self {
             Self::Unblock => t!("console-person-unlock", "done", name = name),
             Self::RemindOfFactor | Self::RemindOfPasskey => t!("console-person-remind", "done", address = address),

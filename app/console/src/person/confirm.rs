@@ -76,6 +76,7 @@ fn question(context: &PersonContext, action: PersonAction, item: &str) -> Option
     let tokens = account.admin_tokens.len();
     let tokens = (tokens > 0).then(|| t!("console-person-loses-api-tokens", count = tokens));
     let issued = account.role.map(|_| t!("console-person-loses-issued"));
+
     let (title, warning, consequences) = match action {
         PersonAction::RemoveFactor => return Some(factor_removal(context, context.factor(item)?)),
         PersonAction::ConfirmAddress => return address_confirmation(context, item),
@@ -198,6 +199,7 @@ fn factor_removal(context: &PersonContext, factor: &FactorView) -> Question {
     } else {
         Some(t!("console-person-only-factor", name = name))
     };
+
     let is_last = |has_property: fn(&FactorView) -> bool| {
         !factor.suspended && has_property(factor) && !others.iter().any(|other| has_property(other))
     };
@@ -208,6 +210,7 @@ fn factor_removal(context: &PersonContext, factor: &FactorView) -> Question {
         is_last(|key| key.confirmed_for_role).then(|| t!("console-person-remove-factor", "role")),
         Some(t!("console-person-remove-factor", "text")),
     ];
+
     let title = t!("console-person-remove-factor", "question", name = name, method = factor_name(factor));
     Question { title, warning, consequences }
 }

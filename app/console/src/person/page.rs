@@ -63,12 +63,14 @@ pub fn view(context: &PersonContext, tab: Tab, catalog: &FactorCatalog) -> AnyVi
             .current(matches!(tab, Tab::Devices)),
         NavLink::new(t!("console-activity"), context.tab_url("activity")).current(matches!(tab, Tab::Activity)),
     ];
+
     let content = match tab {
         Tab::Overview => overview(context, catalog),
         Tab::Applications(checked) => applications::tab(context, checked),
         Tab::Devices => devices::tab(context),
         Tab::Activity => activity::tab(context, catalog),
     };
+
     let origin = context.link().map(|_| (" ", directory_badge()));
     let badge = view! { <AccountStateBadge state=account.state />{origin} }.into_any();
     let title = context.name().to_owned();
@@ -99,11 +101,13 @@ fn actions(context: &PersonContext) -> AnyView {
         .or_else(|| PersonAction::ResendInvitation.button(context, Kind::Filled))
         .or_else(|| PersonAction::InviteAgain.button(context, Kind::Filled))
         .or_else(|| PersonAction::Enable.link(context).map(|link| button(link, Kind::Filled)));
+
     let revoke = PersonAction::RevokeInvitation.link(context);
     let mut disable = PersonAction::Disable.link(context);
     // Disabling what the directory has disabled already is rare, and stays in the menu.
     let is_enabled = context.account().state != AccountState::Disabled;
     let secondary = revoke.or_else(|| disable.take_if(|_| is_enabled)).map(|link| button(link, Kind::Danger));
+
     let more = [
         context.may(ManageRoles).then(|| NavLink::new(role::role_label(context), context.url(paths::PERSON_ROLE))),
         PersonAction::RevokeRole.link(context),

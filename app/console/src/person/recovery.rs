@@ -49,6 +49,7 @@ pub fn view(context: &PersonContext) -> Subpage {
             </fieldset>
         }
     });
+
     let hidden = context.id_field();
     let cancel = context.back();
     let text = t!("console-person-recovery", "text", name = name);
@@ -94,6 +95,7 @@ pub fn link_view(context: &PersonContext, link: String, removed: &[String]) -> S
     });
     let removed = (!removed.is_empty())
         .then(|| view! { <p>{t!("console-person-recovery-link", "removed", methods = removed.join(", "))}</p> });
+
     let label = t!("console-back-to", name = name);
     let href = context.back();
     let content = view! {

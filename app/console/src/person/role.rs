@@ -38,10 +38,12 @@ pub fn view(context: &PersonContext) -> Subpage {
         view! { <RadioCard name value=role.name() label=i18n::role(role) hints=vec![hint] checked /> }.into_any()
     });
     let replacement = current.map(|_| view! { <p>{t!("console-person-grant-role", "replaces")}</p> });
+
     let name = field!(GrantRole.fingerprint);
     let value = context.frame.entered(GrantRole::PATH, name, "");
     let label = t!("console-person-grant-role", "key");
     let hint = t!("console-person-grant-role", "hint");
+
     let hidden = context.id_field();
     let cancel = context.back();
     let content = view! {

@@ -31,10 +31,12 @@ pub fn samples(samples: &mut Samples, catalog: &FactorCatalog, frame: &dyn Fn(Pa
             });
         };
     let overview = |context: &PersonContext| page::view(context, Tab::Overview, catalog);
+
     add("", paths::PERSON, Role::Administrator, bruno, &overview);
     add("-read-only", paths::PERSON, Role::Auditor, bruno, &overview);
     add("-locked", paths::PERSON, Role::Administrator, locked_operator, &overview);
     add("-invited", paths::PERSON, Role::Administrator, invited, &overview);
+
     add("-synced", paths::PERSON, Role::Administrator, synced, &overview);
     add("-joiner", paths::PERSON, Role::Administrator, joiner, &overview);
     add("-leaver", paths::PERSON, Role::Administrator, leaver, &overview);
@@ -51,6 +53,7 @@ pub fn samples(samples: &mut Samples, catalog: &FactorCatalog, frame: &dyn Fn(Pa
             confirm::view(it, action, item).expect(name).view
         });
     }
+
     add("-applications", paths::PERSON, Role::HelpDesk, bruno, &|context| {
         let checked = CheckedUrl { url: "shop.example.org".into(), verdict: Some(AccessVerdict::NoRule) };
         page::view(context, Tab::Applications(checked), catalog)
@@ -64,6 +67,7 @@ pub fn samples(samples: &mut Samples, catalog: &FactorCatalog, frame: &dyn Fn(Pa
             confirm::view(it, action, item).expect(name).view
         });
     }
+
     add("-recovery", paths::PERSON_RECOVERY, Role::HelpDesk, bruno, &|it| recovery::view(it).view);
     add("-recovery-link", paths::PERSON_RECOVERY, Role::HelpDesk, bruno, &|context| {
         recovery::link_view(context, "http://localhost:3000/recover?ticket=AAAA".into(), &["app".into()]).view
@@ -145,6 +149,7 @@ fn bruno() -> Person {
         directory_dn: None,
         applications: Vec::new(),
     };
+
     Person {
         account: account(),
         sign_in: Findings {

@@ -17,6 +17,7 @@ use crate::paths;
 pub fn banner(context: &PersonContext) -> AnyView {
     let name = context.name();
     let findings = &context.person.sign_in;
+
     let mut reasons: Vec<_> = findings.reasons.iter().collect();
     reasons.sort_by_key(|reason| !is_obstacle(reason));
     let mut items: Vec<_> = reasons.into_iter().map(|reason| describe(reason, context)).collect();
@@ -25,6 +26,7 @@ pub fn banner(context: &PersonContext) -> AnyView {
     items.extend(
         locked.iter().map(|name| t!("console-reason-application-locked", name = name, count = FAILURES_FOR_LOCKOUT)),
     );
+
     let (tone, headline, text) = match findings.methods.first() {
         None => (Tone::Negative, t!("console-person-cannot-sign-in", name = name), None),
         Some(_) if findings.reasons.iter().any(is_obstacle) => {
@@ -41,6 +43,7 @@ pub fn banner(context: &PersonContext) -> AnyView {
     };
     let text = text.or_else(|| if items.len() == 1 { items.pop() } else { None });
     let action = remedy(context).into_any();
+
     view! {
         <div class="sign-in-status">
             <Banner tone action><p><strong>{headline}</strong>" "{text}</p><Bullets items /></Banner>
@@ -112,6 +115,7 @@ fn describe(reason: &Reason, context: &PersonContext) -> String {
         let factors = context.account().factors.iter().filter(|factor| factor.kind == kind && !factor.suspended);
         factors.map(factor_name).collect::<Vec<_>>().join(", ")
     };
+
     match reason {
         Reason::Disabled if context.is_disabled_by(DisabledBy::Directory) => t!("console-reason-disabled", "operator"),
         Reason::Disabled => t!("console-reason-disabled"),

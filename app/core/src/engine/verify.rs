@@ -103,6 +103,7 @@ pub async fn verify<D: VerificationContext>(
 ) -> Result<D::Output, UseCaseError<D::Refusal>> {
     let factor = context.factors().get(kind).ok_or(Refusal::NotEnrolled)?;
     let CountedAttempt { attempt, next, mut stored } = counted;
+
     let counter_key = context.attempts_key(kind);
     let store = &*context.records().store;
     let mut conflicts = 0;
@@ -126,6 +127,7 @@ pub async fn verify<D: VerificationContext>(
             }
         }
     }
+
     reject_not_enrolled(context, kind).await
 }
 
@@ -201,6 +203,7 @@ async fn verify_and_consume<D: VerificationContext>(
 ) -> Result<Outcome<D::Output>, UseCaseError<D::Refusal>> {
     let mut user = context.decrypt_user(stored)?;
     let prior_state = context.admit(&user, now).map_err(UseCaseError::Refused)?;
+
     let Some((record, verdict)) = verify_candidates(&mut user, factor, context, submission, now)? else {
         // Keep the attempt counter if the factor is enrolled but ineligible; a reset would allow unlimited guesses.
         let is_ineligible = |record: &FactorRecord| {
@@ -212,6 +215,7 @@ async fn verify_and_consume<D: VerificationContext>(
             Ok(Outcome::NotEnrolled)
         };
     };
+
     let id = record.id;
     let name = record.name.clone();
     let notice = factor.notice(&record.state, submission)?;
@@ -224,9 +228,11 @@ async fn verify_and_consume<D: VerificationContext>(
             return Err(Refusal::Wrong { next, hint }.into());
         }
     };
+
     let confirmed_now = record.confirmed_at.is_none();
     consume(record, state, now);
     let verified = Verified { id, name, kind: factor.kind(), confirmed_now, notice };
+
     let mut tx = Transaction::new(context.records(), now);
     tx.expect(context.user_key(), Expect::Revision(stored.revision));
     tx.reset_attempts(context.attempts_key(&factor.kind()));
@@ -234,6 +240,7 @@ async fn verify_and_consume<D: VerificationContext>(
     if tx.commit().await?.is_conflict() {
         return Ok(Outcome::Conflict);
     }
+
     // The verification is already committed, so a failed notification does not fail the request.
     if let Some(notice) = notice {
         metrics::best_effort("notice", context.on_notice(&verified, notice, now).await);

@@ -103,6 +103,7 @@ fn qr_png(text: &str) -> Option<Vec<u8>> {
     let code = QrCode::with_error_correction_level(text, EcLevel::M).ok()?;
     let width = code.width();
     let colors = code.to_colors();
+
     let side = (width + 2 * QUIET_ZONE) * SCALE;
     let row_bytes = side.div_ceil(8);
     let mut pixels = vec![0xff; row_bytes * side];
@@ -115,6 +116,7 @@ fn qr_png(text: &str) -> Option<Vec<u8>> {
             }
         }
     }
+
     let mut file = Vec::new();
     let side = u32::try_from(side).ok()?;
     let mut encoder = png::Encoder::new(&mut file, side, side);

@@ -134,6 +134,7 @@ impl SetupKey {
         if !params.get("encoder").is_empty() || params.0.iter().any(|(name, _)| name == "steam") {
             return Err(SetupError::Type);
         }
+
         let (issuer, account) = split_label(label);
         let issuer = Some(params.get("issuer")).filter(|issuer| !issuer.is_empty()).map_or(issuer, str::to_owned);
         let is_totp = match kind.to_ascii_lowercase().as_str() {
@@ -141,6 +142,7 @@ impl SetupKey {
             "hotp" => false,
             _ => return Err(SetupError::Type),
         };
+
         let secret = read_key(params.get("secret"))?;
         let algorithm = read_algorithm(params.get("algorithm"))?;
         let digits = parse_number(params.get("digits"), 6, (6, 8)).and_then(|digits| u8::try_from(digits).ok());
@@ -152,6 +154,7 @@ impl SetupKey {
             let counter = parse_number(params.get("counter"), 0, (0, MAX_COUNTER)).ok_or(SetupError::Counter)?;
             MovingFactor::Count { counter }
         };
+
         let issuer = imported_name(&issuer, MAX_NAME_CHARS).ok_or(SetupError::Issuer)?;
         let account = imported_name(&account, MAX_NAME_CHARS).ok_or(SetupError::Account)?;
         Ok(Self { key, moving_factor, issuer, account })

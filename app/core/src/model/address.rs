@@ -82,6 +82,7 @@ impl FromStr for EmailAddress {
         if !local.is_ascii() {
             return Err(AddressError::NonAsciiLocalPart);
         }
+
         let is_dot_atom = local.split('.').all(|atom| !atom.is_empty() && atom.bytes().all(is_atext));
         let a_labels = idna::domain_to_ascii_strict(domain).map_err(|_| AddressError::Malformed)?;
         let labels = a_labels.split('.').collect::<Vec<_>>();
@@ -93,6 +94,7 @@ impl FromStr for EmailAddress {
         if local.len() + 1 + a_labels.len() > 254 {
             return Err(AddressError::TooLong);
         }
+
         let at_index = local.len();
         Ok(Self { original, at_index, domain: a_labels })
     }

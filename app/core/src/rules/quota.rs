@@ -119,6 +119,7 @@ impl Permit {
         let quota = &self.quota;
         let site = self.network.and_then(|network| network.site());
         let resized = |count: usize| (count - self.units).saturating_add(units);
+
         let mut usage = quota.usage.lock().unwrap_or_else(PoisonError::into_inner);
         if self.network.is_some_and(|network| resized(usage.networks.get(&network)) > quota.per_network) {
             return Err(QuotaExceeded::Network);
@@ -129,6 +130,7 @@ impl Permit {
         if resized(usage.total) > quota.total {
             return Err(QuotaExceeded::Total);
         }
+
         usage.total = resized(usage.total);
         if let Some(network) = self.network {
             usage.networks.update(network, resized);

@@ -118,6 +118,7 @@ impl<'a> Creation<'a> {
             post_logout_redirect_uris: Some(vec![page]),
             ..ApplicationFields::default()
         };
+
         for name in numbered(application.name, " ") {
             fields.name = Some(name);
             match simulation.use_cases.admin.applications().register(&fields).await {

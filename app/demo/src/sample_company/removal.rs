@@ -14,6 +14,7 @@ use super::tables::{self, SampleRecord};
 pub(super) async fn remove_all(simulation: &Simulation) -> Result<Vec<GroupId>> {
     let backend = &simulation.backend;
     let records = backend.records.page::<SampleRecord>(&tables::entries(), backend.now()).await?.items;
+
     let mut accounts = Vec::new();
     let mut groups = Vec::new();
     for record in &records {
@@ -29,6 +30,7 @@ pub(super) async fn remove_all(simulation: &Simulation) -> Result<Vec<GroupId>> 
         }
     }
     try_join_all(accounts).await?;
+
     let mut kept = Vec::new();
     for (record, id) in groups {
         if remove_group_unless_used(simulation, id).await? {

@@ -44,6 +44,7 @@ fn AuthenticatorPage(#[prop(into)] issuer: String, codes: Vec<DemoCode>) -> impl
     };
     // Reload the page when the earliest TOTP code expires.
     let reload_in = codes.iter().filter_map(secs_left).min();
+
     let has = |kind| codes.iter().any(|code| code.kind() == kind);
     let links = [
         (has(totp::KIND), t!("demo-authenticator-back-totp"), Page::TOTP, Kind::Outlined),
@@ -53,6 +54,7 @@ fn AuthenticatorPage(#[prop(into)] issuer: String, codes: Vec<DemoCode>) -> impl
         (has(totp::KIND), t!("demo-authenticator-refresh"), PAGE, Kind::Quiet),
     ]
     .map(|(is_shown, label, page, kind)| is_shown.then(|| view! { <ButtonLink label href=page.path() kind /> }));
+
     let content = if codes.is_empty() {
         view! {
             <div class="empty">
@@ -65,6 +67,7 @@ fn AuthenticatorPage(#[prop(into)] issuer: String, codes: Vec<DemoCode>) -> impl
         let entries = codes.iter().map(|code| entry(code, &issuer, reload_in)).collect_view();
         view! { <ul class="entries" aria-label=t!("demo-authenticator-entries")>{entries}</ul> }.into_any()
     };
+
     view! {
         <SingleColumn class="phone">
             <Heading title=t!("demo-authenticator-title") lede=t!("demo-authenticator-intro") />
@@ -86,6 +89,7 @@ fn entry(code: &DemoCode, issuer: &str, reload_in: Option<u64>) -> AnyView {
         }
     };
     let account = format!("{} \u{b7} {algorithm}", code.account.expose());
+
     let button = |action: &'static str, field, kind, label: String, described: String| {
         view! { <ButtonForm action label described kind hidden=vec![(field, code.factor.to_string())] /> }
     };
@@ -97,6 +101,7 @@ fn entry(code: &DemoCode, issuer: &str, reload_in: Option<u64>) -> AnyView {
         let described = t!("demo-authenticator-remove-label", issuer = issuer, account = &account);
         button(Remove::PATH, field!(Remove.entry), Kind::Quiet, t!("demo-authenticator-remove"), described)
     });
+
     view! {
         <li class="entry">
             <h2>{issuer.to_owned()}</h2>

@@ -11,6 +11,7 @@ pub fn Comparison() -> impl IntoView {
         t!("comparison-threat-mailbox"),
         t!("comparison-threat-replay"),
     ];
+
     macro_rules! row {
         ($id:literal, $protection:expr) => {{
             let reasons = [t!($id, "phishing"), t!($id, "theft"), t!($id, "mailbox"), t!($id, "replay")];
@@ -24,6 +25,7 @@ pub fn Comparison() -> impl IntoView {
         row!("comparison-webauthn", [Yes, Partly, Yes, Yes]),
     ];
     let threats = threats.map(|threat| view! { <th scope="col">{threat}</th> }).collect_view();
+
     view! {
         <section class="protection" aria-labelledby="protection">
             <h2 id="protection">{t!("comparison-heading")}</h2>

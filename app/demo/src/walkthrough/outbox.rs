@@ -29,6 +29,7 @@ fn OutboxPage(emails: Vec<Email>, base_url: String) -> impl IntoView {
             </Card>
         }
     });
+
     let emails = emails.into_iter().map(move |email| {
         let sent = t!("demo-outbox-sent", to = email.to.to_string(), time = SLOT);
         view! {
@@ -39,6 +40,7 @@ fn OutboxPage(emails: Vec<Email>, base_url: String) -> impl IntoView {
             </article>
         }
     });
+
     view! {
         <SingleColumn class="outbox">
             <Heading title=t!("demo-outbox-title") lede=t!("demo-outbox-intro") />

@@ -76,6 +76,7 @@ fn WalkthroughPage(cards: Vec<CardView>, session: SessionView, can_save: bool, i
     // The last step needs a passkey, so it can be skipped.
     let is_finished = cards.iter().rev().skip(1).all(|card| card.state.is_passed());
     let has_begun = session.has_factors || session.account.is_some();
+
     let (heading, lede) = match session.account {
         Some(_) => (t!("walkthrough-heading"), t!("walkthrough-intro-account")),
         None if all_passed => (t!("walkthrough-heading-verified"), t!("walkthrough-intro-verified")),
@@ -92,6 +93,7 @@ fn WalkthroughPage(cards: Vec<CardView>, session: SessionView, can_save: bool, i
     let save = (can_save && !all_passed).then(save_offer);
     let cards = cards.into_iter().zip(1..).map(|(card, step)| view! { <FactorCard card step /> }).collect_view();
     let start_over = is_finished.then_some(StartOver::PATH);
+
     view! {
         <SingleColumn class="overview">
             <div class="hero"><Heading title=heading lede />{action}</div>
@@ -179,6 +181,7 @@ pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
         "/",
         || view! { <FrontPage portal="Postern" has_walkthrough=true is_signed_in=true /> },
     );
+
     for (name, passed, level) in [("new", 0, 0), ("one", 1, 1), ("both", 2, 2), ("three", 3, 2), ("all", 4, 3)] {
         let mut cards = factor_cards(Closed, Closed, Closed);
         for (index, card) in cards.iter_mut().enumerate().take(passed + 1) {
@@ -189,6 +192,7 @@ pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
         let page = || view! { <WalkthroughPage cards session=session(level) can_save is_demo=true /> };
         samples.add(format!("overview-{name}"), "/", page);
     }
+
     for (name, email, app, session) in [
         ("organisation", Next, Closed, session(0)),
         ("account", Passed(postern_web::ui::samples::at()), Next, account_session(1)),

@@ -130,6 +130,7 @@ impl<'a> Plan<'a> {
     ) -> SourceEntry<GroupName> {
         let is_enabled = entry.is_enabled(now);
         let groups = groups_within_limit(&entry.groups, account);
+
         let has_other_user_name = account.is_some_and(|account| entry.has_other_user_name(&account.user_name));
         let problems = [
             (EntryProblemKind::NoAddress, address.is_none()),
@@ -142,6 +143,7 @@ impl<'a> Plan<'a> {
                 self.add_problem(kind, entry, account);
             }
         }
+
         SourceEntry {
             id: entry.id.clone(),
             dn: entry.dn.clone(),

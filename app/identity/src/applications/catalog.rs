@@ -94,10 +94,12 @@ impl Catalog {
             application.start_upcoming_level(now);
             by_id.insert(application.id.clone(), Arc::new(application));
         }
+
         let mut applications: Vec<Arc<Application>> = by_id.values().cloned().collect();
         applications.sort_by_cached_key(|it| (it.audit_name(), it.source, it.id.clone()));
         let clients = applications.iter().filter_map(|it| Some((it.id.clone(), Arc::new(it.to_openid()?)))).collect();
         let origin = format!("{}/", settings.origin).parse::<Target>();
+
         Self {
             portal_host: origin.map(|origin| origin.host().to_owned()).unwrap_or_default(),
             stored_hosts: stored_hosts(&applications, &declarations.gate.rules),

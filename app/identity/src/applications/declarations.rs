@@ -74,6 +74,7 @@ fn describe_host(rules: &Rules, host: &HostPattern) -> Application {
         }
         break;
     }
+
     Application {
         id: host_id(host),
         source: Source::RulesFile,

@@ -299,6 +299,7 @@ impl ApplicationFields {
             upcoming_level: None,
             connection,
         };
+
         check_reachable(&application.rules().unwrap_or_default())?;
         if let Some(path) = application.proxy().and_then(ProxyConnection::opened_path) {
             return Err(InvalidField::ShadowedPath(path.to_string()));
@@ -332,6 +333,7 @@ impl ApplicationFields {
         if self.public.unwrap_or_default() != secret.is_none() {
             return Err(InvalidField::Public);
         }
+
         let allows_http = self.allow_http.unwrap_or_default();
         let redirect_uris = |uris: &Option<Vec<String>>| {
             let parse = |uri: &str| is_redirect_uri(uri, allows_http).then(|| uri.to_owned());
@@ -339,6 +341,7 @@ impl ApplicationFields {
         };
         let scopes = list(self.scopes.as_deref().unwrap_or_default(), MAX_ENTRIES, Scope::from_name);
         let lifetime = |secs| Some(Duration::from_secs(secs)).filter(|it| REFRESH_LIFETIMES.contains(it));
+
         Ok(OpenIdConnection {
             secret,
             previous_secret,
@@ -433,6 +436,7 @@ impl From<&Application> for ApplicationFields {
         let openid = application.openid();
         let proxy = application.proxy();
         let radius = application.radius();
+
         Self {
             name: Some(application.name.clone()),
             description: application.description.clone(),

@@ -173,6 +173,7 @@ impl Registry {
     async fn write_audit_events(&self, catalog: &Catalog) -> Result<(), InternalError> {
         let in_files = catalog.applications().filter(|it| matches!(it.source, Source::ConfigFile | Source::RulesFile));
         let declared: DeclaredApplications = in_files.map(|it| (it.id.clone(), self.summarize(it))).collect();
+
         let key = tables::declared_applications();
         let mut tx = self.backend.begin();
         loop {
@@ -281,6 +282,7 @@ async fn load_revision(backend: &Backend) -> Result<Option<Revision>, InternalEr
 async fn load(backend: &Backend) -> Result<StoredRecords, InternalError> {
     let now = backend.now();
     let mut stored = StoredRecords { revision: load_revision(backend).await?, ..StoredRecords::default() };
+
     let mut groups = Groups::default();
     for (position, record) in backend.store.range_all(tables::groups(), now).await? {
         let Ok(id) = position.parse() else { continue };
@@ -294,6 +296,7 @@ async fn load(backend: &Backend) -> Result<StoredRecords, InternalError> {
         }
     }
     stored.groups = Arc::new(groups);
+
     for (id, record) in backend.store.range_all(tables::applications(), now).await? {
         match backend.records.open(&tables::application(&id), &record.value) {
             Ok(application) => stored.applications.push(application),

@@ -78,6 +78,7 @@ impl Catalog {
         let has_weak_level_3 =
             settings.sign_up != SignUp::Closed && requirements.iter().any(Requirement::has_level_3_without_groups);
         let openid = application.openid();
+
         let mut warnings = Vec::new();
         warnings.extend(admits_strangers.then_some(Warning::AdmitsStrangers));
         warnings.extend(admits_nobody.then_some(Warning::AdmitsNobody));

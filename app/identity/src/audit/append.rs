@@ -92,6 +92,7 @@ impl AuditLog {
             Some(head) => head,
             None => self.derive_head().await?,
         };
+
         // Both are keyed by the index of the chain.
         let mut changed = BTreeMap::<usize, Vec<Segment>>::new();
         let mut additions = BTreeMap::<usize, Segment>::new();
@@ -108,6 +109,7 @@ impl AuditLog {
             chain.push(segments, &event, packed.clone());
             addition.push(packed, chain.end.clone());
         }
+
         for segment in changed.values().flatten() {
             tx.put(&tables::segment(&segment.chain, &segment.first_id), segment, None)?;
         }

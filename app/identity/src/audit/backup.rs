@@ -59,6 +59,7 @@ impl AuditSnapshot {
         let Some(chain) = self.head.chain(name).filter(|chain| first_id <= chain.newest_segment.as_str()) else {
             return false;
         };
+
         let key = tables::segment(name, first_id);
         let records = &self.backend.records;
         if first_id == chain.newest_segment
@@ -115,6 +116,7 @@ pub fn merge_after_restore<'a>(
     let newer: BTreeMap<&Key, &Content> = newer.filter(|(key, _)| tables::is_audit_key(key)).collect();
     let (mut segments, others): (Vec<_>, Vec<_>) =
         backup.into_iter().partition(|value| tables::parse_segment(&value.key).is_some());
+
     if let Some(head) = newer.get(&key).and_then(|content| open::<Head>(sealer, &key, content)) {
         // The sample history of the newer store may have replaced that of the backup.
         let is_kept = |(name, first_id): (&str, &str)| {
@@ -123,6 +125,7 @@ pub fn merge_after_restore<'a>(
         segments.retain(|value| tables::parse_segment(&value.key).is_some_and(is_kept));
         return segments;
     }
+
     let Some(mut value) = others.into_iter().find(|value| value.key == key) else { return segments };
     if let Some(mut head) = open::<Head>(sealer, &key, &value.content) {
         for (key, content) in newer.into_iter().filter(|(key, _)| tables::parse_segment(key).is_some()) {

@@ -72,6 +72,7 @@ impl PackedEvent {
             |subject: &Subject| actor.id == Some(subject.id) && actor.name.as_ref() == Some(&subject.user_name);
         let is_about_actor = event.subject.as_ref().is_some_and(is_actor);
         let subject = event.subject.filter(|_| !is_about_actor);
+
         let fields = Fields {
             id,
             time_offset: event.at.as_millis().wrapping_sub(millis_of(id)),
@@ -109,6 +110,7 @@ impl PackedEvent {
         } else {
             fields.subject.map(|(id, user_name)| Subject { id: id.into_array().into(), user_name })
         };
+
         Some(AuditEvent {
             id: HEXLOWER.encode(&fields.id.into_array()),
             at: Timestamp::from_millis(millis_of(fields.id).wrapping_add(fields.time_offset)),

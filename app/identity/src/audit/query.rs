@@ -103,6 +103,7 @@ impl<'a> ChainReader<'a> {
             log.segments(self.chain, order, Some(wanted.front(order).to_owned()), limit).await?
         };
         let is_exhausted = !is_seek && segments.len() < limit;
+
         let mut events = Vec::new();
         for stored in segments {
             self.unread.skip_to(order, &stored.first_id);

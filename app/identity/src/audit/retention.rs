@@ -156,9 +156,11 @@ impl AuditLog {
         let key = tables::head();
         let mut tx = Transaction::new(&self.backend.records, now);
         let mut is_shrinking = false;
+
         loop {
             let Some((mut head, revision)) = self.backend.records.load(&key, now).await? else { return Ok(()) };
             let before = head.clone();
+
             self.apply_drops(&mut head, class);
             let share = limit.share(class, &head);
             let keys = self.cut(&mut head, class, share, &mut is_shrinking).await?;
@@ -166,6 +168,7 @@ impl AuditLog {
             if count == 0 && keys.is_empty() {
                 return Ok(());
             }
+
             let delete = |tx: &mut Transaction<'_>| {
                 tx.expect(&key, Expect::Revision(revision));
                 for segment in &keys {
@@ -174,6 +177,7 @@ impl AuditLog {
             };
             let detail = dropped_events(count, class.name(), newest_id < self.oldest_kept_id());
             let event = self.event(Action::EventsDropped, Actor::SYSTEM, None);
+
             delete(&mut tx);
             tx.put(&key, &head, None)?;
             self.stage(&mut tx, event.detail(detail))?;
@@ -207,6 +211,7 @@ impl AuditLog {
         if !may_have_expired && !*is_shrinking && head.bytes(class) <= share {
             return Ok(Vec::new());
         }
+
         let oldest_kept = self.oldest_kept_id();
         let mut candidates = Vec::new();
         // Counts only the segments that exist. Otherwise a drop could cover up that somebody has removed some.
@@ -224,8 +229,10 @@ impl AuditLog {
             }
             candidates.extend(oldest);
         }
+
         *is_shrinking |= bytes > share;
         let max_bytes = if *is_shrinking { percent(share, SHRINK_PERCENT) } else { share };
+
         candidates.sort_by(|a, b| a.segment.end.last_id.cmp(&b.segment.end.last_id));
         let mut keys = Vec::new();
         for Candidate { chain, segment, keys: own_keys, is_last_read } in candidates {

@@ -98,6 +98,7 @@ impl AuditLog {
         let name = &chain.name;
         let mut reached = chain.start.clone();
         let mut after = Some(chain.start.last_id.clone());
+
         // What is appended meanwhile is not read: the segment that was the newest may have grown since.
         while after.is_some() && reached.sequence < chain.end.sequence {
             let segments = self.segments(name, Order::Ascending, after, SEGMENTS_PER_READ).await?;
@@ -121,6 +122,7 @@ impl AuditLog {
                 }
             }
         }
+
         if reached.sequence < chain.end.sequence {
             self.verify_link(chain, &reached, &chain.end, result).await?;
         }

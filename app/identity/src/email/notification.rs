@@ -281,6 +281,7 @@ impl Notification {
         let kind = change.kind();
         let mut source = vec![i18n::browser_name(&origin.browser), i18n::event_source(&origin.source)];
         source.retain(|part| !part.is_empty());
+
         let message = Message::new(title(kind), change.text(support));
         let mut content = content(message, time::full(origin.at), source.join(", "), report_link.clone());
         if let AccountChange::FactorAdded { provider: Some(provider), .. } = change {
@@ -304,6 +305,7 @@ impl Notification {
         } else if kind == EventKind::AddressReplaced {
             content.notes.push(t!("notification-can-restore"));
         }
+
         let envelope = Envelope { to, created_at: origin.at, ttl: NOTIFICATION_LIFETIME, requested_by: origin.session };
         let email = content.render(from, envelope);
         Self { kind, source: origin.source, report_link, language: i18n::current(), email }

@@ -209,9 +209,11 @@ impl EmailQueue {
             Count::Within(_) => now + DIGEST_PERIOD,
             Count::Over(until) => until,
         };
+
         let key = tables::digest(&self.backend.lookup, to, period_end);
         let expires_at = period_end + NOTIFICATION_LIFETIME;
         let created_at = notification.email.created_at;
+
         let mut tx = Transaction::new(&self.backend.records, now);
         loop {
             let stored = tx.get(&key).await?;

@@ -226,6 +226,7 @@ pub fn reminder(
             t!("mail-reminder-factor", "needed-from", application = name, date = time::day(at))
         }
     };
+
     Content {
         kind: EmailKind::Reminder,
         subject: heading.clone(),

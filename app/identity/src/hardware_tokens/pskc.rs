@@ -39,6 +39,7 @@ pub(super) fn read(text: &str, password: &str, now: Timestamp) -> Result<SeedFil
     if !has_bounded_attributes(text) {
         return Err(whole_file(t!("import-too-many-attributes", count = MAX_ATTRIBUTES, bytes = MAX_ATTRIBUTE_BYTES)));
     }
+
     let options = ParsingOptions { nodes_limit: MAX_NODES, ..ParsingOptions::default() };
     let document = Document::parse_with_options(text, options)
         .map_err(|error| whole_file(t!("import-not-xml", line = error.pos().row.to_string())))?;
@@ -46,6 +47,7 @@ pub(super) fn read(text: &str, password: &str, now: Timestamp) -> Result<SeedFil
     if !root.has_tag_name((NAMESPACE, "KeyContainer")) {
         return Err(whole_file(unsupported(root.tag_name().namespace().unwrap_or(root.tag_name().name()))));
     }
+
     let keys = Keys::new(root, password).map_err(whole_file)?;
     let packages: Vec<_> = root.children().filter(|node| node.tag_name().name() == "KeyPackage").collect();
     if packages.is_empty() || packages.len() > MAX_ROWS {
@@ -55,9 +57,11 @@ pub(super) fn read(text: &str, password: &str, now: Timestamp) -> Result<SeedFil
             vec![FileProblem::too_many_rows()]
         });
     }
+
     let serial_of = |package| text_at(package, &["DeviceInfo", "SerialNo"]);
     let mut serials: Vec<_> = packages.iter().filter_map(|package| serial_of(*package)).collect();
     serials.sort_unstable();
+
     let mut file = SeedFile::default();
     let mut problems = Vec::new();
     for package in packages {
@@ -65,6 +69,7 @@ pub(super) fn read(text: &str, password: &str, now: Timestamp) -> Result<SeedFil
             file.skipped.push(FileProblem::new(serial_of(package).unwrap_or_default(), invalid("Key")));
             continue;
         };
+
         let id = key.attribute("Id").unwrap_or_default();
         // The slots of one device share its serial number.
         let is_shared = |serial| serials.get(serials.partition_point(|it| *it < serial) + 1) == Some(&serial);
@@ -72,6 +77,7 @@ pub(super) fn read(text: &str, password: &str, now: Timestamp) -> Result<SeedFil
             Some(serial) if is_shared(serial) => format!("{serial}-{id}"),
             serial => serial.unwrap_or(id).to_owned(),
         };
+
         let kind = algorithm(key).to_ascii_lowercase();
         let expiry = text_at(key, &["Policy", "ExpiryDate"]).and_then(parse_expiry);
         if !["totp", "hotp"].contains(&kind.as_str()) {
@@ -85,6 +91,7 @@ pub(super) fn read(text: &str, password: &str, now: Timestamp) -> Result<SeedFil
             }
         }
     }
+
     if problems.is_empty() { Ok(file) } else { Err(problems) }
 }
 

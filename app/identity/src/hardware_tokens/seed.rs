@@ -132,9 +132,11 @@ impl SeedFields<'_> {
         if !(16..=64).contains(&self.seed.expose().len()) {
             return Err(invalid("seed"));
         }
+
         let name = self.algorithm.map(|name| name.to_ascii_uppercase().replace("HMAC", "").replace('-', ""));
         let algorithm = Algorithm::parse_or_default(name.as_deref()).map_err(|_| invalid("algorithm"))?;
         let digits = checked_digits(number(self.digits, "digits")?).map_err(|_| invalid("digits"))?;
+
         let state = match self.kind.map(str::to_ascii_lowercase).as_deref() {
             None | Some("totp") => {
                 let setting = totp::Setting::validate(None, None, number(self.period, "period")?);

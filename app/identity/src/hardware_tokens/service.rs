@@ -103,6 +103,7 @@ impl HardwareTokens {
             let record = tx.get(&key).await?.unwrap_or(record);
             tx.put(&key, &InventoryRecord { user: Some(winner), ..record }, None)?;
         }
+
         if has_lost_token { self.users.save(tx, edit).await } else { Ok(()) }
     }
 
@@ -138,17 +139,20 @@ impl HardwareTokens {
         let id = context.session.user;
         let handle = context.session.handle;
         let state = self.users.load_session_state(context).await?;
+
         // The assignment is checked before the inventory and again in the write, so a reassignment cannot overtake this.
         let factor = Self::unconfirmed(state.user()).find(|token| token.serial == serial).map(|token| token.factor);
         let factor = factor.ok_or(Refusal::NotEnrolled)?;
         self.users.check_may_add(context, &state)?;
         let record = self.load(serial).await?.filter(|it| it.user == Some(id));
         let token = record.ok_or(Refusal::NotEnrolled)?.state;
+
         let attempts = users::tables::attempts(id, &CONFIRMATION);
         let policy = Policy { blocked_at: u32::MAX, ..limits::FACTOR };
         if let (Attempt::Wait(until), _) = self.backend.store.attempt(&attempts, &policy, &attempts, state.now).await? {
             return Err(Refusal::Throttled { until }.into());
         }
+
         let kind = token.kind();
         let name = t!("hardware-token-name", serial = serial);
         let confirmed = self.users.update(context, |user, effects| {

@@ -105,6 +105,7 @@ impl Users {
                 // Accounts are looked up by email address, so it cannot be removed.
                 return Err(Refusal::AddressOfAccount.into());
             }
+
             if confirmed_at.is_some() && user.account.is_some() {
                 self.authorize(AccountAction::RemoveFactor(id), context, user, effects.now)?;
                 assurance::remove_as_owner(user, id, handle)?;
@@ -116,12 +117,14 @@ impl Users {
                 user.remove(id, Some(handle));
                 effects.log(user, context, &kind, EventKind::Removed)?;
             }
+
             // The attempt counter is shared per factor kind, so reset it only when no such factor remains.
             if user.find_by_kind(&kind).is_none() {
                 effects.resets.push(tables::attempts(context.session.user, &kind));
             }
             Ok(kind)
         });
+
         let kind = removed.await?;
         log(context, &kind, AuthEvent::Removed);
         Ok(())

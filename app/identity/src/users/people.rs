@@ -301,6 +301,7 @@ impl People {
                 && search.matches(*id, entry)
                 && condition(row)
         });
+
         let mut counts = StatusCounts::default();
         let mut keys = Vec::new();
         for (id, Entry { row, .. }) in matching {
@@ -309,17 +310,20 @@ impl People {
                 keys.push(sort.order.key(id, row));
             }
         }
+
         let total = keys.len();
         if let Some(after) = &after {
             keys.retain(|key| sort.compare(key, &(after.number, after.text.as_str(), after.id)).is_gt());
         }
         let offset = total - keys.len();
+
         let has_more = keys.len() > limit;
         if has_more {
             keys.select_nth_unstable_by(limit, |a, b| sort.compare(a, b));
             keys.truncate(limit);
         }
         keys.sort_unstable_by(|a, b| sort.compare(a, b));
+
         let next = keys.last().filter(|_| has_more).map(|key| self.seal_cursor(*key)).transpose()?;
         Ok(PeoplePage { ids: keys.into_iter().map(|(.., id)| id).collect(), next, total, offset, counts })
     }

@@ -71,6 +71,7 @@ impl PersonRow {
         let address = address_of(user).ok().flatten();
         let invitation = account.invitation.filter(|invitation| !invitation.is_revoked);
         let last_sign_in = account.last_sign_in.as_millis();
+
         Some(Self {
             display_name: account.display_name.as_deref().map(str::to_lowercase),
             user_name: account.user_name.to_string(),

@@ -137,8 +137,10 @@ impl Users {
             let timeouts = self.backend.settings.session_timeouts;
             user.sessions.retain(|session| session.origin.as_ref().is_some_and(|it| timeouts.is_live(it, tx.now)));
         }
+
         let after = Derived::of(&user, tx.now);
         self.stage_derived(tx, id, &before, &after).await?;
+
         let only_adds = |event: &AuditEvent| matches!(event.action, Action::SignedIn | Action::ApplicationOpened);
         let new_proofs = after.proofs_since(&before);
         let is_locked = after.is_locked_since(&before);
@@ -152,6 +154,7 @@ impl Users {
             restored_since,
         };
         self.stage_follow_up(tx, &follow_up)?;
+
         tx.put(&tables::user(id), &user, expires_at)?;
         Ok(effects.stage(tx)?)
     }
@@ -169,6 +172,7 @@ impl Users {
         if let Some(address) = current_address(&user).filter(|_| releases_address) {
             tx.delete(&tables::address(&self.backend.lookup, &address));
         }
+
         let follow_up = FollowUp {
             account: id,
             ends_grants: before.has_grants,
@@ -178,10 +182,12 @@ impl Users {
             restored_since: None,
         };
         self.stage_follow_up(tx, &follow_up)?;
+
         let (retention, capacity) = tables::DELETIONS_LIMITS;
         let expires_at = Some(tx.now + retention);
         tx.append(LogEntry { log: tables::deletions(), value: id.to_string().into_bytes(), capacity, expires_at });
         effects.stage(tx)?;
+
         self.purge(tx, id);
         tx.delete(&tables::last_email(id));
         self.purge_sessions_after(tx, user.sessions.iter().map(|session| session.handle).collect());

@@ -113,6 +113,7 @@ impl Users {
         if !remember(&mut state.user) {
             return Ok(());
         }
+
         let id = state.session.user;
         let write = async {
             let mut tx = self.backend.begin();
@@ -401,6 +402,7 @@ impl Users {
         {
             email.last_used_at = email.last_used_at.max(Some(proof.at));
         }
+
         let now = effects.now;
         let timeouts = self.backend.settings.session_timeouts;
         let device = new_session.device;
@@ -411,6 +413,7 @@ impl Users {
         let surplus = user.sessions.len().saturating_sub(limits::MAX_SESSIONS);
         user.sessions.sort_by_key(|session| session.origin.as_ref().map(|origin| origin.seen_at));
         user.sessions.drain(..surplus);
+
         let Some(account) = &mut user.account else { return Ok(()) };
         account.last_sign_in = now;
         account.was_offered_passkey |= new_session.offers_passkey;
@@ -426,6 +429,7 @@ impl Users {
                 expires_at: now + ttl,
             });
         }
+
         let is_new = account.renew_device(&signed_in_context.browser.devices, device.id);
         if is_new {
             effects.notify(user, signed_in_context, &AccountChange::SignedIn)?;
@@ -451,6 +455,7 @@ impl Users {
             };
             metrics::best_effort("visitor cleanup", purged);
         }
+
         let others = signed_in_context.browser.devices.iter().filter(|other| !other.has_same_account(&device.id));
         let devices = std::iter::once(device.id).chain(others.copied()).collect();
         let current = (signed_in_context.session.user, device.handle);
@@ -459,6 +464,7 @@ impl Users {
         // After a failure the cookie keeps every entry, and the next sign-in trims it.
         let earlier = metrics::best_effort("earlier sign-ins", trimmed);
         let earlier = earlier.unwrap_or_else(|| signed_in_context.browser.accounts.clone());
+
         SignedIn {
             session: signed_in_context.session.clone(),
             devices,

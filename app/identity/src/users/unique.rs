@@ -102,6 +102,7 @@ impl UniqueIndex<'_, '_> {
                 self.give_up_address(address, remainder).await?;
             }
         }
+
         for (credential, claim) in &after.credentials {
             match claim {
                 _ if before.credentials.get(credential) == Some(claim) => {}
@@ -114,6 +115,7 @@ impl UniqueIndex<'_, '_> {
                 self.give_up_credential(credential, false).await?;
             }
         }
+
         Ok(self.update_user_name(before, after).await?)
     }
 

@@ -401,10 +401,12 @@ impl VerificationContext for UserVerification<'_> {
         if let Some(NewAccountSession { restored_address: Some(former), .. }) = self.request.new_session {
             edit.restore_address(former.record.id, self.request.context)?;
         }
+
         let UserEdit { user, effects, .. } = &mut edit;
         let Self { users, request: VerificationRequest { context, new_session: opens }, .. } = self;
         let Verified { id, name, kind, confirmed_now, .. } = verified;
         let handle = context.session.handle;
+
         let event = match opens {
             Some(new_session) if new_session.restored_address.is_some() => EventKind::AddressRestored,
             Some(_) => EventKind::SignedIn,
@@ -418,6 +420,7 @@ impl VerificationContext for UserVerification<'_> {
         } else {
             assurance::strength(factor)
         };
+
         if let Some(new_session) = opens {
             users.open_session(user, context, new_session, effects)?;
         }
@@ -427,10 +430,12 @@ impl VerificationContext for UserVerification<'_> {
             // Recovery code use suggests a lost device or stolen codes.
             account.trusted_browsers.clear();
         }
+
         let proof = Proof { is_passkey_sign_in: self.request.is_by_passkey(), ..Proof::new(*id, strength, now) };
         user.record_proof(handle, proof);
         assurance::record_user_verification(user, *id, handle)?;
         user.save_token_state(*id);
+
         effects.log(user, context, kind, event)?;
         if let Some(codes) = user.factor(*id).filter(|record| record.kind == recovery_codes::KIND) {
             let remaining = recovery_codes::State::read(&codes.state)?.remaining();
@@ -442,6 +447,7 @@ impl VerificationContext for UserVerification<'_> {
         if verified.notice == Some(Notice::BecameSynced) {
             effects.record(user, context, kind, &AccountChange::KeySynced(name.clone()))?;
         }
+
         let after = Privileges::for_session(user, handle, now);
         let passed =
             Passed { factor: *id, confirmed_now: *confirmed_now, level: after.level, elevated: after.exceed(before) };

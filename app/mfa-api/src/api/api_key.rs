@@ -278,6 +278,7 @@ async fn rotate(
         ApiCredentials { key, secret: body.old_key_secret.as_deref().ok_or_else(|| missing("oldKeySecret"))? }
     };
     let new = ApiCredentials { key: &body.new_key_id, secret: &body.new_key_secret };
+
     let rotation = clients.rotate(network, old, new).await?;
     let Rotation { totp_complete, totp_incomplete, keys_complete, keys_incomplete } = rotation;
     Ok(Json(if in_headers {

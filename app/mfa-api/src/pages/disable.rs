@@ -53,6 +53,7 @@ async fn load_page() -> UiResult {
     let context = &request.context;
     let state = request.state().await?;
     let flash = request.flash(PAGE).await?.unwrap_or_default();
+
     let selected: Option<ClientId> = notes(&clients).get(context, SELECTED_CLIENT).await?;
     let id = query("client").or_else(|| flash.echoed(field!(Disable.client)).map(str::to_owned));
     let id = id.or_else(|| selected.map(|id| id.to_string())).unwrap_or_default();
@@ -64,6 +65,7 @@ async fn load_page() -> UiResult {
         let is_refusal = flash.refusal_as::<ClientRefusal>().is_some();
         return Ok(if is_refusal { Reply::flash(flash, Page::CLIENTS) } else { Reply::redirect(Page::CLIENTS) });
     };
+
     let step = if context.is_signed_in() || clients.check_may_disable(context, &state).is_ok() {
         Step::Confirm
     } else {
@@ -114,6 +116,7 @@ pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timesta
     let link = view! { <a href=paths::ROTATE_CLIENT.path()>{t!("clients-disable-instead", "link")}</a> };
     let key = client.key.to_string();
     let hidden = vec![(field!(Disable.client), client.id.to_string())];
+
     let content = match step {
         Step::Confirm => view! {
             <Heading title=t!("clients-disable-heading", key = abbreviate(&key)) />

@@ -60,11 +60,13 @@ async fn load_page() -> UiResult {
         let step_up = Refusal::StepUp { with: vec![email_code::KIND] };
         return Ok(handle_refusal(&request, form, step_up.into()).await?);
     }
+
     let flash = request.flash(PAGE).await?.unwrap_or_default();
     let owner = none_if_refused(clients.owner(&state).await)?;
     let now = state.now;
     let is_account = state.account().is_some();
     let changes_address = flash.echoed("address").is_some() || flash.outcome() == Some(Outcome::AnotherAddress);
+
     let stage = if !is_account && changes_address {
         Stage::EnterAddress(AddressForm::new(Some(&flash), now, &AddressWording))
     } else if !is_account
@@ -85,6 +87,7 @@ async fn load_page() -> UiResult {
             None => Stage::EnterAddress(AddressForm::default()),
         }
     };
+
     Ok(Reply::page(t!("clients-title"), SCRIPTS, view! { <KeysPage stage flash now /> }))
 }
 
@@ -145,6 +148,7 @@ pub fn KeysPage(stage: Stage, flash: FlashMessage, now: Timestamp) -> impl IntoV
         let note = note.or_else(|| flash_note(&flash, now));
         view! { <Heading title lede />{note.map(|note| view! { <Note note /> })} }
     };
+
     let (head, content) = match stage {
         Stage::EnterAddress(form) => (
             head(t!("clients-title"), t!("clients-verify-first"), form.note.clone()),
@@ -175,6 +179,7 @@ pub fn KeysPage(stage: Stage, flash: FlashMessage, now: Timestamp) -> impl IntoV
             key_list(list, &flash, now),
         ),
     };
+
     let by_secret = paths::DISABLE_BY_SECRET.path();
     view! {
         <SingleColumn class="clients">
@@ -205,6 +210,7 @@ fn key_list(KeyList { keys, account, needs_gateway, .. }: KeyList, flash: &Flash
     // Highlight the most likely next action, if any, with the primary button style.
     let should_activate_next = refused || flash.get() == Some(KeyOutcome::Sent);
     let filled_if = |is_next| if is_next { Kind::Filled } else { Kind::Outlined };
+
     let form = (!needs_gateway).then(|| {
         let kind = filled_if(keys.is_empty() && !should_activate_next);
         view! { <ButtonForm once=true action=RequestKey::PATH label=t!("clients-ask-now") kind /> }
@@ -215,6 +221,7 @@ fn key_list(KeyList { keys, account, needs_gateway, .. }: KeyList, flash: &Flash
         let rows = keys.into_iter().map(|owned| view! { <KeyRow owned account now /> }).collect_view();
         view! { <Card class="rows"><ul>{rows}</ul></Card> }.into_any()
     };
+
     view! {
         <section class="section" aria-labelledby="keys-title">
             <h2 id="keys-title">{t!("clients-keys")}</h2>
@@ -275,6 +282,7 @@ fn KeyRow(owned: OwnedClient, account: Option<UserId>, now: Timestamp) -> impl I
     let is_suspended = client.is_suspended() && !is_ended;
     let suspension = is_suspended.then(|| suspension_notice(&client, account));
     let is_active = matches!(state, ClientState::Waiting | ClientState::Active) && !is_unsaved && !is_suspended;
+
     let badge = match state {
         _ if is_suspended => t!("clients-suspended"),
         _ if is_unsaved => t!("clients-unsaved"),
@@ -293,6 +301,7 @@ fn KeyRow(owned: OwnedClient, account: Option<UserId>, now: Timestamp) -> impl I
     };
     let users = t!("clients-user-counts", apps = usage.totp, keys = usage.keys);
     let throttled = (count > 0).then(|| view! { <p class="small">{t!("clients-waiting", count = count)}</p> });
+
     let unsaved = is_unsaved.then(|| {
         let hidden = vec![(field!(Activate.key), key.clone())];
         view! {
@@ -314,6 +323,7 @@ fn KeyRow(owned: OwnedClient, account: Option<UserId>, now: Timestamp) -> impl I
         view! { <p><ButtonLink label=t!("clients-disable") href kind=Kind::Danger described /></p> }
     });
     let summary = if disable.is_some() { t!("clients-show-key-and-disable") } else { t!("clients-show-key") };
+
     view! {
         <li class="row">
             <div class="row-words">

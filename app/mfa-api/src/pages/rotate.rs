@@ -33,6 +33,7 @@ pub fn RotatePage(flash: FlashMessage, now: Timestamp) -> impl IntoView {
     let note = refusal_note(&flash, CredentialFields::Pairs, now);
     let old = [field!(Rotate.old_key), field!(Rotate.old_secret)];
     let new = [field!(Rotate.new_key), field!(Rotate.new_secret)];
+
     view! {
         <SingleColumn class="clients act">
             <Heading title=t!("clients-rotate-title") lede=t!("clients-rotate-intro") />
@@ -70,6 +71,7 @@ pub fn RotatedPage(rotation: Rotation) -> impl IntoView {
         |moved: u64, remaining: u64| [t!("clients-moved", count = moved), t!("clients-remaining", count = remaining)];
     let totp_counts = counts(rotation.totp_complete, rotation.totp_incomplete).join(", ");
     let webauthn_counts = counts(rotation.keys_complete, rotation.keys_incomplete).join(", ");
+
     view! {
         <SingleColumn class="clients act">
             <Heading title />

@@ -92,6 +92,7 @@ pub fn samples(samples: &mut Samples) {
     let echo =
         |refusal: ClientRefusal| FlashMessage::from(refusal).with("key", KEY).with("old_key", KEY).with("new_key", KEY);
     let too_many = || ClientRefusal::TooManyRefusals { until: in_secs(500) };
+
     for (name, flash, stage) in [
         ("ask", no_flash(), address_stage(no_flash())),
         ("ask-bad", no_flash(), address_stage(bad_address)),
@@ -133,6 +134,7 @@ pub fn samples(samples: &mut Samples) {
     ] {
         samples.add(format!("clients-rotated-{name}"), paths::ROTATE_CLIENT, || view! { <RotatedPage rotation /> });
     }
+
     let common = [
         ("ask", no_flash()),
         ("missing", echo(Refusal::Missing.into())),
@@ -147,6 +149,7 @@ pub fn samples(samples: &mut Samples) {
         let page = || view! { <DisableBySecretPage flash now /> };
         samples.add(format!("clients-by-secret-{name}"), paths::DISABLE_BY_SECRET, page);
     }
+
     for (name, flash, step) in [
         ("confirm", no_flash(), Step::Confirm),
         ("confirmed", Outcome::SteppedUp.into(), Step::Confirm),

@@ -39,6 +39,7 @@ pub fn SecretPage(
 ) -> impl IntoView {
     let example = example(&origin, &key);
     let hidden = vec![(field!(ConfirmSaved.key), key.clone()), (field!(ConfirmSaved.fingerprint), fingerprint)];
+
     view! {
         <SingleColumn class="clients">
             <Heading title=t!("clients-secret-heading") lede=t!("clients-secret-intro") />

@@ -110,6 +110,7 @@ pub fn DealPage(
             </CodePreview>
         }
     });
+
     view! {
         <SingleColumn class="quorum">
             <Heading title=t!("quorum-deal-heading") lede=t!("quorum-deal-intro") />
@@ -257,6 +258,7 @@ fn ScriptTemplates(site: SiteInfo, max_size: u8, scripts: String) -> impl IntoVi
         ("too-many", QuorumRefusal::TooManyShares { limit: max_size }),
     ];
     let notes = refusals.map(|(when, refusal)| (when, FormError::new(&refusal, site.now).note));
+
     view! {
         <template data-code="">
             <CodePreview code=Secret::default()>

@@ -103,11 +103,13 @@ pub fn DrillPage(id: DrillId, drill: Drill, note: Option<NoteView>, site: SiteIn
     let SiteInfo { origin, now, .. } = site;
     let link = format!("{origin}{}", path(id));
     let command = format!("postern quorum drill answer {link} --share-file share.txt --portal {origin}");
+
     let keys = custodians.iter().map(|custodian| custodian.public_key.as_str()).collect::<Vec<_>>().join(" ");
     let answered = custodians.iter().filter(|custodian| custodian.has_answered).count();
     let size = custodians.len();
     let rows = (1..).zip(custodians).map(|(index, custodian)| view! { <AnswerRow index custodian now /> });
     let rows = rows.collect_view();
+
     view! {
         <SingleColumn class="quorum">
             <Heading title=t!("quorum-drill-heading") lede=t!("quorum-drill-intro") />

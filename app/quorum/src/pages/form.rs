@@ -84,6 +84,7 @@ impl FormError {
     pub fn new(refusal: &QuorumRefusal, now: Timestamp) -> Self {
         use Field::{Numbers, Reason, Recipients, Secret, Share};
         use QuorumRefusal as R;
+
         let (message, field) = match *refusal {
             R::TooManyRequests { until } | R::TooManyWrongKeys { until } => {
                 let title = t!("quorum-too-many-title");

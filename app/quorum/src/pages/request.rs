@@ -180,6 +180,7 @@ fn SessionFields(reason: Input, duration: Input, invalid: Option<Field>) -> impl
             </label>
         }
     });
+
     view! {
         <TextField
             label=t!("quorum-reason-field")

@@ -63,6 +63,7 @@ fn deals(samples: &mut Samples) {
             || view! { <DealPage form error preview max_size=32 scripts="/assets/copy.js".into() site=site() /> };
         samples.add(format!("quorum-{name}"), Page::QUORUM, page);
     }
+
     for (name, text, expires_at) in
         [("quorum-shares", PLAIN_SHARE, None), ("quorum-shares-age", ENCRYPTED_SHARE, Some(at()))]
     {
@@ -110,6 +111,7 @@ fn drills(samples: &mut Samples) {
         custodian("Byron", false, Some(1_760_000_000)),
         custodian("", false, None),
     ];
+
     for (name, note) in [
         ("drill", None),
         ("drill-answered", Some(NoteView::done(message!("quorum-drill-done")))),
@@ -158,6 +160,7 @@ fn sessions(samples: &mut Samples) {
             ..progress(provided, 0, vec![])
         }
     };
+
     for (name, progress, note, viewer) in [
         ("redeal-agree", redeal(1), None, custodian("")),
         ("redeal-asked", redeal(1), None, Viewer::RequesterWaiting),
@@ -176,6 +179,7 @@ fn sessions(samples: &mut Samples) {
         let id = ID.parse().expect("valid id");
         samples.add(format!("quorum-{name}"), "", || view! { <SessionPage id progress viewer note site=site() /> });
     }
+
     for (name, missing) in [
         ("quorum-over", Missing::Expired),
         ("quorum-ended", Missing::Ended),

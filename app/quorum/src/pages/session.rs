@@ -67,6 +67,7 @@ async fn load_page() -> UiResult {
         Some(SessionOutcome::ShareWaiting) => Some(NoteView::done(message!("quorum-waits"))),
         Some(SessionOutcome::Ended) | None => None,
     });
+
     let reply = match expect_context::<Quorum>().progress(&id).await {
         // Everybody with the link sees the new shares. Only their custodians can decrypt them.
         Ok(Progress {
@@ -174,6 +175,7 @@ pub fn SessionPage(
     };
     let now = site.now;
     let events = format!("{}/events", path(id));
+
     let actions = match &viewer {
         Viewer::Custodian(_) if progress.is_complete() => {
             let text = if is_redeal { t!("quorum-redeal-complete") } else { t!("quorum-complete") };
@@ -191,6 +193,7 @@ pub fn SessionPage(
         Viewer::RequesterReadyToRedeal => Some(view! { <RedealCard id /> }.into_any()),
         Viewer::Custodian(_) | Viewer::RequesterWaiting => None,
     };
+
     view! {
         <SingleColumn class="quorum">
             <Heading title lede />
@@ -218,6 +221,7 @@ fn ProgressCard(progress: Progress, now: Timestamp, is_requester: bool) -> impl 
         }
     });
     let reason = if reason.is_empty() { t!("quorum-no-reason") } else { reason };
+
     view! {
         <Card>
             <Facts>
@@ -310,6 +314,7 @@ fn RequesterActions(id: QuorumId, progress: Progress, site: SiteInfo) -> impl In
             </section>
         }
     });
+
     let link = (!progress.is_complete()).then(|| format!("{}{}", site.origin, path(id)));
     view! {
         {link.map(|link| view! { <InviteLink link /> })}

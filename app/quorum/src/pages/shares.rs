@@ -101,6 +101,7 @@ pub fn ShareCards(view: SharesView, site: SiteInfo, by_browser: bool) -> impl In
             Message::new(t!("quorum-not-stored"), t!("quorum-not-stored", "text", size = &size, threshold = &threshold))
         }
     });
+
     view! {
         <Note note=note />
         {by_browser.then(|| view! { <p>{t!("quorum-created-by-browser")}</p> })}
@@ -131,6 +132,7 @@ fn ShareCard(share: ShareView, group: GroupView, site: SiteInfo) -> impl IntoVie
     let id = format!("share-{index}");
     let sheet = format!("sheet-{index}");
     let file = share_file_name(&prefix, &index, encrypted);
+
     let instructions = if encrypted {
         t!("quorum-how-to-decrypt", command = format!("age -d -i your-key.txt {file}"))
     } else {
@@ -139,6 +141,7 @@ fn ShareCard(share: ShareView, group: GroupView, site: SiteInfo) -> impl IntoVie
     let line = (!encrypted).then_some("");
     let lines = text.expose().lines().map(|line| view! { <span data-line="">{line.to_owned()}"\n"</span> });
     let download_id = if encrypted { id.clone() } else { sheet.clone() };
+
     let label = format!("{id}-label");
     let name_id = format!("{id}-name");
     let caption = t!("quorum-share-of", index = &index, size = &size, prefix = &prefix);
@@ -146,6 +149,7 @@ fn ShareCard(share: ShareView, group: GroupView, site: SiteInfo) -> impl IntoVie
         || view! { <p data-purpose="" data-line=line><strong>{t!("quorum-share-for", purpose = purpose)}</strong></p> },
     );
     let labelled_by = name_id.clone();
+
     view! {
         <article class="card share" id=sheet aria-labelledby=labelled_by>
             <div class="share-head">

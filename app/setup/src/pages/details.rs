@@ -56,11 +56,13 @@ fn DetailsPage(
     let (saved_name, saved_address) = saved.map(|saved| (saved.name, saved.address.to_string())).unwrap_or_default();
     let name = flash.echoed(NAME).map_or(saved_name, str::to_owned);
     let address = flash.echoed(ADDRESS).map_or(saved_address, str::to_owned);
+
     // This page needs a valid link, so `LinkExpired` was about an earlier one.
     let refusal = flash.refusal().filter(|refusal| **refusal != Refusal::LinkExpired);
     let is_name_refused = matches!(refusal, Some(Refusal::BadSetting(_)));
     let is_address_refused = refusal.is_some() && !is_name_refused;
     let note = refusal.map(|refusal| describe(refusal, now, &SetupWording));
+
     view! {
         <SetupPage step=Step::Details server>
             <Heading title=t!("setup-title") lede=t!("setup-intro", portal = &portal) />

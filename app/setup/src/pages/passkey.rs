@@ -114,6 +114,7 @@ fn PasskeyPage(
     let address = draft.details.address.to_string();
     let name = draft.details.name;
     let switch = signed_in_as.map(|address| view! { <p class="panel">{t!("setup-signs-out", address = &address)}</p> });
+
     view! {
         <SetupPage step=Step::Passkey server>
             <Heading title=t!("passkey-create") lede=t!("setup-passkey-intro") />

@@ -178,6 +178,7 @@ impl ForwardAuth {
         if hosts.chain(uri.authority().map(Authority::as_str)).any(|host| self.gate.is_portal(host)) {
             return Err(Denial::Proxy("Proxies have to ask under an internal address, not under that of the portal."));
         }
+
         let Some((target, method)) = family.parse_request(headers) else {
             self.proxies.report_malformed(uri.path());
             return Err(Denial::Proxy("The reported request can't be read."));
@@ -185,6 +186,7 @@ impl ForwardAuth {
         if method.is_get() && target.path().starts_with(CODE_PATH) {
             return Err(Denial::CodeExchange(target));
         }
+
         let passes: Vec<&str> = cookies::values(headers, COOKIE).collect();
         let request = GateRequest { target: &target, method: &method, passes: &passes, network };
         match app_password(headers) {
@@ -234,9 +236,11 @@ impl ForwardAuth {
         if let GateRefusal::Unmatched(unmatched) = refusal {
             return Ok(page::no_rule(site, *unmatched, host).into_response());
         }
+
         let needs_code = gate.cookie_domain(host).is_some_and(|domain| !gate.is_own_domain(&domain));
         let nonce = needs_code.then(|| gate.tokens.nonce(headers));
         let cookie = nonce.clone().and_then(nonce_cookie);
+
         let (url, form_action) = if method.is_get() {
             (target.clone(), None)
         } else {
@@ -249,6 +253,7 @@ impl ForwardAuth {
             let ticket = gate.tokens.issue_ticket(request, refusal.pass_state())?;
             return Ok(family.redirect(format!("{}{}?ticket={ticket}", site.origin, Page::GATE), cookie));
         }
+
         let address = ReturnAddress::new(site, Destination::Application(request))?;
         let page =
             page::RefusalPage { site, host: name.as_deref().unwrap_or(host), user: user.as_ref(), address: &address };
@@ -284,6 +289,7 @@ impl ForwardAuth {
             GateRefusal::SecondFactorNeeded => format!("The account needs a second factor. Add one at {origin}."),
             GateRefusal::SignIn(_) => format!("Open the application in a browser to sign in at {origin}."),
         };
+
         let kind = if refusal.is_resolvable() { problems::SIGN_IN_NEEDED } else { problems::GATE_CLOSED };
         let response = Problem::new(kind, format!("{who}{reason}")).into_response();
         let may_have_password = refusal.pass_state() == PassState::Missing && is_non_browser(headers);
@@ -410,6 +416,7 @@ fn deny_app_password(family: ProxyFamily, target: &Target, refusal: AppPasswordR
         AppPasswordRefusal::Gate(reason) => reason,
     };
     tracing::info!(target: "postern::gate", host = target.host(), reason = reason.name(), "refused");
+
     let detail = match reason {
         GateRefusal::Session(Shortfall::Level(level)) => {
             format!("This request needs level {level}, which the app password does not have.")

@@ -80,6 +80,7 @@ fn NewAppPasswordPage(
     let note = flash.refusal().map(|refusal| describe(refusal, now, &AppPasswordWording));
     let note = note.or_else(|| hosts.is_empty().then(|| NoteView::info(message!("app-password-no-application"))));
     let is_bad_name = matches!(flash.refusal(), Some(Refusal::BadSetting(member)) if member == FACTOR_NAME_FIELD);
+
     let content = if hosts.is_empty() {
         view! { <p class="footnote"><a href=Page::SECURITY.path()>{t!("app-password-back")}</a></p> }.into_any()
     } else {
@@ -107,6 +108,7 @@ fn NewAppPasswordPage(
         }
         .into_any()
     };
+
     view! {
         <CardPage>
             <Heading title=t!("app-password-heading") lede=t!("app-password-intro") />
@@ -126,6 +128,7 @@ fn applications(hosts: &[String], has_protected: bool, flash: &FlashMessage) -> 
             </label>
         }
     };
+
     let protected = has_protected.then(|| {
         let checked = flash.echoed(field!(Create.protected)).is_some_and(|value| !value.is_empty());
         view! {
@@ -138,6 +141,7 @@ fn applications(hosts: &[String], has_protected: bool, flash: &FlashMessage) -> 
             </label>
         }
     });
+
     view! {
         <fieldset class="ticks">
             <legend>{t!("app-password-applications")}</legend>

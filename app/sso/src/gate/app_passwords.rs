@@ -71,6 +71,7 @@ impl Gate {
         let mut offered: Vec<OfferedHost> = Vec::new();
         let catalog = self.registry.last_known();
         let Ok(principal) = principal_of(state, &catalog, &self.backend.settings) else { return offered };
+
         for rule in catalog.all_rules().iter().flat_map(Rules::iter) {
             let first = rule.requirement();
             let Some(requirement) = first.and_then(|first| first.for_account(&principal.address, &principal.groups))
@@ -116,6 +117,7 @@ impl Gate {
             return Err(Refusal::BadSetting("host".to_owned()).into());
         }
         let name = checked_name(access.name)?;
+
         let entropy = &*self.backend.entropy;
         let value = AppPasswordValue::new(context.session.user, entropy.id(), entropy.id());
         self.users
@@ -139,6 +141,7 @@ impl Gate {
                 effects.record(user, context, &EMAIL, &AccountChange::AppPasswordCreated(name.clone()))
             })
             .await?;
+
         log(context, &EMAIL, AuthEvent::AppPasswordCreated);
         Ok(value.to_text())
     }
@@ -159,6 +162,7 @@ impl Gate {
         let Some((requirements, _)) = received.map_err(UseCaseError::Refused)? else {
             return Ok(Identity::default());
         };
+
         let network = request.network;
         let value = password.parse::<AppPasswordValue>().ok();
         if let Some(value) = &value
@@ -178,6 +182,7 @@ impl Gate {
             self.users.record_access(&mut state, access, remember).await?;
             return Ok(identity(&catalog, &state, state.level, principal));
         }
+
         let id = value.map(|value| value.id.to_string()).unwrap_or_default();
         let count = self.backend.count_auth_failure(network, "app-password-refusals", &id, self.backend.now()).await?;
         if let Count::Over(until) = count {
@@ -219,6 +224,7 @@ impl Gate {
         let Some(account) = &user.account else { return Ok(None) };
         let found = account.app_passwords.iter().find(|password| password.matches(value) && password.is_live(now));
         let Some(password) = found else { return Ok(None) };
+
         let Some((pattern, level)) = find_host(password, request.target.host()) else { return Ok(None) };
         // The owner has not chosen the hosts that a later group or address brings within reach of a wildcard.
         if let (HostPattern::Wildcard(_), Some(creator)) = (&pattern, &password.created_by) {
@@ -233,6 +239,7 @@ impl Gate {
                 return Ok(None);
             }
         }
+
         let level = Level::capped(level);
         let last = password.last_use.as_ref().map(|last| last.at);
         if !last.is_some_and(|last| last <= now + limits::CLOCK_SKEW && now < last + limits::LAST_SEEN_PRECISION) {
@@ -240,6 +247,7 @@ impl Gate {
             let written = Box::pin(self.record_last_use(value, user.clone(), revision, request.network)).await;
             self.backend.check_last_use_write(written)?;
         }
+
         // This synthetic session has no verification history, so it never satisfies a `max_age` rule.
         let session = Session {
             handle: SessionHandle::from(*value.id.as_bytes()),

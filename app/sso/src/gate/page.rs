@@ -50,6 +50,7 @@ async fn load_page() -> UiResult {
     if let Some(ticket) = ticket {
         ReturnAddress::new(&site, Destination::Application(ticket.request))?.set_current();
     }
+
     let Some((address, Interrupted { return_to, target, method, nonce })) = ReturnAddress::current()
         .and_then(|address| Interrupted::parse(&address).map(|interrupted| (address, interrupted)))
     else {
@@ -58,6 +59,7 @@ async fn load_page() -> UiResult {
     if !request.context.is_signed_in() {
         return Ok(Reply::redirect(Page::SIGN_IN));
     }
+
     let host = target.host();
     let name = return_application().map_or_else(|| host.to_owned(), |application| application.name);
     let state = request.state().await?;
@@ -72,6 +74,7 @@ async fn load_page() -> UiResult {
             return page.resolve(&request, &state, refusal).await;
         }
     };
+
     if let Some(failed_pass) = failed_pass
         && count_return(&gate, &request.context, &return_to).await? > MAX_RETURNS
     {
@@ -83,6 +86,7 @@ async fn load_page() -> UiResult {
     if claim_level_prompt(&gate.backend, &gate.registry.last_known(), &state, is_behind_proxy).await {
         return Ok(Reply::redirect(Page::UPCOMING_LEVEL));
     }
+
     let (href, cookie) = match pass {
         Some(pass) if !gate.is_own_domain(&pass.domain) => {
             (gate.tokens.issue_code(&return_to, pass, nonce.unwrap_or_default()).await?, None)

@@ -96,10 +96,12 @@ impl Provider {
         let (Some(account), Some(origin)) = (state.account(), user.session_origin(session.handle)) else {
             return Err(GateRefusal::SignIn(PassState::Invalid).into());
         };
+
         // The requirement and the account's groups must be of one moment, because a group can be renamed.
         let catalog = self.registry.current().await?;
         let mut requirement = catalog.client(&application.id)?.map_or(Requirement::NOBODY, |it| it.requirement.clone());
         let principal = principal_of(state, &catalog, &self.backend.settings)?;
+
         let mut scopes = request.scopes.clone();
         // A refresh token would let the application go on without the fresh factor that it needs.
         scopes.retain(|scope| *scope != Scope::OfflineAccess || requirement.max_age.is_none());
@@ -108,6 +110,7 @@ impl Provider {
         if is_program {
             requirement.max_age = Some(MAX_PROOF_AGE);
         }
+
         let authentication = authenticate(state, &principal, &requirement, request, requested_at);
         // The request may ask for more than the application does, which says nothing about the account.
         if authentication.is_err()
@@ -126,6 +129,7 @@ impl Provider {
         if request.confirmation == Confirmation::Needed {
             return Ok(Authorization::NeedsConfirmation);
         }
+
         // The device comes first, so that what it is refused does not count for the account.
         for (key, window) in [
             (tables::device_authorizations(session.user, origin.device), CODES_PER_DEVICE),
@@ -139,6 +143,7 @@ impl Provider {
         if !account.has_grants || !origin.opened.contains(&application.audit_name()) {
             self.record_first_access(context, application).await.map_err(signed_out)?;
         }
+
         let entropy = &*self.backend.entropy;
         let secret = Secret::new(entropy.id::<[u8; 16]>());
         let code = Token { kind: TokenKind::Code, user: session.user, grant: entropy.id(), secret };
@@ -163,6 +168,7 @@ impl Provider {
             refresh_token: None,
             expires_at: state.now + CODE_LIFETIME,
         };
+
         let mut tx = self.backend.begin();
         Grants::put(&mut tx, session.user, &grant, Expect::Anything)?;
         tx.commit_once().await?;

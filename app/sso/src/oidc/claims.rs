@@ -80,6 +80,7 @@ impl Authentication {
         if proofs.iter().any(|proof| proof.is_passkey_sign_in || (has_email && proof.strength > FactorStrength::Mail)) {
             methods.push("mfa");
         }
+
         let strength = FactorStrength::for_level(required_level);
         let latest = proofs.iter().max_by_key(|proof: &&Proof| (proof.strength >= strength, proof.at));
         Ok(Self {

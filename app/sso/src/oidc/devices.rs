@@ -83,6 +83,7 @@ impl Provider {
         let has_grants = user.account.as_ref().is_some_and(|account| account.has_grants);
         let mut grants = if has_grants { self.grants.list(id, None).await? } else { Vec::new() };
         let catalog = self.registry.current().await?;
+
         let origins = user.sessions.iter().filter_map(|session| session.origin.as_ref());
         let sessions = origins.filter(|origin| settings.session_timeouts.is_live(origin, now)).map(|origin| Device {
             handle: origin.device,
@@ -93,6 +94,7 @@ impl Provider {
             applications: opened_behind_proxy(&catalog, origin),
         });
         let mut devices: Vec<_> = sessions.collect();
+
         // A device without a session is described by the grant that was used last.
         grants.sort_by_key(|grant| Reverse(grant.last_used_at()));
         for grant in grants {
@@ -118,6 +120,7 @@ impl Provider {
                 });
             }
         }
+
         for device in &mut devices {
             device.applications.sort();
             device.applications.dedup();

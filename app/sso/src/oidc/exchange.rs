@@ -165,9 +165,11 @@ impl Provider {
         let (presented, kind, text) = Presented::parse(client.form)?;
         let invalid = || InvalidGrant.because("the code or token is invalid, expired or revoked");
         let token = Token::parse(kind, text, &self.backend.lookup).ok_or_else(invalid)?;
+
         // Loaded first, so that a failure uses nothing up.
         let keys = self.keys.load().await?;
         let catalog = self.registry.current().await?;
+
         let mut tx = self.backend.begin();
         let now = tx.now;
         loop {
@@ -179,6 +181,7 @@ impl Provider {
             if !is_valid {
                 return Err(invalid().into());
             }
+
             let mut grant = Grant::clone(&stored);
             let decision = presented.decide(token.hash(), &grant, application, now)?;
             let is_replay = matches!(decision, Decision::Replay);
@@ -192,12 +195,14 @@ impl Provider {
                 Decision::Repeat => {}
                 Decision::Replay => grant.revoke_tokens(),
             }
+
             if !stored.is_redeemed() {
                 // A sign-out or a new proof thus either comes first, or finds the grant in the index.
                 tx.expect(&users::tables::user(token.user), Expect::Revision(user_revision));
                 grant.add_factors(user.proofs(grant.session).iter().map(|proof| proof.factor));
                 self.grants.register(&mut tx, token.user, &grant).await?;
             }
+
             if grant != *stored {
                 if grant.is_program {
                     grant.network = client.network.to_string();
@@ -212,6 +217,7 @@ impl Provider {
                     continue;
                 }
             }
+
             if is_replay {
                 return Err(InvalidGrant.because("the code or token was used before; its grant is revoked").into());
             }
@@ -264,6 +270,7 @@ impl Provider {
             return Ok(None);
         };
         let access_token = access_token.to_text(lookup);
+
         let authentication = &grant.authentication;
         // OpenID Connect Core §2 and §3.1.3.6.
         let mut id_token = json!({
@@ -281,6 +288,7 @@ impl Provider {
         for (name, value) in claims::about(presented.user, user, groups, &stored.scopes)?.into_iter().chain(nonce) {
             id_token[name] = value;
         }
+
         Ok(Some(TokenResponse {
             access_token,
             token_type: "Bearer",
@@ -345,9 +353,11 @@ impl Provider {
             }
             (basic, form) => basic.or(form).unwrap_or_default(),
         };
+
         let application = self.registry.find_client(id).await?;
         let application = application.ok_or_else(|| InvalidClient.because("client_id is missing or not registered"))?;
         self.monitor.note_request(&application.id);
+
         // Not every client encodes its secret in the header.
         let basic_secret = client.basic.map(|(_, secret)| secret).filter(|secret| !secret.is_empty());
         let is_basic_right = |secret| {
@@ -356,6 +366,7 @@ impl Provider {
         let has_secret = basic_secret.is_some() || form_secret.is_some();
         let are_right = basic_secret.is_none_or(is_basic_right)
             && form_secret.is_none_or(|secret| application.connection.has_secret(secret));
+
         let result = match (application.connection.is_public(), has_secret) {
             (true, true) => Err("a public client has no secret"),
             (false, false) => Err("the client secret is missing"),

@@ -192,6 +192,7 @@ impl Grants {
         let key = users::tables::grant_index(account);
         let mut tx = self.backend.begin();
         let now = tx.now;
+
         loop {
             let stored = tx.get(&key).await?.unwrap_or_default();
             let (grants, revisions) = self.load_each(account, &stored.select(None, None)).await?;
@@ -202,6 +203,7 @@ impl Grants {
             };
             // A grant may have been made under a change that this instance has not seen yet.
             let catalog = self.registry.refresh().await?;
+
             let mut has_changes = false;
             let mut valid = Vec::new();
             let mut ended = Vec::new();
@@ -223,6 +225,7 @@ impl Grants {
                     ended.push(grant);
                 }
             }
+
             self.delete(&mut tx, account, &ended, &[], &catalog)?;
             let mut index = stored.clone();
             index.retain(|id| valid.iter().any(|grant| grant.id == *id));
@@ -236,6 +239,7 @@ impl Grants {
                 self.users.save_without_refusal(&mut tx, self.users.edit_of(account, user, now)).await?;
                 has_changes = true;
             }
+
             if !has_changes || tx.commit().await?.is_done() {
                 return Ok(());
             }

@@ -95,6 +95,7 @@ impl LogoutQueue {
     pub async fn lease(&self) -> Result<Option<Logout>, InternalError> {
         let store = &self.backend.store;
         let now = self.backend.now();
+
         while let Some(leased) = store.lease(Lane::Logout, now + LEASE, now).await? {
             let job = self.backend.records.open(&tables::logout_job(), &leased.value);
             let Some(subject) = InternalError::skip_unreadable(job.map(Some))? else {

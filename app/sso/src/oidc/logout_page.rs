@@ -46,6 +46,7 @@ async fn load_page() -> UiResult {
         provider.end_hinted_sign_in(application, hint, request.context.network).await?;
         return Ok(location.as_deref().map_or_else(|| Reply::redirect(Page::SIGN_OUT), Reply::redirect_to));
     }
+
     let state = request.state().await?;
     let is_signed_in = request.context.is_signed_in();
     let has_timed_out = !is_signed_in && request.has_earlier_sign_ins().await?;
@@ -56,6 +57,7 @@ async fn load_page() -> UiResult {
     if is_own || !(is_signed_in || has_timed_out) {
         return sign_out(&request, &provider, logout, |_, location| Reply::redirect_to(&location)).await;
     }
+
     let field = |name| Some((name, parameters.optional(name).ok()??.to_owned()));
     let hidden = PARAMETERS.into_iter().filter(|_| logout.is_some()).filter_map(field).collect();
     let address = state.address()?.map(|address| address.to_string());
@@ -116,6 +118,7 @@ impl Provider {
         let Some(application) = self.registry.find_client(client_id.or(audience).unwrap_or_default()).await? else {
             return Ok(None);
         };
+
         let error = match uri {
             _ if token.is_some() && audience != Some(&application.id) => {
                 InvalidRequest.because("id_token_hint is invalid")
@@ -130,6 +133,7 @@ impl Provider {
                 return Ok(Some(LogoutRequest { application, hint, location }));
             }
         };
+
         error.record(&self.monitor, &application.id, network).await;
         Ok(None)
     }

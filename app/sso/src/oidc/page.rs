@@ -106,6 +106,7 @@ async fn handle(parameters: &Parameters, resumed: Option<PendingAuthorization>, 
         Err(UseCaseError::Refused(error)) => return Ok(error_page(&request.app, &error)),
         Err(UseCaseError::InternalError(error)) => return Err(error.into()),
     };
+
     let now = request.app.now();
     let requested_at = resumed.as_ref().map_or(now, |pending| pending.requested_at);
     let is_account_selected = resumed.as_ref().is_some_and(|pending| pending.is_account_selected);
@@ -116,10 +117,12 @@ async fn handle(parameters: &Parameters, resumed: Option<PendingAuthorization>, 
     {
         return Ok(completed_page(&request.app, &application));
     }
+
     // The application then sends a new request. A native application has no page to go to, and gets its response.
     if let Some(url) = application.start_url().filter(|_| now >= requested_at + REQUEST_LIFETIME) {
         return Ok(return_notice(&application.name, url).reply(&request.app));
     }
+
     let flow =
         Flow { request: &request, provider: &provider, application: &application, callback, requested_at, pending_id };
     let authorization = provider.read_request(parameters, &application, &flow.callback).await;
@@ -159,6 +162,7 @@ impl Flow<'_> {
                 self.respond(Err(LoginRequired.because("another account than that of id_token_hint is signed in")))
             );
         }
+
         let authorized = if context.is_signed_in() {
             let state = self.request.state().await?;
             if !authorization.is_silent && self.claim_level_prompt(&state).await {
@@ -176,6 +180,7 @@ impl Flow<'_> {
             Err(gate::UseCaseError::Refused(refusal)) => refusal,
             Err(gate::UseCaseError::InternalError(error)) => return Err(error.into()),
         };
+
         let error = match refusal {
             GateRefusal::Session(Shortfall::Fresh(_)) if authorization.is_native() => {
                 ConsentRequired.because(NEEDS_CONFIRMATION)

@@ -112,6 +112,7 @@ impl Provider {
         let authentication_methods = ["client_secret_basic", "client_secret_post", "none"];
         let claims =
             "sub iss aud exp iat auth_time nonce acr amr sid name preferred_username email email_verified groups";
+
         json!({
             "issuer": self.issuer(),
             "authorization_endpoint": url(path::AUTHORIZE),

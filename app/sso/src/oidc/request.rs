@@ -191,20 +191,24 @@ impl AuthorizationRequest {
         if !callback.is_form_post && parameters.optional("response_mode")?.is_some_and(|mode| mode != "query") {
             return Err(invalid("response_mode must be query or form_post"));
         }
+
         parameters.optional("state")?;
         let nonce = parameters.optional("nonce")?;
         if nonce.is_some_and(|nonce| nonce.len() > MAX_NONCE_BYTES) {
             return Err(invalid("nonce is too long"));
         }
+
         let prompts: Vec<&str> = parameters.optional("prompt")?.unwrap_or_default().split_whitespace().collect();
         if prompts.contains(&"none") && prompts.len() > 1 {
             return Err(invalid("prompt=none cannot be combined with other values"));
         }
         let max_age = parameters.optional("max_age")?.map(|secs| secs.parse().map(Duration::from_secs)).transpose();
         let max_age = max_age.map_err(|_| invalid("max_age must be a number of seconds"))?;
+
         let requested_scopes = parameters.scopes().unwrap_or_else(|| Scope::parse_list(""));
         let acr_values = parameters.optional("acr_values")?.unwrap_or_default().split(' ');
         let is_native = application.connection.is_public() && leads_to_program(&callback.redirect_uri, issuer);
+
         Ok(Self {
             redirect_uri: Hash::of(&callback.redirect_uri),
             scopes: &requested_scopes | &application.connection.scopes,

@@ -143,6 +143,7 @@ impl Radius {
             self.discard(None, client, Discard::UnknownClient).await;
             return Ok(None);
         };
+
         let packet = Packet::parse(datagram);
         let request = packet.as_ref().ok_or(Discard::Malformed).and_then(|it| Request::authenticate(it, connection));
         let request = match request {
@@ -153,6 +154,7 @@ impl Radius {
             }
         };
         self.monitor.note_request(&application.id);
+
         let login = Login {
             catalog: &catalog,
             application,
@@ -221,6 +223,7 @@ impl Radius {
                 }
             }
         };
+
         count(result);
         Ok(decision)
     }

@@ -97,6 +97,7 @@ pub fn SettingFields(id_prefix: &'static str) -> impl IntoView {
     let kinds = vec![("totp", t!("vault-type-totp")), ("hotp", t!("vault-type-hotp")), ("steam", t!("vault-steam"))];
     let algorithms = Vec::from(["SHA1", "SHA256", "SHA512"].map(|name| (name, name.to_owned())));
     let digits = Vec::from(["6", "7", "8", "9", "10"].map(|count| (count, count.to_owned())));
+
     view! {
         <div data-not-old="">
             <Disclosure summary=t!("vault-settings")>

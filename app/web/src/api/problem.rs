@@ -200,6 +200,7 @@ impl Problem {
         if error.classify() != serde_json::error::Category::Data {
             return Self::invalid_json(error);
         }
+
         let line = error.line();
         let column = error.column();
         let path = path_error.path().to_string();
@@ -216,6 +217,7 @@ impl Problem {
         } else {
             format!("The member {path} is of the wrong type")
         };
+
         // URL-encoded bodies have no line or column.
         let at = if line > 0 { format!(" (line {line}, column {column})") } else { String::new() };
         Self::new(kind::MALFORMED, format!("{detail}{at}."))
@@ -278,6 +280,7 @@ impl ToProblem for Refusal {
             let kind = if *reason == KeyResponseError::Malformed { kind::MALFORMED } else { kind };
             Problem::new(kind, format!("The response of the security key was refused: {reason}."))
         };
+
         match self {
             Self::NoSession => Problem::no_session(),
             Self::Missing => kind::MISSING.into(),

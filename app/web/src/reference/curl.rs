@@ -26,6 +26,7 @@ pub(super) fn command(
             _ => options.push("-u \"$ADMIN_USER\"".to_owned()),
         }
     }
+
     for parameter in list(&operation["parameters"]).filter(|parameter| parameter["required"] == true) {
         let name = text(&parameter["name"]);
         let example = text(&parameter["example"]);
@@ -40,6 +41,7 @@ pub(super) fn command(
     if let Some(body) = body {
         options.extend(["-H 'content-type: application/json'".to_owned(), format!("-d {}", quote(&body.to_string()))]);
     }
+
     let first_line = if method == "GET" { format!("curl {url}") } else { format!("curl -X {method} {url}") };
     [vec![first_line], options].concat().join(" \\\n  ")
 }

@@ -63,6 +63,7 @@ fn operation(document: Document<'_>, method: &str, path: &str, operation: &Value
         let description = text(&parameter["description"]);
         member(Member { name, kind, is_required: parameter["required"] == true, description, members: Vec::new() })
     });
+
     let mut responses = Vec::new();
     let mut problems = Vec::new();
     for (status, response) in entries(&operation["responses"]) {
@@ -71,6 +72,7 @@ fn operation(document: Document<'_>, method: &str, path: &str, operation: &Value
             None => responses.push(body(document, format!("Response {status}"), response)),
         }
     }
+
     let breakable_path = path.split_inclusive('/').map(|segment| view! { {segment.to_owned()}<wbr /> });
     view! {
         <details class="operation" id=id.clone()>
@@ -176,6 +178,7 @@ fn request_form(id: &str, method: String, path: String, parameters: &[Value], ex
         }
     };
     let fields = parameters.iter().map(field).collect_view();
+
     let body = example.map(|example| {
         let field_id = format!("{id}-body");
         view! {
@@ -187,6 +190,7 @@ fn request_form(id: &str, method: String, path: String, parameters: &[Value], ex
             </div>
         }
     });
+
     view! {
         <div class="trial" hidden=true>
             <Disclosure summary="Try it">

@@ -58,6 +58,7 @@ impl<'a> Document<'a> {
         if let Some(items) = items {
             return self.members_at(items, depth + 1);
         }
+
         let required: Vec<_> = parts.iter().flat_map(|part| list(&part["required"])).collect();
         let properties = parts.iter().filter_map(|part| part["properties"].as_object()).flatten();
         properties
@@ -101,6 +102,7 @@ impl<'a> Document<'a> {
         if let Some(explicit) = explicit.into_iter().find(|explicit| !explicit.is_null()) {
             return explicit.clone();
         }
+
         let parts = self.parts(schema);
         let members: Map<_, _> = parts
             .iter()
@@ -109,6 +111,7 @@ impl<'a> Document<'a> {
             .filter(|_| depth < MAX_DEPTH)
             .map(|(name, member)| (name.clone(), self.example_at(member, depth + 1)))
             .collect();
+
         let items = self.find(schema, "items");
         match type_name(self.find(schema, "type")).split(' ').next() {
             _ if !members.is_empty() => members.into(),

@@ -71,6 +71,7 @@ fn name(agent: &str) -> BrowserName {
     let first_match = |known: &[(&str, &'static str)]| {
         known.iter().find(|(token, _)| agent.contains(token)).map(|(_, name)| (*name).into())
     };
+
     let browser = first_match(&[
         ("Edg", "Edge"),
         ("OPR/", "Opera"),

@@ -172,6 +172,7 @@ impl Submissions {
     pub async fn begin(&self, submission: &Submission) -> Result<SubmissionState> {
         let now = self.backend.now();
         let Submission { marker, submitter, .. } = submission;
+
         for _ in 0..MAX_WRITE_ATTEMPTS {
             let expect = match self.backend.records.load(marker, now).await? {
                 None => match self.count_submission(*submitter, now).await? {

@@ -29,6 +29,7 @@ pub async fn handle_refusal(
 ) -> Result<Reply, InternalError> {
     let page = form.page;
     let back = Reply::redirect(page).with_query(&form.query);
+
     match refusal {
         FormRefusal::Shared(Refusal::StepUp { with }) => {
             PendingStepUp::begin(request, form, with).await?;

@@ -429,6 +429,7 @@ impl Endpoint<PageHandler> {
             Ok(session) => session,
             Err(reply) => return reply.into_response(),
         };
+
         let uri = parts.uri.clone();
         let request = Request::from_parts(parts, body);
         let view = move || {
@@ -440,6 +441,7 @@ impl Endpoint<PageHandler> {
                 content.into_any_view()
             })
         };
+
         let mut response =
             with_isolated_owner(handle_response_inner(|| (), view, request, render_without_hydration)).await;
         if response.status().is_redirection() {
@@ -513,6 +515,7 @@ impl Endpoint<FormHandler> {
             None if media_type::is(&parts.headers, media_type::FORM) => body,
             None => return StatusCode::UNSUPPORTED_MEDIA_TYPE.into_response(),
         };
+
         let run = async {
             let mut response = match self.session(&site, &parts).await {
                 Ok(session) => {
@@ -529,6 +532,7 @@ impl Endpoint<FormHandler> {
             LazySession::extract(&parts)?.commit(&mut response).await?;
             Ok(response)
         };
+
         let response =
             submit_once(&site, &parts, &body, self.policy, self.handler.accepts_expired_token, run.boxed()).await;
         response.unwrap_or_else(|error| error_reply(&error, &site, path::target(&parts.uri)).into_response())
@@ -538,10 +542,12 @@ impl Endpoint<FormHandler> {
         let FormHandler { run, page, echoed, .. } = &self.handler;
         let Some(page) = *page else { return run(body).await };
         let context: RequestContext = request()?;
+
         let result = run(body.clone()).await;
         if result.is_ok() && self.handler.summarize.is_some() {
             metrics::best_effort("intent", PendingStepUp::finish(&context, &self.path).await);
         }
+
         match result {
             // There is no session to store a flash message in.
             error @ Err(UiError::Refused(FormRefusal::Shared(Refusal::TooManySessions { .. }))) => error,

@@ -36,6 +36,7 @@ impl Samples {
         let name = name.to_string();
         let here = path.to_string();
         let script = Script { name: "copy.js", path: "/assets/copy.js".to_owned(), needs: Vec::new() };
+
         let html = Owner::default().with(|| {
             provide_context(PageToken("1790000000-AAAAAAAAAAAAAAAAAAAAAA".to_owned()));
             provide_context(ShowsRefusal::default());

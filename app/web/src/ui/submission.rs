@@ -41,6 +41,7 @@ pub(super) async fn submit_once(
     let sessions = session.sessions();
     let target = path::target(&request.uri);
     let conflict = |page: ErrorPage| page.reply(StatusCode::CONFLICT, site, target).into_response();
+
     let is_per_session = policy != SessionPolicy::Anonymous;
     // Scope by network, because cookies may change between retries. The token itself is secret.
     let network = request.extensions.get().copied().map(Submitter::Network);
@@ -54,6 +55,7 @@ pub(super) async fn submit_once(
         Some(_) => network,
     };
     let Some(submitter) = submitter else { return run.await };
+
     let submission = sessions.submissions.identify(submitter, request.uri.path(), body);
     for _ in 0..MAX_POLLS {
         match sessions.submissions.begin(&submission).await? {

@@ -98,6 +98,7 @@ async fn diagnose(portal: &dyn Portal, config: &Config, args: &DoctorArgs) -> Ve
     {
         findings.extend(advice.into_iter().map(|text| ("redis", (Advice, text))));
     }
+
     findings.push(("public_origin", check_origin(&config.public_origin)));
     findings.push(("master_key", check_master_keys(&config.master_keys)));
     findings.push(("strangers", check_public_access(config)));
@@ -106,6 +107,7 @@ async fn diagnose(portal: &dyn Portal, config: &Config, args: &DoctorArgs) -> Ve
     findings.extend(check_audit_log(portal, config).await.map(|finding| ("audit log", finding)));
     findings.push(("backup", check_backups(config)));
     findings.extend(check_version().map(|finding| ("version", finding)));
+
     if let Some(files) = config.certificate_files() {
         findings.push(("certificate", check_certificate(files, config.public_origin.host()).unwrap_or_else(problem)));
     } else if config.tls.is_some() && health::is_awaiting_certificate(config).await {
@@ -162,6 +164,7 @@ async fn check_applications(portal: &dyn Portal, config: &Config) -> Vec<(&'stat
             declared.applications().map(|it| (it.name.clone(), declared.warnings(it, &config.settings))).collect()
         }
     };
+
     let mut concerned = Vec::<(Warning, Vec<String>)>::new();
     for (name, warnings) in applications {
         for warning in warnings {
@@ -171,6 +174,7 @@ async fn check_applications(portal: &dyn Portal, config: &Config) -> Vec<(&'stat
             }
         }
     }
+
     let finding = |(warning, names): (Warning, Vec<String>)| {
         let severity = match warning {
             Warning::Host { .. }

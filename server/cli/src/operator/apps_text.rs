@@ -47,6 +47,7 @@ fn settings(application: &ApplicationView) -> String {
     };
     let message_authenticator =
         settings.require_message_authenticator.map(|is_required| if is_required { "required" } else { "optional" });
+
     let mut fields = vec![
         ("description", settings.description.clone()),
         ("connection", Some(connection.to_owned())),
@@ -68,6 +69,7 @@ fn settings(application: &ApplicationView) -> String {
         ("Message-Authenticator", message_authenticator.map(str::to_owned)),
     ];
     fields.extend(settings.paths.iter().flatten().map(|rule| ("path", Some(format_path_rule(rule)))));
+
     let fields = fields.into_iter().filter_map(|(label, value)| Some(format!("  {label:21}  {}", value?)));
     lines(std::iter::once(application.name.clone()).chain(fields))
 }
@@ -78,6 +80,7 @@ pub fn change(ApplicationChange { application, impact, saved, .. }: &Application
         people("Have to add a factor", &impact.need_factor),
         people("Gain access", &impact.gain_access),
     ];
+
     let mut notes = Vec::new();
     if impact.may_need_email_code.total > 0 {
         notes.push(people(
@@ -95,6 +98,7 @@ pub fn change(ApplicationChange { application, impact, saved, .. }: &Application
         notes
             .push("App passwords and tokens stop working if they do not meet the new level or freshness.\n".to_owned());
     }
+
     let outcome = if *saved { "Saved." } else { "This was a dry run: nothing was changed." };
     format!(
         "{}{}{}{}{outcome}\n",

@@ -39,12 +39,14 @@ pub async fn backup(portal: &dyn Portal, config: &Config, target: &Path, is_move
         };
         serde_json::from_value(client::send(portal, config, Request::Backup, append).await?.json)?
     };
+
     // The server could not upload a root-owned file to the bucket.
     if let Some(backup) = config.backup.as_ref().filter(|_| Uid::effective().is_root()) {
         file.chown_if_in(&backup.dir)?;
     }
     let path = file.finish()?;
     drop(spinner);
+
     if is_move {
         outln!("The source store is marked as moved and can no longer be opened.");
     }

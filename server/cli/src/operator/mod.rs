@@ -113,6 +113,7 @@ pub(super) async fn directory_summary(portal: &dyn Portal, config: &Config) -> R
 /// Fails if the operator does not confirm it, the store is unavailable, or the portal rejects it.
 pub async fn run(portal: &dyn Portal, config: &Config, request: Request, as_json: bool) -> Result<()> {
     confirm(&request, io::stdin().is_terminal().then(|| io::stdin().lock()))?;
+
     let is_list = matches!(request, Request::Accounts(AccountsCommand::List { .. }));
     let mut accounts = Vec::new();
     let is_export = matches!(request, Request::Audit(AuditCommand::Export { .. }));
@@ -128,6 +129,7 @@ pub async fn run(portal: &dyn Portal, config: &Config, request: Request, as_json
         }
         Ok(())
     };
+
     let result = client::send(portal, config, request, on_reply).await;
     drop(spinner);
     match result {

@@ -75,6 +75,7 @@ impl<'a> ServerlessMfa<'a> {
             errors.push("the user's id is not a UUID".to_owned());
             return Ok(Record::WithoutFactor);
         };
+
         if let Some(encrypted) = text(item, "encryptedTotpKey") {
             let Some(secret) = self.decrypt_text(encrypted) else {
                 errors.push(format!("TOTP: {DECRYPTION_FAILED}"));
@@ -88,6 +89,7 @@ impl<'a> ServerlessMfa<'a> {
             let totp = PortableTotp { uuid, secret, algorithm, digits, period, label, last_step };
             return Ok(Record::User(PortableUser::Totp(totp)));
         }
+
         let mut keys = Vec::new();
         match self.u2f_key(item, id) {
             Ok(key) => keys.extend(key),
@@ -100,6 +102,7 @@ impl<'a> ServerlessMfa<'a> {
                 Err(reason) => errors.push(format!("security key: {reason}")),
             }
         }
+
         Ok(if keys.is_empty() {
             Record::WithoutFactor
         } else {

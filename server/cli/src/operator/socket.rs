@@ -118,6 +118,7 @@ impl OperatorSocket {
                 },
             }
         }
+
         // Removes the socket first, so that new commands do not connect to a portal that is stopping.
         drop(self);
         // Slow commands, such as master key rotation, are aborted. They are safe to rerun.
@@ -160,6 +161,7 @@ async fn handle_connection(stream: UnixStream, services: Arc<OperatorServices>, 
         line = request;
     }
     let user = process::operator_name(user, caller.as_ref().map(|caller| caller.sudo_user.as_str()));
+
     let (sender, mut replies) = mpsc::channel(1);
     let run_request = async move {
         match serde_json::from_str(line.expose()) {

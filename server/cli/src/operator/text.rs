@@ -215,9 +215,11 @@ pub fn account(account: &AccountView) -> String {
     let mut lines = vec![address(&account.address)];
     lines.extend(fields.into_iter().filter_map(field));
     lines.extend(account.directory.iter().flat_map(directory_link));
+
     lines.push("Factors".to_owned());
     lines.extend(or_placeholder(account.factors.iter().map(factor).collect()));
     lines.extend(account.unconfirmed_tokens.iter().map(|serial| format!("  hardware token {serial}, not confirmed")));
+
     lines.push("Sessions".to_owned());
     let sessions = account.sessions.iter().map(|session| {
         let browser = sanitize(&session.browser);
@@ -225,8 +227,10 @@ pub fn account(account: &AccountView) -> String {
         format!("  {browser}, {network}, begun {}, last seen {}", session.begun_at, session.last_seen_at)
     });
     lines.extend(or_placeholder(sessions.collect()));
+
     lines.push("Devices".to_owned());
     lines.extend(or_placeholder(account.devices.iter().map(device).collect()));
+
     lines.push(format!("App passwords: {}", account.app_passwords));
     if !account.admin_tokens.is_empty() {
         lines.push("Admin tokens".to_owned());
@@ -235,12 +239,14 @@ pub fn account(account: &AccountView) -> String {
             format!("  {}: {}, expires {expires_at}\n    id {id}", sanitize(name), scopes.join(" "))
         }));
     }
+
     lines.push("Activity".to_owned());
     lines.extend(or_placeholder(account.activity.iter().map(event).collect()));
     if account.older_events > 0 {
         let AccountView { older_events, user_name, .. } = account;
         lines.push(format!("  and {older_events} older events: see `postern audit export --account {user_name}`"));
     }
+
     lines.join("\n") + "\n"
 }
 

@@ -85,10 +85,12 @@ pub(super) async fn import(
     let spinner = progress::spinner("Reading");
     let ImportData { client, users, mut report } = ImportData::read(&files, &key, &secret, rp_id.as_deref())?;
     drop(spinner);
+
     let add_hint = |error: anyhow::Error| match client {
         None if error.is::<Failure>() => anyhow!("{error}; the files do not describe the API key either"),
         _ => error,
     };
+
     let total = users.len();
     let mut remaining = users.into_iter();
     let bar = progress::bar("Importing", total as u64);
@@ -134,6 +136,7 @@ impl ImportData {
     fn read(files: &[PathBuf], key: &ApiKey, secret: &Secret<String>, rp_id: Option<&str>) -> Result<Self> {
         let mut source = Self::default();
         let format = ServerlessMfa::new(key, secret, rp_id);
+
         for file in files {
             let name = file.display();
             let file_error = |error: &dyn std::fmt::Display| anyhow!("{name}: {error}");

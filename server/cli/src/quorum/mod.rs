@@ -79,6 +79,7 @@ fn deal(args: &DealArgs, portal: Option<&PortalClient>) -> Result<CommandOutput>
     let ShareSet { prefix, shares, public_keys } = create_shares(args, portal.filter(|_| !args.offline))?;
     let size = shares.len();
     let threshold = args.threshold;
+
     let mut lines = vec![format!("Group {prefix}: any {threshold} of these {size} shares create codes together.")];
     let mut json = json!({ "prefix": prefix, "drill": null });
     if let Some(portal) = portal.filter(|_| args.drill) {
@@ -88,6 +89,7 @@ fn deal(args: &DealArgs, portal: Option<&PortalClient>) -> Result<CommandOutput>
         lines.push(format!("Drills for the custodians: {link}"));
         json["drill"] = link.into();
     }
+
     let numbered = (1..).zip(&shares);
     if let Some(dir) = &args.out {
         fs::create_dir_all(dir).with_context(|| dir.display().to_string())?;

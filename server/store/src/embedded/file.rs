@@ -133,6 +133,7 @@ impl DataFile {
             TryLockError::WouldBlock => redb::Error::DatabaseAlreadyOpen,
             TryLockError::Error(error) => error.into(),
         })?;
+
         let metadata = locked.metadata()?;
         let file = Self {
             path: path.to_owned(),
@@ -144,6 +145,7 @@ impl DataFile {
             snapshots: Arc::default(),
         };
         file.reopen(&mut file.exclusive())?;
+
         match file.read(|transaction| read_number(transaction, "layout"))? {
             Some(LAYOUT_VERSION) => {}
             Some(version) => {

@@ -31,6 +31,7 @@ impl Tables<'_> {
                 return Ok(WriteOutcome::Conflict);
             }
         }
+
         // Taking a revision is a write, which would make a commit that only checks wait for the disk.
         let puts = commit.records.iter().any(|change| matches!(change.operation, Operation::Put { .. }));
         let revision = Revision(if puts { self.increment(SEQUENCE)? } else { 0 });
@@ -43,6 +44,7 @@ impl Tables<'_> {
                 Operation::Delete => self.remove_record(&key, now)?,
             }
         }
+
         commit.resets.iter().try_for_each(|count| self.reset_attempts(count))?;
         commit.entries.into_iter().try_for_each(|entry| self.append(entry, now))?;
         commit.jobs.into_iter().try_for_each(|job| self.enqueue(job))?;
@@ -158,6 +160,7 @@ impl Tables<'_> {
             Ok(None) | Err(Error::CorruptRow(_)) => self.remove_entries(log, 0..=u64::MAX).map(|()| 0..0)?,
             Err(error) => return Err(error),
         };
+
         self.put_entry(log, range.end, &entry.value)?;
         let end = range.end + 1;
         let start = range.start.max(end.saturating_sub(entry.capacity as u64));
@@ -165,6 +168,7 @@ impl Tables<'_> {
             self.remove_entries(log, 0..=last_dropped)?;
         }
         self.put(log, &(start..end), entry.expires_at)?;
+
         if was_backed_up {
             self.changes.push(Change::Appended(entry));
         } else if is_long_lived(entry.expires_at, now) {

@@ -37,6 +37,7 @@ impl EmbeddedScan {
         let mut last = None;
         let mut bytes = 0;
         let range = (self.cursor.as_ref().map(Vec::as_slice), Bound::Unbounded);
+
         for entry in self.snapshot.transaction.open_table(ROWS)?.range::<&[u8]>(range)?.take(PAGE_ROWS) {
             let (row_key, row) = entry?;
             last = Some(row_key.value().to_vec());

@@ -38,12 +38,14 @@ pub(super) fn encode(
             args.push(arg(0));
         }
     }
+
     args.push(arg(commit.jobs.len()));
     for job in &commit.jobs {
         keys.extend([names.schedule(job.lane), names.queue("last")]);
         let value = codec::encode_entry(Some(job.expires_at), &job.value);
         args.extend([arg(names.queue("job:")), time_arg(job.due), value, arg(codec::ttl(job.expires_at, now))]);
     }
+
     args.push(arg(commit.entries.len()));
     for entry in &commit.entries {
         keys.push(names.name(Kind::Log, &entry.log));
@@ -51,6 +53,7 @@ pub(super) fn encode(
         let last = i64::try_from(entry.capacity).unwrap_or(i64::MAX).saturating_sub(1);
         args.extend([value, arg(last), codec::ttl_arg(entry.expires_at, now)]);
     }
+
     args.push(arg(commit.resets.len()));
     keys.extend(commit.resets.iter().map(|count| names.name(Kind::Count, count)));
     (keys, args)

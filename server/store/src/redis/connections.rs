@@ -40,6 +40,7 @@ impl Connections {
                 connection.tcp = TcpConfig { nodelay: Some(true), ..TcpConfig::default() };
             })
             .build_pool(count)?;
+
         let mut connections = Self { tasks: pool.connect_pool(), pool: pool.clone(), server: server.clone() };
         let result = tokio::select! {
             result = try_join_all(pool.clients().iter().map(await_connected)) => result,

@@ -190,6 +190,7 @@ impl RedisStore {
                 return Ok(());
             }
         };
+
         let name = &self.names.name(kind, &key);
         let bytes = &bytes;
         let set = |client: Client| async move {

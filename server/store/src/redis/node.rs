@@ -88,6 +88,7 @@ impl NodeInfo {
             ),
             _ => None,
         });
+
         let advice = [
             has_value("aof_enabled", "0").then_some(
                 "a restart of Redis loses all writes since its last snapshot, if it has one; set appendonly to yes",

@@ -68,6 +68,7 @@ impl Router {
     {
         let deadline = Instant::now() + COMMAND_TIMEOUT;
         let mut redirect = None;
+
         loop {
             let target = match self.connected_owner(key).filter(|_| redirect.is_none()) {
                 Some(target) => target,

@@ -40,6 +40,7 @@ impl RedisScan {
         if !self.scope.includes(&key) {
             return Ok(None);
         }
+
         let name = name.as_slice();
         let reply = match kind {
             Kind::Window => return Ok(None),
@@ -55,6 +56,7 @@ impl RedisScan {
                 value.map(|value| codec::decode(kind, value, self.now))
             }
         };
+
         let content = match reply {
             Err(error) if codec::is_corruption(&error) => Err(codec::corrupt("value")),
             reply => reply.map_err(to_store_error)?,

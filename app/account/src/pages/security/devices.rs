@@ -102,6 +102,7 @@ pub fn Devices(access: Access, now: Timestamp) -> impl IntoView {
     let create = offers_app_passwords.then(|| {
         view! { <ButtonLink label=t!("app-password-create") href=Page::NEW_APP_PASSWORD.path() kind=Kind::Outlined /> }
     });
+
     devices.sort_by_key(|device| Some(device.handle) != current);
     let mut rows = Vec::new();
     for device in devices {
@@ -111,6 +112,7 @@ pub fn Devices(access: Access, now: Timestamp) -> impl IntoView {
     }
     rows.extend(trusted.iter().map(|browser| trusted_row(browser, now)));
     rows.extend(app_passwords.into_iter().map(|password| app_password_row(password, now)));
+
     view! {
         <Topic id="sessions" title=t!("account-sessions") text=t!("account-sessions-text")>
             <ul class="items">{rows}</ul>
@@ -183,10 +185,12 @@ pub fn app_password_row(ListedAppPassword { password, applications }: ListedAppP
         };
         embed_date(&text, at)
     }));
+
     let badges = vec![badge(t!("app-password-password"))];
     let hidden = vec![(field!(RemoveAppPassword.app_password), password.id.to_string())];
     let described = t!("app-password-remove-label", name = &password.name);
     let label = t!("app-password-remove");
+
     view! {
         <li class="item">
             <ItemLabel icon=IconName::Terminal name=password.name badges facts applications />

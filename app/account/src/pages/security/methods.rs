@@ -93,6 +93,7 @@ pub fn Methods(
         let href = returning_to(Page::ADD_PASSKEY, PAGE);
         view! { <ButtonLink label=t!("security-add-passkey") href icon=IconName::Plus /> }
     });
+
     // Every approval form accepts the fingerprint of any key, so a rejected one returns to the first.
     let mut refused_fingerprint = flash.echoed(field!(ApproveKey.fingerprint)).map(str::to_owned);
     let has_approved_key = methods.iter().any(Method::is_approved_key);
@@ -108,6 +109,7 @@ pub fn Methods(
     };
     let rows: Vec<_> = methods.iter().map(row).collect();
     let tokens: Vec<_> = tokens.iter().map(|serial| assigned_token(serial)).collect();
+
     view! {
         <Topic id="factors" title=t!("account-factors") text>
             <ul class="items">
@@ -133,6 +135,7 @@ fn method_row(method: &Method, approval: Option<AnyView>, is_open: bool, now: Ti
     let href = format!("{}?factor={}", paths::RENAME_FACTOR, method.record.id);
     let described = t!("security-rename", "label", name = &method.record.name);
     let added_at = method.added_at();
+
     view! {
         <li>
             <details open=is_open>

@@ -105,6 +105,7 @@ async fn load_page() -> UiResult {
     let account = state.account().ok_or(Refusal::NoSession)?;
     let catalog = catalog();
     let codes = state.recovery_codes_left()?.zip(state.factor_by_kind(&recovery_codes::KIND));
+
     let security = Security {
         address: state.account_address()?.to_string(),
         origin: request.app.origin.clone(),
@@ -130,6 +131,7 @@ async fn load_page() -> UiResult {
         admin_tokens: assurance::valid_admin_tokens(state.user(), state.now).cloned().collect(),
         passkeys: expect_context::<SecurityKeys>().passkey_details(&state)?,
     };
+
     let mut scripts = vec!["local-time.js", "countdown.js", PASSKEYS_SCRIPT];
     scripts.extend(has_hidden_fingerprint(&security.methods).then_some("security-key.js"));
     Ok(Reply::page(t!("security-title"), &scripts, view! { <SecurityPage security now=state.now /> }))
@@ -150,6 +152,7 @@ pub(super) fn SecurityPage(security: Security, now: Timestamp) -> impl IntoView 
     };
     let has_method = !methods.is_empty();
     let is_strongest = security.level == FactorStrength::Key.level();
+
     view! {
         <SingleColumn class="wide topics">
             <div class="topics-head">
@@ -195,5 +198,6 @@ fn RecoveryCodes(codes: Option<CodesLeft>, has_method: bool) -> impl IntoView {
         }
         .into_any()
     };
+
     view! { <Topic id="codes" title=t!("account-codes") text=t!("account-codes-text")><div class="item">{row}</div></Topic> }
 }

@@ -154,6 +154,7 @@ impl Draft {
         if self.version != application.settings.version() {
             return Err(ApplicationRefusal::ChangedMeanwhile.into());
         }
+
         let unchanged = ApplicationFields::default();
         Ok(match self.change {
             ChangeKind::Application => ApplicationFields {

@@ -117,6 +117,7 @@ fn readiness(Review { impact, .. }: &Review) -> Option<AnyView> {
     if lacking == 0 {
         return None;
     }
+
     let level = impact.needed_level;
     let share = |series, count, label| Share { series, count, label, hint: None, href: None };
     let shares = vec![
@@ -127,6 +128,7 @@ fn readiness(Review { impact, .. }: &Review) -> Option<AnyView> {
     let heading = t_count!("console-access-readiness", count = ready, total = i18n::number(total));
     let text = t!("console-access-would-be-asked", count = i18n::number(lacking), level = level);
     let invited = uncounted(impact.invited).map(|text| view! { <p class="hint">{text}</p> });
+
     let panel = view! {
         <Panel is_padded=true>
             <div class="readiness"><h2>{heading}</h2><p class="quiet">{text}</p><ShareBar shares /></div>
@@ -186,6 +188,7 @@ fn list(review: &Review, title: String, people: &AffectedPeople, now: Timestamp)
         ])
     };
     let rows: Vec<_> = people.items.iter().map_while(row).collect();
+
     let columns = vec![
         Column::new(t!("console-name"), Place::FirstLine),
         Column::new(t!("console-email"), Place::WideOnly),

@@ -77,10 +77,12 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
     if frame.flash.is_from(SaveAccess::PATH) && frame.flash.echoed("version") != Some(&draft.version) {
         frame.flash = FlashMessage::default();
     }
+
     let has_form = matches!(draft.change, ChangeKind::Application | ChangeKind::Rule);
     if has_form && !draft.search.trim().is_empty() {
         return editor::reply(&admin, frame, &application, draft, None).await;
     }
+
     match Review::load(&admin, &draft, &application).await {
         Ok(review) => Ok(Reply::page(review.question().title, SCRIPTS, view(frame, &review))),
         Err(AdminError::Refused(refusal)) if has_form => {
@@ -134,6 +136,7 @@ fn start_fields(frame: &Frame, review: &Review) -> AnyView {
         Some(start) => start != NOW,
         None => announced.is_some() || review.impact.need_factor.total > 0,
     };
+
     let suggested = announced.map_or(frame.now + NOTICE, |upcoming| upcoming.from);
     let date = frame.entered(SaveAccess::PATH, field!(SaveAccess.date), &suggested.iso_day());
     let refused = frame.flash.refusal_as()
@@ -141,6 +144,7 @@ fn start_fields(frame: &Frame, review: &Review) -> AnyView {
     let date = view! {
         <TextField name=field!(SaveAccess.date) label=t!("console-access-date") kind="date" value=date refused />
     };
+
     let later = vec![t!("console-access-until-then", level = level)];
     let now = vec![t!("console-access-from-now", level = level, name = review.before.name.as_str())];
     view! {
@@ -173,6 +177,7 @@ async fn save_access(draft: Input, digest: Input, start: Input, date: Input, rem
         ON_DATE => date.optional().map(LevelStart::On),
         _ => None,
     };
+
     let refusal = match save(&draft, digest.text(), level_start, remind.is_checked()).await {
         Ok(report) => return Ok(done(paths::APPLICATION, describe_report(&report, draft.change)).for_id(&draft.id)),
         Err(AdminError::Refused(refusal @ AdminRefusal::Application(ApplicationRefusal::ChangedMeanwhile))) => {
@@ -187,6 +192,7 @@ async fn save_access(draft: Input, digest: Input, start: Input, date: Input, rem
         Err(AdminError::Refused(refusal)) => refusal,
         Err(error) => return Err(error.into()),
     };
+
     // A draft can be longer than an echoed field, so it returns in the URL, also after a step-up.
     let version = Input::from(draft.version.as_str());
     let echoed = [("version", version), ("start", start), ("date", date), ("remind", remind)];

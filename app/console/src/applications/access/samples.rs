@@ -24,6 +24,7 @@ pub fn samples(samples: &mut Samples, frame: &Frame) {
         samples.add(format!("console-access-{name}"), page, || view(Frame { page, ..frame.clone() }));
     };
     let wiki = wiki();
+
     add("announced", paths::APPLICATION, &|frame| {
         let level_from = Some("2027-03-22T00:00:00Z".to_owned());
         let settings = ApplicationFields { level: Some(3), level_from, ..wiki.settings.clone() };

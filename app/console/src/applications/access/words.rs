@@ -100,11 +100,13 @@ pub fn rules_table(application: &ApplicationView, is_editable: bool) -> AnyView 
         cells
     };
     let mut rows: Vec<_> = settings.paths.iter().flatten().enumerate().map(row).collect();
+
     let rest = if rows.is_empty() { t!("console-access-all-paths") } else { t!("console-access-other-paths") };
     let rest = view! { <span class="quiet">{rest}</span> }.into_any();
     let mut last = vec![rest, who_tags(own_who), level_and_age(application.level, settings.fresh)];
     last.extend(is_editable.then(|| ().into_any()));
     rows.push(last);
+
     let mut columns = vec![
         Column::new(t!("console-access-path"), Place::FirstLine),
         Column::new(t!("console-who"), Place::SecondLine),

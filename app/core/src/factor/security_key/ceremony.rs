@@ -190,9 +190,11 @@ pub fn verify_registration(
         type_: kind.clone(),
         extensions: RegistrationExtensionsClientOutputs::default(),
     };
+
     let key = webauthn(rp).and_then(|webauthn| webauthn.finish_securitykey_registration(&registration, state));
     let credential =
         Credential::from(key.map_err(|error| classify(&error, Some(KeyResponseError::InvalidAttestation)))?);
+
     Ok(State {
         credential_id: signed_id.to_vec(),
         public_key,
@@ -321,6 +323,7 @@ pub fn verify_assertion(
         extensions: AuthenticationExtensionsClientOutputs { appid: Some(key.app_id.is_some()), ..Default::default() },
         type_: input.kind.clone(),
     };
+
     let rp = &ceremony.rp;
     let finish = || match &ceremony.state {
         LibraryState::SecurityKey(state) => {
@@ -332,6 +335,7 @@ pub fn verify_assertion(
         LibraryState::AppId(state) => webauthn_core(rp)?.authenticate_single_credential(&assertion, state, &credential),
     };
     let result = finish().map_err(|error| classify(&error, None))?;
+
     Ok(Assertion {
         credential_id: key.credential_id.clone(),
         count: result.counter(),
@@ -442,6 +446,7 @@ fn classify(error: &WebauthnError, fallback: Option<KeyResponseError>) -> KeyVer
         | E::CredentialAlteredAlgFromRequest => None,
         _ => fallback,
     };
+
     reason.map_or_else(|| LibraryError::new("verifying a response", error).into(), KeyVerificationError::from)
 }
 

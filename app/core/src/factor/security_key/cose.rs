@@ -74,6 +74,7 @@ pub(super) fn placeholder_for(encoded: &[u8]) -> Option<Vec<u8>> {
 pub(super) fn canonicalize(encoded: &[u8]) -> Result<Vec<u8>, KeyResponseError> {
     let (parsed, trailing) = split_cbor(encoded)?;
     let key = supported_key(&parsed)?;
+
     let int = |number: i128| Value::Integer(number);
     let members = match key.key {
         COSEKeyType::EC_EC2(point) => vec![
@@ -91,6 +92,7 @@ pub(super) fn canonicalize(encoded: &[u8]) -> Result<Vec<u8>, KeyResponseError> 
         ],
         COSEKeyType::EC_OKP(_) => return Err(KeyResponseError::Algorithm),
     };
+
     let canonical = Value::Map(members.into_iter().map(|(name, value)| (int(name), value)).collect());
     let bytes = serde_cbor_2::to_vec(&canonical).map_err(|_| KeyResponseError::PublicKeyForm)?;
     let is_canonical = parsed == canonical && trailing.is_empty() && bytes.len() == encoded.len();

@@ -253,6 +253,7 @@ impl TryFrom<PortableKey> for State {
             }
             _ => return Err(PortableKeyError::Site),
         };
+
         if !(1..=MAX_ID_BYTES).contains(&key.id.0.len()) {
             return Err(PortableKeyError::Id);
         }
@@ -260,6 +261,7 @@ impl TryFrom<PortableKey> for State {
             Ok(point @ [0x04, ..]) => cose::from_point(point),
             _ => key.public_key.0,
         };
+
         Ok(Self {
             credential_id: key.id.0,
             public_key: cose::canonicalize(&encoded).map_err(|_| PortableKeyError::PublicKey)?,

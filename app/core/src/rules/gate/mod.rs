@@ -200,6 +200,7 @@ impl Rules {
                 return Ok(rule.requirement().into_iter().collect());
             }
         }
+
         let mut requirements = Vec::new();
         let mut covered = Vec::<&PathPrefix>::new();
         for rule in rules {

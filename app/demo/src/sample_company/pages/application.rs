@@ -39,6 +39,7 @@ async fn load_page() -> UiResult {
     let provider = expect_context::<Provider>();
     let notes = expect_context::<Notes>();
     let context = &request.context;
+
     let slug = query("id").unwrap_or_default();
     let Some(id) = company.load().await?.and_then(|mut company| company.applications.remove(&slug)) else {
         return Ok(Reply::redirect(COMPANY_PAGE));
@@ -46,6 +47,7 @@ async fn load_page() -> UiResult {
     let Some(application) = company.registry.find_client(&id).await? else {
         return Ok(Reply::flash(CompanyRefusal::NoApplication, COMPANY_PAGE));
     };
+
     // A real application stores a random verifier and the ID token in a session of its own.
     let verifier = company.backend.lookup.name("sample verifier", &context.session.handle.to_string());
     let note = format!("{}/{id}", paths::SAMPLE_APPLICATION);
@@ -61,6 +63,7 @@ async fn load_page() -> UiResult {
         }
         return Ok(Reply::redirect_to(&page_path(&slug)));
     }
+
     let session = notes.get::<String>(context, &note).await?.and_then(|id_token| {
         Some(ApplicationSession { claims: claims_of(&id_token)?, logout_url: client.logout_url(&id_token) })
     });
@@ -158,6 +161,7 @@ fn details(authorization_url: &str, ApplicationSession { claims, logout_url }: A
         Some(view! { <Fact name><code>{value}</code></Fact> })
     });
     let facts = facts.collect_view();
+
     let request = |label: String, parameter: (&str, &str)| {
         let href = with_query(authorization_url, [parameter]);
         view! { <ButtonLink label href kind=Kind::Outlined /> }.into_any()
@@ -168,6 +172,7 @@ fn details(authorization_url: &str, ApplicationSession { claims, logout_url }: A
         ask_for(level::PASSKEY),
         request(t!("sample-application-again"), ("prompt", "login")),
     ];
+
     view! {
         <Disclosure summary=t!("sample-application-claims")>
             <div class="claims"><Facts>{facts}</Facts></div>

@@ -93,6 +93,7 @@ pub fn confirmation_view(loss: Loss) -> AnyView {
     };
     let label = t!("sample-company-switch", "button", name = EMPLOYEE);
     let hidden = vec![(field!(SignInAsEmployee.confirmed), "yes".to_owned())];
+
     view! {
         <CardPage>
             <Avatar name=EMPLOYEE />

@@ -68,6 +68,7 @@ impl SentCodeView {
             flash.and_then(FlashMessage::refusal)
         };
         let note = refusal.map(|refusal| describe(refusal, now, &CodeWording { digits: code.digits }));
+
         Self {
             address: code.to.to_string(),
             digits: code.digits,
@@ -153,6 +154,7 @@ pub fn CodeEntryCard(
     if sent.needs_resend {
         return view! { <Card><p class="quiet">{countdown}</p>{buttons}</Card> }.into_any();
     }
+
     let tries_left = t!("email-code-attempts-left", count = sent.attempts_left);
     let attempts =
         if sent.is_invalid { view! { <strong>{tries_left}</strong> }.into_any() } else { tries_left.into_any() };
@@ -172,6 +174,7 @@ pub fn CodeEntryCard(
             </CodeField>
         </PostForm>
     };
+
     view! {
         <Card>
             {with_demo_panel(form, inbox)}

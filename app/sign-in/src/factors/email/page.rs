@@ -108,6 +108,7 @@ pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
     let address = || "ada@example.org".parse::<EmailAddress>().expect("valid address");
     let rate_limited = Refusal::TooManySends { until: after(2400), limit: SendLimit::Network };
     let attempts = NextAttempt::Left(4);
+
     for (name, attempts, flash) in [
         ("ask", None, FlashMessage::default()),
         ("ask-bad", None, FlashMessage::from(Refusal::NotAnAddress(AddressError::Malformed)).with("address", "ada@")),

@@ -68,6 +68,7 @@ impl EmailCodes {
         let to: EmailAddress = address.parse().map_err(Refusal::from)?;
         let now = self.backend.now();
         context.session.check_live(now)?;
+
         self.check_may_request_code(context, form, &to, now).await?;
         let is_for_known_addresses_only = match self.apply_rate_limits(context, purpose, &to, now).await {
             Err(UseCaseError::Refused(Refusal::TooManySends {
@@ -77,6 +78,7 @@ impl EmailCodes {
             }
             counted => counted.map(|()| false),
         }?;
+
         let guesses = self.backend.store.throttle_state(&self.users.code_failures_key(&to), now).await?;
         let digits = if guesses.failures >= limits::FAILURES_FOR_LONG_CODES { LONG_DIGITS } else { SHORT_DIGITS };
         let code = generate(digits, || self.random_u32());
@@ -84,12 +86,14 @@ impl EmailCodes {
         let expires_at = context.session.expires_at.min(now + limits::EMAIL_CODE_LIFETIME);
         let hash = Secret::new(self.code_hash(handle, purpose, code.expose()));
         let pending = PendingEmailCode { address: to.clone(), hash, digits, sent_at: now, expires_at };
+
         let is_withheld = is_for_known_addresses_only && !self.is_known_address(&to).await?;
         if is_withheld {
             // Takes as long as queueing the email would.
             self.store_code(context, purpose, &pending, now).await?;
         }
         self.store_code(context, purpose, &pending, now).await?;
+
         let envelope =
             Envelope { to: to.clone(), created_at: now, ttl: now.until(expires_at), requested_by: Some(handle) };
         let message = email::email_code(self.emails.sender(), envelope, form, code.expose());
@@ -221,6 +225,7 @@ impl EmailCodes {
         if now >= pending.expires_at || pending.sent_at > now + limits::CLOCK_SKEW {
             return Err(Refusal::NoPendingCode.into());
         }
+
         let guesses = self.users.code_failures_key(&pending.address);
         // This only increments the counter: the store key holds no record, and the policy never throttles.
         let (attempt, _) = store.attempt(&guesses, &limits::GUESSES, &guesses, now).await?;
@@ -229,12 +234,14 @@ impl EmailCodes {
             store.refund_attempt(&guesses, attempt_number, now).await?;
             return Err(Refusal::CodeVoid { resend_at: resend_at(&pending, now) }.into());
         }
+
         if !pending.matches(&self.code_hash(handle, purpose, code.digits())) {
             if purpose == Purpose::SignIn || context.is_signed_in() {
                 self.users.count_failure(context, &KIND, Some(&pending.address).filter(|_| purpose == Purpose::SignIn));
             }
             return Err(Refusal::Wrong { next: remaining_attempts(failures), hint: None }.into());
         }
+
         let deleted = store.delete(&key, Expect::Revision(revision), now).await.map_err(UseCaseError::from);
         if engine::refund_on_error(store, &guesses, attempt_number, deleted, now).await?.is_conflict() {
             store.refund_attempt(&guesses, attempt_number, now).await?;

@@ -91,14 +91,17 @@ fn HotpPage(status: HotpStatus, page: PageState) -> impl IntoView {
     };
     let wording = wording(setting, wrong);
     let note = page.note(&status, &wording);
+
     // Show the error only on the form that was submitted.
     let sent = page.answer(&wording);
     let idle = AnswerState::new(None, page.next_attempt, page.now, &wording);
     let (answer, resync_answer) = if was_resync { (idle, sent) } else { (sent, idle) };
+
     let algorithm = setting.algorithm.name();
     let digits = setting.digits;
     let counter = setting.initial_count.to_string();
     let hint = t!("hotp-next-code").into_any();
+
     let (title, lede, card) = match status {
         HotpStatus::None => (t!("hotp-label-set-up"), t!("hotp-choose-intro"), view! { <Settings page /> }.into_any()),
         HotpStatus::Pending(enrolment) => {
@@ -128,6 +131,7 @@ fn HotpPage(status: HotpStatus, page: PageState) -> impl IntoView {
             (t!("hotp-confirmed-heading"), t!("hotp-confirmed-intro"), card.into_any())
         }
     };
+
     view! {
         <Heading title lede />
         {note.map(|note| view! { <Note note /> })}
@@ -188,6 +192,7 @@ pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
         flash
     };
     let counter = |app_at| wrong(3, Some(Hint::Counter { app_at, expected: 36 }));
+
     for (name, flash) in common().into_iter().chain([
         ("choose-counter", bad_setting(INITIAL_COUNT).with("counter", "-1")),
         ("choose-look-ahead", bad_setting(RESYNC_THRESHOLD).with("look_ahead", "99")),
@@ -204,6 +209,7 @@ pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
         let setting = Setting { initial_count, resync_threshold: 10, ..Setting::default() };
         add(samples, &format!("hotp-{name}"), setting, flash);
     }
+
     crate::factors::oath::add::samples::<Setting>(samples);
     super::resync::samples(samples);
 }

@@ -103,6 +103,7 @@ fn scan_card<S: OathPage>(enrolment: &Enrolment<S>, answer: AnswerState) -> AnyV
     let resync = (S::KIND == hotp::KIND)
         .then(|| view! { <ButtonLink label=t!("hotp-resync") href=Page::RESYNC_TOKEN.path() kind=Kind::Quiet /> });
     let qr_code = view! { <QrCode text=uri.clone() label=t!("oath-qr") /> };
+
     view! {
         <CardPage>
             <Heading title lede=text />

@@ -27,6 +27,7 @@ pub fn ExplanationSection(explanation: Explanation, action: String, code_field: 
     let Derivation { hmac, offset, number, code } = key.derive(*last_used);
     let counter = last_used.to_string();
     let ahead = *explanation.window.end();
+
     let (input, window_text) = match period {
         Some(period) => (t!("explain-time-step", period = *period, step = counter), t!("explain-window-totp")),
         None => (t!("explain-counter", counter = counter), t!("explain-window-hotp", ahead = ahead)),
@@ -36,6 +37,7 @@ pub fn ExplanationSection(explanation: Explanation, action: String, code_field: 
     let truncation = t!("explain-truncation", offset = offset, number = number.to_string());
     let result = t!("explain-code", digits = key.digits, code = &code);
     let hidden = vec![(code_field, code)];
+
     view! {
         <section class="aside explanation" aria-labelledby="explanation">
             <h2 id="explanation">{t!("explain-heading")}</h2>

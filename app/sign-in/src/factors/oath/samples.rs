@@ -83,16 +83,19 @@ pub fn add<S: OathPage>(samples: &mut Samples, name: &str, setting: S, flash: Fl
         let names = [Some("Ada\u{2019}s phone"), name.contains("several").then_some("Spare phone")];
         Status::Enrolled(names.into_iter().flatten().map(factor).collect())
     };
+
     let is_account = name.starts_with("account");
     let is_enrolled = matches!(status, Status::Enrolled(_));
     let here = S::PAGE.path();
     let step = if S::PAGE == Page::TOTP { 1 } else { 2 };
+
     let mut cards =
         factor_cards(if name == "totp-confirmed-verified" { Next } else { Passed(at()) }, Passed(at()), Closed);
     cards[step].state = if is_enrolled && !is_account { Passed(at()) } else { Next };
     cards[step].just_passed = flash.outcome() == Some(Outcome::FactorConfirmed);
     let level = if is_enrolled || step == 2 || name.ends_with("other-app") { 2 } else { 1 };
     let session = if is_account { account_session(level) } else { session(level) };
+
     let next_attempt = match flash.refusal() {
         Some(Refusal::Wrong { next, .. }) => *next,
         Some(Refusal::Throttled { until }) => NextAttempt::At(*until),
@@ -102,5 +105,6 @@ pub fn add<S: OathPage>(samples: &mut Samples, name: &str, setting: S, flash: Fl
     let next_step = next_step_link(&cards, here);
     let explanation = (name.ends_with("-confirmed") && !is_account).then(|| explanation(setting));
     let page = PageState { kind: S::KIND, flash, next_attempt, now: after(0), next_step, explanation };
+
     samples.add(name, here, || view! { <RailLayout cards session here>{S::view(status, page)}</RailLayout> });
 }

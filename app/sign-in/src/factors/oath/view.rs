@@ -32,6 +32,7 @@ pub fn SettingsCard(
         .map(|option| radio("algorithm", option.name().to_owned(), option == algorithm))
         .collect_view();
     let lengths = [6, 8].map(|option: u8| radio("digits", option.to_string(), option == digits)).collect_view();
+
     view! {
         <Card>
             <PostForm action=action class="stack">
@@ -83,6 +84,7 @@ pub fn EnrolmentCard<S: OathSetting>(
     let refused = answer.is_invalid;
     let has_error = answer.note.is_some();
     let hint = code_hint(&answer, Some(hint));
+
     // If the authenticator app ignored an OTP parameter, the user must restart with the defaults.
     let needs_new_setting = match page.hint() {
         Some(Hint::Counter { app_at, expected }) => app_at < expected,
@@ -94,6 +96,7 @@ pub fn EnrolmentCard<S: OathSetting>(
             <Submit label=t!("oath-confirm") />
         </CodeField>
     };
+
     view! {
         <Card>
             <div class="scan-card">
@@ -148,6 +151,7 @@ pub fn ConfirmedCard(
             <Submit label=t!("oath-verify") kind />
         </CodeField>
     };
+
     let explanation = page.explanation.clone().map(|explanation| {
         view! { <ExplanationSection explanation action=check.clone() code_field=field!(Check.code) /> }
     });
@@ -162,6 +166,7 @@ pub fn ConfirmedCard(
         None => view! { <p><ButtonLink label=t!("oath-change") href=Page::SECURITY.path() kind=Kind::Outlined /></p> }
             .into_any(),
     };
+
     view! {
         {page.next_step.map(|next| view! { <div class="next-step"><NextStepButton next /></div> })}
         <Card>

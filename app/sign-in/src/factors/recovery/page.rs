@@ -108,6 +108,7 @@ pub fn RecoverySheet(set: NewRecoveryCodes, portal: String, origin: String, addr
         codes.iter().map(|code| view! { <li><code data-line="">{code.expose().clone()}</code></li> }).collect_view();
     let not_copied = t!("recovery-codes-not-copied");
     let copied = t!("recovery-codes-copied");
+
     view! {
         <Card class="sheet">
             <div class="sheet-head">

@@ -71,6 +71,7 @@ impl RecoveryCodeService {
             return Err(Refusal::SecondFactorNeeded.into());
         }
         self.check_regeneration_rate_limit(context, state.now).await?;
+
         let entropy = Arc::clone(&self.users.backend().entropy);
         let now = state.now;
         let work = move || {
@@ -80,6 +81,7 @@ impl RecoveryCodeService {
         };
         let (codes, state): (Vec<_>, State) =
             self.users.backend().blocking_pool.execute(work_order(context, WorkPriority::Creation), work).await??;
+
         let set_id: FactorId = self.users.backend().entropy.id();
         let pending_set = self.users.update(context, |user, effects| {
             let strength = self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
@@ -89,6 +91,7 @@ impl RecoveryCodeService {
             if !factor::has_second_factor(user) {
                 return Err(Refusal::SecondFactorNeeded.into());
             }
+
             if let Some(record) = user.find_by_kind_mut(&KIND) {
                 let mut current = State::read(&record.state)?;
                 let next = NextSet { id: set_id, shown_to: context.session.handle, set: state.clone() };
@@ -96,6 +99,7 @@ impl RecoveryCodeService {
                 record.state = current.write();
                 return Ok(Some(set_id));
             }
+
             let is_notified = follows_enrolment && has_just_enrolled(user, context.session.handle, effects.now);
             assurance::add_factor(
                 user,
@@ -111,6 +115,7 @@ impl RecoveryCodeService {
             Ok(None)
         });
         let pending_set = pending_set.await?;
+
         log(context, &KIND, if pending_set.is_some() { AuthEvent::CodesGenerated } else { AuthEvent::CodesRenewed });
         Ok(NewRecoveryCodes { codes, created_at: now, pending_set })
     }

@@ -78,9 +78,11 @@ fn TotpPage(status: TotpStatus, page: PageState) -> impl IntoView {
     let wording = setting.enrolment_wording();
     let answer = page.answer(&wording);
     let note = page.note(&status, &wording);
+
     let secs = setting.period - page.now.unix_secs() % setting.period;
     let at_end = OnExpiry::Restart(setting.period);
     let hint = || view! { <Countdown text=countdown!("totp-next-code") secs at_end /> }.into_any();
+
     let (title, lede, card) = match status {
         TotpStatus::None => (t!("totp-label-set-up"), t!("totp-choose-intro"), view! { <Settings page /> }.into_any()),
         TotpStatus::Pending(enrolment) => {
@@ -102,6 +104,7 @@ fn TotpPage(status: TotpStatus, page: PageState) -> impl IntoView {
             (title, t!("totp-confirmed-intro"), card.into_any())
         }
     };
+
     view! {
         <Heading title lede />
         {note.map(|note| view! { <Note note /> })}

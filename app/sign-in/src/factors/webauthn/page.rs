@@ -37,6 +37,7 @@ async fn load_page() -> UiResult {
     let next_attempt = expect_context::<Users>().next_attempt(&request.context, &KIND).await?;
     let keys = service.list(&state)?;
     let details = service.passkey_details(&state)?;
+
     let done = flash.outcome();
     let note = flash_note(&flash, &keys, next_attempt, state.now);
     let next = next_step(&request, &state, PAGE);
@@ -47,6 +48,7 @@ async fn load_page() -> UiResult {
     let can_skip = keys.is_empty() && !is_account;
     let fingerprint = |key: &Key| Some((key.record.id, state.fingerprint(&key.record)?));
     let fingerprints: BTreeMap<_, _> = keys.iter().filter(|_| is_account).filter_map(fingerprint).collect();
+
     let content = view! {
         <SecurityKeysPage keys max_keys flash note next origin overview is_account fingerprints />
         {can_skip.then(|| view! { <SkipStep overview /> })}
@@ -155,6 +157,7 @@ fn SecurityKeysPage(
     let next = next.filter(|_| is_verified);
     // Show only one primary button. The next-step link takes precedence over the verify button.
     let kind = if next.is_some() { Kind::Outlined } else { Kind::Filled };
+
     let list = (count > 0).then(|| {
         let card = |key: Key| {
             let fingerprint = fingerprints.get(&key.record.id).cloned();
@@ -174,6 +177,7 @@ fn SecurityKeysPage(
     } else {
         view! { <p class="quiet">{t!("refusal-too-many-keys", "text")}</p> }.into_any()
     };
+
     view! {
         <Heading title lede />
         <NoScript>{t!("webauthn-no-scripts-text")}" "<a href=overview.path()>{t!("webauthn-no-scripts-link")}</a></NoScript>
@@ -215,12 +219,14 @@ fn registration_form(count: usize, rejected_name: Option<String>) -> impl IntoVi
             <Submit label=t!("webauthn-register") kind=if count == 0 { Kind::Filled } else { Kind::Outlined } />
         </div>
     };
+
     let content = if count == 0 {
         view! { <Card>{fields}<p class="quiet">{t!("webauthn-kinds")}</p></Card> }.into_any()
     } else {
         let open = count == 1 || refused;
         view! { <Disclosure summary=t!("webauthn-register-another") open>{fields}</Disclosure> }.into_any()
     };
+
     view! {
         {(count == 1).then(|| view! { <p class="second-key">{t!("webauthn-second")}</p> })}
         <CeremonyForm action=Register::PATH options="/api/v1/security-keys/registration" ceremony="create">
@@ -241,11 +247,13 @@ fn key_card(Key { record, state }: Key, fingerprint: Option<String>, flash: &Fla
     let usage = state
         .discoverable
         .map(|is_passkey| if is_passkey { t!("webauthn-signs-in-alone") } else { t!("webauthn-second-factor-only") });
+
     let rejected = rejected_name(flash, Some(&id.to_string()));
     let refused = rejected.is_some();
     let name_input = rejected.unwrap_or_else(|| name.clone());
     let rename_label = t!("webauthn-save-name-label", key = &name);
     let remove_label = t!("webauthn-remove-now-label", key = &name);
+
     view! {
         <li>
             <Card class="key-card">
@@ -319,6 +327,7 @@ pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
 
     let id = |n: u8| FactorId::from([n; 16]);
     let invalid_name = || FlashMessage::from(Refusal::BadSetting("name".to_owned())).with("name", "x".repeat(50));
+
     for (name, count, used, flash) in [
         ("empty", 0, 0, FlashMessage::default()),
         ("empty-name", 0, 0, invalid_name()),
@@ -339,6 +348,7 @@ pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
             Key { record: FactorRecord { last_used_at: (n <= used).then(at), ..record }, state }
         };
         let keys: Vec<Key> = (1..=count).map(key).collect();
+
         let mut cards = factor_cards(Passed(at()), if name == "two" { Next } else { Passed(at()) }, Closed);
         cards[3].state = if used > 0 { Passed(at()) } else { Next };
         cards[3].just_passed = name == "passed";
@@ -347,6 +357,7 @@ pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
         let next = next_step_link(&cards, PAGE.path());
         let origin = "http://localhost:3000".to_owned();
         let session = session(if used > 0 { 3 } else { 2 });
+
         samples.add(format!("security-keys-{name}"), PAGE, || {
             view! {
                 <RailLayout cards session here=PAGE.path()>

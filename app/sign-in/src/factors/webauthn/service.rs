@@ -135,6 +135,7 @@ impl SecurityKeys {
             stored.ok_or(Refusal::BadRegistration(KeyResponseError::NoCeremony))?;
         let state = security_key::verify_registration(&ceremony, response)
             .map_err(|error| UseCaseError::from_key_error(error, Refusal::BadRegistration))?;
+
         let id = self.backend.entropy.id::<FactorId>();
         let name = name.or(initial_name);
         let added = self.users.update(context, |user, effects| {
@@ -268,6 +269,7 @@ impl SecurityKeys {
         let now = self.backend.now();
         let hash = response.challenge_hash().map_err(bad_assertion)?;
         let (found, key) = self.find_passkey(response, now).await?;
+
         let scope = (&*context.session.handle.to_string(), CeremonyKind::Authentication);
         let ceremony = ceremony::take(&self.backend.records, scope, &hash, now).await?;
         let assertion = security_key::verify_assertion(
@@ -282,6 +284,7 @@ impl SecurityKeys {
         if !assertion.verified || !assurance::allows_passkey_sign_in(&key.record)? {
             return Err(bad_assertion(KeyResponseError::UserNotVerified).into());
         }
+
         let (account_context, new_session) = self.users.prepare_passkey_session(context, &found, now).await?;
         let request = VerificationRequest::for_sign_in(&account_context, &new_session);
         let loaded = engine::load_uncounted(&self.users.verification(request), now).await?;

@@ -149,6 +149,7 @@ pub fn CodeField(
     let id = id.unwrap_or_else(|| "code".to_owned());
     let hint_id = format!("{id}-hint");
     let described_by = described_by(hint.is_some(), &hint_id, refused);
+
     view! {
         <div class="field">
             <label for=id.clone()>{label}</label>
@@ -225,6 +226,7 @@ pub fn TextField(
     let hint_id = format!("{id}-hint");
     let described_by = described_by(hint.is_some(), &hint_id, refused);
     let is_left_to_right = mono || inputmode == Some("numeric") || matches!(kind, "email" | "password");
+
     view! {
         <div class="field">
             <label for=id.clone()>{with_addresses(&label)}</label>
@@ -287,6 +289,7 @@ pub fn TextArea(
 ) -> impl IntoView {
     let hint_id = format!("{name}-hint");
     let described_by = described_by(hint.is_some(), &hint_id, refused);
+
     view! {
         <div class="field">
             <label for=name>{label}</label>

@@ -56,12 +56,14 @@ pub fn Countdown(
     if secs == 0 && at_end == OnExpiry::ShowText {
         return view! { <span>{text.elapsed}</span> }.into_any();
     }
+
     let units = if short { time::Units::Short } else { time::Units::Long };
     let restart_secs = match at_end {
         OnExpiry::Restart(period) => Some(period.to_string()),
         OnExpiry::ShowText | OnExpiry::Reload => None,
     };
     let left = units.format(secs);
+
     view! {
         <span
             class="countdown"

@@ -83,6 +83,7 @@ fn counts(report: &Report, invites: bool, program: &str) -> Vec<String> {
             counts.conflicts, counts.problems, counts.proposals
         ),
     ];
+
     if !report.new_groups.is_empty() {
         lines.push(format!("New groups: {}.", list(&report.new_groups)));
     }

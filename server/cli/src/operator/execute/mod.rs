@@ -69,6 +69,7 @@ async fn dispatch(
     if matches!(request, Request::Import { dry_run: false, .. } | Request::Export { .. } | Request::RotateKeys { .. }) {
         services.audit.record(admin.operator().event(Action::CommandRun).detail(request.name())).await?;
     }
+
     let done = |()| Output::done();
     Ok(Reply::Done(match request {
         Request::SetupLink => setup_link(services, admin).await?,
@@ -245,6 +246,7 @@ async fn apps(
 ) -> postern_admin::Result<Output> {
     let radius_address = services.backend.settings.radius_address;
     let credentials = |credentials: &ApplicationCredentials| apps_text::credentials(credentials, radius_address);
+
     Ok(match command {
         AppsCommand::Add { name, public, settings } => {
             let mut fields =

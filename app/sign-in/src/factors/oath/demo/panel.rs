@@ -30,6 +30,7 @@ pub fn authenticator_panel(kind: &FactorKind) -> Option<AnyView> {
                 .into_any()
         }
     };
+
     let code = entry.code().expose().clone();
     let digits = view! { <Digits code=code.clone() /> };
     let panel = view! {
