@@ -1,8 +1,7 @@
 //! Keyed hashes for looking up email addresses, networks and codes without storing them in plaintext.
 
 use data_encoding::BASE64URL_NOPAD;
-use hmac::{Hmac, KeyInit, Mac};
-use sha2::Sha256;
+use postern_crypto::HmacSha256;
 
 use crate::model::Secret;
 
@@ -18,14 +17,12 @@ impl LookupKey {
 
     /// Returns the HMAC of `parts`, domain-separated by purpose. Part boundaries affect the result.
     pub fn hash(&self, purpose: &str, parts: &[&[u8]]) -> [u8; 32] {
-        let Ok(mut mac) = Hmac::<Sha256>::new_from_slice(self.0.expose()) else {
-            unreachable!("HMAC takes keys of every length");
-        };
+        let mut mac = HmacSha256::new(self.0.expose());
         for part in std::iter::once(&purpose.as_bytes()).chain(parts) {
             mac.update(&(part.len() as u64).to_be_bytes());
             mac.update(part);
         }
-        mac.finalize().into_bytes().into()
+        mac.finalize()
     }
 
     /// Returns the keyed hash of a text in unpadded base64url, for use in a store key.

@@ -10,11 +10,8 @@ mod hashing;
 mod lookup;
 mod password;
 
-use chacha20poly1305::aead::{Aead, KeyInit, Payload};
-use chacha20poly1305::{XChaCha20Poly1305, XNonce};
 use data_encoding::HEXLOWER;
-use hkdf::Hkdf;
-use sha2::Sha256;
+use postern_crypto::{KeyDerivation, NONCE_LEN, decrypt, encrypt};
 use zeroize::Zeroizing;
 
 use crate::model::Secret;
@@ -26,7 +23,6 @@ pub use password::{HashingError, PasswordHash, PasswordHashError};
 
 const VERSION: u8 = 1;
 const KEY_ID_LEN: usize = 4;
-const NONCE_LEN: usize = 24;
 const HEADER_LEN: usize = 1 + KEY_ID_LEN + NONCE_LEN;
 
 /// A master key: 32 random bytes that the operator keeps secret.
@@ -61,28 +57,19 @@ pub struct Sealer {
 
 struct MasterKey {
     id: [u8; KEY_ID_LEN],
-    derive: Hkdf<Sha256>,
+    derive: KeyDerivation,
 }
 
 impl MasterKey {
     fn new(bytes: &MasterBytes) -> Self {
-        let derive = Hkdf::<Sha256>::new(Some(b"postern master v1"), bytes.expose());
+        let derive = KeyDerivation::new(b"postern master v1", bytes.expose());
         let mut id = [0; KEY_ID_LEN];
-        expand(&derive, &[b"key id"], &mut id);
+        id.copy_from_slice(&derive.expand(&[b"key id"])[..KEY_ID_LEN]);
         Self { id, derive }
     }
 
-    fn cipher(&self, slot: &str) -> XChaCha20Poly1305 {
-        let mut key = Zeroizing::new([0; 32]);
-        expand(&self.derive, &[b"slot", slot.as_bytes()], key.as_mut());
-        XChaCha20Poly1305::new((&*key).into())
-    }
-}
-
-/// HKDF-Expand. It fails only for outputs of more than 255 × 32 bytes; those here have 4 and 32.
-fn expand(derive: &Hkdf<Sha256>, info: &[&[u8]], out: &mut [u8]) {
-    if derive.expand_multi_info(info, out).is_err() {
-        unreachable!("an output of {} bytes is within HKDF's bounds", out.len());
+    fn slot_key(&self, slot: &str) -> Zeroizing<[u8; 32]> {
+        self.derive.expand(&[b"slot", slot.as_bytes()])
     }
 }
 
@@ -102,10 +89,8 @@ impl Sealer {
         let mut nonce = [0; NONCE_LEN];
         entropy.fill(&mut nonce);
         let master = &self.masters[0];
-        let payload = Payload { msg: plaintext, aad: &associated_data(record_key) };
-        let Ok(sealed) = master.cipher(record_key.slot()).encrypt(&XNonce::from(nonce), payload) else {
-            unreachable!("XChaCha20-Poly1305 takes 256 GiB, and records are far smaller");
-        };
+        let sealed = encrypt(&master.slot_key(record_key.slot()), &nonce, &associated_data(record_key), plaintext);
+
         let mut out = Vec::with_capacity(HEADER_LEN + sealed.len());
         out.push(VERSION);
         out.extend_from_slice(&master.id);
@@ -125,9 +110,9 @@ impl Sealer {
         }
         let id = &header[1..=KEY_ID_LEN];
         let master = self.masters.iter().find(|master| master.id == id).ok_or(UnsealError::UnknownKey)?;
-        let payload = Payload { msg: body, aad: &associated_data(record_key) };
-        let nonce = XNonce::try_from(&header[1 + KEY_ID_LEN..]).map_err(|_| UnsealError::Corrupt)?;
-        master.cipher(record_key.slot()).decrypt(&nonce, payload).map(Zeroizing::new).map_err(|_| UnsealError::Corrupt)
+        let nonce = header.last_chunk().ok_or(UnsealError::Corrupt)?;
+        let plaintext = decrypt(&master.slot_key(record_key.slot()), nonce, &associated_data(record_key), body);
+        plaintext.map(Zeroizing::new).ok_or(UnsealError::Corrupt)
     }
 
     /// Returns the ids of the master keys in hexadecimal digits, the newest first. An id reveals nothing about its key.

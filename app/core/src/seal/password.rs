@@ -4,10 +4,10 @@ use std::fmt;
 
 use argon2::password_hash::phc;
 use argon2::{Algorithm, Argon2, Params, PasswordHasher as _, Version};
+use postern_crypto::argon2id;
 use subtle::ConstantTimeEq as _;
 use zeroize::Zeroizing;
 
-use super::hashing::hash_into;
 use crate::model::Argon2Params;
 
 /// The maximum accepted Argon2 memory cost. Each verification allocates this much, so more could exhaust memory.
@@ -66,7 +66,7 @@ impl PasswordHash {
             return false;
         };
         let mut computed = Zeroizing::new(vec![0; expected.len()]);
-        hash_into(None, params, password, salt, &mut computed).is_ok()
+        argon2id(None, params, password, salt, &mut computed).is_ok()
             && computed.as_slice().ct_eq(expected.as_ref()).into()
     }
 

@@ -1,0 +1,75 @@
+//! The cryptographic primitives behind encryption at rest, keyed hashes and password hashes. `postern_core::seal` has the
+//! keys and the formats.
+//!
+//! The libraries are generic, so they are compiled with the crate that calls them. This crate is small enough to be
+//! optimised in every build, as long as none of its own functions is generic. Uses no other crate of Postern.
+
+mod argon2id;
+
+use chacha20poly1305::XChaCha20Poly1305;
+use chacha20poly1305::aead::{Aead as _, KeyInit as _, Payload};
+use hkdf::Hkdf;
+use hmac::{Hmac, Mac as _};
+use sha2::Sha256;
+use zeroize::Zeroizing;
+
+pub use argon2id::argon2id;
+
+/// The length of an XChaCha20-Poly1305 nonce, in bytes.
+pub const NONCE_LEN: usize = 24;
+
+/// Encrypts with XChaCha20-Poly1305 (draft-irtf-cfrg-xchacha §2). Returns the ciphertext, followed by its 16-byte tag.
+pub fn encrypt(key: &[u8; 32], nonce: &[u8; NONCE_LEN], associated_data: &[u8], plaintext: &[u8]) -> Vec<u8> {
+    let payload = Payload { msg: plaintext, aad: associated_data };
+    let Ok(ciphertext) = XChaCha20Poly1305::new(key.into()).encrypt(nonce.into(), payload) else {
+        unreachable!("XChaCha20-Poly1305 takes 256 GiB, and records are far smaller");
+    };
+    ciphertext
+}
+
+/// Reverses [`encrypt`]. Returns `None` if the tag does not match.
+pub fn decrypt(key: &[u8; 32], nonce: &[u8; NONCE_LEN], associated_data: &[u8], ciphertext: &[u8]) -> Option<Vec<u8>> {
+    let payload = Payload { msg: ciphertext, aad: associated_data };
+    XChaCha20Poly1305::new(key.into()).decrypt(nonce.into(), payload).ok()
+}
+
+/// HKDF-SHA-256 (RFC 5869).
+pub struct KeyDerivation(Hkdf<Sha256>);
+
+impl KeyDerivation {
+    /// HKDF-Extract (§2.2).
+    pub fn new(salt: &[u8], key_material: &[u8]) -> Self {
+        Self(Hkdf::new(Some(salt), key_material))
+    }
+
+    /// HKDF-Expand (§2.3), with the concatenation of `info`.
+    pub fn expand(&self, info: &[&[u8]]) -> Zeroizing<[u8; 32]> {
+        let mut key = Zeroizing::new([0; 32]);
+        if self.0.expand_multi_info(info, key.as_mut()).is_err() {
+            unreachable!("HKDF gives up to 255 × 32 bytes");
+        }
+        key
+    }
+}
+
+/// HMAC-SHA-256 (RFC 2104).
+pub struct HmacSha256(Hmac<Sha256>);
+
+impl HmacSha256 {
+    pub fn new(key: &[u8]) -> Self {
+        let Ok(mac) = Hmac::new_from_slice(key) else {
+            unreachable!("HMAC takes keys of every length");
+        };
+        Self(mac)
+    }
+
+    /// Appends to the message.
+    pub fn update(&mut self, bytes: &[u8]) {
+        self.0.update(bytes);
+    }
+
+    /// Returns the tag.
+    pub fn finalize(self) -> [u8; 32] {
+        self.0.finalize().into_bytes().into()
+    }
+}
