@@ -1,12 +1,10 @@
-//! Tests of the server for `make test`: HTTP, commands, configuration, email delivery and both stores.
+//! Tests of the server for `make test`: commands, configuration, email delivery and both stores.
 
 mod cli;
 mod config;
 mod docs;
-mod http;
 mod ldap;
 mod listener;
 mod mail;
 mod release_fixtures;
 mod store;
-mod telemetry;

@@ -12,7 +12,15 @@ use testkit::prometheus::Scrape;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpSocket, TcpStream};
 
-use crate::http::web::headers::SECURITY_HEADERS;
+/// Headers that every response has.
+pub const SECURITY_HEADERS: [&str; 6] = [
+    "content-security-policy",
+    "x-content-type-options",
+    "referrer-policy",
+    "cross-origin-opener-policy",
+    "cross-origin-resource-policy",
+    "permissions-policy",
+];
 
 const CLOSED_METRIC: &str = "postern_connections_closed_total";
 

@@ -1,0 +1,152 @@
+//! The security page, and the guided path for a lost phone or key.
+
+use postern_testing::Authenticator;
+use serde_json::json;
+use testkit::account::{
+    ADA, Owner, SECURITY, factor_id, forms, is_signed_in, new_recovery_codes, pass_email_step, pending_sign_in,
+    signed_in,
+};
+use testkit::app::{Backend, TestApp};
+use testkit::browser::{Browser, TestResponse};
+
+use crate::sign_in::step_up::{STALE_SECS, add_key};
+
+const LOST: &str = "/account/lost";
+const FINGERPRINT: &str = "/forms/account/fingerprint";
+const REMOVE_LINKS: &str = "main a[href^='/account/remove']";
+
+async fn signed_in_with(browser: &mut Browser) -> String {
+    browser.open(SECURITY).await.texts(".signed-in-with").concat()
+}
+
+async fn sign_in_with_recovery_code(app: &TestApp, code: &str) -> (Browser, TestResponse) {
+    let mut browser = pending_sign_in(app, ADA).await;
+    let page = browser.open("/sign-in?with=recovery").await;
+    let page = browser.submit(&page, forms::RECOVERY, &[("code", code)]).await;
+    (browser, page)
+}
+
+#[tokio::test]
+async fn security_page_says_how_the_session_signed_in() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut owner = Owner::sign_up(&app, ADA).await;
+    assert_eq!(signed_in_with(&mut owner.browser).await, "You are signed in with email and a second code.");
+    let codes = new_recovery_codes(&mut owner.browser).await;
+    let (mut recovered, _) = sign_in_with_recovery_code(&app, &codes[0]).await;
+    assert_eq!(signed_in_with(&mut recovered).await, "You are signed in with email and a recovery code.");
+
+    let mut key = Authenticator::new(1);
+    add_key(&mut owner.browser, &mut key).await;
+    let mut browser = app.browser();
+    let page = browser.open("/sign-in").await;
+    let options = browser.api_post("/passkeys/authentication", json!({})).await.expect(200);
+    let answer = key.get(&options, &browser.origin, |_| {}).to_string();
+    browser.submit(&page, "/forms/sign-in/passkey", &[("answer", &answer)]).await;
+    assert_eq!(signed_in_with(&mut browser).await, "You signed in with a passkey, the strongest level.");
+}
+
+#[tokio::test]
+async fn key_without_pin_is_a_second_factor_and_passkey_needs_no_email_code() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = signed_in(&app, ADA).await;
+    assert!(browser.open(SECURITY).await.text().contains("Enough to sign in"));
+
+    add_key(&mut browser, &mut Authenticator { verifies_user: false, ..Authenticator::new(1) }).await;
+    let page = browser.open(SECURITY).await;
+    assert_eq!(page.texts("#factors .pill"), ["Second factor"]);
+    assert!(page.text().contains("The first step of signing in"), "{}", page.text());
+
+    add_key(&mut browser, &mut Authenticator::new(2)).await;
+    let page = browser.open(SECURITY).await;
+    assert_eq!(page.texts("#factors .pill"), ["Second factor", "Passkey"]);
+    assert!(page.text().contains("Not needed with a passkey"), "{}", page.text());
+}
+
+#[tokio::test]
+async fn fingerprint_appears_after_the_key_was_used_on_the_security_page() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut owner = Owner::sign_up(&app, ADA).await;
+    let mut key = Authenticator::new(1);
+    add_key(&mut owner.browser, &mut key).await;
+    let fingerprints = owner.browser.open(SECURITY).await.texts(".fingerprint");
+    assert_eq!(fingerprints.len(), 1);
+
+    let mut other = owner.sign_in_again(&app, ADA).await;
+    let page = other.open(SECURITY).await;
+    assert!(page.texts(".fingerprint").is_empty());
+    let options = other.api_post("/security-keys/authentication", json!({})).await.expect(200);
+    let answer = key.get(&options, &other.origin, |_| {}).to_string();
+    let page = other.submit(&page, FINGERPRINT, &[("answer", &answer)]).await;
+    assert_eq!(page.texts("details[open] .fingerprint"), fingerprints);
+}
+
+#[tokio::test]
+async fn account_without_required_factor_is_sent_to_add_one() {
+    let app = TestApp::with(Backend::Embedded, &[("POSTERN_REQUIRE_SECOND_FACTOR", "true")]).await;
+    let mut browser = app.browser();
+    pass_email_step(&app, &mut browser, ADA).await;
+    for path in [SECURITY, LOST, "/account", "/account/activity", "/account/profile", "/account/connect", "/clients"] {
+        assert_eq!(browser.get(path).await.location().as_deref(), Some("/account/add"), "{path}");
+    }
+}
+
+#[tokio::test]
+async fn lost_key_is_left_to_the_help_desk_and_its_replacement_shows_its_fingerprint() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut before = signed_in(&app, ADA).await;
+    add_key(&mut before, &mut Authenticator::new(1)).await;
+    let lost_key = factor_id(&mut before, "security-key").await;
+    let codes = new_recovery_codes(&mut before).await;
+
+    let (mut browser, page) = sign_in_with_recovery_code(&app, &codes[0]).await;
+    page.page(200, "Lost a phone or key?");
+    assert!(page.texts("#add").concat().contains("has to approve it"), "{}", page.text());
+    assert!(page.attributes(REMOVE_LINKS, "href").is_empty());
+    let page = browser.open("/account/add").await;
+    assert!(page.text().contains("it must also be approved"), "{}", page.text());
+
+    add_key(&mut browser, &mut Authenticator::new(2)).await;
+    let page = browser.open(LOST).await;
+    let factors = app.services().admin.inspection().account(&ADA).await.expect("an account").factors;
+    let fingerprints: Vec<_> = factors.into_iter().filter_map(|factor| factor.fingerprint).collect();
+    assert_eq!(page.texts(".fingerprint"), fingerprints[1..]);
+    assert!(page.texts("#remove").concat().contains("only with another approved key"), "{}", page.text());
+    assert!(page.attributes(REMOVE_LINKS, "href").iter().all(|href| !href.contains(&lost_key)));
+}
+
+#[tokio::test]
+async fn steps_for_a_lost_phone_return_to_the_guide() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut owner = Owner::sign_up(&app, ADA).await;
+    let app_id = factor_id(&mut owner.browser, "totp").await;
+    let codes = new_recovery_codes(&mut owner.browser).await;
+    let (mut browser, page) = sign_in_with_recovery_code(&app, &codes[0]).await;
+    assert!(page.text().contains("add another one first."), "{}", page.text());
+
+    let page = browser.submit(&page, forms::SIGN_OUT_DEVICE, &[]).await;
+    assert_eq!(page.path, LOST);
+    assert!(!is_signed_in(&owner.browser, owner.browser.session_id()).await);
+
+    add_key(&mut browser, &mut Authenticator::new(1)).await;
+    let links = browser.open(LOST).await.attributes(REMOVE_LINKS, "href");
+    let page = browser.open(links.iter().find(|href| href.contains(&app_id)).expect("a link")).await;
+    let page = browser.submit(&page, forms::REMOVE, &[]).await;
+    assert_eq!(page.path, LOST);
+    assert!(page.flash_message().expect("a message").contains("Authenticator app has been removed."));
+}
+
+#[tokio::test]
+async fn guide_asks_a_stale_session_only_for_the_method_that_its_owner_chose() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut owner = Owner::sign_up(&app, ADA).await;
+    add_key(&mut owner.browser, &mut Authenticator::new(1)).await;
+    app.advance(STALE_SECS);
+    let page = owner.browser.open(LOST).await;
+    assert!(page.texts(".lost-steps").is_empty());
+
+    let page = owner.browser.open(&page.attribute("main a[href$='with=totp']", "href").expect("a link")).await;
+    assert!(page.texts("form[data-ceremony]").is_empty(), "{}", page.text());
+    let code = owner.next_code(&app);
+    let page = owner.browser.submit(&page, forms::STEP_UP, &[("code", &code)]).await;
+    assert_eq!((page.path.as_str(), page.texts(".lost-steps > li").len()), (LOST, 3));
+}

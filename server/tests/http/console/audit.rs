@@ -1,0 +1,103 @@
+//! The audit log's page: its sentences, filters and export.
+
+use postern_core::model::Role;
+use postern_identity::applications::ApplicationFields;
+use postern_identity::audit::{Action, Actor, AuditEvent};
+use testkit::account::{GRACE, signed_in};
+use testkit::app::{Backend, TestApp};
+use testkit::browser::{Browser, TestResponse};
+
+use crate::admin::roles::{operator, register_application};
+
+/// Returns a portal with Grace's account, and the browser of an auditor.
+async fn portal() -> (TestApp, Browser) {
+    let app = TestApp::open(Backend::Embedded).await;
+    signed_in(&app, GRACE).await;
+    let browser = operator(&app, Some(Role::Auditor)).await;
+    (app, browser)
+}
+
+/// Returns the sentences of a page, without the space that `texts` puts between a name and the full stop.
+fn sentences(page: &TestResponse) -> Vec<String> {
+    page.texts(".event > p").iter().map(|text| text.replace(" .", ".")).collect()
+}
+
+#[tokio::test]
+async fn sentence_links_to_a_person_until_the_account_is_deleted() {
+    let (app, mut browser) = portal().await;
+    let admin = app.services().admin.for_command("root");
+    admin.accounts().set_display_name(&GRACE, "Grace <b>Hopper").await.expect("a name");
+    admin.accounts().disable(&GRACE).await.expect("a change");
+    let id = admin.inspection().account(&GRACE).await.expect("an account").id;
+    let path = format!("/admin/audit?account={id}&action=account.disabled");
+
+    let page = browser.open(&path).await;
+    assert_eq!(sentences(&page), ["root (command line) disabled the account of Grace <b>Hopper."]);
+    assert_eq!(page.attributes(".event > p a", "href"), [format!("/admin/people/person?id={id}")]);
+    assert_eq!(page.texts("[name=account] [selected]"), ["Grace <b>Hopper (grace.hopper)"]);
+
+    admin.accounts().delete(&GRACE).await.expect("a deletion");
+    let page = browser.open(&path).await;
+    assert_eq!(sentences(&page), ["root (command line) disabled the account of grace.hopper."]);
+    assert!(page.attributes(".event > p a", "href").is_empty());
+    assert_eq!(page.attribute("[name=account] [selected]", "value"), Some(id));
+}
+
+#[tokio::test]
+async fn renamed_application_is_shown_and_found_by_its_current_name_and_host() {
+    let (app, mut browser) = portal().await;
+    let id = register_application(&app, "Notes", false).await;
+    let renamed = ApplicationFields { name: Some("Handbook".to_owned()), ..ApplicationFields::default() };
+    app.services().admin.applications().change(&id, &renamed).await.expect("a change");
+    for query in [&format!("application={id}&action=settings"), "search=HANDB", "search=wiki.example"] {
+        let found = sentences(&browser.open(&format!("/admin/audit?{query}")).await);
+        assert!(found.len() == 2 && found[1].ends_with("added the application Handbook."), "{query}: {found:?}");
+    }
+}
+
+#[tokio::test]
+async fn invalid_filter_is_a_bad_request_that_names_it_also_for_an_export() {
+    let (_app, mut browser) = portal().await;
+    for (field, query) in [("Period", "period=soon"), ("action", "action=dance"), ("Last day", "until=2027-02-30")] {
+        for path in ["/admin/audit", "/admin/audit/export"] {
+            let page = browser.open(&format!("{path}?{query}")).await;
+            assert_eq!(page.status, 400, "{path}?{query}");
+            assert!(page.texts(".note").concat().contains(field), "{}", page.text());
+        }
+    }
+}
+
+#[tokio::test]
+async fn search_stops_in_a_large_log_and_offers_older_events_while_the_export_is_complete() {
+    let (app, mut browser) = portal().await;
+    let audit = &app.services().audit;
+    let oldest = audit.event(Action::SignedIn, Actor::ANONYMOUS, None);
+    audit.record(AuditEvent { network: Some("192.0.2.99".to_owned()), ..oldest }).await.expect("a store");
+    // Each of these fills a third of a segment.
+    let event = |_| audit.event(Action::SignedIn, Actor::ANONYMOUS, None).detail("x".repeat(2_500));
+    audit.record_all((0..1_000).map(event).collect()).await.expect("a store");
+    // The portal chains events too, and a call that meets it returns early.
+    while app.services().admin.audit().verify().await.expect("a store").pending > 0 {
+        audit.chain_pending().await.expect("a store");
+    }
+
+    let query = "search=192.0.2.99";
+    let page = browser.open(&format!("/admin/audit?{query}")).await;
+    assert!(page.texts(".event").is_empty());
+    assert_eq!(page.texts(".pager a"), ["Search older events"]);
+    assert!(page.text().contains("Nothing found so far") && page.text().contains("Searched back to "));
+    let older = browser.open(&page.attribute("a[rel=next]", "href").expect("a link")).await;
+    assert_eq!(older.texts(".event-network"), ["192.0.2.99"]);
+    assert!(older.attribute("a[rel=next]", "href").is_none());
+    let export = browser.get(&format!("/admin/audit/export?{query}&format=csv")).await;
+    assert_eq!(export.body.lines().count(), 2, "{}", export.body);
+}
+
+#[tokio::test]
+async fn verification_says_how_many_events_it_has_checked() {
+    let (app, mut browser) = portal().await;
+    let page = browser.open("/admin/audit").await;
+    let page = browser.submit(&page, "/forms/admin/audit/verify", &[]).await;
+    let events = app.services().admin.audit().verify().await.expect("a store").events;
+    assert!(page.text().contains(&format!("The audit log is intact. Events checked: {events}.")), "{}", page.text());
+}

@@ -1,0 +1,152 @@
+//! The front page, the page about the installation, navigation, `robots.txt` and link previews.
+
+use std::fs;
+use std::path::Path;
+
+use testkit::app::{Backend, TestApp};
+use testkit::browser::TestResponse;
+use testkit::visit::visitor;
+
+use crate::demo::walkthrough::{enrol, verify_email};
+
+const SAMPLE_COMPANY_FORMS: [&str; 2] = ["/forms/sample-company/employee", "/forms/sample-company/console"];
+
+/// Starts a portal with the default front page.
+async fn default_portal() -> TestApp {
+    TestApp::with(Backend::Embedded, &[("POSTERN_PORTAL_FRONT", ""), ("POSTERN_PORTAL_NAME", "Castle")]).await
+}
+
+fn links(page: &TestResponse, container: &str) -> Vec<(String, String)> {
+    let selector = format!("{container} a");
+    page.texts(&selector).into_iter().zip(page.attributes(&selector, "href")).collect()
+}
+
+fn owned(links: &[(&str, &str)]) -> Vec<(String, String)> {
+    links.iter().map(|&(label, path)| (label.to_owned(), path.to_owned())).collect()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn front_page_describes_portal_and_links_to_sign_in_and_walkthrough() {
+    let app = default_portal().await;
+    let mut browser = app.browser();
+    let page = browser.get("/").await;
+    page.page(200, "Castle");
+    assert!(page.text().contains("Castle protects your account with a passkey, an authenticator app or a security key, so that access to your mailbox is not enough to sign in."), "{}", page.text());
+    let expected = [("Sign in", "/sign-in"), ("Try it without an account", "/try")];
+    assert_eq!(links(&page, "main"), owned(&expected));
+    browser.get("/try").await.page(200, "Four ways to prove it’s you");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn front_page_shows_walkthrough_if_configured() {
+    let app = TestApp::with(Backend::Embedded, &[("POSTERN_PORTAL_FRONT", "walkthrough")]).await;
+    app.browser().get("/").await.page(200, "Four ways to prove it’s you");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn tools_are_in_the_navigation_only_where_the_walkthrough_is_the_front_page() {
+    let header = owned(&[("Walkthrough", "/"), ("Vault", "/vault"), ("Quorum", "/quorum"), ("API", "/api/docs")]);
+    let organisation = default_portal().await;
+    let showcase = TestApp::with(Backend::Embedded, &[("POSTERN_PORTAL_FRONT", "walkthrough")]).await;
+    // Pages without a session cannot tell whether the user is signed in, so they have no account link.
+    let sign_in = Some("/sign-in");
+    for (path, account) in [("/", sign_in), ("/totp", sign_in), ("/vault", sign_in), ("/quorum", None)] {
+        let page = showcase.browser().get(path).await;
+        assert_eq!(links(&page, ".nav-row"), header, "{path}");
+        assert_eq!(links(&page, ".nav-menu"), header, "{path}");
+        assert_eq!(page.attributes(".nav-person a", "href"), account.as_slice(), "{path}");
+        assert_eq!(links(&page, ".footer"), owned(&[("API keys", "/clients")]), "{path}");
+
+        let page = organisation.browser().get(path).await;
+        assert_eq!(links(&page, ".nav-row"), [], "{path}");
+        assert_eq!(page.attributes(".footer a", "href"), ["/try", "/vault", "/quorum", "/clients", "/api/docs"]);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn demo_front_page_describes_postern_and_offers_walkthrough_and_sample_company() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let page = app.browser().get("/").await;
+    assert!(page.texts(".lede").concat().starts_with("Postern is a self-hosted portal"), "{}", page.text());
+    assert_eq!(page.texts(".nav-row a"), ["Walkthrough", "Vault", "Quorum", "API", "Install"]);
+    assert_eq!(links(&page, ".next-step"), owned(&[("Start the walkthrough", "/email-code")]));
+    assert_eq!(page.texts(".door-step"), ["Start here", "Step 2", "Step 3", "Step 4"]);
+    assert_eq!(page.attributes(".doors .level", "data-level"), ["1", "2", "2", "3"]);
+    assert_eq!(page.attributes("main form", "action"), SAMPLE_COMPANY_FORMS);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn end_of_demo_walkthrough_leads_to_sample_company_and_installation() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut browser = visitor(&app).await;
+    verify_email(&mut browser, "/email-code").await;
+    enrol(&mut browser, "/totp").await;
+    assert_eq!(links(&browser.open("/").await, ".offer"), []);
+
+    enrol(&mut browser, "/hotp").await;
+    let page = browser.open("/").await;
+    assert_eq!(page.attributes(".offer form", "action"), SAMPLE_COMPANY_FORMS);
+    assert_eq!(links(&page, ".offer"), owned(&[("Install Postern", "/install")]));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn only_the_demo_mentions_sample_company_and_installation() {
+    let app = TestApp::with(Backend::Embedded, &[("POSTERN_PORTAL_FRONT", "walkthrough")]).await;
+    for path in ["/", "/try"] {
+        let page = app.browser().get(path).await;
+        page.page(200, "Four ways to prove it’s you");
+        for text in ["sample-company", "sample company", "/install", "self-hosted"] {
+            assert!(!page.body.contains(text), "{path}: {text}");
+        }
+    }
+    assert_eq!(app.browser().get("/install").await.status, 404);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn commands_on_install_page_are_those_of_the_guides() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let page = app.browser().get("/install").await;
+    let guides = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/getting-started");
+    for (section, count, file) in [("#package", 4, "install.md"), ("#compose", 6, "install-with-compose.md")] {
+        let guide = fs::read_to_string(guides.join(file)).expect("a guide");
+        let commands = page.texts(&format!("{section} .command"));
+        assert_eq!(commands.len(), count, "{section}");
+        for command in commands {
+            assert!(guide.split(['\n', '`']).any(|code| code.trim() == command), "{file} lacks `{command}`");
+        }
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn title_has_error_prefix_after_rejected_form() {
+    let app = default_portal().await;
+    let mut browser = app.browser();
+    let page = browser.get("/email-code").await;
+    assert_eq!(page.texts("title"), ["Email code \u{b7} Castle"]);
+    let page = browser.submit(&page, "/forms/email-code/send", &[("address", "ada")]).await;
+    assert_eq!(page.texts("title"), ["Error: Email code \u{b7} Castle"]);
+    assert_eq!(page.attributes("[autofocus]", "id")[0], "refusal", "it takes the focus");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn wrong_host_gets_421_page_without_subresources() {
+    let app = default_portal().await;
+    let mut browser = app.browser();
+    browser.origin = "http://evil.example".to_owned();
+    let page = browser.get("/totp").await;
+    page.page(421, "This portal has a different address");
+    assert!(page.text().contains(&format!("This portal answers at {}.", app.origin)), "{}", page.text());
+    assert!(page.texts("link, script, img, form").is_empty(), "{}", page.body);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn robots_txt_allows_only_front_page() {
+    let app = default_portal().await;
+    let robots = app.browser().get("/robots.txt").await;
+    assert_eq!((robots.status, robots.header("content-type")), (200, Some("text/plain; charset=utf-8")));
+    assert!(robots.body.contains("Allow: /$\n") && robots.body.contains("Disallow: /\n"));
+    let page = app.browser().get("/").await;
+    let picture = page.attributes("meta[property='og:image']", "content").concat();
+    let path = picture.strip_prefix(&app.origin).expect("a same-origin URL");
+    assert_eq!(app.browser().get(path).await.header("content-type"), Some("image/png"));
+}

@@ -1,0 +1,229 @@
+//! The ways into the demo's sample company, its applications and its reset.
+
+use postern_admin::AccountQuery;
+use testkit::account::forms;
+use testkit::app::{Backend, TestApp};
+use testkit::browser::{Browser, TestResponse};
+use testkit::on_each_store;
+use testkit::visit::{ADDRESS, assert_shows, enrol_totp, visitor};
+
+use crate::demo::walkthrough::{enrol, verify_email};
+use crate::sso::oidc::client::{LEVELS, click, destination, navigate};
+
+const EMPLOYEE: &str = "/forms/sample-company/employee";
+pub const CONSOLE: &str = "/forms/sample-company/console";
+const RESET: &str = "/forms/sample-company/reset";
+const ZOE: &str = "zoe@alder-finch.example";
+const HELLO: &str = "Hello, Zoë Martin";
+
+async fn enter(browser: &mut Browser, form: &str) -> TestResponse {
+    let page = browser.open("/sample-company").await;
+    browser.submit(&page, form, &[]).await
+}
+
+async fn reset(browser: &mut Browser) -> TestResponse {
+    let page = browser.open("/sample-company/reset").await;
+    browser.submit(&page, RESET, &[]).await
+}
+
+/// Follows a response that leads back to an application. Any other is returned as it is.
+async fn arrive(browser: &mut Browser, response: TestResponse) -> TestResponse {
+    match destination(&response) {
+        Some(url) => navigate(browser, &url).await,
+        None => response,
+    }
+}
+
+async fn open_tile(browser: &mut Browser, slug: &str) -> TestResponse {
+    let home = browser.open("/account").await;
+    let response = click(browser, &home, &format!("a.tile[href*='id={slug}&']")).await;
+    arrive(browser, response).await
+}
+
+/// Opens Payroll, and passes its step-up with the button of the demo authenticator.
+async fn open_payroll(browser: &mut Browser) -> TestResponse {
+    let step_up = open_tile(browser, "payroll").await;
+    assert!(step_up.path.starts_with("/step-up"), "{}", step_up.path);
+    let code = step_up.attribute(".demo-panel button[name=answer]", "value").expect("a code beside the form");
+    let response = browser.submit(&step_up, "/forms/step-up/hotp", &[("code", &code)]).await;
+    arrive(browser, response).await
+}
+
+async fn figures(browser: &mut Browser) -> Vec<String> {
+    enter(browser, CONSOLE).await.texts(".figure strong")
+}
+
+on_each_store! {
+    async fn employee_opens_two_applications_with_one_sign_in_and_one_step_up(backend: Backend) {
+        let app = TestApp::demo(backend).await;
+        let mut browser = app.browser();
+        let home = enter(&mut browser, EMPLOYEE).await;
+        assert_eq!(home.texts(".tile-name"), ["Banking", "Canteen", "Chat", "Expenses", "Payroll", "Reports", "Wiki"]);
+        let wiki = open_tile(&mut browser, "wiki").await;
+        wiki.page(200, HELLO);
+        assert_shows(&wiki, "You came in at level 2");
+        let payroll = open_payroll(&mut browser).await;
+        payroll.page(200, HELLO);
+        assert_shows(&payroll, "pay run");
+        open_tile(&mut browser, "chat").await.page(200, HELLO);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn journey_works_in_many_browsers_within_one_time_step_and_after_the_idle_hour() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    // More than an address gets emails in an hour from one network.
+    let mut browsers: Vec<_> = (0..6).map(|_| app.browser()).collect();
+    for browser in &mut browsers {
+        enter(browser, EMPLOYEE).await;
+        open_payroll(browser).await.page(200, HELLO);
+    }
+    let browser = &mut browsers[0];
+    assert_eq!(enter(browser, EMPLOYEE).await.path, "/account");
+    let stale = browser.open("/sample-company").await;
+    app.advance(2 * 3600);
+    assert_eq!(browser.submit(&stale, EMPLOYEE, &[]).await.path, "/account");
+    open_payroll(browser).await.page(200, HELLO);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn one_browser_is_both_employee_and_administrator() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut browser = app.browser();
+    let overview = enter(&mut browser, CONSOLE).await;
+    assert_eq!(overview.texts(".overview .item-title"), ["3 people have no second factor"]);
+    assert_eq!(overview.texts(".overview .empty"), Vec::<String>::new());
+    let home = enter(&mut browser, EMPLOYEE).await;
+    for page in [&overview, &home] {
+        assert_eq!(page.texts(".demo a[href='/sample-company']"), ["Sample company"]);
+    }
+    browser.open("/admin").await.page(200, "Overview");
+    open_tile(&mut browser, "wiki").await.page(200, HELLO);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn overview_offers_the_reset_once_the_history_is_old() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut browser = app.browser();
+    let link = ".overview a[href='/sample-company/reset']";
+    assert_eq!(enter(&mut browser, CONSOLE).await.texts(link), Vec::<String>::new());
+    app.advance(31 * 86_400);
+    assert_eq!(enter(&mut browser, CONSOLE).await.texts(link), ["Reset the sample company"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn visitor_keeps_their_language_as_the_employee() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut browser = app.browser();
+    browser.post_form("/forms/language", &[("language", "de"), ("page", "/")]).await;
+    assert_eq!(enter(&mut browser, EMPLOYEE).await.attributes("html", "lang"), ["de"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn walkthrough_and_own_session_end_only_after_a_confirmation() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut walker = visitor(&app).await;
+    enrol(&mut walker, "/totp").await;
+    let mut owner = visitor(&app).await;
+    verify_email(&mut owner, "/sign-in").await;
+    for (mut browser, warning) in [(walker, "This ends your walkthrough"), (owner, ADDRESS)] {
+        let before = browser.api_get("/session").await.expect(200);
+        enter(&mut browser, CONSOLE).await.page(200, "Overview");
+        let question = enter(&mut browser, EMPLOYEE).await;
+        question.page(200, "Sign in as Zoë Martin?");
+        assert_shows(&question, warning);
+        assert_eq!(browser.api_get("/session").await.expect(200), before);
+        assert_eq!(browser.submit(&question, EMPLOYEE, &[]).await.texts(".account-name"), ["Zoë Martin"]);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn changed_employee_is_reported_until_a_reset() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let admin = &app.services().admin;
+    let mut browser = app.browser();
+    enter(&mut browser, EMPLOYEE).await;
+    let mut assert_reported = async || {
+        let page = enter(&mut browser, EMPLOYEE).await;
+        assert!(page.flash_message().is_some_and(|note| note.contains("The employee cannot sign in")), "{page:?}");
+        assert_eq!(page.texts("a[href='/sample-company/reset']"), ["Reset the sample company"]);
+    };
+    admin.accounts().disable(&ZOE).await.expect("an account");
+    assert_reported().await;
+    admin.accounts().enable(&ZOE).await.expect("an account");
+    admin.accounts().reset_factors(&ZOE).await.expect("an account");
+    assert_reported().await;
+    admin.accounts().delete(&ZOE).await.expect("an account");
+    assert_reported().await;
+
+    reset(&mut browser).await;
+    enter(&mut browser, EMPLOYEE).await;
+    open_payroll(&mut browser).await.page(200, HELLO);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn reset_keeps_the_figures_and_signs_the_employee_out() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut browser = app.browser();
+    enter(&mut browser, EMPLOYEE).await;
+    let before = figures(&mut browser).await;
+    assert_shows(&reset(&mut browser).await, "The sample company was reset");
+    assert_eq!(browser.open("/account").await.path, "/sign-in");
+    assert_eq!(figures(&mut browser).await, before);
+    assert_shows(&browser.open("/admin/audit").await, "its history was deleted from the audit log");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn own_account_signs_in_to_a_sample_application_steps_up_and_signs_out() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    app.services().sample_company.create().await.expect("a company");
+    let mut browser = app.browser();
+    let page = navigate(&mut browser, "/sample-application?id=canteen&sign-in").await;
+    let page = browser.submit(&page, forms::SEND, &[("address", ADDRESS)]).await;
+    let code = page.texts(".demo-panel .digits").concat().replace(|c: char| !c.is_ascii_digit(), "");
+    let back = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
+    let page = arrive(&mut browser, back).await;
+    page.page(200, "Hello, ada.byron");
+    assert_shows(&page, LEVELS[0]);
+
+    let level_2 = "a[href$='level%3A2']";
+    click(&mut browser, &page, level_2).await.page(200, "Add a passkey");
+    enrol_totp(&app, &mut browser).await;
+    let back = click(&mut browser, &page, level_2).await;
+    let page = arrive(&mut browser, back).await;
+    assert_shows(&page, LEVELS[1]);
+    assert_shows(&page, r#"["mfa","otp"]"#);
+
+    let back = click(&mut browser, &page, "a[href^='/oidc/logout']").await;
+    arrive(&mut browser, back).await.page(200, "You are not signed in here");
+    assert_eq!(browser.open("/account").await.path, "/sign-in");
+
+    app.services().admin.applications().remove("Canteen").await.expect("an application");
+    assert_shows(&browser.open("/sample-application?id=canteen").await, "This sample application was deleted");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn looking_at_pages_creates_nothing() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut browser = app.browser();
+    for path in ["/sample-company", "/sample-company/employee", "/sample-application?id=wiki&sign-in"] {
+        browser.open(path).await.page(200, "Alder & Finch");
+    }
+    assert!(browser.open("/admin").await.has_form(CONSOLE));
+    assert_eq!(
+        app.services().admin.inspection().accounts(&AccountQuery::default(), None).await.expect("a list").total,
+        0
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn real_portal_has_no_sample_company() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = visitor(&app).await;
+    for path in ["/sample-company", "/sample-company/reset", "/sample-application"] {
+        assert_eq!(browser.get(path).await.status, 404, "{path}");
+    }
+    for form in [EMPLOYEE, CONSOLE, RESET] {
+        assert_eq!(browser.post_form(form, &[]).await.status, 404, "{form}");
+    }
+}

@@ -1,0 +1,165 @@
+//! Compatibility with clients of serverless-mfa-api and its successor in Go.
+
+use data_encoding::{BASE64, BASE64URL_NOPAD};
+use postern_testing::Authenticator;
+use reqwest::Method;
+use serde_json::{Value, json};
+use testkit::app::{Backend, TestApp};
+use testkit::browser::raw;
+use testkit::mfa_api::{begin_totp, service, validate_path};
+use testkit::phone::Phone;
+use testkit::service::{ADA, SHOP, Service, headers};
+
+use crate::mfa_api::webauthn::{begin, finish};
+
+const REGISTER: &str = "/webauthn/register";
+const LOGIN: &str = "/webauthn/login";
+const CHOSEN_USER_ID: &str = "1b4e28ba-2fa1-41d2-883f-0016d3cca427";
+
+async fn send_wrong_code(service: &mut Service, user: &str, phone: &Phone, now: u64) {
+    let code = phone.code_at(now + 86_400);
+    service.post(&validate_path(user), json!({ "code": code })).await.problem(401, "wrong");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn internal_hosts_serve_client_api_but_not_pages() {
+    let app = TestApp::with(Backend::Embedded, &[("POSTERN_CLIENTS_HOSTS", "mfa-api, 10.0.0.5")]).await;
+    let status = async |method: &str, path: &str, host: &str| {
+        let request =
+            format!("{method} {path} HTTP/1.1\r\nHost: {host}\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
+        raw(app.address, request.as_bytes()).await.split(' ').nth(1).expect("a status").to_owned()
+    };
+    for host in ["mfa-api", "MFA-API:8080", "10.0.0.5:3000", "127.0.0.1:39417", "[::1]"] {
+        assert_eq!(status("POST", "/api/v1/mfa/totp", host).await, "401", "{host}");
+        assert_eq!(status("GET", "/api/v1/mfa/status", host).await, "204", "{host}");
+        assert_eq!(status("GET", "/api/v1/vault/totps", host).await, "400", "{host}");
+    }
+    for path in ["/", "/api/v1/session", "/api/v1/mfa-other", "/clients"] {
+        assert_eq!(status("POST", path, "mfa-api").await, "421", "{path}");
+    }
+    assert_eq!(status("POST", "/api/v1/mfa/totp", "other").await, "421");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn http_status_for_throttled_codes_is_configurable_per_client() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut service = service(&app).await;
+    let (user, phone) = begin_totp(&mut service, json!({})).await;
+    for _ in 0..5 {
+        send_wrong_code(&mut service, &user, &phone, app.unix_time()).await;
+    }
+    let valid_body = json!({ "code": phone.code_at(app.unix_time()) });
+    service.post(&validate_path(&user), valid_body.clone()).await.problem(429, "throttled");
+    service.post(&validate_path(&user), json!({ "code": "12345" })).await.problem(400, "not-a-code");
+    for bad in [json!({ "throttledStatus": 403 }), json!({ "enrolmentHours": 169 })] {
+        service.put("/options", bad).await.problem(400, "bad-setting");
+    }
+    let options = service.put("/options", json!({ "throttledStatus": 401 })).await.expect(200);
+    assert_eq!(options, json!({ "throttledStatus": 401, "enrolmentHours": 24 }));
+    let rejected = service.post(&validate_path(&user), valid_body).await;
+    assert_eq!(rejected.header("retry-after"), Some("30"));
+    let problem = rejected.problem(401, "throttled");
+    assert_eq!(problem["error"], problem["message"]);
+    service.post(&validate_path(&user), json!({ "code": "12345" })).await.problem(401, "not-a-code");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn enrolment_ttl_is_configurable_per_client() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut service = service(&app).await;
+    let (expired_user, _) = begin_totp(&mut service, json!({})).await;
+    service.put("/options", json!({ "enrolmentHours": 72 })).await.expect(200);
+    let (user, phone) = begin_totp(&mut service, json!({})).await;
+    app.advance(71 * 3600);
+    service.post(&validate_path(&expired_user), json!({ "code": "123456" })).await.problem(404, "not-enrolled");
+    let code = phone.code_at(app.unix_time());
+    service.post(&validate_path(&user), json!({ "code": code })).await.expect(200);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn v3_api_keys_can_be_created_activated_and_rotated() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut old = service(&app).await;
+    let (user, _) = begin_totp(&mut old, json!({})).await;
+    let email_count = app.mail.received().len();
+    app.advance(31);
+    let created = old.post("/api-key", json!({ "email": ADA })).await.expect(200);
+    assert_eq!(created["email"], ADA);
+    let key = created["apiKeyValue"].as_str().expect("a key");
+    assert_eq!(app.mail.received().len(), email_count, "the client has it already");
+    old.post("/api-key", json!({ "email": "eve@example.org" })).await.expect(204);
+
+    let activated = old.post("/api-key/activate", json!({ "email": ADA, "apiKeyValue": key })).await.expect(200);
+    assert_eq!((&activated["apiKeyValue"], &activated["createdAt"]), (&created["apiKeyValue"], &created["createdAt"]));
+    let secret = activated["apiSecret"].as_str().expect("a secret").to_owned();
+    let rotation = json!({ "newKeyId": key, "newKeySecret": secret });
+    old.call_unauthenticated(Method::POST, "/api-key/rotate", rotation.clone()).await.problem(400, "malformed");
+    let rotated = old.post("/api-key/rotate", rotation).await.expect(200);
+    let counts = json!({ "totp": { "complete": 1, "incomplete": 0 }, "webauthn": { "complete": 0, "incomplete": 0 } });
+    assert_eq!(rotated, counts);
+    let mut new = Service { key: key.to_owned(), secret, ..old };
+    new.post(&validate_path(&user), json!({ "code": "123456" })).await.problem(401, "wrong");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn activation_requires_gateway_key_if_configured() {
+    let gateway = "0123456789abcdef";
+    let app = TestApp::with(Backend::Embedded, &[("POSTERN_CLIENTS_GATEWAY_KEY", gateway)]).await;
+    let mut service = Service::without_key(&app.api_client());
+    service.activate(ADA).await.problem(403, "gateway");
+    let gateway_header = [("x-api-key", gateway.to_owned())];
+    let activation = json!({ "email": ADA, "apiKey": "ab".repeat(20) });
+    let path = "/api/v1/mfa/api-key/activate";
+    let request =
+        service.http.request(Method::POST, path).json(&activation).header(gateway_header[0].0, &gateway_header[0].1);
+    service.http.send(request).await.problem(404, "no-api-key");
+}
+
+/// Recursively re-encodes base64url strings as padded base64.
+fn as_base64(response: &Value) -> Value {
+    match response {
+        Value::Object(members) => members.iter().map(|(name, value)| (name.clone(), as_base64(value))).collect(),
+        Value::String(text) if text.len() > 12 => match BASE64URL_NOPAD.decode(text.as_bytes()) {
+            Ok(bytes) => BASE64.encode(&bytes).into(),
+            Err(_) => response.clone(),
+        },
+        _ => response.clone(),
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn webauthn_accepts_chosen_user_id_padded_base64_and_text_plain() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut service = service(&app).await;
+    let mut key = Authenticator::new(1);
+    let mut preferences = headers(SHOP, Some(CHOSEN_USER_ID));
+    preferences.extend(["x-mfa-ResidentKey", "x-mfa-UserVerification"].map(|name| (name, "discouraged".to_owned())));
+    let creation_options =
+        service.call_with_headers(Method::POST, REGISTER, Value::Null, &preferences).await.expect(200);
+    assert_eq!(creation_options["uuid"], CHOSEN_USER_ID);
+    let selection = &creation_options["publicKey"]["authenticatorSelection"];
+    assert_eq!([&selection["residentKey"], &selection["userVerification"]], ["discouraged"; 2]);
+    let response = as_base64(&key.create(&creation_options, SHOP, |_| {}));
+    assert_ne!(response["rawId"], creation_options["publicKey"]["user"]["id"]);
+    finish(&mut service, REGISTER, SHOP, CHOSEN_USER_ID, response).await.expect(200);
+
+    let request_options = service.call_with_headers(Method::POST, LOGIN, Value::Null, &preferences).await.expect(200);
+    assert_eq!(request_options["publicKey"]["userVerification"], "discouraged");
+    let response = key.get(&request_options, SHOP, |_| {}).to_string();
+    let request = service.http.request(Method::PUT, "/api/v1/mfa/webauthn/login").body(response);
+    let mut all_headers = headers(SHOP, Some(CHOSEN_USER_ID));
+    all_headers.extend([("x-mfa-apikey", service.key.clone()), ("x-mfa-apisecret", service.secret.clone())]);
+    let request = all_headers
+        .into_iter()
+        .fold(request.header("content-type", "text/plain;charset=UTF-8"), |request, (name, value)| {
+            request.header(name, value)
+        });
+    service.http.send(request).await.expect(200);
+
+    let removal = "/webauthn/credential/u2f";
+    service
+        .call_with_headers(Method::DELETE, removal, Value::Null, &headers(SHOP, Some(CHOSEN_USER_ID)))
+        .await
+        .problem(404, "not-enrolled");
+    begin(&mut service, LOGIN, SHOP, Some(CHOSEN_USER_ID)).await.expect(200);
+}

@@ -1,0 +1,112 @@
+//! Client API: concurrent requests, and user enumeration across clients.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_testing::{Authenticator, MemoryStore};
+use reqwest::Method;
+use serde_json::{Value, json};
+use testkit::app::{Backend, TestApp};
+use testkit::browser::TestResponse;
+use testkit::mfa_api::{service, totp_user, validate_path};
+use testkit::on_each_store;
+use testkit::portal::TestPortal;
+use testkit::service::{SHOP, Service, headers};
+use tokio::task::JoinSet;
+
+use crate::mfa_api::webauthn::{begin, finish};
+
+const UNKNOWN_ID: &str = "00000000-0000-4000-8000-000000000000";
+
+/// Sends a request fifty times concurrently, round-robin over `services`.
+async fn send_concurrently(
+    services: &[Service],
+    method: &Method,
+    path: &str,
+    body: &Value,
+    headers: &[(&'static str, String)],
+) -> Vec<TestResponse> {
+    let mut tasks = JoinSet::new();
+    for service in services.iter().cycle().take(50) {
+        let mut service = service.clone();
+        let method = method.clone();
+        let path = path.to_owned();
+        let body = body.clone();
+        let headers = headers.to_vec();
+        tasks.spawn(async move { service.call_with_headers(method, &path, body, &headers).await });
+    }
+    tasks.join_all().await
+}
+
+#[track_caller]
+fn assert_one_passed(responses: &[TestResponse]) {
+    let passed = responses.iter().filter(|response| response.status == 200).count();
+    assert_eq!(passed, 1);
+    assert!(responses.iter().all(|response| matches!(response.status, 200 | 401 | 429)), "{responses:?}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn code_sent_concurrently_to_two_processes_is_accepted_once() {
+    let mut app = TestApp::open(Backend::redis()).await;
+    let second = app.spawn_process();
+    let mut service = service(&app).await;
+    let (user, phone) = totp_user(&app, &mut service).await;
+    app.advance(30);
+    let body = json!({ "code": phone.code_at(app.unix_time()) });
+    let services = [service.clone(), service.at(second)];
+    assert_one_passed(&send_concurrently(&services, &Method::POST, &validate_path(&user), &body, &[]).await);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn assertion_sent_concurrently_to_two_processes_is_accepted_once() {
+    let mut app = TestApp::open(Backend::redis()).await;
+    let second = app.spawn_process();
+    let mut service = service(&app).await;
+    // Without a signature counter, only consuming the challenge prevents a replay.
+    let mut key = Authenticator { increments_counter: false, ..Authenticator::new(1) };
+    let options = begin(&mut service, "/webauthn/register", SHOP, None).await.expect(200);
+    let user = options["uuid"].as_str().expect("a uuid").to_owned();
+    let response = key.create(&options, SHOP, |_| {});
+    finish(&mut service, "/webauthn/register", SHOP, &user, response).await.expect(200);
+    let request = begin(&mut service, "/webauthn/login", SHOP, Some(&user)).await.expect(200);
+    let response = key.get(&request, SHOP, |_| {});
+    let services = [service.clone(), service.at(second)];
+    let headers = headers(SHOP, Some(&user));
+    assert_one_passed(&send_concurrently(&services, &Method::PUT, "/webauthn/login", &response, &headers).await);
+}
+
+on_each_store! {
+    mod redis;
+
+    async fn enrolment_code_sent_concurrently_is_accepted_once(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut service = service(&app).await;
+        let (user, phone) = testkit::mfa_api::begin_totp(&mut service, json!({})).await;
+        let body = json!({ "code": phone.code_at(app.unix_time()) });
+        assert_one_passed(&send_concurrently(&[service], &Method::POST, &validate_path(&user), &body, &[]).await);
+    }
+}
+
+#[tokio::test]
+async fn other_clients_user_is_indistinguishable_from_unknown_user() {
+    let store = Arc::new(MemoryStore::default());
+    let portal = TestPortal::new(store.clone(), true).await;
+    let new_client = async || {
+        portal.clock.advance(Duration::from_hours(1));
+        let (key, secret) = portal.client().await;
+        Service { http: portal.browser().await, key, secret, network: None }
+    };
+    let mut owner = new_client().await;
+    let mut other = new_client().await;
+    let (user, phone) = testkit::mfa_api::begin_totp(&mut owner, json!({})).await;
+    owner.post(&validate_path(&user), json!({ "code": phone.code_at(portal.now()) })).await.expect(200);
+    let mut validate = async |user: &str| {
+        let before = store.calls();
+        let response = other.post(&validate_path(user), json!({ "code": "000000" })).await;
+        response.problem(404, "not-enrolled");
+        (response.body, response.headers.len(), store.calls() - before)
+    };
+    // Warm-up: an API client's first request makes an extra store call to update its last-used time.
+    validate(UNKNOWN_ID).await;
+    assert_eq!(validate(&user).await, validate(UNKNOWN_ID).await);
+}

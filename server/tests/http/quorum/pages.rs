@@ -1,0 +1,306 @@
+//! Quorum pages without JavaScript: splitting a secret, requesting and approving a code, and cookies.
+
+use testkit::app::{Backend, TestApp};
+use testkit::browser::{Browser, TestResponse};
+use testkit::on_each_store;
+use testkit::wait::within;
+use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+use tokio::net::TcpStream;
+
+use crate::quorum::api::{KEY, URI, age_encrypt, expected_totp, oathtool};
+
+/// Splits the test secret on `/quorum` and returns the shares.
+pub async fn deal(browser: &mut Browser, (threshold, size): (&str, &str)) -> Vec<String> {
+    let page = browser.get("/quorum").await;
+    let split = browser.post(&page, "/quorum", &[("key", URI), ("size", size), ("threshold", threshold)]).await;
+    split.page(200, "Give out these shares now");
+    split.texts("article code[role=group]").iter().map(|share| share.trim().to_owned()).collect()
+}
+
+/// Starts a quorum session to request a TOTP code. Returns the session page and its path.
+async fn request_code(browser: &mut Browser, share: &str, reason: &str) -> (TestResponse, String) {
+    let page = browser.get("/quorum/ask").await;
+    let created = browser.post(&page, "/quorum/ask", &[("share", share), ("why", reason), ("lifetime", "600")]).await;
+    assert_eq!(created.status, 303, "{created:?}");
+    let path = created.location().expect("a redirect");
+    (browser.get(&path).await, path)
+}
+
+async fn approve(browser: &mut Browser, path: &str, share: &str) -> TestResponse {
+    let page = browser.get(path).await;
+    let response = browser.post(&page, &format!("{path}/shares"), &[("share", share)]).await;
+    if response.status == 303 { browser.follow(response).await } else { response }
+}
+
+/// Returns the TOTP codes shown on the page, ignoring the empty placeholder element.
+fn digits(response: &TestResponse) -> Vec<String> {
+    let codes = response.texts(".digits").into_iter().filter(|code| !code.is_empty());
+    codes.map(|code| code.chars().filter(char::is_ascii_digit).collect()).collect()
+}
+
+fn approval_status(response: &TestResponse) -> String {
+    response.texts("#live [role=status]").concat()
+}
+
+fn contains_text(response: &TestResponse, secret: &str) -> bool {
+    format!("{response:?}").contains(secret)
+}
+
+on_each_store! {
+    async fn only_requester_sees_code_after_custodians_approve(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut ada = app.browser();
+        let mut byron = app.browser();
+        let mut charles = app.browser();
+        let shares = deal(&mut ada, ("3", "5")).await;
+        assert_eq!(shares.len(), 5);
+        let (page, path) = request_code(&mut ada, &shares[0], "The domain <b>expires</b>").await;
+        page.page(200, "Your request for a code");
+        assert!(page.text().contains("The domain <b>expires</b>") && digits(&page).is_empty());
+        assert_eq!(page.texts("#link"), [format!("{}{path}", app.origin)]);
+        assert_eq!(approval_status(&page), "1 of 3");
+
+        let custodian_page = byron.get(&path).await;
+        custodian_page.page(200, "Someone is requesting a code");
+        assert!(custodian_page.text().contains("Not verified") && custodian_page.text().contains("The domain <b>expires</b>"));
+        assert!(!custodian_page.has_form(&format!("{path}/end")) && !contains_text(&custodian_page, "AGE-SECRET"));
+        let joined = approve(&mut byron, &path, &format!("  {}\n", shares[1])).await;
+        joined.page(200, "Someone is requesting a code");
+        assert_eq!(joined.flash_message().as_deref(), Some(&*format!("{} {}", "Your share was accepted.", "You can close this page.")));
+        assert_eq!(approval_status(&joined), "2 of 3");
+        assert_eq!(byron.get(&path).await.flash_message(), None, "shown once");
+        assert!(digits(&ada.get(&path).await).is_empty(), "two are too few");
+
+        let tek = custodian_page.texts("#tek").concat();
+        let queued = approve(&mut charles, &path, &age_encrypt(&shares[2], &tek)).await;
+        assert!(queued.flash_message().expect("a message").contains("Your encrypted share was received."), "{queued:?}");
+        assert_eq!(approval_status(&queued), "2 of 3, and 1 encrypted share is waiting");
+
+        let code = ada.get(&path).await;
+        code.page(200, "Your request was approved");
+        assert_eq!(digits(&code), [expected_totp(app.unix_time())]);
+        assert!(!contains_text(&code, KEY), "the secret is never shown");
+        for other in [&mut byron, &mut charles] {
+            let custodian_page = other.get(&path).await;
+            assert!(digits(&custodian_page).is_empty() && custodian_page.text().contains("Enough custodians have approved. Only the person who asked can see the code."), "{custodian_page:?}");
+            assert!(!custodian_page.has_form(&format!("{path}/shares")));
+        }
+        app.advance(61);
+        assert_eq!(digits(&ada.get(&path).await), [expected_totp(app.unix_time())], "a fresh one");
+
+        let unauthorized = byron.post_form(&format!("{path}/end"), &[]).await;
+        byron.follow(unauthorized).await.page(200, "Someone is requesting a code");
+        let page = ada.get(&path).await;
+        ada.submit(&page, &format!("{path}/end"), &[]).await.page(410, "You ended this request");
+        for browser in [&mut ada, &mut byron] {
+            browser.get(&path).await.page(410, "This request has ended");
+        }
+        app.advance(2 * 86_400);
+        ada.get(&path).await.page(404, "Request not found");
+    }
+
+    async fn split_form_redisplays_input_and_stores_no_plaintext(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut ada = app.browser();
+        let page = ada.get("/quorum").await;
+        let names = "Ada\r\nByron";
+        let inputs = [("key", KEY), ("size", "3"), ("threshold", "2"), ("names", names)];
+        let fields = [&inputs[..], &[("ages", ""), ("check", "1")]].concat();
+        let checked = ada.post_form("/quorum", &fields).await;
+        checked.page(200, "Share a key among several people");
+        assert_eq!(digits(&checked), [oathtool(&["--totp"], app.unix_time())]);
+        assert_eq!(page.form("/quorum").len(), 7, "{page:?}");
+        for (field, value) in checked.form("/quorum").into_iter().filter(|(field, _)| field != "submission") {
+            let before = inputs.iter().find(|(name, _)| *name == field).map_or("", |(_, value)| value);
+            assert_eq!(value.trim().replace('\n', "\r\n").replace("\r\r", "\r"), before, "{field}");
+        }
+        for (field, value, message) in [
+            ("key", "not a key", "This key can’t be shared."),
+            ("size", "256", "Check the numbers."),
+            ("size", "five", "Check the numbers."),
+            ("threshold", "1", "Check the numbers."),
+            ("names", "1\n2\n3\n4", "Check the names."),
+            ("ages", "age1nobody\n2\n3", "The key on line 1 isn’t valid."),
+            ("ages", "age1nobody", "The number of public keys doesn’t match the number of custodians."),
+        ] {
+            let rejected = ada.post(&checked, "/quorum", &[(field, value)]).await;
+            rejected.page(422, "Share a key among several people");
+            assert!(rejected.flash_message().expect("a message").starts_with(message), "{field}: {:?}", rejected.flash_message());
+            let key = rejected.form("/quorum").into_iter().find(|(name, _)| name == "key").expect("a key").1;
+            assert_eq!(key.trim(), if field == "key" { value } else { KEY });
+        }
+        let split = ada.post(&checked, "/quorum", &[]).await;
+        split.page(200, "Give out these shares now");
+        assert_eq!(split.texts("article h2"), ["Ada", "Byron", "Custodian 3"]);
+        assert!(!contains_text(&split, KEY) && ada.cookies.is_empty());
+        let stored = app.dump_store();
+        for share in split.texts("article code[role=group]") {
+            let part = share.trim().rsplit('$').next().expect("data").as_bytes()[80..].to_vec();
+            assert!(!stored.windows(part.len()).any(|window| window == part));
+        }
+        assert!(!stored.windows(KEY.len()).any(|window| window == KEY.as_bytes()));
+    }
+
+    async fn invalid_share_is_redisplayed_with_error(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut ada = app.browser();
+        let mut byron = app.browser();
+        let shares = deal(&mut ada, ("2", "3")).await;
+        let others = deal(&mut ada, ("2", "2")).await;
+        let page = ada.get("/quorum/ask").await;
+        for (share, reason, ttl, message) in [
+            (&shares[0][..51], "", "600", "This share seems to be incomplete."),
+            ("", "", "600", "That’s not a share."),
+            (&shares[0], &*"x".repeat(201), "600", "The reason is too long."),
+            (&shares[0], "", "5", "Check the time."),
+        ] {
+            let rejected = ada.post(&page, "/quorum/ask", &[("share", share), ("why", reason), ("lifetime", ttl)]).await;
+            rejected.page(422, "Request a code");
+            assert!(rejected.flash_message().expect("a message").starts_with(message), "{:?}", rejected.flash_message());
+            assert!(contains_text(&rejected, share) && rejected.cookies().is_empty());
+        }
+        let (_, path) = request_code(&mut ada, &shares[0], "").await;
+        for (share, message) in [
+            (shares[0].as_str(), "Share 1 has already been used for this request."),
+            (&others[1], "This share belongs to a different group."),
+            (&shares[1].replace("$2$", "$3$"), "This share contains a mistake."),
+            ("-----BEGIN AGE ENCRYPTED FILE-----", "This encrypted share can’t be read."),
+        ] {
+            let rejected = approve(&mut byron, &path, share).await;
+            rejected.page(422, "Someone is requesting a code");
+            assert!(rejected.flash_message().expect("a message").starts_with(message), "{:?}", rejected.flash_message());
+            assert!(contains_text(&rejected, share), "the input is redisplayed");
+        }
+        let tek = byron.get(&path).await.texts("#tek").concat();
+        approve(&mut byron, &path, &age_encrypt(&others[0], &tek)).await;
+        let page = ada.get(&path).await;
+        assert_eq!(page.texts(".dropped li"), ["This share belongs to a different group."]);
+        assert!(approve(&mut byron, &path, &shares[2]).await.flash_message().expect("a message").contains("Your share was accepted."));
+        assert_eq!(digits(&ada.get(&path).await), [expected_totp(app.unix_time())]);
+    }
+
+    async fn event_stream_reports_progress_until_session_ends(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut ada = app.browser();
+        let byron = app.browser();
+        let shares = deal(&mut ada, ("2", "2")).await;
+        let (page, path) = request_code(&mut ada, &shares[0], "").await;
+        let progress = page.attribute("#live", "data-shown").expect("a progress attribute");
+        let mut stream = byron.stream(&format!("{path}/events")).await;
+        assert_eq!(stream.headers()["content-type"], "text/event-stream");
+        assert_eq!(stream.headers()["cache-control"], "no-store");
+        let mut next = async || {
+            let chunk = within("a chunk", stream.chunk()).await.expect("a chunk");
+            chunk.map(|chunk| String::from_utf8(chunk.to_vec()).expect("text"))
+        };
+        assert_eq!(next().await, Some(format!("event: progress\ndata: {progress}\n\n")));
+        approve(&mut app.browser(), &path, &shares[1]).await;
+        let expected = "event: progress\ndata: {\"provided\":2,\"waiting\":0,\"complete\":true}\n\n";
+        assert_eq!(next().await.as_deref(), Some(expected));
+        let page = ada.get(&path).await;
+        ada.submit(&page, &format!("{path}/end"), &[]).await;
+        assert_eq!(next().await.as_deref(), Some("event: over\ndata: over\n\n"));
+        assert_eq!(next().await, None);
+        app.browser().get(&format!("{path}/events")).await.page(410, "This request has ended");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn event_streams_are_limited_per_network_and_close_on_shutdown() {
+    let mut app = TestApp::open(Backend::redis()).await;
+    let mut ada = app.browser();
+    let shares = deal(&mut ada, ("2", "2")).await;
+    let (_, path) = request_code(&mut ada, &shares[0], "").await;
+    let mut open = Vec::new();
+    let rejected_stream = loop {
+        let response = ada.stream(&format!("{path}/events")).await;
+        if response.status() != 200 {
+            break response;
+        }
+        open.push(response);
+        assert!(open.len() <= 32);
+    };
+    assert_eq!((rejected_stream.status().as_u16(), open.len()), (429, 32));
+    assert!(rejected_stream.headers().contains_key("retry-after"));
+    ada.get(&path).await.page(200, "Your request for a code");
+    app.restart().await;
+    for stream in open {
+        within("a stream of a stopped process", stream.bytes()).await.expect("a clean close");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn event_stream_ends_when_its_client_closes_the_connection() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut ada = app.browser();
+    let shares = deal(&mut ada, ("2", "2")).await;
+    let (_, path) = request_code(&mut ada, &shares[0], "").await;
+    let mut stream = TcpStream::connect(app.address).await.expect("a connection");
+    let request = format!("GET {path}/events HTTP/1.1\r\nHost: {}\r\n\r\n", app.origin.trim_start_matches("http://"));
+    stream.write_all(request.as_bytes()).await.expect("a write");
+    let mut response = Vec::new();
+    while !String::from_utf8_lossy(&response).contains("event: progress") {
+        assert!(stream.read_buf(&mut response).await.expect("a read") > 0, "no event");
+    }
+    // The server sees the same as for a full close, but its keep-alive comments would never provoke a reset.
+    stream.shutdown().await.expect("a half-close");
+    within("the server closes too", stream.read_to_end(&mut response)).await.expect("a clean close");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn private_key_is_only_in_path_scoped_cookie() {
+    let app = TestApp::https(Backend::Embedded).await;
+    let mut ada = app.browser();
+    let mut eve = app.browser();
+    let shares = deal(&mut ada, ("2", "2")).await;
+    let page = ada.get("/quorum/ask").await;
+    let created = ada.post(&page, "/quorum/ask", &[("share", &shares[0]), ("lifetime", "600")]).await;
+    let path = created.location().expect("a redirect");
+    let [cookie] = &created.cookies()[..] else { panic!("{created:?}") };
+    let (pair, attributes) = cookie.split_once("; ").expect("rules");
+    assert!(pair.starts_with("__Secure-postern-quorum=AGE-SECRET-KEY-1"), "{pair}");
+    assert_eq!(attributes, format!("HttpOnly; SameSite=Lax; Secure; Path={path}; Max-Age=600"));
+    let private = pair.split_once('=').expect("a value").1;
+    let stored = app.dump_store();
+    assert!(!stored.windows(private.len()).any(|window| window == private.as_bytes()));
+    assert!(!contains_text(&ada.get(&path).await, private));
+    // A wrong private key and an unknown flash cookie value are ignored.
+    eve.cookies.insert("__Secure-postern-quorum".to_owned(), "AGE-SECRET-KEY-1".to_owned());
+    eve.cookies.insert("__Secure-postern-flash".to_owned(), "<b>".to_owned());
+    let custodian_page = eve.get(&path).await;
+    custodian_page.page(200, "Someone is requesting a code");
+    assert!(custodian_page.flash_message().is_none() && !contains_text(&custodian_page, "<b>"));
+}
+
+/// After a validation error, the address bar shows the form's action URL, which the user may reload with GET.
+#[tokio::test(flavor = "multi_thread")]
+async fn get_on_form_action_redirects_to_its_page() {
+    let app = TestApp::open(Backend::Embedded).await;
+    for (form, page) in [
+        ("/quorum/drills", "/quorum"),
+        ("/quorum/drills/some-id/answers", "/quorum/drills/some-id"),
+        ("/quorum/some-id/shares", "/quorum/some-id"),
+        ("/quorum/some-id/end", "/quorum/some-id"),
+        ("/quorum/some-id/redeal", "/quorum/some-id"),
+    ] {
+        assert_eq!(app.browser().get(form).await.location().as_deref(), Some(page));
+    }
+}
+
+#[tokio::test]
+async fn pages_without_session_do_not_show_account_link() {
+    let app = TestApp::open(Backend::Embedded).await;
+    for path in ["/quorum", "/quorum/ask"] {
+        let links = app.browser().get(path).await.attributes("header a, footer a", "href");
+        assert!(links.contains(&"/vault".to_owned()) && !links.contains(&"/sign-in".to_owned()), "{path}: {links:?}");
+    }
+}
+
+#[tokio::test]
+async fn refusal_of_too_many_custodians_names_the_support_contact() {
+    let app = TestApp::with(Backend::Embedded, &[("POSTERN_SUPPORT_CONTACT", "it@example.org")]).await;
+    let mut browser = app.browser();
+    let page = browser.get("/quorum").await;
+    let refused = browser.post(&page, "/quorum", &[("key", URI), ("size", "33"), ("threshold", "2")]).await;
+    assert!(refused.text().contains("ask it@example.org to raise the limit"), "{}", refused.text());
+}

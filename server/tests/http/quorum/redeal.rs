@@ -1,0 +1,118 @@
+//! Replacing a quorum's custodians: the new custodians are shown before approval, and each new share is encrypted to
+//! its recipient.
+
+use std::sync::Arc;
+
+use postern_core::model::Secret;
+use postern_quorum::Share;
+use testkit::app::TestApp;
+use testkit::faulty_store::{FailureMode, FaultyStore};
+use testkit::on_each_store;
+use testkit::portal::TestPortal;
+
+use crate::quorum::api::{KEY, age_encrypt};
+use crate::quorum::pages::deal;
+
+/// The public keys of the new custodians.
+const KEYS: [&str; 2] = [
+    "age19ydt3tz3yc6ayaley5z983ttczanhvmshjlc08yj8p5y3d8jwy9shcl87h",
+    "age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p",
+];
+
+on_each_store! {
+    async fn new_custodians_are_shown_before_replacement_is_approved(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut ada = app.browser();
+        let mut byron = app.browser();
+        let shares = deal(&mut ada, ("2", "2")).await;
+        let keys = KEYS.join("\r\n");
+        let page = ada.get("/quorum/redeal").await;
+        page.page(200, "Replace the custodians");
+        let inputs = [("share", &*shares[0]), ("names", "Dora\nEmma"), ("ages", &keys), ("threshold", "2")];
+        let bad = [&inputs[..2], &[("ages", "age1nobody\nage1nobody"), ("threshold", "2")]].concat();
+        let rejected = ada.post(&page, "/quorum/redeal", &bad).await;
+        rejected.page(422, "Replace the custodians");
+        assert!(rejected.flash_message().expect("a message").starts_with("The key on line 1 isn’t valid."));
+        let request_page = ada.submit(&page, "/quorum/redeal", &inputs).await;
+        request_page.page(200, "Your request for new custodians");
+        let path = request_page.path.clone();
+        let replace = format!("{}/redeal", request_page.path);
+        assert!(!request_page.has_form(&replace));
+
+        let custodian_page = byron.get(&path).await;
+        custodian_page.page(200, "Someone wants to replace the custodians");
+        assert_eq!(custodian_page.texts("[aria-labelledby=new-title] dt")[..2], ["Dora", "Emma"]);
+        assert_eq!(custodian_page.texts("[aria-labelledby=new-title] dd code")[0].len(), 32, "a fingerprint");
+        // Approval through the API is rejected, because the API does not show the new custodians' fingerprints.
+        let id = path.rsplit('/').next().expect("an id").to_owned();
+        let share = serde_json::json!({ "share": shares[1] });
+        let via_api = app.browser().api_post(&format!("/quorum/sessions/{id}/shares"), share).await;
+        via_api.problem(409, "not-possible");
+        let tek = custodian_page.texts("#tek").concat();
+        byron.submit(&custodian_page, &format!("{path}/shares"), &[("share", &age_encrypt(&shares[1], &tek))]).await;
+
+        let ready = ada.get(&path).await;
+        let replaced = ada.submit(&ready, &replace, &[]).await;
+        replaced.page(200, "The shares were replaced");
+        for browser in [&mut ada, &mut byron] {
+            let files = browser.get(&path).await.texts("article code[role=group]");
+            assert_eq!(files.len(), 2);
+            assert!(files.iter().all(|file| file.contains("AGE ENCRYPTED FILE")));
+        }
+        let old = ada.get("/quorum/ask").await;
+        let old = ada.post(&old, "/quorum/ask", &[("share", &shares[0]), ("lifetime", "600")]).await;
+        old.page(422, "Request a code");
+        assert!(old.flash_message().expect("a message").starts_with("This share was replaced."));
+    }
+
+    async fn requester_sees_error_for_forged_share(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut ada = app.browser();
+        let mut byron = app.browser();
+        let shares = deal(&mut ada, ("2", "2")).await;
+        let page = ada.get("/quorum/redeal").await;
+        let keys = KEYS.join("\n");
+        let request_page = ada.submit(&page, "/quorum/redeal", &[("share", &shares[0]), ("ages", &keys), ("threshold", "2")]).await;
+        let mut forged: Share = shares[1].parse().expect("a share");
+        forged.bytes = Secret::new(forged.bytes.expose().iter().map(|byte| !byte).collect());
+        let custodian_page = byron.get(&request_page.path).await;
+        byron.submit(&custodian_page, &format!("{}/shares", request_page.path), &[("share", forged.encode().expose())]).await;
+        let error_page = ada.get(&request_page.path).await;
+        assert!(error_page.flash_message().expect("a message").starts_with("No code could be created."));
+    }
+}
+
+/// The old shares are revoked permanently, so a store failure must never lose the new shares.
+#[tokio::test]
+async fn slow_custodian_replacement_recovers_from_store_failure() {
+    for mode in [FailureMode::Unavailable, FailureMode::ReplyLost] {
+        for call in 0.. {
+            let store = Arc::new(FaultyStore::default());
+            let portal = TestPortal::new(store.clone(), false).await;
+            let mut ada = portal.browser().await;
+            let mut byron = portal.browser().await;
+            let page = ada.get("/quorum").await;
+            let split = ada.post(&page, "/quorum", &[("key", KEY), ("size", "2"), ("threshold", "2")]).await;
+            let shares = split.texts("article code[role=group]");
+            let page = ada.get("/quorum/redeal").await;
+            let inputs = [("share", &*shares[0]), ("ages", &*KEYS.join("\n")), ("threshold", "2")];
+            let request_page = ada.submit(&page, "/quorum/redeal", &inputs).await;
+            let path = request_page.path.clone();
+            let replace = format!("{}/redeal", request_page.path);
+            let custodian_page = byron.get(&path).await;
+            byron.submit(&custodian_page, &format!("{path}/shares"), &[("share", &shares[1])]).await;
+            let ready = ada.get(&path).await;
+            store.fail_at(call, mode);
+            ada.post(&ready, &replace, &[]).await;
+            let triggered = store.disarm();
+            let mut page = ada.get(&path).await;
+            if page.has_form(&replace) {
+                page = ada.submit(&page, &replace, &[]).await;
+            }
+            page.page(200, "The shares were replaced");
+            if !triggered {
+                break;
+            }
+        }
+    }
+}

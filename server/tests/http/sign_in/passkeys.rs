@@ -1,0 +1,181 @@
+//! Passkey sign-in through the page and the API, and the well-known URLs for password managers.
+
+use postern_testing::Authenticator;
+use reqwest::Method;
+use serde_json::{Value, json};
+use testkit::account::{ADA, GRACE, Owner, PASSKEY_OFFER, decline_passkey, forms, new_recovery_codes, pending_sign_in};
+use testkit::app::{Backend, TestApp};
+use testkit::browser::{Browser, TestResponse};
+use testkit::on_each_store;
+use testkit::visit::level;
+
+use crate::sign_in::step_up::add_key;
+
+const AUTHENTICATION: &str = "/passkeys/authentication";
+const CREATE: &str = "/forms/account/passkey";
+const FORM: &str = "/forms/sign-in/passkey";
+const REMOVED_PASSKEY: &str = "template[data-removed-passkey]";
+
+async fn get_assertion(browser: &mut Browser, key: &mut Authenticator) -> Value {
+    let options = browser.api_post(AUTHENTICATION, json!({})).await.expect(200);
+    key.get(&options, &browser.origin, |_| {})
+}
+
+async fn put(browser: &mut Browser, response: Value) -> TestResponse {
+    browser.api(Method::PUT, AUTHENTICATION, response).await
+}
+
+on_each_store! {
+    async fn api_client_without_session_signs_in_with_passkey(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        let mut key = Authenticator::new(1);
+        add_key(&mut owner.browser, &mut key).await;
+        let mut browser = app.browser();
+        let response = get_assertion(&mut browser, &mut key).await;
+        let before = browser.session_id().to_owned();
+        put(&mut app.browser(), response.clone()).await.problem(401, "no-session");
+        let passed = put(&mut browser, response.clone()).await;
+        let body = passed.expect(200);
+        assert_eq!((&body["status"], body["id"].as_str().map(str::len)), (&json!(true), Some(22)));
+        assert_eq!(passed.cookies().len(), 3, "the session, the device and the accounts");
+        assert_ne!(browser.session_id(), before);
+        assert_eq!(level(&mut browser).await, 3);
+        put(&mut browser, response).await.problem(409, "signed-in");
+        browser.api_post(AUTHENTICATION, json!({})).await.problem(409, "signed-in");
+    }
+
+    async fn sign_in_page_accepts_registered_passkey_and_rejects_unknown_passkey(backend: Backend) {
+        let app = TestApp::with(backend, &[("POSTERN_SUPPORT_CONTACT", "it@example.org")]).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        let mut key = Authenticator::new(1);
+        let page = owner.browser.open("/account/security").await;
+        assert_eq!(page.attribute("template[data-removed-passkeys]", "data-removed-passkeys").as_deref(), Some(""));
+        add_key(&mut owner.browser, &mut key).await;
+        for path in ["/account/security", "/security-keys"] {
+            let page = owner.browser.open(path).await;
+            assert_eq!(page.attribute("template[data-removed-passkeys]", "data-name").as_deref(), Some(ADA), "{path}");
+        }
+        let mut browser = app.browser();
+        let page = browser.open("/sign-in").await;
+        assert_eq!(page.attribute("#address", "autocomplete").as_deref(), Some("username webauthn"));
+        let unknown = Authenticator { user_handle: Some("AAAA".to_owned()), ..Authenticator::new(2) };
+        let response = get_assertion(&mut browser, &mut unknown.clone()).await.to_string();
+        let rejected = browser.submit(&page, FORM, &[("answer", &response)]).await;
+        assert!(rejected.text().contains("No account has this passkey."), "{}", rejected.text());
+        assert!(rejected.text().contains("keep it and contact it@example.org."), "{}", rejected.text());
+        assert!(rejected.texts(REMOVED_PASSKEY).is_empty());
+        let rejected = browser.submit(&rejected, FORM, &[("answer", "")]).await;
+        assert!(rejected.flash_message().is_some() && rejected.texts(REMOVED_PASSKEY).is_empty());
+        let response = get_assertion(&mut browser, &mut key).await.to_string();
+        browser.submit(&rejected, FORM, &[("answer", &response)]).await.page(200, "Your applications");
+    }
+
+    async fn pages_name_a_removed_passkey(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        let mut key = Authenticator::new(1);
+        let path = add_key(&mut owner.browser, &mut key).await;
+        assert_eq!(owner.browser.api_delete(&path).await.status, 204);
+        let mut browser = app.browser();
+        let page = browser.open("/sign-in").await;
+        let response = get_assertion(&mut browser, &mut key).await;
+        let rejected = browser.submit(&page, FORM, &[("answer", &response.to_string())]).await;
+        assert!(rejected.text().contains("This passkey was removed"), "{}", rejected.text());
+        let id = response["id"].as_str();
+        assert_eq!(rejected.attribute(REMOVED_PASSKEY, "data-removed-passkey").as_deref(), id);
+        let account = owner.browser.open("/account/security").await;
+        assert_eq!(account.attribute("template[data-removed-passkeys]", "data-removed-passkeys").as_deref(), id);
+    }
+
+    async fn trusted_browser_skips_second_factor_until_revoked(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let owner = Owner::sign_up(&app, ADA).await;
+        let mut browser = app.browser();
+        testkit::account::pass_email_step(&app, &mut browser, ADA).await.page(200, "Confirm with a second method");
+        let page = browser.open("/sign-in").await;
+        let mut fields = page.form(forms::TOTP);
+        fields.retain(|(name, _)| name != "code");
+        fields.extend([("code".to_owned(), owner.next_code(&app)), ("trust".to_owned(), "yes".to_owned())]);
+        let request = browser.request(Method::POST, forms::TOTP).form(&fields);
+        let account = browser.send(browser.with_browser_headers(request, &page.path)).await;
+        let offer = browser.follow(account).await;
+        let account = decline_passkey(&mut browser, &offer).await;
+        account.page(200, "Your applications");
+        let account = browser.open("/account/security").await;
+        assert_eq!(account.texts("#sessions li:first-child .pill"), ["This device", "Trusted"]);
+        browser.submit(&account, forms::SIGN_OUT, &[]).await;
+        app.advance(721);
+        let account = testkit::account::pass_email_step(&app, &mut browser, ADA).await;
+        account.page(200, "Your applications");
+        assert_eq!(level(&mut browser).await, 2);
+        let account = browser.open("/account/security").await;
+        assert!(account.text().contains("in a trusted browser"));
+        let account = browser.submit(&account, "/forms/account/distrust", &[]).await;
+        assert!(account.text().contains("Trust ended.") && !account.text().contains("Stop trusting"));
+        browser.submit(&account, forms::SIGN_OUT, &[]).await;
+        app.advance(721);
+        testkit::account::pass_email_step(&app, &mut browser, ADA).await.page(200, "Confirm with a second method");
+    }
+}
+
+#[tokio::test]
+async fn well_known_urls_point_to_sign_in_methods() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = app.browser();
+    let body: Value = serde_json::from_str(&browser.get("/.well-known/passkey-endpoints").await.body).expect("JSON");
+    let enroll = format!("{}/account/add/passkey", browser.origin);
+    let manage = format!("{}/account/security", browser.origin);
+    assert_eq!(body, json!({ "enroll": enroll, "manage": manage }));
+    assert_eq!(browser.get("/.well-known/change-password").await.location().as_deref(), Some("/account/security"));
+}
+
+/// Signs in with a new browser and returns it with the page that follows the second factor.
+async fn sign_in_by_code(app: &TestApp, address: &str, form: &str, code: &str) -> (Browser, TestResponse) {
+    let mut browser = pending_sign_in(app, address).await;
+    let response = browser.post_form(form, &[("code", code)]).await;
+    let page = browser.follow(response).await;
+    (browser, page)
+}
+
+#[tokio::test]
+async fn passkey_is_offered_once_and_not_after_recovery_code() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut owner = Owner::sign_up(&app, ADA).await;
+    let codes = new_recovery_codes(&mut owner.browser).await;
+    assert_eq!(sign_in_by_code(&app, ADA, forms::RECOVERY, &codes[0]).await.1.path, "/account/lost");
+    for expected in [PASSKEY_OFFER, "/account"] {
+        assert_eq!(sign_in_by_code(&app, ADA, forms::TOTP, &owner.next_code(&app)).await.1.path, expected);
+    }
+}
+
+#[tokio::test]
+async fn passkey_is_not_offered_to_account_with_key_or_to_visitor() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut owner = Owner::sign_up(&app, GRACE).await;
+    add_key(&mut owner.browser, &mut Authenticator::new(1)).await;
+    assert_eq!(sign_in_by_code(&app, GRACE, forms::TOTP, &owner.next_code(&app)).await.1.path, "/account");
+    let mut pending = pending_sign_in(&app, GRACE).await;
+    assert_eq!(pending.open(PASSKEY_OFFER).await.path, "/sign-in");
+    assert_eq!(pending.post_form(CREATE, &[("answer", "")]).await.location().as_deref(), Some("/sign-in"));
+}
+
+#[tokio::test]
+async fn offered_passkey_needs_recent_code_and_then_signs_in_alone() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let owner = Owner::sign_up(&app, ADA).await;
+    let mut key = Authenticator::new(1);
+    let (mut browser, offer) = sign_in_by_code(&app, ADA, forms::TOTP, &owner.next_code(&app)).await;
+    app.advance(601);
+    let step_up = browser.submit(&offer, CREATE, &[]).await;
+    assert_eq!(step_up.path, "/step-up");
+    let offer = browser.submit(&step_up, forms::STEP_UP, &[("code", &owner.next_code(&app))]).await;
+    assert_eq!(offer.path, PASSKEY_OFFER);
+    let options = browser.api_post("/security-keys/registration", json!({})).await.expect(200);
+    let answer = key.create(&options, &browser.origin, |_| {}).to_string();
+    browser.post(&offer, CREATE, &[("answer", &answer)]).await.page(200, "Save your recovery codes");
+    let mut other = app.browser();
+    let response = get_assertion(&mut other, &mut key).await;
+    put(&mut other, response).await.expect(200);
+    assert_eq!(level(&mut other).await, 3);
+}
