@@ -74,7 +74,7 @@ async fn unsafe_routes_reject_cross_origin_requests() {
 }
 
 #[tokio::test]
-async fn unsafe_routes_accept_same_origin_requests() {
+async fn slow_unsafe_routes_accept_same_origin_requests() {
     let store = Arc::new(MemoryStore::default());
     let mut visitor = TestPortal::new(store.clone(), true).await.browser().await;
     visitor.get("/").await.page(200, "Four ways to prove it’s you");

@@ -40,7 +40,7 @@ fn used_memory(postern: &Postern) -> u64 {
 }
 
 #[tokio::test]
-async fn event_takes_at_most_200_bytes_of_redis_and_cannot_be_hidden_from_its_index() {
+async fn slow_event_takes_at_most_200_bytes_of_redis_and_cannot_be_hidden_from_its_index() {
     let postern = Postern::redis();
     let (services, _store) = postern.services().await;
     // Redis allocates scripts, statistics and buffers on first use.
@@ -60,7 +60,7 @@ async fn event_takes_at_most_200_bytes_of_redis_and_cannot_be_hidden_from_its_in
 }
 
 #[tokio::test]
-async fn redis_that_the_log_has_filled_recovers_and_keeps_account_changes() {
+async fn slow_redis_that_the_log_has_filled_recovers_and_keeps_account_changes() {
     let postern = Postern::redis().with_account().await.running();
     let (services, _store) = postern.services().await;
     for _ in 0..50 {
