@@ -2,12 +2,13 @@
 
 use std::time::{Duration, Instant};
 
-use fred::prelude::{Client, ClientLike as _, Error, ErrorKind, FredResult, Value};
+use fred::prelude::{ClientLike as _, Error, ErrorKind, FredResult, Value};
 use fred::types::{ClusterHash, CustomCommand};
 use futures::future::try_join_all;
 use postern_core::model::Timestamp;
 use postern_core::port::{Key, StoreMemory};
 
+use super::client::Client;
 use super::errors::{describe, is_permanent};
 use super::keys::Kind;
 use super::node::NodeInfo;

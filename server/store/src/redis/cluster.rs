@@ -9,13 +9,14 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use fred::interfaces::ClusterInterface as _;
-use fred::prelude::{Config, Error, FredResult, Pool, Server, Value};
+use fred::prelude::{Config, Error, FredResult, Server, Value};
 use fred::types::cluster::{ClusterRouting, SlotRange};
 use futures::FutureExt as _;
 use futures::future::{select_all, select_ok};
 use tokio::sync::{Notify, watch};
 use tokio::time::{sleep, timeout};
 
+use super::client::Pool;
 use super::connections::{Connections, POOL_SIZE};
 use super::errors::{describe, failure};
 use super::pool::{Connector, RETRY_INTERVAL, SupervisedPool};

@@ -3,12 +3,11 @@
 
 use std::time::Duration;
 
-use fred::prelude::{
-    Builder, Client, ClientLike as _, Config, Error, FredResult, Pool, Server, ServerConfig, TcpConfig,
-};
+use fred::prelude::{Builder, ClientLike as _, Config, Error, FredResult, Server, ServerConfig, TcpConfig};
 use fred::types::ConnectHandle;
 use futures::future::{select_all, try_join_all};
 
+use super::client::{Client, Pool};
 use super::errors::{failure, is_hang_up, is_permanent};
 
 /// Redis command timeout, chosen so that requests fail with 503 within two seconds.
@@ -31,7 +30,7 @@ impl Connections {
     /// Opens `count` connections to `server`, with the credentials and TLS settings of `config`.
     pub async fn open(config: &Config, server: &Server, count: usize) -> FredResult<Self> {
         let direct = Config { server: ServerConfig::Centralized { server: server.clone() }, ..config.clone() };
-        let pool = Builder::from_config(direct)
+        let (tasks, pool) = Builder::from_config(direct)
             .with_performance_config(|performance| performance.default_command_timeout = COMMAND_TIMEOUT)
             .with_connection_config(|connection| {
                 connection.connection_timeout = HANDSHAKE_TIMEOUT;
@@ -39,9 +38,10 @@ impl Connections {
                 connection.max_command_attempts = 1;
                 connection.tcp = TcpConfig { nodelay: Some(true), ..TcpConfig::default() };
             })
-            .build_pool(count)?;
+            .build_pool(count)
+            .map(|pool| (pool.connect_pool(), Pool::new(&pool)))?;
 
-        let mut connections = Self { tasks: pool.connect_pool(), pool: pool.clone(), server: server.clone() };
+        let mut connections = Self { tasks, pool: pool.clone(), server: server.clone() };
         let result = tokio::select! {
             result = try_join_all(pool.clients().iter().map(await_connected)) => result,
             error = connections.closed() => Err(error),

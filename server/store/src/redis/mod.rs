@@ -2,6 +2,7 @@
 //! hash slot.
 
 mod checks;
+mod client;
 mod cluster;
 mod codec;
 mod commit;
@@ -26,7 +27,7 @@ use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
 use fred::interfaces::{KeysInterface as _, LuaInterface as _, SortedSetsInterface as _};
-use fred::prelude::{Client, ClientLike as _, Config, Error, FredResult, FromValue, Value};
+use fred::prelude::{ClientLike as _, Config, Error, FredResult, FromValue, Value};
 use fred::types::scripts::Script;
 use fred::types::{ClusterHash, CustomCommand, Expiration};
 use futures::future::{join, try_join_all};
@@ -37,6 +38,7 @@ use postern_core::port::{
 };
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 
+use self::client::Client;
 use self::codec::{arg, time_arg};
 use self::errors::{describe, failure, is_permanent};
 use self::keys::{KeyNames, Kind};

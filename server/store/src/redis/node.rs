@@ -2,11 +2,12 @@
 
 use std::sync::LazyLock;
 
-use fred::prelude::{Client, ClientLike as _, Error, FredResult, Value};
+use fred::prelude::{ClientLike as _, Error, FredResult, Value};
 use fred::types::{ClusterHash, CustomCommand, InfoKind};
 use postern_core::port::StoreMemory;
 use postern_platform::telemetry::RateLimit;
 
+use super::client::Client;
 use super::errors::failure;
 
 /// The oldest supported version, which introduced `GETDEL`.

@@ -4,11 +4,12 @@
 use std::time::Duration;
 
 use async_trait::async_trait;
-use fred::prelude::{Client, Error, FredResult, Pool, Server};
+use fred::prelude::{Error, FredResult, Server};
 use futures::future::try_join_all;
 use tokio::sync::watch;
 use tokio::time::sleep;
 
+use super::client::{Client, Pool};
 use super::connections::Connections;
 use super::errors::{describe, failure};
 use super::node;

@@ -3,11 +3,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use fred::prelude::{ClientLike as _, Config, FredResult, Pool, Server, ServerConfig, Value};
+use fred::prelude::{ClientLike as _, Config, FredResult, Server, ServerConfig, Value};
 use fred::types::{ClusterHash, CustomCommand};
 use tokio::sync::{Notify, watch};
 use tokio::time::{Instant, sleep, timeout};
 
+use super::client::Pool;
 use super::cluster::{Cluster, Redirect};
 use super::connections::{COMMAND_TIMEOUT, Connections};
 use super::errors::failure;

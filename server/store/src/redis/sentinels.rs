@@ -10,12 +10,13 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use fred::interfaces::{EventInterface as _, PubsubInterface as _};
-use fred::prelude::{Client, ClientLike as _, Config, Error, ErrorKind, FredResult, FromValue, Pool, Server};
+use fred::prelude::{ClientLike as _, Config, Error, ErrorKind, FredResult, FromValue, Server};
 use fred::types::{ClusterHash, CustomCommand, RespVersion};
 use futures::future::{join_all, select_ok};
 use tokio::sync::Notify;
 use tokio::sync::broadcast::error::RecvError;
 
+use super::client::{Client, Pool};
 use super::connections::{Connections, POOL_SIZE};
 use super::errors::{describe, failure, is_permanent};
 use super::node;

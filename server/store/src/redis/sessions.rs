@@ -46,8 +46,8 @@ impl RedisSessions {
     {
         let key = id.to_string();
         let operation = &operation;
-        let command = |client| async move {
-            match operation(RedisSessionStore::new(client)).await {
+        let command = |client: super::client::Client| async move {
+            match operation(RedisSessionStore::new(Client::clone(&client))).await {
                 // The library keeps only the text of fred's error, `kind: details`. Redirects are in the details.
                 Err(Error::Backend(text)) => Err(failure(text.split_once(": ").map_or(&*text, |(_, details)| details))),
                 result => Ok(result),

@@ -4,8 +4,9 @@ use std::net::IpAddr;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use fred::prelude::{Client, Config, Error, FredResult, Pool, Server};
+use fred::prelude::{Config, Error, FredResult, Server};
 
+use super::client::{Client, Pool};
 use super::connections::{Connections, POOL_SIZE};
 use super::errors::failure;
 use super::pool::Connector;
