@@ -6,7 +6,7 @@ use std::time::Duration;
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{InternalError, RecordKey, Records, Transaction};
 use postern_core::metrics;
-use postern_core::model::{Network, Timestamp};
+use postern_core::model::{Network, TimeBounds, Timestamp};
 use postern_core::port::{BlockingPool, Clock, Count, Entropy, Key, PORTAL_SLOT, Store, StoreError, Window};
 use postern_core::seal::LookupKey;
 use serde::Serialize;
@@ -179,6 +179,11 @@ impl Backend {
 
     pub fn now(&self) -> Timestamp {
         self.clock.now()
+    }
+
+    /// Returns the current time with its bounds, for whatever deletes by time.
+    pub fn time_bounds(&self) -> TimeBounds {
+        self.store.time_bounds(self.now())
     }
 
     pub fn name(&self) -> &str {

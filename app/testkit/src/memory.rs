@@ -11,6 +11,7 @@ use postern_core::port::{
     NewJob, Operation, Order, RecordChange, Revision, Scan, Scope, Store, StoreError, StoredValue, Tally, Window,
     WriteOutcome,
 };
+use postern_core::rules::settling::SettledTime;
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 
 type Result<T> = std::result::Result<T, StoreError>;
@@ -19,6 +20,7 @@ type Result<T> = std::result::Result<T, StoreError>;
 #[derive(Default)]
 pub struct MemoryStore {
     rows: Mutex<Rows>,
+    settled_time: SettledTime,
     down: AtomicBool,
     tallies_down: AtomicBool,
     full: AtomicBool,
@@ -278,6 +280,10 @@ fn is_live(expires_at: Option<Timestamp>, now: Timestamp) -> bool {
 
 #[async_trait]
 impl Store for MemoryStore {
+    fn settled_time(&self) -> &SettledTime {
+        &self.settled_time
+    }
+
     async fn load(&self, key: &Key, now: Timestamp) -> Result<Option<LoadedRecord>> {
         Ok(self.rows()?.live(key, now).cloned())
     }
@@ -314,7 +320,7 @@ impl Store for MemoryStore {
         if !commit.records.iter().all(|change| change.expect.is_met_by(revision_of(&change.key))) {
             return Ok(WriteOutcome::Conflict);
         }
-        Ok(WriteOutcome::Done(rows.apply(commit, now)))
+        Ok(WriteOutcome::Done(rows.apply(commit, self.time_bounds(now).earliest)))
     }
 
     async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<WriteOutcome<()>> {
@@ -341,8 +347,9 @@ impl Store for MemoryStore {
         now: Timestamp,
     ) -> Result<(Attempt, Option<LoadedRecord>)> {
         let mut rows = self.rows()?;
-        let (after, outcome) = policy.attempt(rows.throttle_state(count, now), now);
-        let expires_at = now + policy.ttl;
+        let time = self.time_bounds(now);
+        let (after, outcome) = policy.attempt(rows.throttle_state(count, time.earliest), now);
+        let expires_at = time.latest + policy.ttl;
         if !matches!(outcome, Attempt::Allowed(_)) {
             if let Some((state, expiry)) = rows.counts.get_mut(count) {
                 *state = after;
@@ -362,7 +369,7 @@ impl Store for MemoryStore {
     }
 
     async fn throttle_state(&self, count: &Key, now: Timestamp) -> Result<ThrottleState> {
-        Ok(self.rows()?.throttle_state(count, now))
+        Ok(self.rows()?.throttle_state(count, self.time_bounds(now).earliest))
     }
 
     async fn reset_attempts(&self, count: &Key) -> Result<()> {
@@ -391,7 +398,7 @@ impl Store for MemoryStore {
     }
 
     async fn append(&self, entry: LogEntry, now: Timestamp) -> Result<()> {
-        self.rows()?.append(entry, now);
+        self.rows()?.append(entry, self.time_bounds(now).earliest);
         Ok(())
     }
 
@@ -424,6 +431,9 @@ impl Store for MemoryStore {
                     rows.move_job(id, until);
                     return Ok(Some(leased));
                 }
+                Some(job) if job.expires_at > self.time_bounds(now).earliest => {
+                    rows.move_job(id, now + MAX_POSTPONEMENT);
+                }
                 _ => rows.remove_job(id),
             }
         }
@@ -446,7 +456,7 @@ impl Store for MemoryStore {
 
     async fn import(&self, values: Vec<StoredValue>, now: Timestamp) -> Result<()> {
         self.check_space()?;
-        self.rows()?.import(values, now);
+        self.rows()?.import(values, self.time_bounds(now).earliest);
         Ok(())
     }
 

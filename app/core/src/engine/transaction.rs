@@ -101,7 +101,8 @@ impl<'a> Transaction<'a> {
 
     /// Empties a log, by an entry that has already expired: the newest entry sets the expiry of the whole log.
     pub fn clear_log(&mut self, log: Key) {
-        self.append(LogEntry { log, value: Vec::new(), capacity: 1, expires_at: Some(self.now) });
+        // The entry that replaces all others has expired by any clock.
+        self.append(LogEntry { log, value: Vec::new(), capacity: 1, expires_at: Some(Timestamp::from_secs(0)) });
     }
 
     /// Queues a job.

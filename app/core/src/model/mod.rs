@@ -59,7 +59,7 @@ pub use radius::{FAILURE_PERIOD, FAILURES_FOR_LOCKOUT, RadiusFailures, RadiusRef
 pub use refusal::{Hint, NextAttempt, Refusal, SendLimit};
 pub use role::{AdminToken, AdminTokenValue, Permission, Role, RoleGrant, UnknownRole};
 pub use secret::Secret;
-pub use time::Timestamp;
+pub use time::{TimeBounds, Timestamp};
 pub use trusted_browser::{TrustedBrowser, TrustedBrowsers};
 pub use user::{Proof, SessionEntry, SessionOrigin, Subject, TransferState, User};
 pub use user_name::{InvalidUserName, UserName};

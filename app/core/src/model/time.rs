@@ -49,6 +49,11 @@ impl Timestamp {
         Duration::from_millis(u64::try_from(later.0.saturating_sub(self.0)).unwrap_or(0))
     }
 
+    /// Returns the duration between two times, in either order.
+    pub const fn abs_diff(self, other: Self) -> Duration {
+        Duration::from_millis(self.0.abs_diff(other.0))
+    }
+
     /// Returns the seconds from `self` to `later`, rounded up: the value of `Retry-After` (RFC 9110 §10.2.3).
     pub fn secs_until(self, later: Self) -> u64 {
         let wait = self.until(later);
@@ -99,6 +104,25 @@ impl Sub<Duration> for Timestamp {
 impl fmt::Display for Timestamp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.rfc3339())
+    }
+}
+
+/// What the clock shows, and the period in which the true time lies. All three are equal unless the clock differs from
+/// the [settled time](crate::rules::settling).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TimeBounds {
+    /// What the clock shows. What has expired by then is refused.
+    pub now: Timestamp,
+    /// What has expired by then may be deleted.
+    pub earliest: Timestamp,
+    /// Retention periods begin then.
+    pub latest: Timestamp,
+}
+
+/// Takes the clock to be right.
+impl From<Timestamp> for TimeBounds {
+    fn from(now: Timestamp) -> Self {
+        Self { now, earliest: now, latest: now }
     }
 }
 

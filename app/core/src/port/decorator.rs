@@ -7,6 +7,7 @@ use super::store::{
     Scope, Store, StoredValue, Tally, Window, WriteOutcome,
 };
 use crate::model::Timestamp;
+use crate::rules::settling::SettledTime;
 use crate::rules::throttle::{Attempt, Policy, ThrottleState};
 
 /// Declares [`StoreDecorator`] and implements [`Store`] with it, from one list of the port's operations.
@@ -20,6 +21,11 @@ macro_rules! forwarded {
         pub trait StoreDecorator: Send + Sync + 'static {
             /// Returns the wrapped store.
             fn inner(&self) -> &dyn Store;
+
+            /// [`Store::settled_time`]; by default that of the inner store.
+            fn settled_time(&self) -> &SettledTime {
+                self.inner().settled_time()
+            }
 
             /// Wraps each call to the inner store. `operation` is the method name.
             fn around<T: Send>(
@@ -41,6 +47,10 @@ macro_rules! forwarded {
 
         #[async_trait]
         impl<D: StoreDecorator> Store for D {
+            fn settled_time(&self) -> &SettledTime {
+                StoreDecorator::settled_time(self)
+            }
+
             $(
                 async fn $operation(&self, $($argument: $type),*) -> Result<$output> {
                     StoreDecorator::$operation(self, $($argument),*).await

@@ -4,6 +4,9 @@
 //! it may remove only records that have already expired by `now`. `postern_testing::store_suite` checks every
 //! implementation against this description.
 //!
+//! While `now` differs from the [settled time](Store::settled_time), logs and jobs are discarded only if they have
+//! expired by both, and attempt counts last until then.
+//!
 //! Besides records there are four kinds of value: attempt counts ([`Store::attempt`]), windows ([`Store::count`]), sums
 //! ([`Store::tally`]) and logs ([`Store::append`]). They never share a key with a record, even under the same name.
 //!
@@ -17,7 +20,8 @@ use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 use strum::EnumIter;
 
-use crate::model::Timestamp;
+use crate::model::{TimeBounds, Timestamp};
+use crate::rules::settling::SettledTime;
 use crate::rules::throttle::{Attempt, Policy, ThrottleState};
 
 /// Separates the index from the position in the name of an ordered key.
@@ -435,9 +439,11 @@ pub struct LeasedJob {
 /// Values that expire within this time are not part of a backup: sessions, codes, ceremonies, quorums.
 const MIN_BACKUP_TTL: Duration = Duration::from_hours(24);
 
-/// Returns whether a value with this expiry is included in backups.
-pub fn is_long_lived(expires_at: Option<Timestamp>, now: Timestamp) -> bool {
-    expires_at.is_none_or(|expires_at| expires_at > now + MIN_BACKUP_TTL)
+/// Returns whether a value with this expiry is included in backups. After a jump of the clock, there are short-lived
+/// values around both the old time and the new one.
+pub fn is_long_lived(expires_at: Option<Timestamp>, time: impl Into<TimeBounds>) -> bool {
+    let TimeBounds { earliest, latest, .. } = time.into();
+    expires_at.is_none_or(|at| at > earliest + MIN_BACKUP_TTL && at.abs_diff(latest) > MIN_BACKUP_TTL)
 }
 
 /// Selects which values a scan returns.
@@ -470,10 +476,10 @@ pub struct StoredValue {
 
 impl StoredValue {
     /// Returns whether a backup contains the value.
-    pub fn is_long_lived(&self, now: Timestamp) -> bool {
+    pub fn is_long_lived(&self, time: impl Into<TimeBounds>) -> bool {
         match &self.content {
-            Content::Record(_, expires_at) | Content::Log(_, expires_at) => is_long_lived(*expires_at, now),
-            Content::Attempts(_, expires_at) => is_long_lived(Some(*expires_at), now),
+            Content::Record(_, expires_at) | Content::Log(_, expires_at) => is_long_lived(*expires_at, time),
+            Content::Attempts(_, expires_at) => is_long_lived(Some(*expires_at), time),
             Content::Sum(_) => true,
         }
     }
@@ -538,6 +544,14 @@ pub(super) type Result<T> = std::result::Result<T, StoreError>;
 /// Every method fails if the store is unavailable or a value that it needs is corrupt.
 #[async_trait]
 pub trait Store: Send + Sync + 'static {
+    /// Returns the [settled time](crate::rules::settling), which whoever opens the store keeps up to date.
+    fn settled_time(&self) -> &SettledTime;
+
+    /// Returns the bounds of the true time, given that the clock shows `now`.
+    fn time_bounds(&self, now: Timestamp) -> TimeBounds {
+        self.settled_time().bounds(now)
+    }
+
     /// Returns the record, or `None` if it does not exist or has expired.
     async fn load(&self, key: &Key, now: Timestamp) -> Result<Option<LoadedRecord>>;
 

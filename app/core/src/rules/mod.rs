@@ -6,6 +6,7 @@ pub mod level;
 pub mod limits;
 pub mod quota;
 pub mod session_timeouts;
+pub mod settling;
 pub mod sign_up;
 pub mod step_up;
 pub mod throttle;

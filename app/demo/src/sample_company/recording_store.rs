@@ -8,6 +8,7 @@ use postern_core::port::{
     Commit, Expect, IDENTITY, Operation, RecordChange, Revision, Store, StoreDecorator, StoreError, Write, WriteOutcome,
 };
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
+use postern_core::rules::settling::SettledTime;
 use postern_identity::audit::{self, AuditEvent};
 use postern_identity::backend::Backend;
 use postern_identity::users::address_of;
@@ -25,11 +26,13 @@ pub(super) struct RecordingStore {
     /// The revision of the company's state that this creation has written.
     lease: Revision,
     events: Mutex<Vec<AuditEvent>>,
+    /// Never set, because the clock of the simulation is behind on purpose.
+    settled_time: SettledTime,
 }
 
 impl RecordingStore {
     pub fn new(backend: Arc<Backend>, lease: Revision) -> Self {
-        Self { backend, lease, events: Mutex::default() }
+        Self { backend, lease, events: Mutex::default(), settled_time: SettledTime::default() }
     }
 
     /// Removes and returns the audit events of the commits so far, oldest first.
@@ -99,6 +102,10 @@ impl RecordingStore {
 }
 
 impl StoreDecorator for RecordingStore {
+    fn settled_time(&self) -> &SettledTime {
+        &self.settled_time
+    }
+
     fn inner(&self) -> &dyn Store {
         &*self.backend.store
     }

@@ -238,3 +238,14 @@ pub async fn refund_after_reset_changes_nothing(store: SharedStore) {
     store.refund_attempt(&key("count"), 1, expires_at).await.expect("store call");
     assert_eq!(throttle_state(&store, expires_at).await, ThrottleState::NONE);
 }
+
+pub async fn wrong_clock_does_not_end_a_lockout(store: SharedStore) {
+    store.settled_time().set(NOW);
+    let policy = Policy { blocked_at: 1, ..POLICY };
+    attempt(&store, &policy, NOW).await;
+
+    for now in [NOW + YEAR, NOW - YEAR, NOW] {
+        assert_eq!(attempt(&store, &policy, now).await.0, Attempt::Blocked, "{now}");
+        assert_eq!(throttle_state(&store, now).await.failures, 1, "{now}");
+    }
+}

@@ -241,3 +241,11 @@ pub async fn job_id_is_never_reused(store: SharedStore) {
         store.finish(job.id).await.expect("store call");
     }
 }
+
+pub async fn job_outlasts_a_clock_that_is_ahead(store: SharedStore) {
+    store.settled_time().set(NOW);
+    enqueue(&store, 1, NOW).await;
+
+    assert_eq!(lease(&store, NOW + MINUTE * 120).await, None);
+    assert_eq!(expect_lease(&store, NOW).await.value, [1]);
+}

@@ -94,3 +94,11 @@ pub async fn fifty_concurrent_entries_are_all_kept(store: SharedStore) {
 pub async fn missing_log_is_empty(store: SharedStore) {
     assert!(recent(&store, 100, NOW).await.is_empty());
 }
+
+pub async fn entry_from_a_clock_that_is_ahead_keeps_the_older_ones(store: SharedStore) {
+    store.settled_time().set(NOW);
+    append(&store, 1, 100, Some(NOW + MINUTE), NOW).await;
+
+    append(&store, 2, 100, Some(NOW + MINUTE * 121), NOW + MINUTE * 120).await;
+    assert_eq!(recent(&store, 100, NOW).await, [2, 1]);
+}

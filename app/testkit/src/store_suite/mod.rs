@@ -87,6 +87,7 @@ macro_rules! store_suite {
                 future_dated_lockout_expires_after_its_ttl,
                 refunded_attempt_cancels_only_its_own_backoff,
                 refund_after_reset_changes_nothing,
+                wrong_clock_does_not_end_a_lockout,
             }
             commits {
                 commit_puts_checks_and_deletes_records_of_several_slots,
@@ -127,6 +128,7 @@ macro_rules! store_suite {
                 fifty_concurrent_entries_are_all_kept,
                 missing_log_is_empty,
                 entries_are_replaced_only_if_the_log_has_not_changed,
+                entry_from_a_clock_that_is_ahead_keeps_the_older_ones,
             }
             jobs {
                 jobs_are_leased_in_order,
@@ -146,6 +148,7 @@ macro_rules! store_suite {
                 fifty_concurrent_workers_get_different_jobs,
                 finishing_or_postponing_a_missing_job_does_nothing,
                 job_id_is_never_reused,
+                job_outlasts_a_clock_that_is_ahead,
             }
             slots {
                 slot_listing_filters_by_record_name_and_expiry,

@@ -19,6 +19,7 @@ use postern_core::port::{
     Commit, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, PORTAL_SLOT, Scan,
     Scope, Store, StoredValue, Tally, Window, WriteOutcome,
 };
+use postern_core::rules::settling::SettledTime;
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 use redb::ReadTransaction;
 
@@ -47,6 +48,7 @@ pub struct EmbeddedStore {
     file: Arc<DataFile>,
     /// Whether a request has written since the last call of [`was_idle`](Self::was_idle).
     was_written: AtomicBool,
+    settled_time: SettledTime,
 }
 
 impl EmbeddedStore {
@@ -103,7 +105,7 @@ impl EmbeddedStore {
         let file = DataFile::open(&path).map_err(|error| open_error(&error))?;
         let file = Arc::new(file);
         let writer = Writer::start(file.clone()).map_err(|error| open_error(&error))?;
-        Ok(Self { writer, file, was_written: AtomicBool::new(false) })
+        Ok(Self { writer, file, was_written: AtomicBool::new(false), settled_time: SettledTime::default() })
     }
 
     /// Closes a store that may be damaged, without writing to it. Leaks memory, so it is only for commands.
@@ -121,15 +123,16 @@ impl EmbeddedStore {
         self.writer.change_log.get_or_init(|| log);
     }
 
-    /// Deletes expired rows in batches and returns the count.
+    /// Deletes the rows that have expired both by `now` and by the settled time, in batches. Returns their number.
     ///
     /// # Errors
     ///
     /// Fails if the file cannot be written.
     pub async fn sweep(&self, now: Timestamp) -> Result<usize> {
+        let earliest = self.time_bounds(now).earliest;
         let mut removed_rows = 0;
         loop {
-            let batch = self.writer.run(move |tables| tables.sweep(now, SWEEP_BATCH)).await?;
+            let batch = self.writer.run(move |tables| tables.sweep(earliest, SWEEP_BATCH)).await?;
             removed_rows += batch;
             if batch < SWEEP_BATCH {
                 return Ok(removed_rows);
@@ -198,7 +201,8 @@ impl EmbeddedStore {
             return Ok(None);
         }
         self.mark_written(&key);
-        self.writer.run(move |tables| tables.take(&key, expect, now)).await
+        let time = self.time_bounds(now);
+        self.writer.run(move |tables| tables.take(&key, expect, time)).await
     }
 }
 
@@ -216,6 +220,10 @@ fn low_space_message(free_bytes: u64) -> Option<String> {
 
 #[async_trait]
 impl Store for EmbeddedStore {
+    fn settled_time(&self) -> &SettledTime {
+        &self.settled_time
+    }
+
     async fn load(&self, key: &Key, now: Timestamp) -> Result<Option<LoadedRecord>> {
         self.get(key, now).await
     }
@@ -240,7 +248,8 @@ impl Store for EmbeddedStore {
             Some(change) => self.mark_written(&change.key),
             None => self.was_written.store(true, Ordering::Relaxed),
         }
-        self.writer.run(move |tables| tables.commit(commit, now)).await
+        let time = self.time_bounds(now);
+        self.writer.run(move |tables| tables.commit(commit, time)).await
     }
 
     async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<WriteOutcome<()>> {
@@ -261,7 +270,8 @@ impl Store for EmbeddedStore {
         let count = count.clone();
         let policy = *policy;
         let record = record.clone();
-        self.update(move |tables| tables.attempt(&count, &policy, &record, now)).await
+        let time = self.time_bounds(now);
+        self.update(move |tables| tables.attempt(&count, &policy, &record, time)).await
     }
 
     async fn refund_attempt(&self, count: &Key, attempt: u32, now: Timestamp) -> Result<()> {
@@ -275,7 +285,7 @@ impl Store for EmbeddedStore {
     }
 
     async fn throttle_state(&self, count: &Key, now: Timestamp) -> Result<ThrottleState> {
-        Ok(self.get(count, now).await?.unwrap_or(ThrottleState::NONE))
+        Ok(self.get(count, self.time_bounds(now).earliest).await?.unwrap_or(ThrottleState::NONE))
     }
 
     async fn reset_attempts(&self, count: &Key) -> Result<()> {
@@ -295,7 +305,8 @@ impl Store for EmbeddedStore {
     }
 
     async fn append(&self, entry: LogEntry, now: Timestamp) -> Result<()> {
-        self.update(move |tables| tables.append(entry, now)).await
+        let time = self.time_bounds(now);
+        self.update(move |tables| tables.append(entry, time)).await
     }
 
     async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<WriteOutcome<()>> {
@@ -324,7 +335,8 @@ impl Store for EmbeddedStore {
     }
 
     async fn lease(&self, lane: Lane, until: Timestamp, now: Timestamp) -> Result<Option<LeasedJob>> {
-        let (job, quarantined) = self.writer.run(move |tables| tables.lease(lane, until, now)).await?;
+        let time = self.time_bounds(now);
+        let (job, quarantined) = self.writer.run(move |tables| tables.lease(lane, until, time)).await?;
         quarantined.into_iter().for_each(report_quarantined_job);
         Ok(job)
     }
@@ -343,7 +355,8 @@ impl Store for EmbeddedStore {
     }
 
     async fn import(&self, values: Vec<StoredValue>, now: Timestamp) -> Result<()> {
-        self.update(move |tables| values.into_iter().try_for_each(|value| tables.import(value, now))).await
+        let time = self.time_bounds(now);
+        self.update(move |tables| values.into_iter().try_for_each(|value| tables.import(value, time))).await
     }
 
     /// Checks the store's health. After a failed write, also reopens the database and tries a write, so a server must
@@ -398,6 +411,31 @@ mod tests {
             matches!(entries[0][..], [Change::Deleted(_), Change::Written { .. }, Change::Appended(_)]),
             "{entries:?}"
         );
+    }
+
+    #[tokio::test]
+    async fn wrong_clock_changes_neither_what_is_swept_nor_what_is_journaled() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let store = EmbeddedStore::open(dir.path()).expect("a store");
+        let hour = |hours: i64| Timestamp::from_secs(hours * 3_600);
+        let grant = Key::new("ada", "grant");
+        store.settled_time().set(hour(1_000));
+        let (sender, journal) = channel::<Vec<Change>>();
+        store.record_changes(Box::new(sender));
+
+        for wrong in [0, 9_000] {
+            store.put(grant.clone(), vec![1], Some(hour(2_000)), hour(1_000)).await.expect("a store");
+            assert_eq!(store.sweep(hour(wrong)).await.expect("a store"), 0);
+
+            let delete = RecordChange { key: grant.clone(), expect: Expect::Anything, operation: Operation::Delete };
+            let code = Write::new(Key::new("ada", "code"), Expect::Anything, vec![1], Some(hour(wrong + 1)));
+            let commit = Commit { records: vec![delete, code.into()], ..Commit::default() };
+            assert!(store.commit(commit, hour(wrong)).await.expect("a store").is_done());
+            assert!(store.remove(&Key::new("ada", "code"), hour(wrong)).await.expect("a store"));
+
+            let changes: Vec<Change> = journal.try_iter().flatten().collect();
+            assert!(matches!(changes[..], [Change::Written { .. }, Change::Deleted(_)]), "{changes:?}");
+        }
     }
 
     #[test]

@@ -4,10 +4,10 @@
 
 use std::time::Duration;
 
-use postern_core::model::Timestamp;
+use postern_core::model::{TimeBounds, Timestamp};
 use postern_core::port::{
-    Commit, Content, Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, Operation,
-    RecordChange, Revision, StoredValue, Tally, Window, WriteOutcome, is_long_lived,
+    Commit, Content, Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT, NewJob,
+    Operation, RecordChange, Revision, StoredValue, Tally, Window, WriteOutcome, is_long_lived,
 };
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 use serde_bytes::ByteBuf;
@@ -24,9 +24,9 @@ const SEQUENCE: &str = "sequence";
 
 impl Tables<'_> {
     /// Only a condition can fail on a corrupt row, and all conditions are checked before the first write.
-    pub fn commit(&mut self, commit: Commit, now: Timestamp) -> Result<WriteOutcome> {
+    pub fn commit(&mut self, commit: Commit, time: TimeBounds) -> Result<WriteOutcome> {
         for change in commit.records.iter().filter(|change| change.expect != Expect::Anything) {
-            let current = self.rows.live::<LoadedRecord>(&change.key, now)?;
+            let current = self.rows.live::<LoadedRecord>(&change.key, time.now)?;
             if !change.expect.is_met_by(current.map(|record| record.revision)) {
                 return Ok(WriteOutcome::Conflict);
             }
@@ -39,20 +39,26 @@ impl Tables<'_> {
             match operation {
                 Operation::Check => {}
                 Operation::Put { value, expires_at } => {
-                    self.put_record(key, LoadedRecord { value, revision }, expires_at, now)?;
+                    self.put_record(key, LoadedRecord { value, revision }, expires_at, time)?;
                 }
-                Operation::Delete => self.remove_record(&key, now)?,
+                Operation::Delete => self.remove_record(&key, time)?,
             }
         }
 
         commit.resets.iter().try_for_each(|count| self.reset_attempts(count))?;
-        commit.entries.into_iter().try_for_each(|entry| self.append(entry, now))?;
+        commit.entries.into_iter().try_for_each(|entry| self.append(entry, time))?;
         commit.jobs.into_iter().try_for_each(|job| self.enqueue(job))?;
         Ok(WriteOutcome::Done(revision))
     }
 
-    fn put_record(&mut self, key: Key, record: LoadedRecord, expiry: Option<Timestamp>, now: Timestamp) -> Result<()> {
-        let is_journaled = is_long_lived(expiry, now) || self.is_backed_up::<LoadedRecord>(&key, now)?;
+    fn put_record(
+        &mut self,
+        key: Key,
+        record: LoadedRecord,
+        expiry: Option<Timestamp>,
+        time: TimeBounds,
+    ) -> Result<()> {
+        let is_journaled = is_long_lived(expiry, time) || self.is_backed_up::<LoadedRecord>(&key, time)?;
         self.put(&key, &record, expiry)?;
         if is_journaled {
             self.changes.push(Change::Written { key, value: record.value.into(), expires_at: expiry });
@@ -60,30 +66,30 @@ impl Tables<'_> {
         Ok(())
     }
 
-    fn remove_record(&mut self, key: &Key, now: Timestamp) -> Result<()> {
-        if self.is_backed_up::<LoadedRecord>(key, now)? {
+    fn remove_record(&mut self, key: &Key, time: TimeBounds) -> Result<()> {
+        if self.is_backed_up::<LoadedRecord>(key, time)? {
             self.changes.push(Change::Deleted(key.clone()));
         }
         self.remove(&row_key::<LoadedRecord>(key)).map(drop)
     }
 
     /// Returns whether this row is included in backups. Corrupt rows are assumed to be.
-    fn is_backed_up<T: RowValue>(&self, key: &Key, now: Timestamp) -> Result<bool> {
+    fn is_backed_up<T: RowValue>(&self, key: &Key, time: TimeBounds) -> Result<bool> {
         match self.rows.row::<T>(key) {
             Err(Error::CorruptRow(_)) => Ok(true),
-            row => Ok(row?.is_some_and(|row| is_long_lived(row.expires_at, now))),
+            row => Ok(row?.is_some_and(|row| is_long_lived(row.expires_at, time))),
         }
     }
 
     /// Deletes an unexpired record that matches `expect`, and returns its value.
-    pub fn take(&mut self, key: &Key, expect: Expect, now: Timestamp) -> Result<Option<Vec<u8>>> {
-        let record = self.rows.live::<LoadedRecord>(key, now)?;
+    pub fn take(&mut self, key: &Key, expect: Expect, time: TimeBounds) -> Result<Option<Vec<u8>>> {
+        let record = self.rows.live::<LoadedRecord>(key, time.now)?;
         let Some(record) = record.filter(|record| expect.is_met_by(Some(record.revision))) else { return Ok(None) };
-        self.remove_record(key, now)?;
+        self.remove_record(key, time)?;
         Ok(Some(record.value))
     }
 
-    pub fn import(&mut self, StoredValue { key, content }: StoredValue, now: Timestamp) -> Result<()> {
+    pub fn import(&mut self, StoredValue { key, content }: StoredValue, time: TimeBounds) -> Result<()> {
         match content {
             Content::Record(record, expires_at) => {
                 let revision = Revision(self.increment(SEQUENCE)?);
@@ -93,7 +99,7 @@ impl Tables<'_> {
             Content::Sum(sum) => self.put(&key, &sum, None),
             Content::Log(entries, expires_at) => {
                 let entry = |value| LogEntry { log: key.clone(), value, capacity: usize::MAX, expires_at };
-                entries.into_iter().rev().try_for_each(|value| self.append(entry(value), now))
+                entries.into_iter().rev().try_for_each(|value| self.append(entry(value), time))
             }
         }
     }
@@ -114,13 +120,13 @@ impl Tables<'_> {
         count: &Key,
         policy: &Policy,
         record: &Key,
-        now: Timestamp,
+        time: TimeBounds,
     ) -> Result<(Attempt, Option<LoadedRecord>)> {
-        let row = self.rows.row(count)?.and_then(|row| row.live(now));
-        let (state, attempt) = policy.attempt(row.as_ref().map_or(ThrottleState::NONE, |row| row.value), now);
-        let expires_at = Some(now + policy.ttl);
+        let row = self.rows.row(count)?.and_then(|row| row.live(time.earliest));
+        let (state, attempt) = policy.attempt(row.as_ref().map_or(ThrottleState::NONE, |row| row.value), time.now);
+        let expires_at = Some(time.latest + policy.ttl);
         if let Attempt::Allowed(_) = attempt {
-            let record = self.rows.live(record, now)?;
+            let record = self.rows.live(record, time.now)?;
             self.put(count, &state, expires_at)?;
             return Ok((attempt, record));
         }
@@ -151,10 +157,10 @@ impl Tables<'_> {
         Ok(count)
     }
 
-    pub fn append(&mut self, entry: LogEntry, now: Timestamp) -> Result<()> {
+    pub fn append(&mut self, entry: LogEntry, time: TimeBounds) -> Result<()> {
         let log = &entry.log;
-        let was_backed_up = self.is_backed_up::<LogRange>(log, now)?;
-        let range = match self.rows.live::<LogRange>(log, now) {
+        let was_backed_up = self.is_backed_up::<LogRange>(log, time)?;
+        let range = match self.rows.live::<LogRange>(log, time.earliest) {
             Ok(Some(range)) => range,
             // Reset a corrupt log, so that it cannot block the writes being logged.
             Ok(None) | Err(Error::CorruptRow(_)) => self.remove_entries(log, 0..=u64::MAX).map(|()| 0..0)?,
@@ -171,7 +177,7 @@ impl Tables<'_> {
 
         if was_backed_up {
             self.changes.push(Change::Appended(entry));
-        } else if is_long_lived(entry.expires_at, now) {
+        } else if is_long_lived(entry.expires_at, time) {
             // The log just became long-lived (e.g. after sign-up), so its older entries are not backed up yet.
             self.journal_entire_log(log, entry.expires_at)?;
         }
@@ -204,23 +210,27 @@ impl Tables<'_> {
     }
 
     /// Leases the next due job. Also returns the IDs of any corrupt jobs that were quarantined.
-    pub fn lease(&mut self, lane: Lane, until: Timestamp, now: Timestamp) -> Result<(Option<LeasedJob>, Vec<u64>)> {
+    pub fn lease(&mut self, lane: Lane, until: Timestamp, time: TimeBounds) -> Result<(Option<LeasedJob>, Vec<u64>)> {
         let mut quarantined = Vec::new();
-        while let Some(schedule @ (_, _, number)) = self.next_due(lane, now)? {
+        while let Some(schedule @ (_, _, number)) = self.next_due(lane, time.now)? {
             let id = JobId { lane, number };
             let key = job_key(number);
             self.unschedule(schedule)?;
             let Some(bytes) = self.remove(&row_key::<Job>(&key))? else { continue };
             match Row::<Job>::decode(&bytes) {
-                Ok(Row { value: job, expires_at: Some(expires_at) }) if expires_at > now => {
+                Ok(Row { value: job, expires_at: Some(expires_at) }) if expires_at > time.now => {
                     let lease = job.leases.saturating_add(1);
                     let value = job.value.to_vec();
                     self.reschedule(id, Job { leases: lease, ..job }, until, Some(expires_at))?;
                     return Ok((Some(LeasedJob { id, value, lease_count: lease, expires_at }), quarantined));
                 }
+                // If the clock goes back, the job is due again, as one that is postponed too far.
+                Ok(Row { value: job, expires_at }) if expires_at > Some(time.earliest) => {
+                    self.reschedule(id, job, time.now + MAX_POSTPONEMENT, expires_at)?;
+                }
                 Ok(_) => {}
                 Err(_) => {
-                    self.put(&key, &ByteBuf::from(bytes), Some(now + QUARANTINE_TTL))?;
+                    self.put(&key, &ByteBuf::from(bytes), Some(time.now + QUARANTINE_TTL))?;
                     quarantined.push(number);
                 }
             }

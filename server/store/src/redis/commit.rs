@@ -1,7 +1,7 @@
 //! Encodes a commit as the keys and arguments of `scripts/commit.lua`, which describes their order.
 
 use fred::prelude::Value;
-use postern_core::model::Timestamp;
+use postern_core::model::TimeBounds;
 use postern_core::port::{Commit, Operation, RecordChange, Revision};
 
 use super::codec::{self, arg, time_arg};
@@ -12,10 +12,11 @@ pub(super) fn encode(
     names: &KeyNames,
     commit: &Commit,
     revision: Revision,
-    now: Timestamp,
+    time: TimeBounds,
 ) -> (Vec<String>, Vec<Value>) {
+    let TimeBounds { now, earliest, .. } = time;
     let mut keys = Vec::new();
-    let mut args = vec![time_arg(now), arg(commit.records.len())];
+    let mut args = vec![time_arg(now), time_arg(earliest), arg(commit.records.len())];
     for RecordChange { key, expect, operation } in &commit.records {
         keys.push(names.name(Kind::Record, key));
         args.push(codec::encode_condition(*expect));

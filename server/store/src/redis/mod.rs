@@ -36,6 +36,7 @@ use postern_core::port::{
     Commit, Content, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT,
     NewJob, Order, Revision, Scan, Scope, Store, StoreError, StoredValue, Tally, Window, WriteOutcome,
 };
+use postern_core::rules::settling::SettledTime;
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 
 use self::client::Client;
@@ -63,6 +64,7 @@ pub struct RedisStore {
     router: Router,
     names: KeyNames,
     wait_replicas: u32,
+    settled_time: SettledTime,
 }
 
 /// When a command counts as done.
@@ -95,7 +97,12 @@ impl RedisStore {
         let servers = config.server.hosts().iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
         let router = Box::pin(connect_with_retry(&config, settings.start_wait)).await;
         let router = router.map_err(|error| unusable(format!("{servers} (redis.url): {}", describe(&error))))?;
-        let store = Self { router, names: KeyNames::new(&settings.prefix), wait_replicas: settings.wait_replicas };
+        let store = Self {
+            router,
+            names: KeyNames::new(&settings.prefix),
+            wait_replicas: settings.wait_replicas,
+            settled_time: SettledTime::default(),
+        };
         store.nodes().await.unwrap_or_default().iter().try_for_each(NodeInfo::check_at_startup).map_err(unusable)?;
         Ok(store)
     }
@@ -153,7 +160,7 @@ impl RedisStore {
 
     /// Applies a commit that has no records, without waiting for replicas.
     async fn commit_on_primary(&self, commit: Commit, now: Timestamp) -> Result<()> {
-        let (keys, args) = commit::encode(&self.names, &commit, Revision(0), now);
+        let (keys, args) = commit::encode(&self.names, &commit, Revision(0), self.time_bounds(now));
         self.run::<i64>(&scripts::COMMIT, keys, args).await.map(drop)
     }
 
@@ -270,6 +277,10 @@ fn backoff_arg(policy: &Policy) -> Value {
 
 #[async_trait]
 impl Store for RedisStore {
+    fn settled_time(&self) -> &SettledTime {
+        &self.settled_time
+    }
+
     async fn load(&self, key: &Key, now: Timestamp) -> Result<Option<LoadedRecord>> {
         codec::decode_record(self.get(&self.names.name(Kind::Record, key)).await?, now)
     }
@@ -306,7 +317,7 @@ impl Store for RedisStore {
     async fn commit(&self, commit: Commit, now: Timestamp) -> Result<WriteOutcome> {
         commit.validate()?;
         let revision = Revision(random()?);
-        let (keys, args) = commit::encode(&self.names, &commit, revision, now);
+        let (keys, args) = commit::encode(&self.names, &commit, revision, self.time_bounds(now));
         let is_applied = self.run_replicated(&scripts::COMMIT, keys, args).await?;
         Ok(if is_applied { WriteOutcome::Done(revision) } else { WriteOutcome::Conflict })
     }
@@ -335,11 +346,20 @@ impl Store for RedisStore {
         record: &Key,
         now: Timestamp,
     ) -> Result<(Attempt, Option<LoadedRecord>)> {
-        let expires_at = now + policy.ttl;
+        let time = self.time_bounds(now);
+        let expires_at = time.latest + policy.ttl;
         let blocked_at = arg(policy.blocked_at);
         let free = arg(policy.free_attempts);
-        let ttl = arg(codec::ttl(expires_at, now));
-        let args = vec![time_arg(now), blocked_at, free, time_arg(expires_at), ttl, backoff_arg(policy)];
+        let ttl = arg(codec::ttl(expires_at, time.latest));
+        let args = vec![
+            time_arg(now),
+            blocked_at,
+            free,
+            time_arg(expires_at),
+            ttl,
+            backoff_arg(policy),
+            time_arg(time.earliest),
+        ];
         let keys = vec![self.names.name(Kind::Count, count), self.names.name(Kind::Record, record)];
         let (status, number, record): (String, i64, Option<Vec<u8>>) = self.run(&scripts::ATTEMPT, keys, args).await?;
         match (status.as_str(), number) {
@@ -367,7 +387,8 @@ impl Store for RedisStore {
     }
 
     async fn throttle_state(&self, count: &Key, now: Timestamp) -> Result<ThrottleState> {
-        match codec::decode(Kind::Count, self.get(&self.names.name(Kind::Count, count)).await?, now)? {
+        let earliest = self.time_bounds(now).earliest;
+        match codec::decode(Kind::Count, self.get(&self.names.name(Kind::Count, count)).await?, earliest)? {
             Some(Content::Attempts(state, _)) => Ok(state),
             _ => Ok(ThrottleState::NONE),
         }
@@ -426,6 +447,7 @@ impl Store for RedisStore {
     async fn lease(&self, lane: Lane, until: Timestamp, now: Timestamp) -> Result<Option<LeasedJob>> {
         let mut args = vec![time_arg(now), time_arg(until), time_arg(now + MAX_POSTPONEMENT)];
         args.extend([arg(self.names.queue("job:")), arg(MAX_EXPIRED_JOBS_PER_CALL), arg(self.names.queue("corrupt:"))]);
+        args.push(time_arg(self.time_bounds(now).earliest));
         loop {
             let reply: Vec<Vec<u8>> = self.run(&scripts::LEASE, vec![self.names.schedule(lane)], args.clone()).await?;
             match reply.as_slice() {

@@ -1,6 +1,7 @@
 -- Implements `Policy::attempt` in postern-core; the store tests check that they agree.
 -- KEYS: the count; the record to load. ARGV: now; blocked_at; free; new expiry of the count; its ttl;
--- the backoff after failure number free, free + 1, ... (8 bytes each, ms), of which the last one holds for all that follow.
+-- the backoff after failure number free, free + 1, ... (8 bytes each, ms), of which the last one holds for all that follow;
+-- the earliest time (see `TimeBounds`).
 -- A count is failures (4 bytes), the backoff deadline and the expiry (8 bytes each, ms, signed).
 -- Returns {'go', failures, record or false}, {'wait', until, false} or {'blocked', 0, false}.
 local now, free, max_expiry = tonumber(ARGV[1]), tonumber(ARGV[3]), tonumber(ARGV[4])
@@ -18,7 +19,7 @@ end
 local count = redis.call('GET', KEYS[1])
 if count then
   local stored_failures, stored_not_before, expires_at = struct.unpack('>I4i8i8', count)
-  if expires_at > now then
+  if expires_at > tonumber(ARGV[7]) then
     -- Clamp future timestamps caused by clock skew.
     failures, not_before = stored_failures, math.min(stored_not_before, now + wait_after(stored_failures))
     if not_before < stored_not_before or expires_at > max_expiry then

@@ -1,5 +1,6 @@
 -- Implements `Store::commit`. Returns 1 if everything was applied, and 0 on a conflict.
--- ARGV starts with now. Four lists follow, each after its length, whose items take these KEYS and ARGV in turn:
+-- ARGV starts with now and the earliest time (see `TimeBounds`).
+-- Four lists follow, each after its length, whose items take these KEYS and ARGV in turn:
 --   records: the key; the condition; 'check', 'put' or 'delete'. For a put, the record and its TTL or ''. Except for
 --            a check, '1' with the index's key and the position if the key is ordered, and otherwise '0'.
 --   jobs:    the schedule's key; the last id's key; the key prefix of jobs; the due time; expiry and value; the TTL.
@@ -26,6 +27,7 @@ end
 
 -- Redis does not roll a script back, so whatever can fail is checked before the first write.
 local now = tonumber(next_arg())
+local earliest = tonumber(next_arg())
 local records = {}
 for i = 1, tonumber(next_arg()) do
   local key = next_key()
@@ -64,7 +66,7 @@ for _, record in ipairs(records) do
   end
 end
 for _ = 1, tonumber(next_arg()) do
-  append(next_key(), next_arg(), next_arg(), next_arg(), now)
+  append(next_key(), next_arg(), next_arg(), next_arg(), earliest)
 end
 
 -- Deletions come last: Redis checks `maxmemory` only at a script's first write, and lets a deletion pass.

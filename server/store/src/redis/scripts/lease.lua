@@ -1,5 +1,6 @@
 -- KEYS: the job schedule. ARGV: now; end of the lease; latest valid due time; key prefix of jobs; maximum number of
--- expired jobs to remove; key prefix of quarantined jobs (same slot), which keep their TTL.
+-- expired jobs to remove; key prefix of quarantined jobs (same slot), which keep their TTL; the earliest time (see
+-- `TimeBounds`).
 -- Returns {id, job}, {} if no job is due, {'corrupt', id} after quarantining one, or {''} if it must be called again.
 local now = tonumber(ARGV[1])
 for _ = 1, tonumber(ARGV[5]) do
@@ -27,7 +28,12 @@ for _ = 1, tonumber(ARGV[5]) do
     redis.call('ZADD', KEYS[1], ARGV[2], name)
     return {name, leased .. string.sub(job, 5)}
   end
-  redis.call('ZREM', KEYS[1], name)
-  redis.call('DEL', key)
+  if job and struct.unpack('>i8', job, 5) > tonumber(ARGV[7]) then
+    -- If the clock goes back, the job is due again, as one that is postponed too far.
+    redis.call('ZADD', KEYS[1], ARGV[3], name)
+  else
+    redis.call('ZREM', KEYS[1], name)
+    redis.call('DEL', key)
+  end
 end
 return {''}

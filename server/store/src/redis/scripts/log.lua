@@ -1,7 +1,7 @@
 -- A log is a list, newest first; each entry is the log's expiry (8 bytes, ms, signed) and its value.
 
 -- `last`: index of the last entry to keep, -1 for none. `ttl`: '' if the log does not expire.
-local function append(log, entry, last, ttl, now)
+local function append(log, entry, last, ttl, earliest)
   if tonumber(last) < 0 then
     redis.call('DEL', log)
     return
@@ -10,7 +10,7 @@ local function append(log, entry, last, ttl, now)
   local newest = redis.pcall('LINDEX', log, 0)
   if type(newest) == 'table' then
     redis.call('DEL', log)
-  elseif newest and (#newest < 8 or struct.unpack('>i8', newest) <= now) then
+  elseif newest and (#newest < 8 or struct.unpack('>i8', newest) <= earliest) then
     -- Trimmed rather than deleted: while its hash slot is being migrated, a deleted key cannot be written again.
     last = 0
   end
