@@ -23,8 +23,17 @@ pub(super) struct Backend {
 
 #[derive(Debug)]
 struct Failure {
+    refused: FileChange,
     cause: String,
     overlay: Mutex<Overlay>,
+}
+
+/// A call that the disk can refuse.
+#[derive(Clone, Copy, Debug)]
+enum FileChange {
+    Resize { len: u64 },
+    Write { offset: u64, len: usize },
+    Sync,
 }
 
 /// The changes that have not reached the file.
@@ -46,15 +55,34 @@ impl Backend {
         self.failure.get().map_or(Ok(()), |failure| Err(Error::ReadOnly(failure.cause.clone())))
     }
 
+    /// Repeats the call that the disk has refused, if any, without changing the data in the file.
+    pub fn retry_refused(&self) -> io::Result<()> {
+        let Some(failure) = self.failure.get() else { return Ok(()) };
+        match failure.refused {
+            FileChange::Resize { len } => self.file.set_len(len.max(self.file.len()?))?,
+            FileChange::Write { offset, len } => {
+                let mut unchanged = vec![0; len];
+                self.file.read(offset, &mut unchanged)?;
+                self.file.write(offset, &unchanged)?;
+            }
+            FileChange::Sync => {}
+        }
+        self.file.sync_data()
+    }
+
     fn overlay(&self) -> Option<MutexGuard<'_, Overlay>> {
         self.failure.get().map(|failure| failure.overlay.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
     /// Changes the file, unless a change has failed before. Returns the overlay if the file was not changed.
-    fn change_file(&self, change: impl FnOnce() -> io::Result<()>) -> Option<MutexGuard<'_, Overlay>> {
+    fn change_file(
+        &self,
+        change: FileChange,
+        apply: impl FnOnce() -> io::Result<()>,
+    ) -> Option<MutexGuard<'_, Overlay>> {
         if self.failure.get().is_none() {
-            let cause = change().err()?.to_string();
-            self.failure.get_or_init(|| Failure { cause, overlay: Mutex::default() });
+            let cause = apply().err()?.to_string();
+            self.failure.get_or_init(|| Failure { refused: change, cause, overlay: Mutex::default() });
         }
         self.overlay()
     }
@@ -87,19 +115,20 @@ impl StorageBackend for Backend {
     }
 
     fn set_len(&self, len: u64) -> io::Result<()> {
-        if let Some(mut overlay) = self.change_file(|| self.file.set_len(len)) {
+        if let Some(mut overlay) = self.change_file(FileChange::Resize { len }, || self.file.set_len(len)) {
             overlay.len = Some(len);
         }
         Ok(())
     }
 
     fn sync_data(&self) -> io::Result<()> {
-        drop(self.change_file(|| self.file.sync_data()));
+        drop(self.change_file(FileChange::Sync, || self.file.sync_data()));
         Ok(())
     }
 
     fn write(&self, offset: u64, data: &[u8]) -> io::Result<()> {
-        let Some(mut overlay) = self.change_file(|| self.file.write(offset, data)) else { return Ok(()) };
+        let change = FileChange::Write { offset, len: data.len() };
+        let Some(mut overlay) = self.change_file(change, || self.file.write(offset, data)) else { return Ok(()) };
         overlay.bytes += data.len();
         if overlay.bytes > MAX_OVERLAY_BYTES {
             return Err(ErrorKind::StorageFull.into());

@@ -12,7 +12,7 @@ use std::sync::{Arc, Mutex, PoisonError, RwLock, RwLockWriteGuard};
 
 use postern_core::port::StoreError;
 use redb::backends::FileBackend;
-use redb::{Database, Durability, ReadTransaction, ReadableDatabase, StorageBackend, WriteTransaction};
+use redb::{Database, Durability, ReadTransaction, ReadableDatabase, StorageBackend};
 
 use super::backend::Backend;
 use super::panics::catch_panic;
@@ -62,7 +62,7 @@ impl Handle {
 
     fn write<T>(&self, write: impl FnOnce(&mut Tables<'_>) -> Result<T>) -> Result<T> {
         self.backend.check()?;
-        let mut transaction = begin_write(&self.database)?;
+        let mut transaction = self.database.begin_write()?;
         transaction.set_durability(Durability::Immediate)?;
         let mut tables = Tables::open(&transaction)?;
         let output = write(&mut tables)?;
@@ -84,7 +84,7 @@ impl Handle {
         let Self { durable, mut database, backend } = self;
         // Frees the pages that only the snapshot before the last commit needed.
         drop(durable);
-        begin_write(&database)?.commit()?;
+        database.begin_write()?.commit()?;
         let transaction = database.begin_write()?;
         let stats = transaction.stats()?;
         transaction.abort()?;
@@ -96,13 +96,6 @@ impl Handle {
         backend.check()?;
         Ok((Self::new(database, backend)?, is_worthwhile))
     }
-}
-
-fn begin_write(database: &Database) -> Result<WriteTransaction> {
-    let mut transaction = database.begin_write()?;
-    // Persist the allocator state with each commit, so that crash recovery avoids a full scan.
-    transaction.set_quick_repair(true);
-    Ok(transaction)
 }
 
 /// A long-lived view of one commit. Recovery and compaction, which would invalidate it, wait until it is dropped.
@@ -224,11 +217,15 @@ impl DataFile {
 
     /// Lets writes reach the disk again after it has refused one. Returns whether the last write has failed.
     pub fn recover(&self) -> Result<bool> {
-        if !self.needs_reopening.load(Ordering::SeqCst) && self.with_handle(|handle| handle.backend.check()).is_ok() {
+        let needs_reopening = self.needs_reopening.load(Ordering::SeqCst);
+        if !needs_reopening && self.with_handle(|handle| handle.backend.check()).is_ok() {
             return Ok(false);
         }
+
+        // Reopening checks the whole file while reads wait, so it must not be repeated as long as the disk is full.
         let mut handle = self.exclusive();
-        if !self.has_snapshots() {
+        let accepts_writes = || handle.as_ref().is_none_or(|handle| handle.backend.retry_refused().is_ok());
+        if !self.has_snapshots() && (needs_reopening || accepts_writes()) {
             self.reopen(&mut handle)?;
         }
         Ok(true)
@@ -354,23 +351,23 @@ mod tests {
     }
 
     #[test]
-    fn opening_after_a_crash_does_not_read_the_whole_file() {
+    fn neither_a_normal_start_nor_a_disk_that_stays_full_reads_the_whole_file() {
         let dir = tempfile::tempdir().expect("a directory");
         let path = dir.path().join("postern.redb");
-        let crashed = dir.path().join("crashed.redb");
         let file = DataFile::open(&path).expect("a file");
         let value = ByteBuf::from(vec![7; 1 << 20]);
-        for number in 0..32 {
-            file.write(|tables| tables.put(&Key::new("slot", number), &value, None)).expect("a write");
-        }
-        // Copying the open file simulates a crash.
-        let size = std::fs::copy(&path, &crashed).expect("a copy");
+        file.write(|tables| (0..4).try_for_each(|n| tables.put(&Key::new("slot", n), &value, None))).expect("a write");
+        drop(file);
+
         let disk = Arc::<Disk>::default();
-        let file = open(&crashed, &disk);
+        let file = open(&path, &disk);
+        set(&file, 1).expect("a write");
+        disk.fill_after(Some(0));
+        set(&file, 2).expect_err("the disk is full");
+        assert!(file.recover().expect("nothing happens"));
+
         let read = disk.bytes_read.load(Ordering::SeqCst);
-        assert!(size > 32 << 20 && read < size / 8, "{read} of {size} bytes were read");
-        let row = file.read(|transaction| transaction.open_table(ROWS)?.row::<ByteBuf>(&Key::new("slot", 31)));
-        assert!(row.expect("a read").is_some());
+        assert!(read < 1 << 20, "{read} bytes were read");
     }
 
     #[test]
