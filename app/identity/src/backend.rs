@@ -24,10 +24,10 @@ const MAX_TICKET_LEN: usize = 800;
 const IPV6_SITE_MULTIPLIER: u32 = 10;
 
 /// Rate limit on failed authentications per network.
-const FAILURES_PER_NETWORK: Window = Window { limit: 200, span: Duration::from_mins(10) };
+const FAILURES_PER_NETWORK: Window = Window::new(200, Duration::from_mins(10));
 
 /// Rate limit on failed authentications per network and credential.
-const FAILURES_PER_CREDENTIAL: Window = Window { limit: 20, span: Duration::from_mins(10) };
+const FAILURES_PER_CREDENTIAL: Window = Window::new(20, Duration::from_mins(10));
 
 /// How long a TOTP code used just before a restore could be replayed: three time steps of the longest period.
 pub const CODE_REPLAY_WINDOW: Duration = Duration::from_mins(3);

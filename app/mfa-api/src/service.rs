@@ -31,7 +31,7 @@ use super::secrets::{DerivedKeys, verifier};
 use super::tables::{self, UserKind, credential_index};
 
 /// Rate limit on API key requests, per network and email address.
-const REQUEST_LIMIT: Window = Window { limit: 1, span: Duration::from_secs(30) };
+const REQUEST_LIMIT: Window = Window::new(1, Duration::from_secs(30));
 
 /// Minimum interval between writes of `last_used_at`.
 const LAST_USE_INTERVAL: Duration = Duration::from_mins(1);

@@ -41,7 +41,7 @@ struct Limit {
 
 impl Limit {
     const fn new(name: &'static str, limit: u32, span: Duration) -> Self {
-        Self { name, window: Window { limit, span } }
+        Self { name, window: Window::new(limit, span) }
     }
 }
 
@@ -68,9 +68,9 @@ const NEW_DRILL_LIMIT: Limit = Limit::new("quorum-new-drills", 10, Duration::fro
 const DRILL_UPDATE_LIMIT: Limit = Limit::new("quorum-drills", 120, TEN_MINUTES);
 
 /// Per-network rate limit on requests with a wrong private key.
-const WRONG_KEY_LIMIT: Window = Window { limit: 120, span: TEN_MINUTES };
+const WRONG_KEY_LIMIT: Window = Window::new(120, TEN_MINUTES);
 /// Rate limit on requests with a wrong private key, per network and session.
-const SESSION_WRONG_KEY_LIMIT: Window = Window { limit: 20, span: TEN_MINUTES };
+const SESSION_WRONG_KEY_LIMIT: Window = Window::new(20, TEN_MINUTES);
 
 /// Parameters for starting a quorum session.
 #[derive(Clone, Copy, Debug)]

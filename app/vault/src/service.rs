@@ -18,16 +18,16 @@ use super::tables::VaultKeys;
 const DEFAULT_MAX_BYTES: u64 = 512 << 20;
 
 /// Per-network rate limit on vault creation.
-const NEW_VAULT_LIMIT: Window = Window { limit: 10, span: Duration::from_hours(1) };
+const NEW_VAULT_LIMIT: Window = Window::new(10, Duration::from_hours(1));
 
 /// Per-network rate limit on requests for unknown vaults. It only bounds load: 128-bit credentials cannot be guessed.
-const MISS_LIMIT: Window = Window { limit: 600, span: Duration::from_hours(1) };
+const MISS_LIMIT: Window = Window::new(600, Duration::from_hours(1));
 
 /// Unit of [`GROWTH_LIMIT`]. Sizes are rounded stochastically, so most small writes skip the shared counter.
 const GROWTH_UNIT_BYTES: u64 = 256 << 10;
 
 /// Per-network limit on added storage: 16 MiB a day, about three full vaults. Deletions are not credited back.
-const GROWTH_LIMIT: Window = Window { limit: 64, span: Duration::from_hours(24) };
+const GROWTH_LIMIT: Window = Window::new(64, Duration::from_hours(24));
 
 /// Minimum interval between updates of a vault's `last_used_at`.
 const TOUCH_INTERVAL: Duration = Duration::from_hours(24);

@@ -23,7 +23,7 @@ use crate::operator::Operator;
 use crate::targets::Targets;
 
 /// The rate limit on the test emails of one operator.
-const TEST_EMAILS: Window = Window { limit: 10, span: Duration::from_mins(10) };
+const TEST_EMAILS: Window = Window::new(10, Duration::from_mins(10));
 
 /// What all instances know about the mail server.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

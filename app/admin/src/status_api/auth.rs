@@ -26,7 +26,7 @@ const CACHE_TTL: Duration = Duration::from_mins(1);
 
 /// Per-network rate limit on failed sign-ins, ten times higher for an IPv6 /48. Stops an attacker from multiplying
 /// [`limits::ADMIN`] across the 65,536 subnets of a /48.
-const FAILURES_PER_NETWORK: Window = Window { limit: 20, span: Duration::from_mins(10) };
+const FAILURES_PER_NETWORK: Window = Window::new(20, Duration::from_mins(10));
 
 /// The configured admin credentials.
 #[derive(Clone, Debug)]

@@ -18,7 +18,7 @@ use crate::port::{Count, Key, Window};
 use crate::rules::limits;
 
 /// Rate limit on challenges per store slot.
-const CHALLENGE_RATE_LIMIT: Window = Window { limit: 60, span: Duration::from_mins(5) };
+const CHALLENGE_RATE_LIMIT: Window = Window::new(60, Duration::from_mins(5));
 
 /// The ceremony type. It is part of the store key, so a response cannot match a ceremony of another type.
 #[derive(Clone, Copy, Debug, IntoStaticStr)]

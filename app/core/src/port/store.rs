@@ -340,6 +340,11 @@ pub struct Window {
 }
 
 impl Window {
+    /// Allows `limit` events within any `span`.
+    pub const fn new(limit: u32, span: Duration) -> Self {
+        Self { limit, span }
+    }
+
     /// Counts an event at `now` unless the rate limit is reached.
     ///
     /// `times` are the times of earlier events, oldest first; those that have left the window are removed. An event at

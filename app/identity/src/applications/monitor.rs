@@ -19,7 +19,7 @@ const MAX_REFUSALS: usize = 20;
 const MAX_VALUE_CHARS: usize = 300;
 const REFUSAL_RETENTION: Duration = Duration::from_hours(30 * 24);
 /// How many refusals of one network are stored.
-const REFUSALS_PER_NETWORK: Window = Window { limit: 60, span: Duration::from_mins(10) };
+const REFUSALS_PER_NETWORK: Window = Window::new(60, Duration::from_mins(10));
 /// For how long an instance leaves out repetitions of a refusal. A refused page sends many requests.
 const REPETITION_PERIOD: Duration = Duration::from_mins(10);
 /// How many refusals an instance remembers for that.

@@ -25,10 +25,10 @@ use crate::i18n;
 const EXPIRY_GRACE: Duration = Duration::from_hours(24);
 
 /// Limit on notifications of one kind to one address. Further ones go into a digest.
-const LIMIT_PER_KIND: Window = Window { limit: 3, span: DIGEST_PERIOD };
+const LIMIT_PER_KIND: Window = Window::new(3, DIGEST_PERIOD);
 
 /// The first deferred notification opens a digest period. Each period produces one digest.
-const DIGEST_WINDOW: Window = Window { limit: 1, span: DIGEST_PERIOD };
+const DIGEST_WINDOW: Window = Window::new(1, DIGEST_PERIOD);
 
 const DIGEST_PERIOD: Duration = Duration::from_mins(10);
 
@@ -39,16 +39,16 @@ const LAST_SENT_PRECISION: Duration = Duration::from_mins(1);
 const LAST_SENT_LIFETIME: Duration = Duration::from_hours(24);
 
 const HOUR: Duration = Duration::from_hours(1);
-const PER_ADDRESS_AND_NETWORK: Window = Window { limit: 5, span: HOUR };
-const PER_ADDRESS_AND_DEVICE: Window = Window { limit: 5, span: HOUR };
-const LIMIT_PER_ADDRESS: Window = Window { limit: 20, span: HOUR };
+const PER_ADDRESS_AND_NETWORK: Window = Window::new(5, HOUR);
+const PER_ADDRESS_AND_DEVICE: Window = Window::new(5, HOUR);
+const LIMIT_PER_ADDRESS: Window = Window::new(20, HOUR);
 
 /// How many more codes a network may request for accounts and invited addresses, once it has reached its ordinary
 /// limit.
-const KNOWN_ADDRESSES_PER_NETWORK: Window = Window { limit: 1_000, span: HOUR };
+const KNOWN_ADDRESSES_PER_NETWORK: Window = Window::new(1_000, HOUR);
 
 /// Limit on the invitations and reminders to one mailbox.
-const MASS_EMAILS_PER_MAILBOX: Window = Window { limit: 10, span: Duration::from_hours(24) };
+const MASS_EMAILS_PER_MAILBOX: Window = Window::new(10, Duration::from_hours(24));
 
 /// A rate limit's kind, counter key and window.
 pub(crate) type Limit = (SendLimit, Key, Window);
@@ -275,7 +275,7 @@ impl EmailQueue {
     }
 
     fn network_window(&self) -> Window {
-        Window { limit: self.backend.settings.emails_per_network, span: HOUR }
+        Window::new(self.backend.settings.emails_per_network, HOUR)
     }
 
     /// Counts an email against the per-device rate limit only. Known devices bypass the shared limits so that an
@@ -320,7 +320,7 @@ impl EmailQueue {
     /// Returns the key and window of the global email rate limit, if one is configured.
     fn global_limit(&self) -> Option<(Key, Window)> {
         let limit = self.backend.settings.emails_per_hour?;
-        Some((tables::all_sends(), Window { limit, span: HOUR }))
+        Some((tables::all_sends(), Window::new(limit, HOUR)))
     }
 
     /// Returns the global rate limit that applies when the emails of a lane are delivered. Urgent emails are limited at

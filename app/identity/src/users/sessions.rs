@@ -28,7 +28,7 @@ use crate::audit::{Action, Actor, ActorKind, AuditEvent, AuditedApplication};
 use crate::email::{AccountChange, DemoOutbox};
 
 /// Per-network rate limit on new sessions.
-const SESSION_RATE_LIMIT: Window = Window { limit: 120, span: Duration::from_mins(1) };
+const SESSION_RATE_LIMIT: Window = Window::new(120, Duration::from_mins(1));
 
 /// The path of recovery links. Also names the session note that holds the token until the email code is verified.
 pub const RECOVER: &str = "/recover";

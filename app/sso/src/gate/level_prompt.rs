@@ -12,7 +12,7 @@ use super::service::principal_of;
 use super::tables;
 
 /// How often an account is asked, on all its devices together.
-const PROMPTS: Window = Window { limit: 1, span: Duration::from_hours(24) };
+const PROMPTS: Window = Window::new(1, Duration::from_hours(24));
 
 /// Returns whether to ask now, and counts that. `is_opened` selects the applications that the person is about to get
 /// access to. If the store fails, nobody is asked.

@@ -26,9 +26,9 @@ use super::token::{Token, TokenKind};
 use crate::gate::{self, GateRefusal, PassState, check_session, principal_of};
 
 /// How many authorization codes a browser gets. Any site can make it ask for one, and each is a write.
-const CODES_PER_DEVICE: Window = Window { limit: 100, span: Duration::from_mins(5) };
+const CODES_PER_DEVICE: Window = Window::new(100, Duration::from_mins(5));
 /// Higher than [`CODES_PER_DEVICE`], so that one browser cannot block the others.
-const CODES_PER_ACCOUNT: Window = Window { limit: 200, span: Duration::from_mins(5) };
+const CODES_PER_ACCOUNT: Window = Window::new(200, Duration::from_mins(5));
 
 /// The answer to an authorization request whose session meets all requirements.
 #[derive(Debug)]

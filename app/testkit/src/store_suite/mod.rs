@@ -208,7 +208,7 @@ const POLICY: Policy = Policy {
     ttl: Duration::from_hours(30 * 24),
 };
 
-const WINDOW: Window = Window { limit: 5, span: Duration::from_hours(1) };
+const WINDOW: Window = Window::new(5, Duration::from_hours(1));
 
 fn key(name: &str) -> Key {
     Key::new("user", name)

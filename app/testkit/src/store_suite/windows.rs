@@ -64,7 +64,7 @@ pub async fn window_slides_to_the_millisecond(store: SharedStore) {
 }
 
 pub async fn event_leaves_the_window_after_exactly_one_span(store: SharedStore) {
-    let window = Window { limit: 1, span: Duration::from_millis(1_001) };
+    let window = Window::new(1, Duration::from_millis(1_001));
     let mut now = NOW;
     for _ in 0..5 {
         assert_eq!(count(&store, &window, now).await, Count::Within(1));
@@ -92,7 +92,7 @@ pub async fn fifty_concurrent_events_fill_a_window_exactly(store: SharedStore) {
 
 pub async fn window_matches_reference_model_for_random_events(store: SharedStore) {
     let rng = SeededEntropy::new(7);
-    let window = Window { limit: 7, span: Duration::from_secs(10) };
+    let window = Window::new(7, Duration::from_secs(10));
     let mut now = NOW;
     let mut times = Vec::new();
     for step in 0..300 {

@@ -8,7 +8,7 @@ use postern_core::port::{Clock as _, Count, Window};
 
 use crate::harness::TestApp;
 
-const THREE_AN_HOUR: Window = Window { limit: 3, span: Duration::from_hours(1) };
+const THREE_AN_HOUR: Window = Window::new(3, Duration::from_hours(1));
 
 /// Returns the network `2001:db8:{site}:{number}::/64`.
 fn network(site: u16, number: u16) -> Network {

@@ -64,7 +64,7 @@ impl Notes {
     /// Fails if the store is unavailable.
     pub async fn reserve(&self, context: &SessionContext, kind: &str, limit: u32) -> Result<bool, InternalError> {
         let key = tables::notes(context.session.handle, kind);
-        let window = Window { limit, span: NOTE_LIFETIME };
+        let window = Window::new(limit, NOTE_LIFETIME);
         Ok(matches!(self.backend.store.count(&key, &window, self.backend.now()).await?, Count::Within(_)))
     }
 

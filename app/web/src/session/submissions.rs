@@ -33,7 +33,7 @@ pub const MAX_OUTCOME_BYTES: usize = 512 * 1024;
 
 /// Limit on deduplicated submissions per session, or per network without a session. Beyond it, submissions run without
 /// deduplication.
-const DEDUPLICATION_LIMIT: Window = Window { limit: 60, span: Duration::from_mins(10) };
+const DEDUPLICATION_LIMIT: Window = Window::new(60, Duration::from_mins(10));
 
 /// A per-page idempotency token: creation time plus random bytes.
 #[derive(Clone, Debug)]

@@ -38,7 +38,7 @@ const POLICY: Policy = Policy {
     ttl: Duration::from_hours(1),
 };
 
-const WINDOW: Window = Window { limit: 3, span: Duration::from_mins(1) };
+const WINDOW: Window = Window::new(3, Duration::from_mins(1));
 
 /// The precondition of a write or delete.
 #[derive(Clone, Copy, Debug)]

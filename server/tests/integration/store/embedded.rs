@@ -46,7 +46,7 @@ async fn write_one_of_each(store: &EmbeddedStore) {
     let shared_key = Key::new("slot", "name");
     assert!(store.write(insert("name", Some(NOW + MINUTE)), NOW).await.expect("the store responds").is_done());
     store.attempt(&shared_key, &policy, &shared_key, NOW).await.expect("the store responds");
-    store.count(&shared_key, &Window { limit: 1, span: MINUTE }, NOW).await.expect("the store responds");
+    store.count(&shared_key, &Window::new(1, MINUTE), NOW).await.expect("the store responds");
     for value in [1, 2] {
         let entry =
             LogEntry { log: shared_key.clone(), value: vec![value], capacity: 2, expires_at: Some(NOW + MINUTE) };

@@ -144,7 +144,7 @@ async fn only_expiring_values_have_a_ttl() {
             .is_done()
     );
     store.attempt(&shared_key, &POLICY, &shared_key, NOW).await.expect("the store responds");
-    store.count(&shared_key, &Window { limit: 3, span: MINUTE }, NOW).await.expect("the store responds");
+    store.count(&shared_key, &Window::new(3, MINUTE), NOW).await.expect("the store responds");
     store.append(LogEntry { log: Key::new("slot", "other"), ..event }, NOW).await.expect("the store responds");
     store
         .enqueue(NewJob { lane: Lane::Urgent, value: vec![1], due: NOW, expires_at: NOW + MINUTE }, NOW)

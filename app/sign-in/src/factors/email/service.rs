@@ -20,7 +20,7 @@ use postern_identity::users::{
 };
 
 /// Limits a session to one email every 30 seconds.
-const RESEND_LIMIT: Window = Window { limit: 1, span: Duration::from_secs(30) };
+const RESEND_LIMIT: Window = Window::new(1, Duration::from_secs(30));
 
 /// The default code length. [`LONG_DIGITS`] applies after many failed attempts for an email address.
 const SHORT_DIGITS: u8 = 6;

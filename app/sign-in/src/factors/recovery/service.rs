@@ -17,7 +17,7 @@ use postern_identity::email::AccountChange;
 use postern_identity::users::{AuthEvent, Passed, Users, VerificationRequest, log, tables};
 
 /// Per-account rate limit on regenerating recovery codes, which costs ten Argon2 hashes.
-const REGENERATION_RATE_LIMIT: Window = Window { limit: 10, span: Duration::from_hours(1) };
+const REGENERATION_RATE_LIMIT: Window = Window::new(10, Duration::from_hours(1));
 
 /// How long after an enrolment its email also covers the first recovery codes. Hashing them may have to wait.
 const ENROLMENT_PERIOD: Duration = Duration::from_mins(1);
