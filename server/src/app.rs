@@ -292,12 +292,13 @@ impl App {
         tokio::select! {
             () = self.listener.serve(socket, self.router, shutdown.clone()) => {}
             () = shutdown.cancelled().then(|()| sleep(SHUTDOWN_GRACE)) => tracing::warn!("stopping with requests in flight"),
-            reason = self.store.wait_for_fatal_error() => bail!("store data loss detected: {reason}"),
+            reason = self.store.clone().wait_for_fatal_error() => bail!("store data loss detected: {reason}"),
             reason = self.health.store.watch() => bail!("stopped, because {reason}"),
         }
         while tasks.join_next().await.is_some() {}
         upkeep::finish(&self.services.upkeep).await;
         audit::finish(&self.services.audit).await;
+        self.store.flush().await;
         Ok(())
     }
 }

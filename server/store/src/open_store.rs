@@ -15,7 +15,7 @@ use super::marker::marker_path;
 use super::redis::{RedisSessions, RedisSettings, RedisStore};
 use super::timed::{TimedSessions, TimedStore};
 
-/// How often the embedded store removes expired rows.
+/// How often the embedded store removes expired rows and flushes deferred writes.
 const SWEEP_INTERVAL: Duration = Duration::from_mins(1);
 
 /// The number of consecutive sweeps without a write after which the store counts as idle.
@@ -208,9 +208,18 @@ impl OpenStore {
         }
     }
 
-    /// Removes expired rows periodically. Returns at once for Redis, which removes them itself.
+    /// Makes the deferred writes of the embedded store durable. A failure is logged, and makes the store unhealthy.
+    pub async fn flush(&self) {
+        if let Adapter::Embedded(store) = &self.adapter
+            && let Err(error) = store.flush().await
+        {
+            tracing::warn!(%error, "deferred writes could not be flushed");
+        }
+    }
+
+    /// Removes expired rows and flushes periodically. Returns at once for Redis, which removes them itself.
     pub async fn run_garbage_collector(self, clock: Arc<dyn Clock>) {
-        let Adapter::Embedded(store) = self.adapter else { return };
+        let Adapter::Embedded(store) = &self.adapter else { return };
         let mut ticks = tokio::time::interval(SWEEP_INTERVAL);
         let mut schedule = CompactionSchedule::default();
         loop {
@@ -227,6 +236,7 @@ impl OpenStore {
                 Ok(swept) => tracing::debug!(swept, "expired rows were removed"),
                 Err(error) => tracing::warn!(%error, "expired rows could not be removed"),
             }
+            self.flush().await;
         }
     }
 }

@@ -11,7 +11,7 @@ use super::outcome::InternalError;
 use super::record_key::RecordKey;
 use crate::model::Timestamp;
 use crate::port::{
-    Content, Entropy, Expect, IndexRange, Key, LoadedRecord, Revision, Store, StoredValue, Write, WriteOutcome,
+    Commit, Content, Entropy, Expect, IndexRange, Key, LoadedRecord, Revision, Store, StoredValue, Write, WriteOutcome,
 };
 use crate::seal::Sealer;
 
@@ -186,6 +186,21 @@ impl Records {
     ) -> Result<(), InternalError> {
         let sealed = self.seal(key, value)?;
         Ok(self.store.put(key.untyped(), sealed, expires_at, now).await?)
+    }
+
+    /// Like [`Self::put`], but [deferred](crate::port::Durability::Deferred).
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the record is too large.
+    pub async fn put_deferred<T: Serialize>(
+        &self,
+        key: &RecordKey<T>,
+        value: &T,
+        expires_at: Timestamp,
+        now: Timestamp,
+    ) -> Result<(), InternalError> {
+        let write = Write::new(key.untyped(), Expect::Anything, self.seal(key, value)?, Some(expires_at));
+        Ok(self.store.commit(Commit::deferred(write), now).await.map(WriteOutcome::ignore_conflict)?)
     }
 
     /// Creates a record under a key that cannot be in use, such as one with a new random id.

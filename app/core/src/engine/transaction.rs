@@ -9,7 +9,7 @@ use super::outcome::InternalError;
 use super::record_key::RecordKey;
 use super::records::{MAX_WRITE_ATTEMPTS, Records};
 use crate::model::Timestamp;
-use crate::port::{Commit, Expect, Key, LogEntry, NewJob, Operation, RecordChange, WriteOutcome};
+use crate::port::{Commit, Durability, Expect, Key, LogEntry, NewJob, Operation, RecordChange, WriteOutcome};
 
 type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
 
@@ -108,6 +108,11 @@ impl<'a> Transaction<'a> {
     /// Queues a job.
     pub fn enqueue(&mut self, job: NewJob) {
         self.commit.jobs.push(job);
+    }
+
+    /// Makes the next commit [deferred](Durability::Deferred).
+    pub const fn defer(&mut self) {
+        self.commit.durability = Durability::Deferred;
     }
 
     /// Runs `task` once the commit has succeeded. A crash can lose it, so it suits only things like waking a worker.

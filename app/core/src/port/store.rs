@@ -213,6 +213,20 @@ impl From<Write> for RecordChange {
 /// one.
 pub const MAX_COMMIT_SIZE: usize = 1_000;
 
+/// When a write reaches the disk of the embedded store. Redis treats both alike.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Durability {
+    /// Before the call returns, together with all earlier writes.
+    #[default]
+    Immediate,
+    /// With the next immediate write, within a minute, or at shutdown. The write is visible at once, and is left out of
+    /// the journal of backups.
+    ///
+    /// Only for what `docs/concepts/storage.md` allows a crash to lose, and for short-lived values that an immediate
+    /// write follows before anybody relies on them.
+    Deferred,
+}
+
 /// Changes that happen together or not at all.
 #[derive(Clone, Debug, Default)]
 pub struct Commit {
@@ -224,9 +238,16 @@ pub struct Commit {
     pub entries: Vec<LogEntry>,
     /// The jobs to queue. The queue has the placement [`IDENTITY`].
     pub jobs: Vec<NewJob>,
+    /// Whether the commit waits for the disk.
+    pub durability: Durability,
 }
 
 impl Commit {
+    /// Returns a [deferred](Durability::Deferred) commit of one record.
+    pub fn deferred(change: impl Into<RecordChange>) -> Self {
+        Self { records: vec![change.into()], durability: Durability::Deferred, ..Self::default() }
+    }
+
     /// Checks the rules that Redis Cluster needs. Every store applies them, so that a mistake shows on any of them.
     ///
     /// # Errors
@@ -337,12 +358,20 @@ pub struct Window {
     pub limit: u32,
     /// The length of the window.
     pub span: Duration,
+    /// Whether counting an event waits for the disk.
+    pub durability: Durability,
 }
 
 impl Window {
     /// Allows `limit` events within any `span`.
     pub const fn new(limit: u32, span: Duration) -> Self {
-        Self { limit, span }
+        Self { limit, span, durability: Durability::Immediate }
+    }
+
+    /// Returns the same window with [deferred](Durability::Deferred) counts.
+    #[must_use]
+    pub const fn deferred(self) -> Self {
+        Self { durability: Durability::Deferred, ..self }
     }
 
     /// Counts an event at `now` unless the rate limit is reached.
@@ -542,7 +571,8 @@ pub struct StoreError(pub String);
 
 pub(super) type Result<T> = std::result::Result<T, StoreError>;
 
-/// The database. A write returns once it is as durable as the store is configured to make it.
+/// The database. Unless it is [deferred](Durability::Deferred), a write returns once it is
+/// as durable as the store is configured to make it.
 ///
 /// # Errors
 ///

@@ -81,6 +81,7 @@ async fn assert_refused(store: &SharedStore, change: RecordChange, outcome: Opti
         resets: vec![key("counter")],
         entries: vec![entry(key("log"), 1)],
         jobs: vec![job(Lane::Bulk, 1)],
+        ..Commit::default()
     };
     assert_eq!(store.commit(commit, NOW).await.ok(), outcome, "{change:?}");
     assert_eq!(store.load(&change.key, NOW).await.expect("store call"), before, "{change:?}");
@@ -165,6 +166,7 @@ pub async fn commit_resets_counters_appends_entries_and_queues_jobs(store: Share
         resets: vec![key("a"), key("b")],
         entries: vec![entry(key("a"), 1), entry(key("b"), 2), entry(key("a"), 3)],
         jobs: vec![job(Lane::Bulk, 1), job(Lane::FollowUp, 2), job(Lane::Bulk, 3)],
+        ..Commit::default()
     };
     commit_ok(&store, commit).await;
     assert_eq!([failures(&store, "a").await, failures(&store, "b").await, failures(&store, "c").await], [0, 0, 1]);

@@ -1,13 +1,13 @@
 //! The embedded store's database file.
 //!
-//! Reads use a snapshot of the last durable commit. After the disk has refused a write, they continue to do so (see
+//! Reads use a snapshot of the last successful commit. After the disk has refused a write, they continue to do so (see
 //! [`Backend`]), and writes fail until [`DataFile::recover`] has reopened the database.
 
 use std::fs::{File, TryLockError};
 use std::io::{self, ErrorKind};
 use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _};
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError, RwLock, RwLockWriteGuard};
 
 use postern_core::port::StoreError;
@@ -42,48 +42,57 @@ pub(super) struct DataFile {
     needs_reopening: AtomicBool,
     /// Cloned by every [`Snapshot`], in order to count them.
     snapshots: Arc<()>,
+    /// See [`Tables::next_in_sequence`].
+    last_in_sequence: AtomicU64,
 }
 
 struct Handle {
-    /// The last durable commit.
-    durable: Mutex<Arc<ReadTransaction>>,
+    /// The last successful commit.
+    latest: Mutex<Arc<ReadTransaction>>,
+    /// Whether that commit was deferred.
+    needs_flush: AtomicBool,
     database: Database,
     backend: Backend,
 }
 
 impl Handle {
     fn new(database: Database, backend: Backend) -> Result<Self> {
-        Ok(Self { durable: Mutex::new(Arc::new(database.begin_read()?)), database, backend })
+        let latest = Mutex::new(Arc::new(database.begin_read()?));
+        Ok(Self { latest, needs_flush: AtomicBool::new(false), database, backend })
     }
 
-    fn durable(&self) -> Arc<ReadTransaction> {
-        Arc::clone(&self.durable.lock().unwrap_or_else(PoisonError::into_inner))
+    fn latest(&self) -> Arc<ReadTransaction> {
+        Arc::clone(&self.latest.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
-    fn write<T>(&self, write: impl FnOnce(&mut Tables<'_>) -> Result<T>) -> Result<T> {
+    fn write<T>(&self, last_in_sequence: &AtomicU64, write: impl FnOnce(&mut Tables<'_>) -> Result<T>) -> Result<T> {
         self.backend.check()?;
         let mut transaction = self.database.begin_write()?;
-        transaction.set_durability(Durability::Immediate)?;
-        let mut tables = Tables::open(&transaction)?;
+        let mut tables = Tables::open(&transaction, last_in_sequence)?;
         let output = write(&mut tables)?;
         let writes = tables.writes;
+        let is_deferred = tables.deferred_writes == writes;
         drop(tables);
         if writes == 0 {
             transaction.abort()?;
             return Ok(output);
         }
+
+        transaction.set_durability(if is_deferred { Durability::None } else { Durability::Immediate })?;
         transaction.commit()?;
         self.backend.check()?;
+
+        self.needs_flush.store(is_deferred, Ordering::SeqCst);
         let committed = Arc::new(self.database.begin_read()?);
-        *self.durable.lock().unwrap_or_else(PoisonError::into_inner) = committed;
+        *self.latest.lock().unwrap_or_else(PoisonError::into_inner) = committed;
         Ok(output)
     }
 
     /// Compacts the file, which has `size` bytes, if that is worthwhile. Also returns whether it was.
     fn compact(self, size: u64) -> Result<(Self, bool)> {
-        let Self { durable, mut database, backend } = self;
+        let Self { latest, mut database, backend, .. } = self;
         // Frees the pages that only the snapshot before the last commit needed.
-        drop(durable);
+        drop(latest);
         database.begin_write()?.commit()?;
         let transaction = database.begin_write()?;
         let stats = transaction.stats()?;
@@ -136,6 +145,7 @@ impl DataFile {
             handle: RwLock::default(),
             needs_reopening: AtomicBool::new(false),
             snapshots: Arc::default(),
+            last_in_sequence: AtomicU64::new(0),
         };
         file.reopen(&mut file.exclusive())?;
 
@@ -184,23 +194,23 @@ impl DataFile {
         }
     }
 
-    /// Reads durable data. Never waits for a commit in progress.
+    /// Reads committed data. Never waits for a commit in progress.
     pub fn read<T>(&self, read: impl FnOnce(&ReadTransaction) -> Result<T>) -> Result<T> {
-        self.with_handle(|handle| read(&handle.durable()))
+        self.with_handle(|handle| read(&handle.latest()))
     }
 
     /// Like [`read`](Self::read), but returns `None` instead of waiting while the file is in exclusive use.
     pub fn try_read<T>(&self, read: impl FnOnce(&ReadTransaction) -> Result<T>) -> Option<Result<T>> {
         let handle = self.handle.try_read().ok()?;
-        let durable = handle.as_ref()?.durable();
-        Some(catch_panic(|| read(&durable)))
+        let latest = handle.as_ref()?.latest();
+        Some(catch_panic(|| read(&latest)))
     }
 
     pub fn snapshot(&self) -> Result<Snapshot> {
-        self.with_handle(|handle| Ok(Snapshot { transaction: handle.durable(), _count: Arc::clone(&self.snapshots) }))
+        self.with_handle(|handle| Ok(Snapshot { transaction: handle.latest(), _count: Arc::clone(&self.snapshots) }))
     }
 
-    /// Runs `write` in a transaction, which is committed durably if anything was written.
+    /// Runs `write` in a transaction, which is synced unless all its writes are [deferred](Tables::defer).
     pub fn write<T>(&self, write: impl FnOnce(&mut Tables<'_>) -> Result<T>) -> Result<T> {
         if self.needs_reopening.load(Ordering::SeqCst) {
             let mut handle = self.exclusive();
@@ -210,9 +220,14 @@ impl DataFile {
             }
             self.reopen(&mut handle)?;
         }
-        let result = self.with_handle(|handle| handle.write(write));
+        let result = self.with_handle(|handle| handle.write(&self.last_in_sequence, write));
         self.needs_reopening.store(!matches!(result, Ok(_) | Err(Error::ReadOnly(_))), Ordering::SeqCst);
         result
+    }
+
+    /// Returns whether there are deferred writes that have not reached the disk.
+    pub fn needs_flush(&self) -> Result<bool> {
+        self.with_handle(|handle| Ok(handle.needs_flush.load(Ordering::SeqCst)))
     }
 
     /// Lets writes reach the disk again after it has refused one. Returns whether the last write has failed.
@@ -286,8 +301,6 @@ pub(super) async fn blocking<T: Send + 'static>(
 
 #[cfg(test)]
 mod tests {
-    use std::sync::atomic::AtomicU64;
-
     use postern_core::port::Key;
     use serde_bytes::ByteBuf;
 
@@ -394,6 +407,37 @@ mod tests {
         assert_eq!(number, Some(1), "failed writes are rolled back");
         set(&file, 5).expect("a write");
         assert_eq!((get(&file), file.recover().ok()), (Some(5), Some(false)));
+    }
+
+    #[test]
+    fn revision_of_a_lost_deferred_write_is_not_used_again() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let disk = Arc::<Disk>::default();
+        let file = open(&dir.path().join("postern.redb"), &disk);
+        let next_revision = || file.write(|tables| tables.defer(Tables::next_in_sequence)).expect("a write");
+        let lost = next_revision();
+
+        disk.fill_after(Some(0));
+        set(&file, 1).expect_err("the disk is full");
+        disk.fill_after(None);
+        file.recover().expect("the file opens");
+
+        assert!(next_revision() > lost);
+    }
+
+    #[test]
+    fn immediate_write_is_synced_when_it_shares_a_transaction_with_a_deferred_one() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let file = DataFile::open(&dir.path().join("postern.redb")).expect("a file");
+        let written = file.write(|tables| {
+            tables.set_number("test", 1)?;
+            tables.defer(|tables| tables.set_number("other", 1))
+        });
+        written.expect("a write");
+
+        let crashed = dir.path().join("crashed.redb");
+        std::fs::copy(&file.path, &crashed).expect("a copy");
+        assert_eq!(get(&DataFile::open(&crashed).expect("a file")), Some(1));
     }
 
     #[test]

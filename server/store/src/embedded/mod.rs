@@ -16,8 +16,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use async_trait::async_trait;
 use postern_core::model::Timestamp;
 use postern_core::port::{
-    Commit, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, PORTAL_SLOT, Scan,
-    Scope, Store, StoredValue, Tally, Window, WriteOutcome,
+    Commit, Count, Durability, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob,
+    PORTAL_SLOT, Scan, Scope, Store, StoredValue, Tally, Window, WriteOutcome,
 };
 use postern_core::rules::settling::SettledTime;
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
@@ -140,6 +140,24 @@ impl EmbeddedStore {
         }
     }
 
+    /// Makes the deferred writes durable. Does not touch the disk if there are none.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the file cannot be written.
+    pub async fn flush(&self) -> Result<()> {
+        let file = self.file.clone();
+        if blocking(move || file.needs_flush()).await? {
+            self.sync().await?;
+        }
+        Ok(())
+    }
+
+    /// Makes an immediate write that has no meaning.
+    async fn sync(&self) -> Result<()> {
+        self.writer.run(|tables| tables.set_number("probe", 1)).await
+    }
+
     /// Returns the unrecoverable error, if any, that prevents writes until a restart.
     pub fn fatal_error(&self) -> Option<String> {
         let exited = || self.writer.has_exited().then(|| "the writer thread has exited".to_owned());
@@ -157,7 +175,7 @@ impl EmbeddedStore {
         blocking(move || file.compact()).await
     }
 
-    /// Returns `true` if there were no writes since the previous call.
+    /// Returns `true` if there were no writes since the previous call, other than deferred ones.
     pub(crate) fn was_idle(&self) -> bool {
         !self.was_written.swap(false, Ordering::Relaxed)
     }
@@ -190,7 +208,7 @@ impl EmbeddedStore {
         self.writer.run(operation).await
     }
 
-    /// Marks the store as not idle, except for internal writes such as readiness checks.
+    /// Marks the store as not idle, except for the portal's own records.
     fn mark_written(&self, key: &Key) {
         self.was_written.fetch_or(key.slot() != PORTAL_SLOT, Ordering::Relaxed);
     }
@@ -244,11 +262,15 @@ impl Store for EmbeddedStore {
 
     async fn commit(&self, commit: Commit, now: Timestamp) -> Result<WriteOutcome> {
         commit.validate()?;
+        let time = self.time_bounds(now);
+        if commit.durability == Durability::Deferred {
+            return self.writer.run(move |tables| tables.defer(|tables| tables.commit(commit, time))).await;
+        }
+
         match commit.records.first() {
             Some(change) => self.mark_written(&change.key),
             None => self.was_written.store(true, Ordering::Relaxed),
         }
-        let time = self.time_bounds(now);
         self.writer.run(move |tables| tables.commit(commit, time)).await
     }
 
@@ -296,7 +318,12 @@ impl Store for EmbeddedStore {
     async fn count(&self, key: &Key, window: &Window, now: Timestamp) -> Result<Count> {
         let key = key.clone();
         let window = *window;
-        self.update(move |tables| tables.count(&key, &window, now)).await
+        match window.durability {
+            Durability::Immediate => self.update(move |tables| tables.count(&key, &window, now)).await,
+            Durability::Deferred => {
+                self.writer.run(move |tables| tables.defer(|tables| tables.count(&key, &window, now))).await
+            }
+        }
     }
 
     async fn full_until(&self, key: &Key, window: &Window, now: Timestamp) -> Result<Option<Timestamp>> {
@@ -367,7 +394,7 @@ impl Store for EmbeddedStore {
         }
         let file = self.file.clone();
         if blocking(move || file.recover()).await? {
-            self.update(|tables| tables.set_number("probe", 1)).await?;
+            self.sync().await?;
         }
         free_space(&self.file.path).and_then(low_space_message).map_or(Ok(()), |reason| Err(store_error(reason)))
     }
@@ -376,6 +403,7 @@ impl Store for EmbeddedStore {
 #[cfg(test)]
 mod tests {
     use std::sync::mpsc::{Sender, channel};
+    use std::time::Duration;
 
     use postern_core::port::{Operation, RecordChange, Write};
 
@@ -438,6 +466,50 @@ mod tests {
         }
     }
 
+    const NOW: Timestamp = Timestamp::from_secs(1);
+
+    async fn put_deferred(store: &EmbeddedStore, key: &Key) {
+        let write = Write::new(key.clone(), Expect::Absent, vec![1], None);
+        assert!(store.commit(Commit::deferred(write), NOW).await.expect("a store").is_done());
+    }
+
+    /// Copying the open file simulates a crash.
+    async fn survives_crash(store: &EmbeddedStore, key: &Key) -> bool {
+        let dir = tempfile::tempdir().expect("a directory");
+        std::fs::copy(&store.file.path, EmbeddedStore::path_in(dir.path())).expect("a copy");
+        let crashed = EmbeddedStore::open(dir.path()).expect("a store");
+        crashed.load(key, NOW).await.expect("a store").is_some()
+    }
+
+    #[tokio::test]
+    async fn deferred_write_is_visible_at_once_and_durable_after_a_flush_or_an_immediate_write() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let store = EmbeddedStore::open(dir.path()).expect("a store");
+        let [first, second, third] = [1, 2, 3].map(|name| Key::new("slot", name));
+
+        put_deferred(&store, &first).await;
+        assert!(store.load(&first, NOW).await.expect("a store").is_some());
+        assert!(!survives_crash(&store, &first).await);
+        store.flush().await.expect("a store");
+        assert!(survives_crash(&store, &first).await);
+
+        put_deferred(&store, &second).await;
+        store.put(third, vec![1], None, NOW).await.expect("a store");
+        assert!(survives_crash(&store, &second).await);
+    }
+
+    #[tokio::test]
+    async fn deferred_write_takes_no_commit_number() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let store = EmbeddedStore::open(dir.path()).expect("a store");
+        let before = store.last_commit();
+
+        put_deferred(&store, &Key::new("ada", "user")).await;
+        store.flush().await.expect("a store");
+
+        assert_eq!(store.last_commit(), before);
+    }
+
     #[test]
     fn lanes_keep_the_numbers_under_which_jobs_are_stored() {
         let lanes = [Lane::Urgent, Lane::Bulk, Lane::Logout, Lane::FollowUp, Lane::Mass];
@@ -456,7 +528,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn readiness_probe_write_does_not_reset_idle_flag() {
+    async fn only_immediate_writes_of_requests_prevent_compaction() {
         let dir = tempfile::tempdir().expect("a directory");
         let store = EmbeddedStore::open(dir.path()).expect("a store");
         let now = Timestamp::from_secs(1);
@@ -466,6 +538,9 @@ mod tests {
             assert!(store.remove(&key, now).await.expect("deleted"));
         };
         write(PORTAL_SLOT).await;
+        let key = Key::new("monitor", "session");
+        store.count(&key, &Window::new(1, Duration::from_mins(1)).deferred(), now).await.expect("counted");
+        put_deferred(&store, &key).await;
         assert!(store.was_idle());
         write("somebody").await;
         assert!(!store.was_idle());

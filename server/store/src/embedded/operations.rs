@@ -19,8 +19,6 @@ use super::tables::{
 
 /// How long a corrupt job is kept for inspection.
 const QUARANTINE_TTL: Duration = Duration::from_hours(30 * 24);
-/// Name of the counter for revisions and job numbers.
-const SEQUENCE: &str = "sequence";
 
 impl Tables<'_> {
     /// Only a condition can fail on a corrupt row, and all conditions are checked before the first write.
@@ -34,7 +32,7 @@ impl Tables<'_> {
 
         // Taking a revision is a write, which would make a commit that only checks wait for the disk.
         let puts = commit.records.iter().any(|change| matches!(change.operation, Operation::Put { .. }));
-        let revision = Revision(if puts { self.increment(SEQUENCE)? } else { 0 });
+        let revision = Revision(if puts { self.next_in_sequence()? } else { 0 });
         for RecordChange { key, operation, .. } in commit.records {
             match operation {
                 Operation::Check => {}
@@ -92,7 +90,7 @@ impl Tables<'_> {
     pub fn import(&mut self, StoredValue { key, content }: StoredValue, time: TimeBounds) -> Result<()> {
         match content {
             Content::Record(record, expires_at) => {
-                let revision = Revision(self.increment(SEQUENCE)?);
+                let revision = Revision(self.next_in_sequence()?);
                 self.put(&key, &LoadedRecord { revision, ..record }, expires_at)
             }
             Content::Attempts(state, expires_at) => self.put(&key, &state, Some(expires_at)),
@@ -203,7 +201,7 @@ impl Tables<'_> {
     }
 
     pub fn enqueue(&mut self, job: NewJob) -> Result<()> {
-        let number = self.increment(SEQUENCE)?;
+        let number = self.next_in_sequence()?;
         let schedule = (job.lane as u8, job.due.as_millis(), number);
         self.schedule(schedule)?;
         self.put(&job_key(number), &Job { schedule, leases: 0, value: job.value.into() }, Some(job.expires_at))

@@ -2,6 +2,7 @@
 
 use std::io::ErrorKind;
 use std::ops::{Bound, Range, RangeInclusive};
+use std::sync::atomic::{AtomicU64, Ordering};
 
 use postern_core::model::Timestamp;
 use postern_core::port::{IndexRange, Key, Lane, LoadedRecord, LogEntry, MAX_POSTPONEMENT, Order};
@@ -25,6 +26,8 @@ const NUMBERS: TableDefinition<&str, u64> = TableDefinition::new("numbers");
 
 /// Key of the commit counter, which is incremented by every commit with journaled changes.
 pub(super) const LAST_COMMIT: &str = "commits";
+/// Key of the counter for revisions and job numbers.
+const SEQUENCE: &str = "sequence";
 /// Sentinel expiry time for rows that never expire.
 const NO_EXPIRY: i64 = i64::MAX;
 
@@ -67,7 +70,7 @@ impl<E: Into<redb::Error>> From<E> for Error {
 
 pub(super) type Result<T, E = Error> = std::result::Result<T, E>;
 
-/// A journaled change. Short-lived values, attempt counters and tallies are not journaled.
+/// A journaled change. Deferred writes, short-lived values, attempt counters and tallies are not journaled.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Change {
     Written { key: Key, value: ByteBuf, expires_at: Option<Timestamp> },
@@ -221,11 +224,15 @@ pub(super) struct Tables<'txn> {
     numbers: Table<'txn, &'static str, u64>,
     /// Number of writes so far. Read-only transactions skip the commit.
     pub writes: u64,
+    /// How many of them need not wait for the disk.
+    pub deferred_writes: u64,
+    /// The highest revision or job number that this process has given out.
+    last_in_sequence: &'txn AtomicU64,
     pub changes: Vec<Change>,
 }
 
 impl<'txn> Tables<'txn> {
-    pub fn open(transaction: &'txn WriteTransaction) -> Result<Self> {
+    pub fn open(transaction: &'txn WriteTransaction, last_in_sequence: &'txn AtomicU64) -> Result<Self> {
         Ok(Self {
             rows: transaction.open_table(ROWS)?,
             entries: transaction.open_table(ENTRIES)?,
@@ -233,8 +240,32 @@ impl<'txn> Tables<'txn> {
             schedule: transaction.open_table(SCHEDULE)?,
             numbers: transaction.open_table(NUMBERS)?,
             writes: 0,
+            deferred_writes: 0,
+            last_in_sequence,
             changes: Vec::new(),
         })
+    }
+
+    /// Runs an operation whose writes need not wait for the disk. They are not journaled and take no commit number, so
+    /// losing them cannot leave the journal ahead of the store.
+    pub fn defer<T>(&mut self, operation: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
+        let writes = self.writes;
+        let changes = self.changes.len();
+        let output = operation(self)?;
+
+        self.deferred_writes += self.writes - writes;
+        self.changes.truncate(changes);
+        Ok(output)
+    }
+
+    /// Returns a new revision or job number. Recovery from a full disk rolls back deferred writes, and the stored counter
+    /// with them, while requests and caches still hold their revisions.
+    pub fn next_in_sequence(&mut self) -> Result<u64> {
+        let stored = self.number(SEQUENCE)?.unwrap_or(0);
+        let next = stored.max(self.last_in_sequence.load(Ordering::SeqCst)) + 1;
+        self.last_in_sequence.store(next, Ordering::SeqCst);
+        self.set_number(SEQUENCE, next)?;
+        Ok(next)
     }
 
     pub fn number(&self, name: &str) -> Result<Option<u64>> {

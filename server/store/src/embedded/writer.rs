@@ -54,7 +54,7 @@ impl Writer {
         Ok(Self { queue, _thread: thread, change_log })
     }
 
-    /// Runs `operation` in a write transaction, and returns its result once that is durable.
+    /// Runs `operation` in a write transaction, and returns its result once that is committed.
     pub async fn run<T: Send + 'static>(
         &self,
         operation: impl FnOnce(&mut Tables<'_>) -> tables::Result<T> + Send + 'static,

@@ -266,10 +266,10 @@ impl StoreUnderTest {
     /// Applies a commit. Returns the revision index of each record that it put, or `None` on a conflict.
     async fn commit(&mut self, changes: &Changes, now: Timestamp) -> Result<Option<Vec<usize>>, port::StoreError> {
         let mut commit = Commit {
-            records: Vec::new(),
             resets: changes.resets.iter().copied().map(key).collect(),
             entries: changes.entries.iter().map(|entry| entry.build(now)).collect(),
             jobs: changes.jobs.iter().map(|job| job.build(now)).collect(),
+            ..Commit::default()
         };
         let mut put_keys = Vec::new();
         for (name, change) in (0..KEY_COUNT).zip(&changes.records) {
