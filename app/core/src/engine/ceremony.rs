@@ -18,7 +18,7 @@ use crate::port::{Count, Key, Window};
 use crate::rules::limits;
 
 /// Rate limit on challenges per store slot.
-const CHALLENGE_RATE_LIMIT: Window = Window::new(60, Duration::from_mins(5));
+const CHALLENGE_RATE_LIMIT: Window = Window::new(60, Duration::from_mins(5)).deferred();
 
 /// The ceremony type. It is part of the store key, so a response cannot match a ceremony of another type.
 #[derive(Clone, Copy, Debug, IntoStaticStr)]
@@ -44,7 +44,7 @@ impl CeremonyKind {
     }
 }
 
-/// Stores a ceremony for 5 minutes.
+/// Stores a ceremony for 5 minutes. A crash may lose it, but cannot undo [`take`].
 ///
 /// # Errors
 /// [`Refusal::TooManyChallenges`] if the challenge rate limit is exceeded.
@@ -59,7 +59,7 @@ pub async fn store<T: Serialize>(
         return Err(Refusal::TooManyChallenges { until }.into());
     }
     let key = kind.key(slot, challenge_hash);
-    records.put(&key, ceremony, Some(now + limits::CEREMONY_LIFETIME), now).await?;
+    records.put_deferred(&key, ceremony, now + limits::CEREMONY_LIFETIME, now).await?;
     Ok(())
 }
 

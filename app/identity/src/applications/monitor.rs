@@ -74,6 +74,7 @@ impl Monitor {
         let noted: Vec<(String, Timestamp)> = self.state().requests.clone().into_iter().collect();
         for batch in noted.chunks(MAX_COMMIT_SIZE) {
             let mut tx = self.backend.begin();
+            tx.defer();
             for (id, at) in batch {
                 tx.put(&tables::last_request(id), at, Some(*at + REQUEST_RETENTION))?;
             }

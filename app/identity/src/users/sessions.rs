@@ -28,7 +28,7 @@ use crate::audit::{Action, Actor, ActorKind, AuditEvent, AuditedApplication};
 use crate::email::{AccountChange, DemoOutbox};
 
 /// Per-network rate limit on new sessions.
-const SESSION_RATE_LIMIT: Window = Window::new(120, Duration::from_mins(1));
+const SESSION_RATE_LIMIT: Window = Window::new(120, Duration::from_mins(1)).deferred();
 
 /// The path of recovery links. Also names the session note that holds the token until the email code is verified.
 pub const RECOVER: &str = "/recover";
@@ -290,9 +290,10 @@ impl Users {
         {
             origin.seen_at = now;
             origin.network = context.network.to_string();
-            // After a conflict or on a full disk, a later request updates the time. The session can only end sooner.
+            // If this write fails or is lost, a later request updates the time. The session can only end sooner.
             let id = context.session.user;
             let mut tx = Transaction::new(&self.backend.records, now);
+            tx.defer();
             tx.expect(&tables::user(id), Expect::Revision(revision));
             Box::pin(self.save_without_refusal(&mut tx, self.edit_of(id, user.clone(), now))).await?;
             let written = tx.commit().await.map(WriteOutcome::ignore_conflict);

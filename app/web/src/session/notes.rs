@@ -4,7 +4,7 @@ use std::fmt::Display;
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_core::engine::InternalError;
+use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::SessionContext;
 use postern_core::port::{Count, Window};
 use postern_identity::backend::Backend;
@@ -56,6 +56,34 @@ impl Notes {
         let key = tables::note(context.session.handle, page);
         self.backend.records.put(&key, note, Some(now + lifetime), now).await?;
         Ok(())
+    }
+
+    /// Like [`Self::put_with_ttl`], for a value that a crash may lose.
+    pub(crate) async fn put_deferred<T: Serialize>(
+        &self,
+        context: &SessionContext,
+        page: &str,
+        note: &T,
+        lifetime: Duration,
+    ) -> Result<(), InternalError> {
+        let now = self.backend.now();
+        let key = tables::note(context.session.handle, page);
+        self.backend.records.put_deferred(&key, note, now + lifetime, now).await
+    }
+
+    /// Like [`Self::delete`], for a value that a crash may bring back.
+    pub(crate) async fn delete_deferred(&self, context: &SessionContext, page: &str) -> Result<(), InternalError> {
+        let now = self.backend.now();
+        let key = tables::note::<()>(context.session.handle, page);
+        // Usually there is none, and a read neither queues behind writes nor fails on a full disk.
+        if self.backend.store.load(&key, now).await?.is_none() {
+            return Ok(());
+        }
+
+        let mut tx = Transaction::new(&self.backend.records, now);
+        tx.defer();
+        tx.delete(&key);
+        tx.commit_once().await
     }
 
     /// Counts a note of a kind of which a session can have many. Returns `false` if it already has `limit` of them.

@@ -102,7 +102,7 @@ impl RequestContext {
         let is_private = self.context.is_signed_in() && message.has_values();
         let mut message = message.clone();
         message.nonce = is_private.then(|| self.issue_nonce(NonceCookie::Flash));
-        self.app.notes.put_with_ttl(&self.context, FLASH_KEY, &(page, message), FLASH_TTL).await
+        self.app.notes.put_deferred(&self.context, FLASH_KEY, &(page, message), FLASH_TTL).await
     }
 
     /// Returns the flash message for a page, and removes it if it reports a success.
@@ -116,7 +116,7 @@ impl RequestContext {
             message.filter(|it| it.nonce.is_none() || it.nonce == NonceCookie::Flash.read(self.app.is_https()));
         if let Some(success) = message.as_ref().filter(|message| message.is_success()) {
             let removed = match success.form_values() {
-                Some(values) => self.app.notes.put_with_ttl(&self.context, FLASH_KEY, &(page, values), FLASH_TTL).await,
+                Some(values) => self.app.notes.put_deferred(&self.context, FLASH_KEY, &(page, values), FLASH_TTL).await,
                 None => self.clear_flash().await,
             };
             // Pages can still be read while the store refuses writes.
@@ -135,7 +135,7 @@ impl RequestContext {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn clear_flash(&self) -> Result<(), InternalError> {
-        self.app.notes.delete(&self.context, FLASH_KEY).await
+        self.app.notes.delete_deferred(&self.context, FLASH_KEY).await
     }
 
     /// Returns whether the browser is signed in anywhere apart from its current session.
