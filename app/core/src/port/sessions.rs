@@ -20,6 +20,15 @@ pub trait SessionRecords: Send + Sync {
         ciphertext: Vec<u8>,
         expires_at: Timestamp,
     ) -> Result<WriteOutcome<()>, StoreError>;
+    /// Like [`Self::insert`], but may be [deferred](super::Durability::Deferred).
+    async fn insert_deferred(
+        &self,
+        id: HashedSessionId,
+        ciphertext: Vec<u8>,
+        expires_at: Timestamp,
+    ) -> Result<WriteOutcome<()>, StoreError> {
+        self.insert(id, ciphertext, expires_at).await
+    }
     /// Overwrites a record if it exists.
     async fn update(&self, id: HashedSessionId, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<(), StoreError>;
     /// Returns a record, possibly one that has just expired.

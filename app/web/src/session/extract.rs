@@ -72,6 +72,9 @@ impl CurrentSession {
             return Ok(session);
         }
         let session = Arc::clone(&lazy.0.sessions).load(&request.headers, lazy.0.network).await?;
+        if request.method.is_safe() {
+            session.mark_read_only();
+        }
         Ok(lazy.loaded().get_or_insert(session).clone())
     }
 }

@@ -8,13 +8,13 @@ use http::HeaderMap;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::metrics;
 use postern_core::model::{Browser, IdRotation, Network, Refusal, Session, SessionContext, SessionKind};
-use postern_core::port::StoreError;
+use postern_core::port::{Commit, Durability, Expect, StoreError, Write, WriteOutcome};
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 use postern_identity::audit::AuditedApplication;
 use postern_identity::backend::Backend;
 use postern_identity::users::{SessionState, SignedIn, Users};
 use serde_json::Value;
-use tower_sessions::session::{Error, Id};
+use tower_sessions::session::{Error, Id, Record};
 use tower_sessions::{Expiry, Session as StoredSession};
 
 use super::accounts_cookie::AccountsCookie;
@@ -115,24 +115,32 @@ impl Sessions {
     /// Moves a session to a new id. Returns `None` if a concurrent request has rotated or ended it first.
     ///
     /// Unlike [`StoredSession::cycle_id`], this deletes the old record last, so that an outage loses no session.
+    /// Only that deletion waits for the disk, and takes the writes before it along.
     async fn rotate(&self, old: &StoredSession, old_id: Id) -> Result<Option<Id>, Error> {
         metrics::best_effort("id rotation marker", self.mark_rotated(old_id).await);
-        let new = self.open(None);
-        if let Some(value) = old.get_value(SESSION_KEY).await? {
-            new.insert_value(SESSION_KEY, value).await?;
+        let new_id = self.create_deferred(old).await?;
+        if self.store.remove(&old_id).await? {
+            return Ok(Some(new_id));
         }
-        new.set_expiry(old.expiry());
-        new.save().await?;
-        if !self.store.remove(&old_id).await? {
-            new.flush().await?;
-        }
-        Ok(new.id())
+
+        self.store.remove(&new_id).await?;
+        Ok(None)
+    }
+
+    /// Stores the data of `session` under a new id, without waiting for the disk.
+    async fn create_deferred(&self, session: &StoredSession) -> Result<Id, Error> {
+        let entry = session.get_value(SESSION_KEY).await?.map(|value| (SESSION_KEY.to_owned(), value));
+        let mut record =
+            Record { id: Id::default(), data: entry.into_iter().collect(), expiry_date: session.expiry_date() };
+        self.store.insert(&mut record, Durability::Deferred).await?;
+        Ok(record.id)
     }
 
     async fn mark_rotated(&self, id: Id) -> Result<(), InternalError> {
         let now = self.backend.now();
         let key = tables::rotated(&self.backend.lookup, id);
-        Ok(self.backend.store.put(key, vec![1], Some(now + ROTATION_GRACE), now).await?)
+        let marker = Write::new(key, Expect::Anything, vec![1], Some(now + ROTATION_GRACE));
+        Ok(self.backend.store.commit(Commit::deferred(marker), now).await.map(WriteOutcome::ignore_conflict)?)
     }
 
     async fn was_just_rotated(&self, id: Option<Id>) -> Result<bool, InternalError> {
@@ -173,6 +181,8 @@ struct State {
     cookies: Vec<Cookie<'static>>,
     /// Whether a concurrent request is moving the session to a new id, which this one must not disturb.
     is_being_rotated: bool,
+    /// Whether the request has a safe method, so that a visitor's session that it begins stays empty.
+    is_read_only: bool,
 }
 
 /// The result of [`CurrentSession::resume`].
@@ -191,6 +201,11 @@ impl CurrentSession {
     pub fn context(&self) -> Option<SessionContext> {
         let session = self.state().session.clone()?;
         Some(self.build_context(session))
+    }
+
+    /// Notes that the request has a safe method.
+    pub(super) fn mark_read_only(&self) {
+        self.state().is_read_only = true;
     }
 
     /// Returns whether `headers` have a session cookie, even a malformed one.
@@ -363,9 +378,9 @@ impl CurrentSession {
     ///
     /// Fails if the store is unavailable. No cookie is set then.
     pub async fn commit(self, response: &mut HeaderMap) -> Result<(), InternalError> {
-        let State { session, cookies, is_being_rotated } = std::mem::take(&mut *self.state());
+        let State { session, cookies, is_being_rotated, is_read_only } = std::mem::take(&mut *self.state());
         let new_id = match session {
-            Some(session) if !is_being_rotated => self.save(session).await?,
+            Some(session) if !is_being_rotated => self.save(session, is_read_only).await?,
             _ => None,
         };
         let session_cookie = new_id.map(|id| self.0.sessions.cookie(id.to_string(), self.0.sessions.cookie_max_age()));
@@ -376,7 +391,7 @@ impl CurrentSession {
     }
 
     /// Saves the session if modified. Returns the new ID if one was created.
-    async fn save(&self, mut session: Session) -> Result<Option<Id>, InternalError> {
+    async fn save(&self, mut session: Session, is_read_only: bool) -> Result<Option<Id>, InternalError> {
         let Inner { sessions, stored, presented_ids, rotation, .. } = &*self.0;
         if !stored.is_modified() && !rotation.is_requested() {
             return Ok(None);
@@ -392,6 +407,9 @@ impl CurrentSession {
             Some(_) => stored.save().await.map(|()| None),
             // This request raced with an ID rotation and must not overwrite the new cookie.
             None if sessions.was_just_rotated(presented_ids.first().copied()).await? => Ok(None),
+            None if is_read_only && session.kind == SessionKind::Visitor => {
+                sessions.create_deferred(stored).await.map(Some)
+            }
             None => stored.save().await.map(|()| stored.id()),
         };
         new_id.map_err(to_internal_error)

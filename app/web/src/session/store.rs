@@ -7,7 +7,9 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use postern_core::engine::records;
 use postern_core::model::Timestamp;
-use postern_core::port::{Expect, HashedSessionId, SessionRecords, StoreError, Write, WriteOutcome};
+use postern_core::port::{
+    Commit, Durability, Expect, HashedSessionId, SessionRecords, StoreError, Write, WriteOutcome,
+};
 use postern_identity::backend::Backend;
 use sha2::{Digest, Sha256};
 use time::OffsetDateTime;
@@ -37,6 +39,22 @@ impl EncryptedSessionStore {
         Self { records: Box::new(records), backend }
     }
 
+    /// Stores a new session, and changes its id if that is taken.
+    pub(super) async fn insert(&self, record: &mut Record, durability: Durability) -> Result<(), Error> {
+        for _ in 0..MAX_COLLISIONS {
+            let (id, ciphertext) = self.encrypt(record)?;
+            let inserted = match durability {
+                Durability::Immediate => self.records.insert(id, ciphertext, expires_at(record)).await,
+                Durability::Deferred => self.records.insert_deferred(id, ciphertext, expires_at(record)).await,
+            };
+            if inserted.map_err(backend_error)?.is_done() {
+                return Ok(());
+            }
+            record.id = Id::default();
+        }
+        Err(Error::Backend("too many session id collisions".to_owned()))
+    }
+
     /// Deletes a session. Of several concurrent callers, only one gets `true`.
     ///
     /// # Errors
@@ -59,14 +77,7 @@ impl EncryptedSessionStore {
 #[async_trait]
 impl SessionStore for EncryptedSessionStore {
     async fn create(&self, record: &mut Record) -> Result<(), Error> {
-        for _ in 0..MAX_COLLISIONS {
-            let (id, ciphertext) = self.encrypt(record)?;
-            if self.records.insert(id, ciphertext, expires_at(record)).await.map_err(backend_error)?.is_done() {
-                return Ok(());
-            }
-            record.id = Id::default();
-        }
-        Err(Error::Backend("too many session id collisions".to_owned()))
+        self.insert(record, Durability::Immediate).await
     }
 
     async fn save(&self, record: &Record) -> Result<(), Error> {
@@ -124,6 +135,17 @@ impl SessionRecords for StoreRecords {
         expires_at: Timestamp,
     ) -> Result<WriteOutcome<()>, StoreError> {
         self.write(id, Expect::Absent, ciphertext, expires_at).await
+    }
+
+    async fn insert_deferred(
+        &self,
+        id: HashedSessionId,
+        ciphertext: Vec<u8>,
+        expires_at: Timestamp,
+    ) -> Result<WriteOutcome<()>, StoreError> {
+        let write = Write::new(tables::session(id), Expect::Absent, ciphertext, Some(expires_at));
+        let outcome = self.0.store.commit(Commit::deferred(write), self.0.now()).await?;
+        Ok(WriteOutcome::done_if(outcome.is_done()))
     }
 
     async fn update(&self, id: HashedSessionId, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<(), StoreError> {

@@ -190,6 +190,11 @@ impl Visitor {
             self.session_lost = true;
             return;
         }
+        if session.status == 401 && self.hotp_codes.is_none() {
+            // A crash may lose a session in which nothing has been stored.
+            self.session_lost = true;
+            return;
+        }
         let session = session.expect(200);
         let factors = session["factors"].as_array().expect("a list");
         let [has_hotp, has_totp] = ["hotp", "totp"].map(|kind| factors.iter().any(|factor| factor["kind"] == kind));
