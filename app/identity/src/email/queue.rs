@@ -293,9 +293,10 @@ impl EmailQueue {
         (SendLimit::AddressAndDevice, key, PER_ADDRESS_AND_DEVICE)
     }
 
+    /// The counts reach the disk when the email is queued.
     async fn count_against_limits(&self, limits: Vec<Limit>, now: Timestamp) -> Result<()> {
         for (limit, key, window) in limits {
-            if let Count::Over(until) = self.backend.store.count(&key, &window, now).await? {
+            if let Count::Over(until) = self.backend.store.count(&key, &window.deferred(), now).await? {
                 return Err(Refusal::TooManySends { until, limit }.into());
             }
         }

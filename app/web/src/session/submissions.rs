@@ -3,6 +3,8 @@
 //!
 //! The idempotency key is the submitter plus a keyed hash of the request, which includes a random token. Responses are
 //! encrypted with a key derived from the request, so the store and master key alone cannot reveal them.
+//!
+//! Only the end of a submission waits for the disk. Its earlier writes get there no later than those of its handler.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -10,7 +12,7 @@ use std::time::Duration;
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, RecordKey, Result};
 use postern_core::model::{Network, Secret, SessionHandle, Timestamp};
-use postern_core::port::{Count, Expect, Revision, Window, WriteOutcome};
+use postern_core::port::{Commit, Count, Expect, Revision, Window, Write, WriteOutcome};
 use postern_core::rules::limits::CLOCK_SKEW;
 use postern_core::seal::Sealer;
 use postern_identity::backend::Backend;
@@ -33,7 +35,7 @@ pub const MAX_OUTCOME_BYTES: usize = 512 * 1024;
 
 /// Limit on deduplicated submissions per session, or per network without a session. Beyond it, submissions run without
 /// deduplication.
-const DEDUPLICATION_LIMIT: Window = Window::new(60, Duration::from_mins(10));
+const DEDUPLICATION_LIMIT: Window = Window::new(60, Duration::from_mins(10)).deferred();
 
 /// A per-page idempotency token: creation time plus random bytes.
 #[derive(Clone, Debug)]
@@ -150,8 +152,7 @@ impl Submissions {
     pub async fn remember_submitter(&self, session_id: &str, handle: SessionHandle) -> Result<(), InternalError> {
         let key = tables::submitter(&self.backend.lookup, session_id);
         let now = self.backend.now();
-        self.backend.records.put(&key, &handle, Some(now + TOKEN_TTL), now).await?;
-        Ok(())
+        self.backend.records.put_deferred(&key, &handle, now + TOKEN_TTL, now).await
     }
 
     /// Looks up the session handle for a pre-rotation session ID.
@@ -187,11 +188,9 @@ impl Submissions {
                 }
                 Some((Marker::Running { .. }, revision)) => Expect::Revision(revision),
             };
-            let running = Marker::Running { until: now + LEASE_TTL };
-            let expires_at = Some(now + TOKEN_TTL);
-            if let WriteOutcome::Done(revision) =
-                self.backend.records.write(marker, expect, &running, expires_at, now).await?
-            {
+            let running = self.backend.records.seal(marker, &Marker::Running { until: now + LEASE_TTL })?;
+            let lease = Write::new(marker.untyped(), expect, running, Some(now + TOKEN_TTL));
+            if let WriteOutcome::Done(revision) = self.backend.store.commit(Commit::deferred(lease), now).await? {
                 return Ok(SubmissionState::First(Lease(revision)));
             }
         }
@@ -233,8 +232,7 @@ impl Submissions {
         let Submission { marker, outcome: outcome_key, key, .. } = submission;
         if let Some(outcome) = outcome.filter(|outcome| outcome.len() <= MAX_OUTCOME_BYTES) {
             let ciphertext = Outcome(Sealer::with_key(key).seal(outcome_key, outcome, &*self.backend.entropy));
-            let expires_at = Some(now + OUTCOME_TTL);
-            self.backend.records.put(outcome_key, &ciphertext, expires_at, now).await?;
+            self.backend.records.put_deferred(outcome_key, &ciphertext, now + OUTCOME_TTL, now).await?;
         }
         let expires_at = Some(now + TOKEN_TTL);
         // On a conflict, the lease had expired and another request is running the submission.

@@ -20,7 +20,7 @@ use postern_identity::users::{
 };
 
 /// Limits a session to one email every 30 seconds.
-const RESEND_LIMIT: Window = Window::new(1, Duration::from_secs(30));
+const RESEND_LIMIT: Window = Window::new(1, Duration::from_secs(30)).deferred();
 
 /// The default code length. [`LONG_DIGITS`] applies after many failed attempts for an email address.
 const SHORT_DIGITS: u8 = 6;
@@ -88,35 +88,37 @@ impl EmailCodes {
         let pending = PendingEmailCode { address: to.clone(), hash, digits, sent_at: now, expires_at };
 
         let is_withheld = is_for_known_addresses_only && !self.is_known_address(&to).await?;
-        if is_withheld {
-            // Takes as long as queueing the email would.
-            self.store_code(context, purpose, &pending, now).await?;
-        }
-        self.store_code(context, purpose, &pending, now).await?;
+        // The code and its rate limits reach the disk with the next write.
+        let mut tx = self.stage_code(context, purpose, &pending, now)?;
+        tx.defer();
+        tx.commit_once().await?;
 
         let envelope =
             Envelope { to: to.clone(), created_at: now, ttl: now.until(expires_at), requested_by: Some(handle) };
         let message = email::email_code(self.emails.sender(), envelope, form, code.expose());
-        if !is_withheld {
+        if is_withheld {
+            // Takes as long as queueing the email would.
+            self.stage_code(context, purpose, &pending, now)?.commit_once().await?;
+        } else {
             self.emails.enqueue(Lane::Urgent, &message).await?;
         }
         Ok(SendReceipt { to, expires_at, resend_at: now + RESEND_LIMIT.span, is_for_known_addresses_only })
     }
 
-    /// Replaces the session's code, and resets its attempt counter.
-    async fn store_code(
+    /// Returns a transaction that replaces the session's code and resets its attempt counter.
+    fn stage_code(
         &self,
         context: &SessionContext,
         purpose: Purpose,
         pending: &PendingEmailCode,
         now: Timestamp,
-    ) -> Result<(), InternalError> {
+    ) -> Result<Transaction<'_>, InternalError> {
         let handle = context.session.handle;
         let mut tx = Transaction::new(&self.backend.records, now);
         // The record outlives the code, so that the page can say that the code has expired.
         tx.put(&tables::email_code(handle, purpose), pending, Some(context.session.expires_at))?;
         tx.reset_attempts(tables::email_code_attempts(handle, purpose));
-        tx.commit_once().await
+        Ok(tx)
     }
 
     /// Makes the lookup in every case, so that the time taken reveals little.
@@ -247,8 +249,13 @@ impl EmailCodes {
             store.refund_attempt(&guesses, attempt_number, now).await?;
             return Err(Refusal::NoPendingCode.into());
         }
+
+        // The reset reaches the disk with whatever the code allows.
+        let mut tx = Transaction::new(&self.backend.records, now);
+        tx.defer();
+        tx.reset_attempts(guesses);
         // The code is already consumed, so do not fail now. At worst, this address switches to long codes early.
-        if let Err(error) = store.reset_attempts(&guesses).await {
+        if let Err(error) = tx.commit_once().await {
             tracing::warn!(%error, "failed to reset the failure count of an email address");
         }
         Ok(pending.address)
