@@ -11,7 +11,7 @@ use data_encoding::HEXLOWER;
 use postern_core::engine::Result;
 use postern_core::metrics;
 use postern_core::model::{Timestamp, UserId};
-use postern_core::port::{Expect, Key, Scope, StoreError, Write};
+use postern_core::port::{Commit, Expect, Key, Operation, RecordChange, Scope, StoreError, Write};
 use postern_identity::backend::{Backend, portal_key};
 use postern_identity::email::EmailQueue;
 use postern_identity::hardware_tokens::HardwareTokens;
@@ -208,9 +208,12 @@ impl Maintenance {
         self.backend.entropy.fill(&mut value);
         // Use a random store key, because instances may probe concurrently.
         let key = portal_key(&format!("probe:{}", HEXLOWER.encode(&value[..8])));
-        store.put(key.clone(), value.to_vec(), Some(now + PROBE_TTL), now).await?;
+        let write = Write::new(key.clone(), Expect::Anything, value.to_vec(), Some(now + PROBE_TTL));
+        store.commit(Commit::deferred(write), now).await?.ignore_conflict();
         let found = store.load(&key, now).await?;
-        store.remove(&key, now).await?;
+        let deletion = RecordChange { key, expect: Expect::Anything, operation: Operation::Delete };
+        store.commit(Commit::deferred(deletion), now).await?.ignore_conflict();
+
         if found.is_some_and(|found| found.value == value) { Ok(()) } else { Err(NotReady::WriteLost) }
     }
 }

@@ -138,14 +138,14 @@ impl OpenStore {
         StoreStatus { is_shared, version, is_up }
     }
 
-    /// Checks that every shard of Redis can store records and sessions. Does nothing for the embedded store.
+    /// Checks that every shard of Redis can store records and sessions, or that the embedded store's disk accepts data.
     ///
     /// # Errors
     ///
     /// Fails if a shard is unavailable, or refuses a command.
     pub async fn probe_shards(&self) -> Result<(), StoreError> {
         match &self.adapter {
-            Adapter::Embedded(_) => Ok(()),
+            Adapter::Embedded(store) => store.probe().await,
             Adapter::Redis(redis) => redis.probe().await,
         }
     }

@@ -9,6 +9,7 @@ mod tables;
 mod writer;
 
 use std::fmt::Display;
+use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -153,6 +154,14 @@ impl EmbeddedStore {
         Ok(())
     }
 
+    /// Checks without a sync that the disk accepts data. Free space does not show a quota or a read-only file system.
+    pub(crate) async fn probe(&self) -> Result<()> {
+        let random = getrandom::u64().map_err(store_error)?;
+        let path = self.file.path.with_extension(format!("probe-{random:x}"));
+        let written = blocking(move || Ok(write_scratch_file(&path))).await?;
+        written.map_err(|error| store_error(format!("the disk of the embedded store refuses writes: {error}")))
+    }
+
     /// Makes an immediate write that has no meaning.
     async fn sync(&self) -> Result<()> {
         self.writer.run(|tables| tables.set_number("probe", 1)).await
@@ -222,6 +231,13 @@ impl EmbeddedStore {
         let time = self.time_bounds(now);
         self.writer.run(move |tables| tables.take(&key, expect, time)).await
     }
+}
+
+/// Writes one block to a file that is deleted at once. Never follows a symlink, because a command may run as root.
+fn write_scratch_file(path: &Path) -> std::io::Result<()> {
+    let mut file = std::fs::File::create_new(path)?;
+    std::fs::remove_file(path)?;
+    file.write_all(&[1; 4096])
 }
 
 /// Returns the available bytes on the file system containing `dir`, if known.

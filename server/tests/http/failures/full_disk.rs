@@ -35,6 +35,7 @@ async fn full_disk_fails_only_changes_and_only_until_there_is_space() {
     let _handler = signal(SignalKind::from_raw(nix::libc::SIGXFSZ)).expect("a signal handler");
     let (soft, hard) = getrlimit(Resource::RLIMIT_FSIZE).expect("a limit");
     setrlimit(Resource::RLIMIT_FSIZE, 0, hard).expect("a lower limit");
+    app.browser().get("/readyz").await.expect(503);
     for _ in 0..2 {
         assert_allowed(&navigate(&app, &ada, WIKI).await, ADA, "1");
         let request = auth_request(&app, &app.browser(), ProxyFamily::Forwarded, "GET", WIKI);
