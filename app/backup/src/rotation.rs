@@ -80,7 +80,8 @@ impl Maintenance {
     ///
     /// Fails if the store is unavailable.
     pub async fn reseal(&self, grace: Duration) -> Result<impl Stream<Item = Result<RotationCounts>>> {
-        let scan = self.backend.store.scan(Scope::Everything, self.backend.now()).await?;
+        let mut scan = self.backend.store.scan(Scope::Everything, self.backend.now()).await?;
+        scan.release_snapshot();
         Ok(stream::try_unfold(scan, move |mut scan| async move {
             let Some(values) = scan.next().await? else { return Ok(None) };
             let mut results = stream::iter(values)

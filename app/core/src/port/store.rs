@@ -561,6 +561,10 @@ pub trait Scan: Send {
     fn position(&self) -> Option<u64> {
         None
     }
+
+    /// Lets the rest of the scan see later changes. A snapshot keeps the old version of everything that is written
+    /// meanwhile, so a caller that rewrites the store would make its file grow.
+    fn release_snapshot(&mut self) {}
 }
 
 /// Error returned when the store did not reply, or replied with something unreadable. Whether a write happened is

@@ -394,7 +394,7 @@ impl Store for EmbeddedStore {
 
     async fn scan(&self, scope: Scope, now: Timestamp) -> Result<Box<dyn Scan>> {
         let file = self.file.clone();
-        Ok(Box::new(blocking(move || EmbeddedScan::new(file.snapshot()?, scope, now)).await?))
+        Ok(Box::new(blocking(move || EmbeddedScan::new(file, scope, now)).await?))
     }
 
     async fn import(&self, values: Vec<StoredValue>, now: Timestamp) -> Result<()> {

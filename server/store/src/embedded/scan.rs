@@ -1,13 +1,15 @@
 //! Paginated scan over a database snapshot.
 
 use std::ops::Bound;
+use std::sync::Arc;
 
 use async_trait::async_trait;
 use postern_core::model::Timestamp;
 use postern_core::port::{Content, Key, LoadedRecord, Scan, Scope, StoreError, StoredValue};
 use postern_core::rules::throttle::ThrottleState;
+use redb::ReadTransaction;
 
-use super::file::{Snapshot, blocking};
+use super::file::{DataFile, Snapshot, blocking};
 use super::tables::{self, ENTRIES, Error, LAST_COMMIT, LogRange, ROWS, Result, Row, RowValue as _};
 use crate::error::report_skipped_value;
 
@@ -18,7 +20,9 @@ const PAGE_BYTES: usize = 1 << 20;
 /// A snapshot scan. Its read transaction prevents space from being reclaimed until it is dropped.
 #[derive(Clone)]
 pub(super) struct EmbeddedScan {
-    snapshot: Snapshot,
+    file: Arc<DataFile>,
+    /// Once it is released, each page is read from the latest commit.
+    snapshot: Option<Snapshot>,
     position: Option<u64>,
     scope: Scope,
     now: Timestamp,
@@ -26,23 +30,25 @@ pub(super) struct EmbeddedScan {
 }
 
 impl EmbeddedScan {
-    pub fn new(snapshot: Snapshot, scope: Scope, now: Timestamp) -> Result<Self> {
+    pub fn new(file: Arc<DataFile>, scope: Scope, now: Timestamp) -> Result<Self> {
+        let snapshot = file.snapshot()?;
         let position = tables::read_number(&snapshot.transaction, LAST_COMMIT)?;
-        Ok(Self { snapshot, position, scope, now, cursor: Bound::Unbounded })
+        Ok(Self { file, snapshot: Some(snapshot), position, scope, now, cursor: Bound::Unbounded })
     }
 
     /// Returns the next page and the key of its last row.
     fn read_page(&self) -> Result<Option<(Vec<StoredValue>, Vec<u8>)>> {
+        let snapshot = self.snapshot.clone().map_or_else(|| self.file.snapshot(), Ok)?;
         let mut values = Vec::new();
         let mut last = None;
         let mut bytes = 0;
         let range = (self.cursor.as_ref().map(Vec::as_slice), Bound::Unbounded);
 
-        for entry in self.snapshot.transaction.open_table(ROWS)?.range::<&[u8]>(range)?.take(PAGE_ROWS) {
+        for entry in snapshot.transaction.open_table(ROWS)?.range::<&[u8]>(range)?.take(PAGE_ROWS) {
             let (row_key, row) = entry?;
             last = Some(row_key.value().to_vec());
             let Some((tag, key)) = tables::parse_row_key(row_key.value()) else { continue };
-            match self.read_content(tag, &key, row.value()) {
+            match self.read_content(&snapshot.transaction, tag, &key, row.value()) {
                 Ok(Some(content)) => {
                     bytes += match &content {
                         Content::Log(entries, _) => entries.iter().map(Vec::len).sum(),
@@ -62,7 +68,7 @@ impl EmbeddedScan {
     }
 
     /// Decodes a row, unless it has expired or is out of scope.
-    fn read_content(&self, tag: u8, key: &Key, row: &[u8]) -> Result<Option<Content>> {
+    fn read_content(&self, transaction: &ReadTransaction, tag: u8, key: &Key, row: &[u8]) -> Result<Option<Content>> {
         if self.scope != Scope::Everything && (tag != LoadedRecord::TAG || !self.scope.includes(key)) {
             return Ok(None);
         }
@@ -73,7 +79,7 @@ impl EmbeddedScan {
             }
             LogRange::TAG => {
                 let Some(row) = Row::<LogRange>::decode(row)?.live(self.now) else { return Ok(None) };
-                let entries = tables::read_entries(&self.snapshot.transaction.open_table(ENTRIES)?, key, usize::MAX)?;
+                let entries = tables::read_entries(&transaction.open_table(ENTRIES)?, key, usize::MAX)?;
                 (!entries.is_empty()).then_some(Content::Log(entries, row.expires_at))
             }
             u64::TAG => Some(Content::Sum(Row::decode(row)?.value)),
@@ -93,5 +99,10 @@ impl Scan for EmbeddedScan {
 
     fn position(&self) -> Option<u64> {
         self.position
+    }
+
+    fn release_snapshot(&mut self) {
+        self.snapshot = None;
+        self.position = None;
     }
 }

@@ -1,14 +1,15 @@
 //! The store conformance suite against the embedded store, and tests of its file handling.
 
 use std::future::{Ready, ready};
+use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
 use postern_core::model::Timestamp;
 use postern_core::port::{
-    Commit, Content, Expect, Key, Lane, LoadedRecord, LogEntry, NewJob, Operation, RecordChange, Revision, Store,
-    StoredValue, Window, Write, WriteOutcome,
+    Commit, Content, Expect, Key, Lane, LoadedRecord, LogEntry, NewJob, Operation, RecordChange, Revision, Scope,
+    Store, StoredValue, Window, Write, WriteOutcome,
 };
 use postern_core::rules::throttle::Policy;
 use postern_store::EmbeddedStore;
@@ -349,6 +350,32 @@ async fn compaction_shrinks_the_file_and_keeps_live_records() {
         assert!(store.load(&Key::new("slot", name), NOW).await.expect("the store responds").is_some(), "{name}");
     }
     assert!(store.write(insert("after", None), NOW).await.expect("the store responds").is_done());
+}
+
+#[tokio::test]
+async fn rewriting_records_during_a_scan_without_a_snapshot_reuses_their_space() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let store = open(dir.path());
+    // The file is sparse.
+    let blocks = || std::fs::metadata(dir.path().join("postern.redb")).expect("a file").blocks();
+    let put = async |key| store.put(key, vec![7; 60_000], None, NOW).await.expect("the store responds");
+    for name in 0..40 {
+        put(Key::new("slot", name)).await;
+    }
+    let before = blocks();
+
+    let mut scan = store.scan(Scope::Everything, NOW).await.expect("the store responds");
+    scan.release_snapshot();
+    let mut rewritten = 0;
+    while let Some(values) = scan.next().await.expect("the store responds") {
+        for value in values {
+            put(value.key).await;
+            rewritten += 1;
+        }
+    }
+
+    assert_eq!(rewritten, 40);
+    assert!(blocks() < before * 3 / 2, "{before} blocks became {}", blocks());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
