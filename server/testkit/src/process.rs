@@ -95,9 +95,25 @@ impl Process {
         self.run_until("\"ready\"");
     }
 
+    /// Like [`start_again`](Self::start_again), under `strace`, which writes a line to `trace` for each of these calls.
+    pub fn start_traced(&mut self, calls: &str, trace: &Path) {
+        let postern = self.command(&[]);
+        let variables = postern.get_envs().filter_map(|(name, value)| Some((name, value?)));
+
+        let mut strace = Command::new("strace");
+        // With `-D`, the child process is still the server.
+        strace.args(["-D", "-f", "-y", "-e", calls, "-o"]).arg(trace).arg(postern.get_program());
+        strace.env_clear().envs(variables).current_dir(self.data_dir()).stdin(Stdio::null());
+        self.spawn_until(strace, "\"ready\"");
+    }
+
     fn run_until(&mut self, text: &str) {
+        self.spawn_until(self.command(&[]), text);
+    }
+
+    fn spawn_until(&mut self, mut command: Command, text: &str) {
         assert!(self.running.is_none(), "the process is already running");
-        let mut child = self.command(&[]).stdout(Stdio::piped()).spawn().expect("the binary is built");
+        let mut child = command.stdout(Stdio::piped()).spawn().expect("the binary is built");
         let output = BufReader::new(child.stdout.take().expect("piped output"));
         let (sender, lines) = channel();
         std::thread::spawn(move || output.lines().map_while(Result::ok).try_for_each(|line| sender.send(line)));

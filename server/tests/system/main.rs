@@ -9,4 +9,5 @@ mod interop;
 mod radius;
 mod resharding;
 mod sentinel;
+mod syncs;
 mod vault_cluster;

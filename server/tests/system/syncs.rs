@@ -1,0 +1,211 @@
+//! Counts the fsyncs of the embedded store with `strace`, for the table in `docs/reference/performance.md`.
+
+use postern_testing::Authenticator;
+use reqwest::Method;
+use serde_json::json;
+use tempfile::{NamedTempFile, TempDir};
+use testkit::account::{ADA, PASSKEY_OFFER, forms};
+use testkit::browser::{Browser, TestResponse};
+use testkit::phone::Phone;
+use testkit::process::{MASTER_KEY, Process};
+use testkit::smtp::SmtpServer;
+use testkit::wait::until;
+
+const ORIGIN: &str = "https://mfa.example.org";
+const START: u64 = 1_900_000_000;
+/// A start writes a checkpoint and, in the background, when it has counted the vaults.
+const STARTUP_COMMITS: usize = 2;
+
+/// A portal with backups and a gate. Its clock stands still.
+struct Portal {
+    process: Process,
+    mail: SmtpServer,
+    _backups: TempDir,
+}
+
+/// What a process has written.
+#[derive(Debug)]
+struct Usage {
+    syncs: usize,
+    journal_writes: usize,
+}
+
+impl Portal {
+    /// Also returns a browser in which Ada has signed up.
+    async fn start() -> (Self, Browser) {
+        let mail = SmtpServer::start().await;
+        let backups = tempfile::tempdir().expect("a directory");
+        let mut process = Process::new(&[
+            ("POSTERN_MASTER_KEY", MASTER_KEY),
+            ("POSTERN_PUBLIC_ORIGIN", ORIGIN),
+            ("POSTERN_TRUSTED_PROXIES", "127.0.0.1/32"),
+            ("POSTERN_SMTP_URL", &mail.url()),
+            ("POSTERN_MAIL_FROM", "Postern <mfa@example.org>"),
+            ("POSTERN_BACKUP_DIR", &backups.path().to_string_lossy()),
+            ("POSTERN_GATE_COOKIE_DOMAINS", "example.org"),
+            ("POSTERN_GATE_RULES_FILE", "gate.toml"),
+        ]);
+        let rules = "[[rule]]\nhosts = \"wiki.example.org\"\nlevel = 1\n";
+        std::fs::write(process.data_dir().join("gate.toml"), rules).expect("a file");
+        process.set_clock(START);
+        process.start_again();
+        process.wait_for_line("backup made");
+
+        let portal = Self { process, mail, _backups: backups };
+        let mut browser = portal.browser();
+        portal.pass_email_step(&mut browser).await;
+        portal.mail.wait_for(2).await;
+        (portal, browser)
+    }
+
+    fn browser(&self) -> Browser {
+        Browser::new(self.process.address, ORIGIN)
+    }
+
+    async fn pass_email_step(&self, browser: &mut Browser) -> TestResponse {
+        let mut inbox = self.mail.inbox(ADA);
+        let page = browser.open("/sign-in").await;
+        let page = browser.submit(&page, forms::SEND, &[("address", ADA)]).await;
+        browser.submit(&page, forms::CHECK, &[("code", &inbox.next_code().await)]).await
+    }
+
+    /// Returns what `requests` add to a start and a shutdown, which finishes the work that they leave in the background.
+    async fn measure(&mut self, requests: impl AsyncFnOnce(&Self)) -> Usage {
+        self.process.stop();
+        let idle = self.trace(async |_| {}).await;
+        let busy = self.trace(requests).await;
+        Usage {
+            syncs: busy.syncs.saturating_sub(idle.syncs),
+            journal_writes: busy.journal_writes - idle.journal_writes,
+        }
+    }
+
+    async fn trace(&mut self, requests: impl AsyncFnOnce(&Self)) -> Usage {
+        let file = NamedTempFile::new().expect("a file");
+        let size = std::fs::metadata(self.process.data_dir().join("postern.redb")).expect("a store").len();
+        self.process.start_traced("fsync,fdatasync,ftruncate,write", file.path());
+        let read_trace = || std::fs::read_to_string(file.path()).expect("a trace");
+        let has_started = async || count_calls(&read_trace(), "write(", "journal") >= STARTUP_COMMITS;
+        until("the commits of the start are done", has_started).await;
+
+        requests(self).await;
+        self.process.stop();
+
+        let trace = read_trace();
+        Usage {
+            syncs: count_calls(&trace, "sync(", "postern.redb") - count_growths(&trace, size),
+            journal_writes: count_calls(&trace, "write(", "journal"),
+        }
+    }
+}
+
+/// Counts the calls of `name` on a file whose path contains `path`.
+fn count_calls(trace: &str, name: &str, path: &str) -> usize {
+    let calls = trace.lines().filter_map(|line| line.split_once('>'));
+    calls.filter(|(call, _)| call.contains(name) && call.contains(path)).count()
+}
+
+/// Counts how often the file has grown from its `initial` size in bytes. That takes a sync, but is rare unless the store
+/// is as small as here.
+fn count_growths(trace: &str, initial: u64) -> usize {
+    let resizes = trace.lines().filter(|line| line.contains("ftruncate("));
+    let sizes = resizes.filter_map(|line| line.split_once(">, ")?.1.split([')', ' ']).next()?.parse().ok());
+    let sizes: Vec<u64> = std::iter::once(initial).chain(sizes).collect();
+    sizes.windows(2).filter(|pair| pair[0] < pair[1]).count()
+}
+
+/// Returns the same browser after its session cookie has expired.
+fn without_session(browser: &Browser) -> Browser {
+    let mut browser = browser.with_new_connections();
+    browser.cookies.remove("__Host-postern").expect("a session cookie");
+    browser
+}
+
+async fn ask_gate(portal: &Portal, browser: &Browser) -> TestResponse {
+    let mut proxy = Browser::api_client(portal.process.address, "https://wiki.example.org");
+    proxy.cookies.clone_from(&browser.cookies);
+    let request = proxy
+        .request(Method::GET, "/api/v1/forward-auth")
+        .header("x-forwarded-method", "GET")
+        .header("x-forwarded-proto", "https")
+        .header("x-forwarded-host", "wiki.example.org")
+        .header("x-forwarded-uri", "/")
+        .header("accept", "text/html");
+    proxy.send(request).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn passkey_sign_in_stays_within_its_syncs() {
+    let (mut portal, mut browser) = Portal::start().await;
+    let mut key = Authenticator::new(1);
+    let options = browser.api_post("/security-keys/registration", json!({})).await.expect(200);
+    browser.api(Method::PUT, "/security-keys/registration", key.create(&options, ORIGIN, |_| {})).await.expect(201);
+    portal.mail.wait_for(3).await;
+
+    let sign_in = async |_: &Portal| {
+        let mut browser = without_session(&browser);
+        let page = browser.open("/sign-in").await;
+        let options = browser.api_post("/passkeys/authentication", json!({})).await.expect(200);
+        let answer = key.get(&options, ORIGIN, |_| {}).to_string();
+        assert_eq!(browser.submit(&page, "/forms/sign-in/passkey", &[("answer", &answer)]).await.path, "/account");
+    };
+    let usage = portal.measure(sign_in).await;
+
+    assert!((3..=6).contains(&usage.syncs) && usage.journal_writes > 0, "{usage:?}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn sign_in_with_email_code_and_totp_stays_within_its_syncs() {
+    let (mut portal, mut browser) = Portal::start().await;
+    let enrolment = browser.api_post("/totp", json!({})).await.expect(201);
+    let phone = Phone::scan(enrolment["uri"].as_str().expect("a link"));
+    browser.api_post("/totp/verify", json!({ "otp": phone.code_at(START) })).await.expect(200);
+    portal.mail.wait_for(3).await;
+
+    let sign_in = async |portal: &Portal| {
+        let mut browser = without_session(&browser);
+        let page = portal.pass_email_step(&mut browser).await;
+        let code = phone.code_at(START + 30);
+        assert_eq!(browser.submit(&page, forms::TOTP, &[("code", &code)]).await.path, PASSKEY_OFFER);
+    };
+    let usage = portal.measure(sign_in).await;
+
+    // The writes of the mail worker may share a sync with those of a request.
+    assert!((11..=16).contains(&usage.syncs), "{usage:?}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn last_use_behind_the_gate_is_only_flushed_and_survives_a_shutdown() {
+    let (mut portal, mut browser) = Portal::start().await;
+    let redirect = ask_gate(&portal, &browser).await.location().expect("a location");
+    browser.open(redirect.strip_prefix(ORIGIN).expect("the portal")).await;
+    assert_eq!(ask_gate(&portal, &browser).await.status, 200);
+
+    let work = async |portal: &Portal| {
+        for minute in 1..=10 {
+            portal.process.set_clock(START + minute * 60);
+            assert_eq!(ask_gate(portal, &browser).await.status, 200);
+        }
+    };
+    let usage = portal.measure(work).await;
+    // The flush at shutdown, and the first periodic one if a request overtakes it.
+    assert!(usage.syncs <= 2 && usage.journal_writes == 0, "{usage:?}");
+
+    portal.process.set_clock(START + 69 * 60);
+    portal.process.start_again();
+    assert_eq!(ask_gate(&portal, &browser).await.status, 200, "the idle hour counts from the last request");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn readiness_checks_and_strangers_are_only_flushed() {
+    let (mut portal, _) = Portal::start().await;
+
+    let poll = async |portal: &Portal| {
+        for path in ["/readyz", "/sign-in"].repeat(10) {
+            assert_eq!(portal.browser().get(path).await.status, 200);
+        }
+    };
+    let usage = portal.measure(poll).await;
+
+    assert!(usage.syncs <= 2 && usage.journal_writes == 0, "{usage:?}");
+}
