@@ -104,6 +104,11 @@ impl App {
             ::metrics::describe_counter!(REQUESTS_METRIC, "RADIUS datagrams, by result");
             store = store.with_metrics();
         }
+        // Redis may have other instances, which the operator must stop first.
+        if !config.store().is_shared() {
+            Box::pin(upgrade_at_start(config, &*store.store(), platform.clock.now())).await?;
+        }
+
         let email_queued = Arc::new(Notify::new());
         let keys = load_or_generate_keys(config, &store, &platform).await?;
         let services = open_services(config, &store, &platform, &keys, Arc::clone(&email_queued)).await?;
@@ -336,6 +341,20 @@ async fn set_up_tls(
     let client = Arc::new(AcmeClient { settings: settings.clone(), store, resolver: Arc::clone(&resolver) });
     tasks.add(Arc::clone(&client).run());
     TlsAcceptor::new(resolver, Some(client)).map(Some)
+}
+
+/// Upgrades a store of an earlier release, unless this process may not serve it anyway.
+async fn upgrade_at_start(config: &Config, store: &dyn Store, now: Timestamp) -> Result<()> {
+    if !postern_backup::is_outdated(store, now).await? {
+        return Ok(());
+    }
+
+    if config.is_demo() {
+        postern_backup::check_not_portal(store, now).await?;
+    } else {
+        postern_backup::check_not_demo(store, now).await?;
+    }
+    postern_cli::upgrade_store(config, store, now).await.map(drop)
 }
 
 /// Loads the master keys. A new key is generated only if the store is uninitialised.

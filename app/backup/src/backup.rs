@@ -13,7 +13,7 @@ use postern_identity::backend::portal_key;
 use postern_identity::users::tables::is_derived;
 
 use super::service::{Maintenance, emptied_key};
-use super::version::{MOVED, OpenError, STORE_VERSION, is_unconverted, write_version};
+use super::version::{OpenError, Stamp, State, is_unconverted, version_key, write_version};
 
 /// Checkpoint log capacity: enough for a year of hourly backups.
 pub(super) const MAX_CHECKPOINTS: usize = 10_000;
@@ -23,8 +23,8 @@ const CHECKPOINT_ID_BYTES: usize = 16;
 
 /// Authenticates backups and journals by encrypting their hashes with the master key.
 pub struct BackupSealer {
-    sealer: Arc<Sealer>,
-    entropy: Arc<dyn Entropy>,
+    pub(super) sealer: Arc<Sealer>,
+    pub(super) entropy: Arc<dyn Entropy>,
 }
 
 impl BackupSealer {
@@ -76,8 +76,7 @@ impl Maintenance {
                 let Some(audit) = audit else { return Ok(None) };
                 return Ok(Some((audit.finish().await?, None)));
             };
-            values.retain(|value| value.is_long_lived(now) || is_unique_key(&value.key));
-            values.retain(|value| !is_derived(&value.key));
+            values.retain(|value| is_backed_up(value, now));
             values.retain_mut(|value| audit.as_ref().is_none_or(|audit| audit.roll_back(value)));
             Ok(Some((values, Some((scan, audit)))))
         });
@@ -103,7 +102,7 @@ impl Maintenance {
     ///
     /// Fails if the store is unavailable.
     pub async fn mark_moved(&self) -> Result<()> {
-        Ok(write_version(&*self.backend.store, MOVED, self.backend.now()).await?)
+        Ok(write_version(&*self.backend.store, State::Moved, self.backend.now()).await?)
     }
 }
 
@@ -130,6 +129,11 @@ pub(super) fn backup_seal_key() -> Key {
     portal_key("backup")
 }
 
+/// Returns whether a value belongs in a backup.
+pub(super) fn is_backed_up(value: &StoredValue, now: Timestamp) -> bool {
+    (value.is_long_lived(now) || is_unique_key(&value.key)) && !is_derived(&value.key)
+}
+
 /// Returns whether a key is one of an account's unique keys. They are backed up even if they expire within a day.
 pub fn is_unique_key(key: &Key) -> bool {
     key.name().starts_with("account-of-")
@@ -145,11 +149,11 @@ pub async fn undo_move(store: &dyn Store, now: Timestamp) -> Result<(), OpenErro
         return Err(OpenError::Unconverted);
     }
 
-    let key = portal_key("version");
-    let found = store.load(&key, now).await?.filter(|found| found.value == MOVED.as_bytes());
-    let Some(found) = found else { return Ok(()) };
+    let Some(found) = store.load(&version_key(), now).await? else { return Ok(()) };
+    let Some(Stamp { version, state: State::Moved }) = Stamp::parse(&found.value) else { return Ok(()) };
 
-    let stamp = Write::new(key, Expect::Revision(found.revision), STORE_VERSION.to_string().into_bytes(), None);
+    let reopened = Stamp { version, state: State::Open };
+    let stamp = Write::new(version_key(), Expect::Revision(found.revision), reopened.to_bytes(), None);
     // After a conflict, another command has already replaced the stamp.
     store.write(stamp, now).await?.ignore_conflict();
     Ok(())

@@ -1,4 +1,4 @@
-//! Opening, checking, backing up and restoring the store, and master key rotation.
+//! Opening, checking, upgrading, backing up and restoring the store, and master key rotation.
 //!
 //! May use `postern-core` and `postern-identity`.
 
@@ -6,12 +6,14 @@ mod backup;
 mod certificates;
 mod demo;
 mod master_keys;
+mod migrations;
 mod open;
 mod rebuild;
 mod restore;
 mod rotation;
 mod service;
 mod tables;
+mod upgrade;
 mod version;
 
 pub use backup::{BackupSealer, is_unique_key, undo_move};
@@ -19,10 +21,12 @@ pub use certificates::Certificates;
 pub use demo::stage_demo_marker;
 pub use demo::{check_not_demo, check_not_portal};
 pub use master_keys::OLD_KEY_GRACE_PERIOD;
+pub use migrations::{Dataset, MIGRATIONS, Migration, STORE_VERSION, Step, pending_migrations};
 pub use open::{StoreIdentity, open_store};
 pub use open::{StoreState, check, seal_canary};
 pub use restore::{MAX_COMMIT_DISTANCE, RestorePlan, RestoreReport, Restorer, Snapshot};
 pub use rotation::RotationCounts;
 pub use service::{Maintenance, NotReady};
 pub use tables::{AcmeAccount, IssuedCertificate};
-pub use version::{OpenError, check_layout, is_unconverted};
+pub use upgrade::Upgrade;
+pub use version::{OpenError, current_stamp, is_outdated, is_unconverted, version_key};

@@ -14,7 +14,7 @@ use zeroize::Zeroizing;
 
 use super::demo::check_not_demo;
 use super::master_keys;
-use super::version::{OpenError, STORE_VERSION, check_layout, check_version};
+use super::version::{OpenError, check_layout, check_version, current_stamp, version_key};
 
 /// A known plaintext, which shows whether the master key is the right one.
 const CANARY: &[u8] = b"postern canary";
@@ -37,8 +37,8 @@ pub async fn open_store(
     }
     let state = check(store, masters, settings.expected_store.as_deref(), now).await?;
 
-    let version_key = portal_key("version");
-    let version = load_or_create(store, &version_key, || STORE_VERSION.to_string().into_bytes(), now).await?.value;
+    let version_key = version_key();
+    let version = load_or_create(store, &version_key, current_stamp, now).await?.value;
     // Another instance may have initialised the store since the check.
     check_version(&version)?;
 
@@ -132,7 +132,7 @@ pub async fn check(
 }
 
 /// Checks the identity records and the master keys. `sealer` is `None` without a master key.
-async fn check_identity(
+pub(super) async fn check_identity(
     store: &dyn Store,
     sealer: Option<&Sealer>,
     expected: Option<&str>,

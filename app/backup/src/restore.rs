@@ -21,10 +21,11 @@ use postern_identity::users::{FactorMethod, address_of};
 
 use super::backup::{MAX_CHECKPOINTS, backup_seal_key, checkpoints, new_checkpoint, position_before};
 use super::master_keys;
+use super::migrations::{Migration, STORE_VERSION};
 use super::open::restored_key;
 use super::service::Maintenance;
 use super::tables::demo_marker;
-use super::version::{MOVED, RESTORING, STORE_VERSION, STORE_VERSION_OF_0_1_0, write_version};
+use super::version::{STORE_VERSION_OF_0_1_0, Stamp, State, write_version};
 
 /// Commit numbers further apart than this belong to different stores, since each store starts at a random number.
 pub const MAX_COMMIT_DISTANCE: u64 = 1 << 40;
@@ -168,6 +169,21 @@ impl Restorer {
         self.sealer.open(&backup_seal_key(), sealed).is_ok_and(|sealed| sealed.as_slice() == hash)
     }
 
+    /// Applies the [pending migrations](super::pending_migrations) to the values of a backup and its journal.
+    ///
+    /// # Errors
+    ///
+    /// Fails if a step of a migration fails.
+    pub fn migrate(&self, values: &mut Vec<StoredValue>, pending: &[Migration]) -> Result<(), InternalError> {
+        for migration in pending {
+            let records = migration.take_records(values);
+            for (key, (record, expires_at)) in migration.apply(records, &self.sealer, &*self.entropy, self.now)? {
+                values.push(StoredValue { key, content: Content::Record(record, expires_at) });
+            }
+        }
+        Ok(())
+    }
+
     /// Merges a snapshot with the store that it replaces, if there is one. Writes nothing.
     pub async fn plan(&self, snapshot: Snapshot, replaced: Option<&dyn Store>) -> RestorePlan {
         let age = snapshot.as_of.until(self.now);
@@ -227,9 +243,8 @@ impl Restorer {
         merge.deleted_accounts = deleted;
         merge.drop_deleted_accounts();
 
-        let version = store.load(&portal_key("version"), self.now).await?;
-        let version = version.map(|found| String::from_utf8_lossy(&found.value).into_owned()).unwrap_or_default();
-        let is_closed = [MOVED, RESTORING].contains(&version.as_str());
+        let stamp = Stamp::load(store, self.now).await?;
+        let is_closed = stamp.is_some_and(|stamp| matches!(stamp.state, State::Moved | State::Restoring));
         merge.report.is_move &= is_closed;
 
         let mut scan = store.scan(Scope::Everything, self.now).await?;
@@ -243,7 +258,7 @@ impl Restorer {
             }
             return Ok(());
         }
-        if version.parse::<u32>().is_ok_and(|version| version > STORE_VERSION) {
+        if stamp.is_some_and(Stamp::is_newer) {
             return Ok(());
         }
 
@@ -462,7 +477,7 @@ impl RestorePlan {
             // A repeated restore must not mistake the partly overwritten store for a newer one.
             clear_log(store, checkpoints(), now).await?;
         }
-        write_version(store, RESTORING, now).await?;
+        write_version(store, State::Restoring, now).await?;
 
         let mut scan = store.scan(Scope::Everything, now).await?;
         let mut seen = BTreeSet::new();
@@ -495,7 +510,7 @@ impl RestorePlan {
             store.put(restored_key(), at, Some(now + CODE_REPLAY_WINDOW), now).await?;
         }
         store.put(tables::rebuild_marker(), Vec::new(), None, now).await?;
-        write_version(store, &STORE_VERSION.to_string(), now).await?;
+        write_version(store, State::Open, now).await?;
         Ok(report)
     }
 }

@@ -21,7 +21,7 @@ use super::demo::{check_not_demo, check_not_portal, write_portal_marker};
 use super::master_keys::register_newest;
 use super::open::{StoreIdentity, is_canary};
 use super::tables::portal_marker;
-use super::version::{MOVED, OpenError};
+use super::version::{OpenError, Stamp, State};
 
 /// How long readiness checks fail after a wiped store is detected.
 const LOSS_REPORT_PERIOD: Duration = Duration::from_mins(1);
@@ -192,7 +192,11 @@ impl Maintenance {
 
     fn check_changed(&self, key: &Key, expected: &[u8], found: &[u8]) -> Result<(), NotReady> {
         if key.name() == "version" {
-            return Err(if found == MOVED.as_bytes() { NotReady::Moved } else { NotReady::NewerStore });
+            return Err(match Stamp::parse(found) {
+                Some(stamp) if stamp.state == State::Moved => NotReady::Moved,
+                Some(stamp) if stamp.is_newer() => NotReady::NewerStore,
+                _ => NotReady::OtherStore,
+            });
         }
         let open = |ciphertext: &[u8]| self.backend.records.sealer.open(key, ciphertext).ok();
         match (open(expected), open(found)) {

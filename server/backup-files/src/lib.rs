@@ -5,6 +5,7 @@
 //! May use the configuration, the stores, and `postern-backup`, which decides what a backup contains. It reads vaults
 //! through a [`VaultReader`].
 
+mod before_upgrade;
 mod bucket;
 mod export;
 mod files;
@@ -13,6 +14,7 @@ mod journal;
 mod replay;
 mod schedule;
 
+pub use before_upgrade::back_up_before;
 pub use export::{BackupSource, Contents, Export, VaultReader, write_file};
 pub use files::{BackupFile, list_backups, newest_backup, parent_dir};
 pub use format::{Decoder, Encoder, Header, read_header};

@@ -48,6 +48,7 @@ use quorum::QuorumArgs;
 use restore::RestoreArgs;
 pub use service::operator_program;
 pub use startup::{describe_store, startup_summary};
+pub use upgrade::{UpgradeReport, upgrade_store};
 
 /// The version of Postern, including the commit in a release build.
 const VERSION: &str = concat!(env!("CARGO_PKG_VERSION"), env!("BUILD_COMMIT"));
@@ -149,7 +150,7 @@ enum Command {
     /// Restores a backup and its journal (stop the portal first)
     #[command(after_help = examples(&["restore --check /var/backups/postern", "restore --replace /var/backups/postern"]))]
     Restore(RestoreArgs),
-    /// Checks whether the store needs an upgrade
+    /// Backs up the store of an earlier version, and migrates it
     #[command(after_help = examples(&["upgrade"]))]
     Upgrade {
         /// Prints JSON

@@ -6,7 +6,10 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Result, anyhow, bail, ensure};
 use clap::Args;
-use postern_backup::{OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, is_unconverted, undo_move};
+use postern_backup::{
+    OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, is_outdated, is_unconverted, pending_migrations,
+    undo_move,
+};
 use postern_backup_files::{Decoder, Header, Replay};
 use postern_config::Config;
 use postern_core::model::Timestamp;
@@ -127,7 +130,8 @@ impl Restore<'_> {
             outln!("the last journal entry is incomplete, as after a crash, and is left out");
         }
         let is_move = header.is_move && position == header.position && !self.args.discard_newer;
-        let values = replay.apply_to(values);
+        let mut values = replay.apply_to(values);
+        self.restorer.migrate(&mut values, pending_migrations(header.store_version).unwrap_or_default())?;
         Ok(Snapshot { values, as_of, position, is_move, rolls_back_vaults: false })
     }
 
@@ -139,7 +143,7 @@ impl Restore<'_> {
             header.store_version != Restorer::STORE_VERSION_OF_0_1_0,
             "it is from Postern 0.1.0: restore it with Postern 0.2.0, and then install this version again"
         );
-        ensure!(header.store_version == Restorer::STORE_VERSION, "it needs Postern {}", header.version);
+        ensure!(pending_migrations(header.store_version).is_some(), "it needs Postern {}", header.version);
         if let Some(at) = at {
             ensure!(header.created_at <= at, "it was made later, at {}", header.created);
             ensure!(header.position.is_some(), "--at needs a journal, which only the embedded store has");
@@ -198,6 +202,13 @@ impl Restore<'_> {
             bail!(
                 "the existing store has accounts, vaults or API keys, but does not continue this backup: it belongs to \
                  another portal, or was rolled back or emptied. Nothing was changed; add --discard-newer to discard it",
+            );
+        }
+        if let Some(store) = old_store.filter(|_| plan.report.used_newer_store) {
+            ensure!(
+                !is_outdated(store, self.now).await?,
+                "the existing store is from an earlier version of Postern. Nothing was changed; run `postern upgrade` \
+                 first, or restore with that version"
             );
         }
         plan.report.problems.iter().try_for_each(|problem| self.require_partial_flag(problem))?;

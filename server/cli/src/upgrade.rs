@@ -1,29 +1,85 @@
-//! `postern upgrade`: checks that this version can open the store. The layout has not changed since 0.2.0, so there is
-//! nothing to migrate.
+//! `postern upgrade`: backs up a store of an earlier release, and migrates it. `postern serve` does the same for the
+//! embedded store.
 
-use anyhow::{Result, ensure};
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use anyhow::{Context as _, Result, ensure};
+use postern_backup::{MIGRATIONS, OpenError, STORE_VERSION, Upgrade};
+use postern_backup_files::back_up_before;
 use postern_config::Config;
-use postern_core::port::Clock as _;
-use postern_platform::SystemClock;
+use postern_core::model::Timestamp;
+use postern_core::port::{Clock as _, Store};
+use postern_platform::{SystemClock, SystemEntropy};
 use serde_json::json;
 
 use crate::output::outln;
+use crate::progress;
 
-/// Reports that the store needs no upgrade. Changes nothing.
-///
-/// # Errors
-///
-/// Fails if the store is missing, unavailable, closed or of another version.
-pub async fn run(config: &Config, prints_json: bool) -> Result<()> {
+/// The subdirectory for the backup, where the retention of scheduled backups does not delete it.
+const BACKUP_DIR: &str = "before-upgrade";
+
+/// A finished upgrade.
+pub struct UpgradeReport {
+    /// `None` if an interrupted run has made the backup.
+    backup: Option<PathBuf>,
+}
+
+/// Runs [`upgrade_store`], and prints what it has done.
+pub(crate) async fn run(config: &Config, prints_json: bool) -> Result<()> {
     ensure!(config.store().exists(), "there is no store in {}; check data_dir", config.data_dir.display());
-
     let store = config.store().open().await?;
-    postern_backup::check_layout(&*store.store(), SystemClock.now()).await?;
 
+    let spinner = progress::spinner("Upgrading");
+    let report = upgrade_store(config, &*store.store(), SystemClock.now()).await?;
+    drop(spinner);
+
+    let is_upgraded = report.is_some();
+    let backup = report.and_then(|report| report.backup).map(|path| path.display().to_string());
     if prints_json {
-        outln!("{}", json!({ "upgraded": false, "backup": null, "problems": [], "excluded": [] }));
+        outln!("{}", json!({ "upgraded": is_upgraded, "backup": backup }));
+    } else if let Some(backup) = backup {
+        outln!("Upgraded. The previous version can restore {backup}");
+    } else if is_upgraded {
+        outln!("Upgraded.");
     } else {
         outln!("The store needs no upgrade.");
     }
     Ok(())
+}
+
+/// Upgrades the store, or finishes an interrupted upgrade. Returns `None` if it needs neither.
+///
+/// # Errors
+///
+/// Fails if an instance is running, the store cannot be opened or written, or the backup cannot be made.
+pub async fn upgrade_store(config: &Config, store: &dyn Store, now: Timestamp) -> Result<Option<UpgradeReport>> {
+    let keys = config.existing_master_keys()?.unwrap_or_default();
+    let expected = postern_store::read_marker(&config.data_dir)?;
+    let found = match Upgrade::find(store, MIGRATIONS, &keys, expected.as_deref(), Arc::new(SystemEntropy), now).await {
+        Err(OpenError::NoMasterKey) => return Err(config.missing_master_key_error().into()),
+        found => found?,
+    };
+    let Some(mut upgrade) = found else { return Ok(None) };
+
+    postern_store::check_no_instances(store).await?;
+    tracing::info!(from = upgrade.next_migration().from, to = STORE_VERSION, "upgrading the store");
+
+    let mut backup = None;
+    if !upgrade.has_begun() {
+        let dir = config.backup.as_ref().map_or(&config.data_dir, |backup| &backup.dir).join(BACKUP_DIR);
+        let path = back_up_before(&upgrade, &dir, now).await.with_context(|| {
+            format!("the store was not upgraded, because it cannot be backed up to {}", dir.display())
+        })?;
+        tracing::info!(path = %path.display(), "the store was backed up for its upgrade");
+        backup = Some(path);
+    }
+
+    upgrade.begin().await?;
+    // An instance may have started during the backup, and one of 0.2.0 would keep writing.
+    postern_store::check_no_instances(store).await.context("the upgrade is unfinished")?;
+    upgrade.finish().await.context("the upgrade is unfinished")?;
+
+    tracing::info!(version = STORE_VERSION, "the store was upgraded");
+    Ok(Some(UpgradeReport { backup }))
 }

@@ -6,6 +6,7 @@
 
 mod organisation;
 mod unconverted;
+mod upgrade;
 
 use std::fs::{self, File};
 use std::io;
@@ -330,7 +331,7 @@ enum StoreKind {
 /// Where the accounts of a portal come from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Source {
-    /// A store of this version.
+    /// A store that was kept or upgraded.
     Store,
     /// A store of 0.1.0 that 0.2.0 has converted. Its grants have ended.
     ConvertedStore,
@@ -341,7 +342,6 @@ enum Source {
 async fn verify_store(folder: &Path) {
     println!("the store in {}", folder.display());
     let portal = Portal::with_store_of(folder).await;
-    assert_eq!(portal.run_json(&["upgrade"])["upgraded"], false);
     verify(portal, folder, Source::Store).await;
 }
 

@@ -5,3 +5,4 @@ mod rebuild;
 mod restored;
 mod scans;
 mod startup;
+mod upgrades;

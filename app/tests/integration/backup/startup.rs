@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_backup::{NotReady, OpenError};
+use postern_backup::{NotReady, OpenError, STORE_VERSION};
 use postern_core::port::{Expect, Key, Store, Write};
 use postern_identity::backend::Settings;
 use postern_testing::{ManualClock, MemoryStore};
@@ -51,7 +51,7 @@ impl Deployment {
 async fn empty_store_is_initialised_and_reopens_with_same_master_key() {
     let deployment = Deployment::default();
     let app = deployment.start_with(&[1]).await.expect("open");
-    assert_eq!(deployment.record("version").await.as_deref(), Some(b"7".as_slice()));
+    assert_eq!(deployment.record("version").await.as_deref(), Some(STORE_VERSION.to_string().as_bytes()));
     let ada = app.visitor().await;
     let phone = ada.enrol_totp().await;
     let records = (deployment.record("canary").await, deployment.record("lookup-key").await);
@@ -74,7 +74,7 @@ async fn wrong_or_missing_master_key_fails_startup_without_modifying_store() {
     assert!(matches!(deployment.start_with(&[]).await.err(), Some(OpenError::NoMasterKey)));
     assert_eq!(deployment.identity().await, records);
     deployment.start_with(&[1]).await.expect("open");
-    assert_eq!(deployment.record("version").await.as_deref(), Some(&b"7"[..]));
+    assert_eq!(deployment.record("version").await.as_deref(), Some(STORE_VERSION.to_string().as_bytes()));
 }
 
 #[tokio::test]
@@ -100,7 +100,16 @@ async fn new_master_key_encrypts_but_old_key_is_required_until_rotation() {
 
 #[tokio::test]
 async fn unsupported_store_version_fails_startup() {
-    for version in ["1", "4", "8", "10", "two", "", "-1"] {
+    for version in [
+        "1",
+        "4",
+        &*(STORE_VERSION + 1).to_string(),
+        &*format!("upgrading {STORE_VERSION}"),
+        "moved 99",
+        "two",
+        "",
+        "-1",
+    ] {
         let deployment = Deployment::default();
         deployment.start_with(&[1]).await.expect("open");
         deployment.put("version", version.as_bytes()).await;
@@ -242,7 +251,7 @@ async fn swapped_store_fails_readiness() {
     assert_eq!(app.portal.maintenance.check_readiness().await, Err(NotReady::OtherStore));
     deployment.store.restore_snapshot(&before);
     assert_eq!(app.portal.maintenance.check_readiness().await, Ok(()));
-    deployment.put("version", b"8").await;
+    deployment.put("version", b"99").await;
     assert_eq!(app.portal.maintenance.check_readiness().await, Err(NotReady::NewerStore));
 }
 

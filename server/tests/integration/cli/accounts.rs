@@ -155,12 +155,12 @@ async fn command_does_not_upgrade_an_older_store() {
     let postern = Postern::redis().with_account().await;
     let version = Key::new("postern", "version");
     let store = postern.process.store().await;
-    let older = Write::new(version.clone(), Expect::Anything, b"1".to_vec(), None);
+    let older = Write::new(version.clone(), Expect::Anything, b"7".to_vec(), None);
     assert!(store.write(older, SystemClock.now()).await.expect("a store").is_done());
     let output = postern.accounts(&["list"]).expect_err("another version");
-    assert!(output.contains("the store has version 1"), "{output}");
+    assert!(output.contains("run `postern upgrade`"), "{output}");
     let found = store.load(&version, SystemClock.now()).await.expect("a store").expect("a version");
-    assert_eq!(found.value, b"1");
+    assert_eq!(found.value, b"7");
 }
 
 #[tokio::test]

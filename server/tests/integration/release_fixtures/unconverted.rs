@@ -7,12 +7,12 @@ use postern_core::port::{Key, PORTAL_SLOT, Scope, StoredValue};
 
 use super::{BACKUP_FILE, Portal, StoreKind, UPGRADED_AT, fixture};
 
-const NOW: Timestamp = Timestamp::from_secs(UPGRADED_AT.cast_signed());
+pub(super) const NOW: Timestamp = Timestamp::from_secs(UPGRADED_AT.cast_signed());
 
-const RESTORE_OVER_STORE: &[&str] = &["restore", "--replace", BACKUP_FILE];
+pub(super) const RESTORE_OVER_STORE: &[&str] = &["restore", "--replace", BACKUP_FILE];
 
 /// Returns all values in the portal's store, ordered by key.
-async fn contents(portal: &Portal) -> Vec<StoredValue> {
+pub(super) async fn contents(portal: &Portal) -> Vec<StoredValue> {
     let store = portal.process.store().await;
     let mut scan = store.scan(Scope::Everything, NOW).await.expect("a store");
     let mut values = Vec::new();
@@ -25,7 +25,7 @@ async fn contents(portal: &Portal) -> Vec<StoredValue> {
     values
 }
 
-async fn put(portal: &Portal, key: Key, value: &str) {
+pub(super) async fn put(portal: &Portal, key: Key, value: &str) {
     let store = portal.process.store().await;
     store.put(key, value.into(), None, NOW).await.expect("a store");
 }

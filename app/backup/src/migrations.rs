@@ -1,0 +1,123 @@
+//! The ordered list of migrations, which bring the data of every release since 0.2.0 to the current version.
+//!
+//! A migration changes records in memory and does no I/O, so the same code upgrades a store and restores a backup.
+
+use std::collections::BTreeMap;
+
+use postern_core::engine::{InternalError, RecordKey, records};
+use postern_core::model::Timestamp;
+use postern_core::port::{Content, Entropy, Key, LoadedRecord, Revision, StoredValue};
+use postern_core::seal::Sealer;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+/// All migrations, oldest first. Until the last one is released, a change of the layout adds its step there.
+pub const MIGRATIONS: &[Migration] = &[Migration { from: 7, release: "0.2.0", steps: &[] }];
+
+/// The version of the stored data that this binary reads and writes.
+pub const STORE_VERSION: u32 = MIGRATIONS[MIGRATIONS.len() - 1].from + 1;
+
+/// Brings data from one version to the next.
+pub struct Migration {
+    /// The version that it applies to.
+    pub from: u32,
+    /// The first release that wrote that version.
+    pub release: &'static str,
+    /// Run in order. There are none if the new types can decode the old records.
+    pub steps: &'static [Step],
+}
+
+/// One change of the layout.
+pub struct Step {
+    /// Selects the records that the step looks up, changes or creates. Derived records are not in backups, so a lookup
+    /// must not rely on them.
+    pub uses: fn(&Key) -> bool,
+    /// Must be idempotent: after a crash it runs again, on a mix of old and migrated records. Deletions are stored last.
+    pub apply: fn(&mut Dataset<'_>) -> Result<(), InternalError>,
+}
+
+/// Encrypted records, with their expiry.
+pub(super) type SealedRecords = BTreeMap<Key, (LoadedRecord, Option<Timestamp>)>;
+
+impl Migration {
+    /// Removes the records that the steps use from `values`, and returns them.
+    pub(super) fn take_records(&self, values: &mut Vec<StoredValue>) -> SealedRecords {
+        let mut records = SealedRecords::new();
+        values.retain(|StoredValue { key, content }| match content {
+            Content::Record(record, expires_at) if self.steps.iter().any(|step| (step.uses)(key)) => {
+                records.insert(key.clone(), (record.clone(), *expires_at));
+                false
+            }
+            _ => true,
+        });
+        records
+    }
+
+    /// Runs all steps.
+    pub(super) fn apply(
+        &self,
+        records: SealedRecords,
+        sealer: &Sealer,
+        entropy: &dyn Entropy,
+        now: Timestamp,
+    ) -> Result<SealedRecords, InternalError> {
+        let mut dataset = Dataset { records, sealer, entropy, now };
+        for step in self.steps {
+            (step.apply)(&mut dataset)?;
+        }
+        Ok(dataset.records)
+    }
+}
+
+/// The records that a migration works on.
+pub struct Dataset<'a> {
+    records: SealedRecords,
+    sealer: &'a Sealer,
+    entropy: &'a dyn Entropy,
+    /// The time of the upgrade or the restore.
+    pub now: Timestamp,
+}
+
+impl Dataset<'_> {
+    /// Decodes the records that `filter` selects. An unreadable one is logged and skipped, so that one damaged record
+    /// does not keep the portal down.
+    pub fn read<T: DeserializeOwned>(&self, filter: fn(&Key) -> bool) -> Vec<(Key, T)> {
+        let mut found = Vec::new();
+        for (key, (record, _)) in self.records.iter().filter(|(key, _)| filter(key)) {
+            match records::open(self.sealer, key, &record.value) {
+                Ok(value) => found.push((key.clone(), value)),
+                Err(error) => tracing::error!(%error, "skipped an unreadable record in a migration"),
+            }
+        }
+        found
+    }
+
+    /// Replaces a record and keeps its expiry, or creates one that never expires.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the record exceeds the size limit of its key.
+    pub fn put<T: Serialize>(&mut self, key: &RecordKey<T>, value: &T) -> Result<(), InternalError> {
+        let value = records::seal(self.sealer, key, value, self.entropy)?;
+        let key = key.untyped();
+        let expires_at = self.records.get(&key).and_then(|(_, expires_at)| *expires_at);
+
+        self.records.insert(key, (LoadedRecord { value, revision: Revision(0) }, expires_at));
+        Ok(())
+    }
+
+    /// Deletes a record.
+    pub fn remove(&mut self, key: &Key) {
+        self.records.remove(key);
+    }
+}
+
+/// Returns the migrations that data of `version` has yet to go through, or `None` if the version is unknown.
+pub fn pending_migrations(version: u32) -> Option<&'static [Migration]> {
+    if version == STORE_VERSION {
+        return Some(&[]);
+    }
+
+    let first = MIGRATIONS.iter().position(|migration| migration.from == version)?;
+    Some(&MIGRATIONS[first..])
+}

@@ -1,0 +1,99 @@
+//! The backup before an upgrade, which the previous version can restore.
+
+use std::fs::{self, File};
+use std::io::{self, BufReader};
+use std::os::unix::fs::{MetadataExt as _, lchown};
+use std::path::{Path, PathBuf};
+
+use futures::TryStreamExt as _;
+use postern_backup::Upgrade;
+use postern_core::model::Timestamp;
+
+use super::files::{BackupFile, create_private_dir, parent_dir};
+use super::format::{Decoder, Encoder, FormatError, Header};
+
+/// Writes a backup to `dir`, reads it back, and returns its path.
+///
+/// # Errors
+///
+/// Fails if the store is unavailable, or the file cannot be written or reads back differently.
+pub async fn back_up_before(upgrade: &Upgrade<'_>, dir: &Path, now: Timestamp) -> io::Result<PathBuf> {
+    create_dir_for_service(dir)?;
+    remove_partial_files(dir)?;
+    let mut file = BackupFile::create(dir, now)?;
+    if is_root() {
+        file.chown_if_in(dir)?;
+    }
+
+    let (position, pages) = upgrade.backup().await.map_err(io::Error::other)?;
+    let (mut encoder, header) = Encoder::begin(&Header {
+        version: upgrade.next_migration().release.to_owned(),
+        store_version: upgrade.next_migration().from,
+        created: now.rfc3339(),
+        created_at: now,
+        identity: upgrade.store_identity().to_owned(),
+        position,
+        is_move: false,
+    });
+    file.append(&header)?;
+
+    let mut pages = std::pin::pin!(pages);
+    while let Some(values) = pages.try_next().await.map_err(io::Error::other)? {
+        file.append(&encoder.values(&values))?;
+    }
+
+    let mut written = None;
+    file.append(&encoder.end(|hash| {
+        let sealed = upgrade.backup_sealer().seal(hash);
+        written = Some((*hash, sealed.clone()));
+        sealed
+    }))?;
+    let path = file.finish()?;
+
+    if read_hashes(&path).ok() != written {
+        fs::remove_file(&path)?;
+        return Err(io::Error::other("the file cannot be read back"));
+    }
+    Ok(path)
+}
+
+/// Decodes a whole backup, and returns its computed and its encrypted hash.
+fn read_hashes(path: &Path) -> Result<([u8; 32], Vec<u8>), FormatError> {
+    let (mut decoder, _) = Decoder::begin(BufReader::new(File::open(path)?))?;
+    while decoder.next_values()?.is_some() {}
+    decoder.end()
+}
+
+/// Creates a private directory and its parents. Root gives each to the owner of its parent, so that the service can
+/// still write its own backups.
+fn create_dir_for_service(dir: &Path) -> io::Result<()> {
+    if dir.is_dir() {
+        return Ok(());
+    }
+
+    let parent = parent_dir(dir);
+    create_dir_for_service(parent)?;
+    create_private_dir(dir)?;
+    File::open(parent)?.sync_all()?;
+
+    if is_root() {
+        let owner = parent.metadata()?;
+        lchown(dir, Some(owner.uid()), Some(owner.gid()))?;
+    }
+    Ok(())
+}
+
+/// Removes what killed attempts have left.
+fn remove_partial_files(dir: &Path) -> io::Result<()> {
+    for entry in fs::read_dir(dir)? {
+        let path = entry?.path();
+        if path.to_string_lossy().ends_with(".backup.part") {
+            fs::remove_file(path)?;
+        }
+    }
+    Ok(())
+}
+
+fn is_root() -> bool {
+    nix::unistd::Uid::effective().is_root()
+}

@@ -1,0 +1,83 @@
+//! How `serve` and `upgrade` take over a store of 0.2.0, and when they refuse to.
+
+use std::fs;
+use std::path::PathBuf;
+
+use postern_backup::version_key;
+use postern_backup_files::read_header;
+use postern_core::port::Key;
+
+use super::unconverted::{NOW, RESTORE_OVER_STORE, contents, put};
+use super::{BACKUP_FILE, Portal, Source, StoreKind, fixture, verify};
+
+fn backup_dir(portal: &Portal) -> PathBuf {
+    portal.process.data_dir().join("before-upgrade")
+}
+
+async fn assert_refused_unchanged(portal: &Portal, args: &[&str], reason: &str) {
+    let before = contents(portal).await;
+
+    let output = portal.process.command(args).output().expect("the binary is built");
+
+    let message = String::from_utf8_lossy(&output.stderr);
+    assert!(!output.status.success() && message.contains(reason), "{args:?}: {message}");
+    assert_eq!(contents(portal).await, before);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn serve_makes_one_backup_in_the_old_version_even_if_it_is_interrupted() {
+    let mut portal = Portal::with_store_of(&fixture("0.2.0")).await;
+    fs::create_dir(backup_dir(&portal)).expect("a writable directory");
+    fs::write(backup_dir(&portal).join("postern-killed.backup.part"), "").expect("a writable directory");
+
+    portal.process.start_again();
+    portal.process.kill();
+    put(&portal, version_key(), "upgrading 7").await;
+    portal.process.start_again();
+    portal.process.kill();
+
+    let files = fs::read_dir(backup_dir(&portal)).expect("a directory");
+    let headers = files.map(|file| read_header(&file.expect("an entry").path()).expect("a backup"));
+    assert_eq!(headers.map(|header| header.store_version).collect::<Vec<_>>(), [7]);
+    assert!(String::from_utf8_lossy(&portal.run(&["restore", "--check", "before-upgrade"])).contains("Accounts: 8."));
+    assert_eq!(portal.run_json(&["upgrade"])["upgraded"], false);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn store_is_not_upgraded_without_a_backup_or_with_the_wrong_key() {
+    let mut portal = Portal::with_store_of(&fixture("0.2.0")).await;
+
+    fs::write(backup_dir(&portal), "not a directory").expect("a writable directory");
+    assert_refused_unchanged(&portal, &["serve"], "cannot be backed up").await;
+
+    portal.process.set("POSTERN_MASTER_KEY", "q3Zl0m1T8vXc5RkJ7aYb2NwE9uHs4DfG6pLiOxVtCzM=");
+    assert_refused_unchanged(&portal, &["serve"], "master_key does not decrypt").await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn restore_merges_with_a_store_only_after_its_upgrade() {
+    let portal = Portal::with_store_of(&fixture("0.2.0")).await;
+    portal.unpack(&fixture("0.2.0"), BACKUP_FILE);
+    assert_refused_unchanged(&portal, RESTORE_OVER_STORE, "run `postern upgrade`").await;
+
+    portal.run(&["upgrade"]);
+
+    assert!(String::from_utf8_lossy(&portal.run(RESTORE_OVER_STORE)).contains("in the newer store: 8"));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn slow_redis_is_upgraded_only_by_the_command_and_without_instances() {
+    let folder = fixture("0.2.0");
+    let portal = Portal::empty(&folder, StoreKind::Redis).await;
+    let store = portal.process.store().await;
+    store.import(contents(&Portal::with_store_of(&folder).await).await, NOW).await.expect("a store");
+    assert_refused_unchanged(&portal, &["serve"], "run `postern upgrade`").await;
+
+    let lease = Key::new("0123456789abcdef", "instance");
+    put(&portal, lease.clone(), "").await;
+    assert_refused_unchanged(&portal, &["upgrade"], "stop the portal on all machines").await;
+
+    store.remove(&lease, NOW).await.expect("a store");
+    assert_eq!(portal.run_json(&["upgrade"])["upgraded"], true);
+    verify(portal, &folder, Source::Store).await;
+}
