@@ -289,7 +289,7 @@ impl App {
     ///
     /// # Errors
     ///
-    /// Fails immediately if the store file disappears, the store is marked as moved, or a real portal takes it over from
+    /// Fails immediately if the store file disappears, the store is moved or upgraded, or a real portal takes it over from
     /// this demo.
     pub async fn run(self, socket: TcpListener) -> Result<()> {
         let shutdown = self.shutdown_token();
@@ -376,6 +376,8 @@ async fn open_services(
     keys: &[MasterBytes],
     email_queued: Arc<Notify>,
 ) -> Result<Arc<Services>> {
+    store.set_fence(&postern_backup::version_key(), postern_backup::current_stamp());
+
     let adapters = Adapters {
         store: store.store(),
         clock: Arc::clone(&platform.clock),

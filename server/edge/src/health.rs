@@ -80,7 +80,7 @@ impl StoreHealth {
     }
 
     /// Periodically checks the store's availability and ID. Returns once `postern backup --move` has retired the store,
-    /// or a real portal has joined a demo on it.
+    /// a later version has upgraded it, or a real portal has joined a demo on it.
     pub async fn watch(&self) -> NotReady {
         let mut previous = Ok(());
         loop {
@@ -91,7 +91,7 @@ impl StoreHealth {
                 Ok(()) => tracing::info!("the store is usable again"),
                 Err(reason) => tracing::error!(%reason, "the store is unusable"),
             }
-            if let Err(reason @ (NotReady::Moved | NotReady::UsedByPortal)) = result {
+            if let Err(reason @ (NotReady::Moved | NotReady::NewerStore | NotReady::UsedByPortal)) = result {
                 return reason;
             }
             previous = result;

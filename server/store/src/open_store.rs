@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use futures::future::BoxFuture;
 use postern_core::model::{Secret, Timestamp};
-use postern_core::port::{Clock, SessionRecords, Store, StoreError, StoreMemory, StoreStatus};
+use postern_core::port::{Clock, Key, SessionRecords, Store, StoreError, StoreMemory, StoreStatus};
 
 use super::embedded::{ChangeLog, EmbeddedStore};
 use super::error::OpenError;
@@ -126,6 +126,13 @@ impl OpenStore {
 
     pub fn store(&self) -> Arc<dyn Store> {
         Arc::clone(&self.store)
+    }
+
+    /// See [`RedisStore::set_fence`]. Does nothing for the embedded store, which no other process can open.
+    pub fn set_fence(&self, key: &Key, value: Vec<u8>) {
+        if let Adapter::Redis(redis) = &self.adapter {
+            redis.set_fence(key, value);
+        }
     }
 
     pub async fn status(&self) -> StoreStatus {

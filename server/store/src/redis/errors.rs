@@ -5,6 +5,7 @@
 
 use fred::prelude::{Error, ErrorKind};
 
+pub(super) const FENCED: &str = "it was upgraded, moved or replaced, so this process may no longer write to it";
 const CHECK_CREDENTIALS: &str = "check the user and password in redis.url";
 const UNTRUSTED: &str = "the certificate of Redis is not from a trusted CA; set redis.ca_file to that CA's certificate";
 const OUTDATED: &str =
@@ -83,6 +84,7 @@ pub(super) fn describe(error: &Error) -> String {
             _ if details.contains("NOREPLICAS") => {
                 "the Redis primary has fewer replicas than its min-replicas-to-write requires; check the replicas"
             }
+            _ if details.starts_with("FENCED") => FENCED,
             _ if !is_debug_text => details,
             Some(quoted) => quoted,
             None => "the connection to Redis failed",

@@ -9,6 +9,7 @@ mod commit;
 mod connections;
 mod dns;
 mod errors;
+mod fence;
 mod keys;
 mod node;
 mod pool;
@@ -23,6 +24,7 @@ mod standalone;
 mod tls;
 
 use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
+use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
@@ -42,6 +44,7 @@ use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 use self::client::Client;
 use self::codec::{arg, time_arg};
 use self::errors::{describe, failure, is_permanent};
+use self::fence::Fence;
 use self::keys::{KeyNames, Kind};
 use self::node::NodeInfo;
 use self::pool::RETRY_INTERVAL;
@@ -63,6 +66,7 @@ const REPLICA_TIMEOUT_MILLIS: u32 = 1_000;
 pub struct RedisStore {
     router: Router,
     names: KeyNames,
+    fence: Arc<OnceLock<Fence>>,
     wait_replicas: u32,
     settled_time: SettledTime,
 }
@@ -100,6 +104,7 @@ impl RedisStore {
         let store = Self {
             router,
             names: KeyNames::new(&settings.prefix),
+            fence: Arc::default(),
             wait_replicas: settings.wait_replicas,
             settled_time: SettledTime::default(),
         };
@@ -161,6 +166,7 @@ impl RedisStore {
     /// Applies a commit that has no records, without waiting for replicas.
     async fn commit_on_primary(&self, commit: Commit, now: Timestamp) -> Result<()> {
         let (keys, args) = commit::encode(&self.names, &commit, Revision(0), self.time_bounds(now));
+        let (keys, args) = self.fenced(keys, args).await?;
         self.run::<i64>(&scripts::COMMIT, keys, args).await.map(drop)
     }
 
@@ -318,6 +324,7 @@ impl Store for RedisStore {
         commit.validate()?;
         let revision = Revision(random()?);
         let (keys, args) = commit::encode(&self.names, &commit, revision, self.time_bounds(now));
+        let (keys, args) = self.fenced(keys, args).await?;
         let is_applied = self.run_replicated(&scripts::COMMIT, keys, args).await?;
         Ok(if is_applied { WriteOutcome::Done(revision) } else { WriteOutcome::Conflict })
     }
@@ -329,6 +336,7 @@ impl Store for RedisStore {
             keys.push(self.names.index(key.slot(), index));
             args.push(arg(position));
         }
+        let (keys, args) = self.fenced(keys, args).await?;
         self.run_replicated(&scripts::DELETE, keys, args).await.map(WriteOutcome::done_if)
     }
 
@@ -428,7 +436,8 @@ impl Store for RedisStore {
 
     async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<WriteOutcome<()>> {
         let args = before.iter().chain(after).map(|entry| codec::bytes(&[entry])).collect();
-        let replaced: i64 = self.run(&scripts::REPLACE_ENTRIES, vec![self.names.name(Kind::Log, log)], args).await?;
+        let (keys, args) = self.fenced(vec![self.names.name(Kind::Log, log)], args).await?;
+        let replaced: i64 = self.run(&scripts::REPLACE_ENTRIES, keys, args).await?;
         Ok(WriteOutcome::done_if(replaced == 1))
     }
 
@@ -448,8 +457,10 @@ impl Store for RedisStore {
         let mut args = vec![time_arg(now), time_arg(until), time_arg(now + MAX_POSTPONEMENT)];
         args.extend([arg(self.names.queue("job:")), arg(MAX_EXPIRED_JOBS_PER_CALL), arg(self.names.queue("corrupt:"))]);
         args.push(time_arg(self.time_bounds(now).earliest));
+        let (keys, args) = self.fenced(vec![self.names.schedule(lane)], args).await?;
+
         loop {
-            let reply: Vec<Vec<u8>> = self.run(&scripts::LEASE, vec![self.names.schedule(lane)], args.clone()).await?;
+            let reply: Vec<Vec<u8>> = self.run(&scripts::LEASE, keys.clone(), args.clone()).await?;
             match reply.as_slice() {
                 [] => return Ok(None),
                 [status, name] if status == b"corrupt" => report_quarantined_job(String::from_utf8_lossy(name)),

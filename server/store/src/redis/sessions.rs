@@ -87,6 +87,8 @@ impl SessionRecords for RedisSessions {
     }
 
     async fn update(&self, id: HashedSessionId, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<()> {
+        self.store.check_fence().await?;
+
         let record = &self.record(Id(id.0), &ciphertext, expires_at);
         self.send(record.id, Ack::Replicas, |sessions| async move { sessions.save(record).await }).await
     }

@@ -4,6 +4,7 @@ mod bit_flips;
 mod data_loss;
 mod differential;
 mod embedded;
+mod fence;
 mod outage;
 mod redis;
 mod redis_tls;
