@@ -3,6 +3,7 @@
 mod import_cycles;
 mod raw_text;
 mod store_keys;
+mod stored_types;
 
 use std::ffi::OsStr;
 use std::fs;
