@@ -2,7 +2,7 @@
 #   cp .env.example .env    and fill it in
 #   sudo ./make-secrets     and put the SMTP URL in secrets/smtp-url
 #   docker compose up --detach --wait
-# To upgrade without downtime, restart the instances one at a time:
+# Unless a release migrates the store (docs/tasks/upgrade.md), upgrade by restarting the instances one at a time:
 #   for i in 1 2; do docker compose up --detach --no-deps --wait postern-$i; done
 # Caddy needs no rate limits: Postern limits attempts, emails, CPU-intensive work and connections itself.
 name: postern-staging
