@@ -13,7 +13,7 @@ use futures::FutureExt as _;
 use postern_admin::status_api::{AdminState, BackupStatus, Operators, Process};
 use postern_admin::{Admin, AdminAuthenticator, LogFilters};
 use postern_app::Services;
-use postern_backup::{OpenError, StoreState};
+use postern_backup::{OpenError, StoreState, Timekeeper};
 use postern_backup_files::{BackupSchedule, BackupSource, VaultReader, newest_backup};
 use postern_cli::OperatorServices;
 use postern_config::{AdminCredentials, BackupSettings, CertificateSource, Config, Mail};
@@ -37,7 +37,7 @@ use postern_quorum::Streams;
 use postern_sign_in::factors::{self, FactorModule};
 use postern_sso::radius::REQUESTS_METRIC;
 use postern_store::OpenStore;
-use postern_tasks::{Tasks, applications, audit, directory, logout, upkeep};
+use postern_tasks::{Tasks, applications, audit, clock, directory, logout, upkeep};
 use postern_vault::{Vaults, sweep_vaults};
 use postern_web::session::{EncryptedSessionStore, Sessions};
 use postern_web::ui::factor::FactorCatalog;
@@ -275,6 +275,12 @@ impl App {
         Ok(())
     }
 
+    /// Makes deletion wait until a jump of the clock has lasted. Without this, the portal trusts its clock.
+    pub(crate) async fn keep_settled_time(&mut self) {
+        let timekeeper = Timekeeper::load(self.services.backend.clone(), &self.services.audit).await;
+        clock::schedule(&mut self.tasks, timekeeper);
+    }
+
     /// Returns the store that the portal has opened.
     pub fn store(&self) -> Arc<dyn Store> {
         self.store.store()
@@ -435,6 +441,8 @@ pub(crate) async fn open_services_on_store(
     keys: &[MasterBytes],
 ) -> Result<Arc<Services>> {
     let services = open_services(config, store, &Platform::default(), keys, Arc::default()).await?;
+    Timekeeper::load(services.backend.clone(), &services.audit).await;
+
     // A command can bring real accounts into a store that the portal has not served yet.
     if !config.is_demo() {
         services.maintenance.claim_store().await?;

@@ -38,13 +38,14 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
         tracing::warn!(%error, "cannot raise the file descriptor limit");
     }
     let platform = Platform { logger: Some(logger.clone()), ..Platform::default() };
-    let app = tokio::select! {
+    let mut app = tokio::select! {
         app = Box::pin(App::open(config, platform)) => app?,
         () = termination.recv() => {
             tracing::info!("stopping during startup");
             return Ok(());
         }
     };
+    app.keep_settled_time().await;
 
     if app.services.maintenance.is_store_new() {
         tracing::warn!(

@@ -4,6 +4,7 @@
 
 mod backup;
 mod certificates;
+mod clock;
 mod demo;
 mod master_keys;
 mod migrations;
@@ -18,6 +19,7 @@ mod version;
 
 pub use backup::{BackupSealer, is_unique_key, undo_move};
 pub use certificates::Certificates;
+pub use clock::Timekeeper;
 pub use demo::stage_demo_marker;
 pub use demo::{check_not_demo, check_not_portal};
 pub use master_keys::OLD_KEY_GRACE_PERIOD;

@@ -3,7 +3,8 @@
 
 use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::{Secret, Timestamp};
-use postern_core::port::Key;
+use postern_core::port::{Key, PORTAL_SLOT};
+use postern_core::rules::settling::Settling;
 use serde::{Deserialize, Serialize};
 
 const SLOT: &str = "certificates";
@@ -27,6 +28,11 @@ pub struct AcmeAccount {
     pub directory: String,
     /// The credentials, as serialised by the ACME client.
     pub credentials: Secret<String>,
+}
+
+/// The settled time, as an instance has last saved it.
+pub(super) fn clock() -> RecordKey<Settling> {
+    RecordKey::new(PORTAL_SLOT, "clock", KIB)
 }
 
 /// The most recently issued certificate.

@@ -4,6 +4,7 @@
 
 pub mod applications;
 pub mod audit;
+pub mod clock;
 pub mod directory;
 pub mod logout;
 mod tasks;

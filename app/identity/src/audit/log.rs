@@ -6,13 +6,13 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use data_encoding::HEXLOWER;
 use postern_core::engine::{InternalError, Paged, Transaction};
-use postern_core::model::Network;
+use postern_core::model::{Network, Timestamp};
 use postern_core::port::{Expect, Order, Revision};
 use strum::IntoEnumIterator as _;
 use tokio::sync::Notify;
 
-use super::chain::{Class, Head, Position, Segment};
-use super::event::{Action, Actor, AuditEvent, current_request_id, first_id_at};
+use super::chain::{Class, Head, Position, Segment, epoch_day};
+use super::event::{Action, Actor, AuditEvent, current_request_id, first_id_at, time_of_id};
 use super::failures::Failures;
 use super::packed::PackedEvent;
 use super::tables;
@@ -147,6 +147,16 @@ impl AuditLog {
     /// Waits until this process has committed an event since the last call.
     pub async fn wait(&self) {
         self.shared.wake.notified().await;
+    }
+
+    /// Returns the time of the newest event in a chain. Chains that a wrong clock has left far ahead do not count.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable, or the head of the log is unreadable.
+    pub async fn last_event_at(&self) -> Result<Option<Timestamp>, InternalError> {
+        let head = self.stored_head().await?.unwrap_or_default();
+        let ends = head.chains.iter().filter_map(|chain| time_of_id(&chain.end.last_id));
+        Ok(ends.filter(|at| head.days.contains_key(&epoch_day(*at))).max())
     }
 
     /// Returns a text that sorts before the ids within `audit.retention`, and after all others.

@@ -4,5 +4,6 @@ mod master_keys;
 mod rebuild;
 mod restored;
 mod scans;
+mod settled_time;
 mod startup;
 mod upgrades;

@@ -18,6 +18,7 @@ use crate::harness::{ADA, ORIGIN, Phone, ResultExt, TestApp, Token, Visitor, cod
 pub const BOB: &str = "bob@example.net";
 pub const MINUTE: Duration = Duration::from_mins(1);
 pub const HOUR: Duration = Duration::from_hours(1);
+pub const DECADE: Duration = Duration::from_hours(3_650 * 24);
 /// How long a verification counts as recent.
 pub const STEP_UP_WINDOW: Duration = Duration::from_mins(10);
 pub const MILLISECOND: Duration = Duration::from_millis(1);

@@ -2,10 +2,10 @@
 
 use postern_app::Services;
 use postern_core::model::{FactorKind, UserId};
-use postern_core::port::Entropy;
+use postern_core::port::{Clock as _, Entropy};
 use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, Subject};
-use postern_platform::SystemEntropy;
 use postern_platform::process::current_user_name;
+use postern_platform::{SystemClock, SystemEntropy};
 use testkit::operator::{ADA, Postern};
 use testkit::redis::RedisServer;
 use testkit::wait::until;
@@ -101,4 +101,16 @@ async fn event_of_a_command_reaches_the_log_of_the_portal_and_names_who_ran_sudo
         let line = postern.process.wait_for_line("account.disabled");
         assert!(line.contains(&format!("{} (sudo: grace)", current_user_name())), "{line}");
     }
+}
+
+#[tokio::test]
+async fn portal_that_starts_years_ahead_keeps_the_log() {
+    let mut postern = Postern::embedded().await;
+    add_sign_ins(&postern.services().await.0, 3).await;
+    postern.process.set_clock(SystemClock.now().unix_secs() + 3_650 * 86_400);
+
+    postern.process.start_again();
+
+    let (status, events) = postern.run(&["audit", "export"], &[], &[]);
+    assert_eq!((status, events.matches(Action::SignedIn.name()).count()), (0, 3), "{events}");
 }
