@@ -215,7 +215,7 @@ impl Accounts {
                 if let Some((previous, account)) = previous.filter(|it| it.id != factor).zip(user.account.as_mut()) {
                     account.trusted_browsers.clear();
                     account.end_sign_ins();
-                    account.remember_address(previous, strength, effects.now);
+                    account.remember_address(previous, strength, self.backend.store.time_bounds(effects.now));
                 }
                 Ok(())
             })

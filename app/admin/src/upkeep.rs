@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use postern_core::engine::{InternalError, Result};
 use postern_core::metrics;
-use postern_core::model::{ChangeNumber, Timestamp, UserId};
-use postern_core::port::{Expect, Lane};
+use postern_core::model::{ChangeNumber, TimeBounds, Timestamp, UserId};
+use postern_core::port::Lane;
 use postern_identity::applications::Monitor;
 use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog, Subject};
 use postern_identity::backend::Backend;
@@ -157,14 +157,12 @@ impl Upkeep {
     /// Fails if the store is unavailable.
     pub async fn delete_unused_accounts(&self) -> Result<(), InternalError> {
         let key = tables::deleting_unused_since();
-        let now = self.backend.now();
+        let TimeBounds { now, earliest, latest } = self.backend.time_bounds();
         let began = self.backend.records.load(&key, now).await?.map(|(began, _)| began);
         let since = match (self.backend.settings.unused_account_ttl, began) {
-            (Some(period), Some(began)) if began + period <= now => now - period,
-            (Some(_), None) => {
-                // After a conflict, another instance has begun the period.
-                self.backend.records.write(&key, Expect::Absent, &now, None, now).await?.ignore_conflict();
-                return Ok(());
+            (Some(period), Some(began)) if began + period <= earliest => earliest - period,
+            (Some(_), _) if began.is_none_or(|began| began > latest) => {
+                return self.backend.records.put(&key, &latest, None, now).await;
             }
             (None, Some(_)) => return Ok(self.backend.store.remove(&key, now).await.map(drop)?),
             _ => return Ok(()),

@@ -519,7 +519,7 @@ impl Quorum {
             let threshold_and_size = validate_threshold(redeal.threshold.into(), keys.len())?;
             let split = move || create_shares(&secret, threshold_and_size, &keys, &*entropy);
             let new_shares = self.backend.blocking_pool.execute(order, split).await??;
-            let expires_at = self.now() + NEW_SHARES_RETENTION;
+            let expires_at = self.backend.time_bounds().latest + NEW_SHARES_RETENTION;
             self.update_session(id, |session| {
                 session.store_new_shares(&new_shares, expires_at);
                 Ok(())
@@ -576,7 +576,7 @@ impl Quorum {
         let now = self.now();
         let drill = Drill { prefix, threshold, custodians, challenge: self.new_challenge(), started_at: now };
         let key = tables::drill(&id);
-        let expires_at = Some(now + DRILL_RETENTION);
+        let expires_at = Some(self.backend.time_bounds().latest + DRILL_RETENTION);
         self.backend.records.create(&key, &drill, expires_at, now).await?;
         Ok((id, drill))
     }
@@ -634,7 +634,7 @@ impl Quorum {
         loop {
             let mut drill = update.load().await?.ok_or(QuorumRefusal::NoDrill)?;
             change(&mut drill)?;
-            if update.write(&drill, Some(now + DRILL_RETENTION)).await?.is_done() {
+            if update.write(&drill, Some(self.backend.time_bounds().latest + DRILL_RETENTION)).await?.is_done() {
                 return Ok(drill);
             }
         }

@@ -18,3 +18,4 @@ mod sso;
 mod state_machine;
 mod vault;
 mod web;
+mod wrong_clock;

@@ -4,7 +4,7 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction, records};
-use postern_core::model::Timestamp;
+use postern_core::model::{TimeBounds, Timestamp};
 use postern_core::port::{Content, Expect, Key, LoadedRecord, Scope, StoredValue};
 use postern_core::seal::Sealer;
 
@@ -91,14 +91,16 @@ impl Vaults {
             records.store.remove(&key, now).await?;
             return Ok(None);
         };
+
+        let TimeBounds { earliest, latest, .. } = records.store.time_bounds(now);
         let since = match records.load(&key, now).await? {
-            Some((at, _)) if at <= now => at,
+            Some((at, _)) if at <= latest => at,
             _ => {
-                records.put(&key, &now, None, now).await?;
-                now
+                records.put(&key, &latest, None, now).await?;
+                latest
             }
         };
-        Ok((now >= since + ttl).then_some(now - ttl))
+        Ok((earliest >= since + ttl).then_some(earliest - ttl))
     }
 
     /// Deletes a vault unless it was used meanwhile. Returns whether it was deleted.

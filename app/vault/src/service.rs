@@ -196,7 +196,8 @@ impl Vaults {
     /// Returns whether the time of last use has to be updated.
     fn needs_touch(&self, vault: &Vault, now: Timestamp) -> bool {
         let last_used_at = vault.original.last_used_at;
-        self.unused_ttl.is_some() && !(last_used_at <= now && now < last_used_at + TOUCH_INTERVAL)
+        let latest = self.backend.store.time_bounds(now).latest;
+        self.unused_ttl.is_some() && !(last_used_at..last_used_at + TOUCH_INTERVAL).contains(&latest)
     }
 
     /// Reads a vault and its storage pages in a transaction. Returns `None` if it does not exist.
@@ -224,7 +225,7 @@ impl Vaults {
     pub(super) async fn save(&self, tx: &mut Transaction<'_>, keys: &VaultKeys, vault: &Vault) -> Result<WriteOutcome> {
         let store = &*self.backend.store;
         let PageChanges { record, new, obsolete } =
-            vault.contents.clone().paginate(&vault.original.pages, tx.now, &*self.backend.entropy);
+            vault.contents.clone().paginate(&vault.original.pages, tx.time_bounds().latest, &*self.backend.entropy);
         if record.is_empty() {
             tx.delete(&keys.vault());
         } else {

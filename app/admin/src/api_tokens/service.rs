@@ -92,7 +92,7 @@ impl ApiTokenService {
             let is_current = self.operator.is_still_authorised(&edit.user);
             let grant = account_mut(&mut edit.user)?.role.as_mut().filter(|_| is_current);
             let tokens = &mut grant.ok_or(RequestRefusal::Forbidden)?.tokens;
-            tokens.retain(|token| tx.now < token.expires_at);
+            tokens.retain(|token| tx.time_bounds().earliest < token.expires_at);
             if tokens.len() >= MAX_TOKENS {
                 return Err(ApiTokenRefusal::TooMany.into());
             }

@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 use super::outcome::InternalError;
 use super::record_key::RecordKey;
 use super::records::{MAX_WRITE_ATTEMPTS, Records};
-use crate::model::Timestamp;
+use crate::model::{TimeBounds, Timestamp};
 use crate::port::{Commit, Durability, Expect, Key, LogEntry, NewJob, Operation, RecordChange, WriteOutcome};
 
 type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
@@ -44,6 +44,11 @@ impl<'a> Transaction<'a> {
     /// Begins a transaction. This does not call the store.
     pub fn new(records: &'a Records, now: Timestamp) -> Self {
         Self { now, records, commit: Commit::default(), after_commit: Vec::new(), conflicts: 0 }
+    }
+
+    /// Returns the time of the transaction with its bounds.
+    pub fn time_bounds(&self) -> TimeBounds {
+        self.records.store.time_bounds(self.now)
     }
 
     /// Returns a record as this transaction would leave it. The commit fails if somebody else changes or creates it.

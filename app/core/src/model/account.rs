@@ -8,7 +8,7 @@ use serde_bytes::ByteBuf;
 use super::{
     AppPassword, ChangeHistory, ChangeNumber, DeviceHandle, DeviceId, DirectoryLink, EmailAddress, FactorId,
     FactorRecord, FactorState, FactorStrength, GroupId, Issuer, Language, RadiusFailures, RoleGrant, SourceEntry,
-    Timestamp, TrustedBrowsers, UserName, secret,
+    TimeBounds, Timestamp, TrustedBrowsers, UserName, secret,
 };
 
 /// The maximum number of known browsers per account. The least recently seen is evicted first.
@@ -376,12 +376,18 @@ impl Account {
     }
 
     /// Makes a replaced email address restorable, unless the list of such addresses is full.
-    pub fn remember_address(&mut self, record: FactorRecord, authorized_by: FactorStrength, now: Timestamp) {
-        self.former_addresses.retain(|former| now < former.restorable_until());
+    pub fn remember_address(
+        &mut self,
+        record: FactorRecord,
+        authorized_by: FactorStrength,
+        time: impl Into<TimeBounds>,
+    ) {
+        let TimeBounds { earliest, latest, .. } = time.into();
+        self.former_addresses.retain(|former| earliest < former.restorable_until());
         if self.former_addresses.len() < MAX_FORMER_ADDRESSES {
             self.former_addresses.push(FormerAddress {
                 record,
-                replaced_at: now,
+                replaced_at: latest,
                 replaced_by: self.changes.upcoming(),
                 authorized_by,
             });

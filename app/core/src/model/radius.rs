@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use super::Timestamp;
+use super::{TimeBounds, Timestamp};
 
 /// How many failures within [`FAILURE_PERIOD`] lock an application for an account.
 pub const FAILURES_FOR_LOCKOUT: usize = 50;
@@ -51,11 +51,13 @@ impl RadiusFailures {
     }
 
     /// Counts a failure. Returns whether it is the one that locks the application.
-    pub fn count(&mut self, application: &str, now: Timestamp) -> bool {
+    pub fn count(&mut self, application: &str, time: impl Into<TimeBounds>) -> bool {
+        let TimeBounds { earliest, latest, .. } = time.into();
         let failures = self.0.entry(application.to_owned()).or_insert(Failures::Counting(Vec::new()));
         let Failures::Counting(times) = failures else { return false };
-        times.retain(|at| now < *at + FAILURE_PERIOD);
-        times.push(now);
+
+        times.retain(|at| earliest < *at + FAILURE_PERIOD && *at < latest + FAILURE_PERIOD);
+        times.push(latest);
         let locks = times.len() >= FAILURES_FOR_LOCKOUT;
         if locks {
             *failures = Failures::Locked;

@@ -137,7 +137,7 @@ impl Monitor {
         let now = refusal.at;
         if let Count::Within(_) = self.backend.count_by_network(network, counter, &REFUSALS_PER_NETWORK, now).await? {
             let value = self.backend.records.seal(&log, refusal)?;
-            let expires_at = Some(now + REFUSAL_RETENTION);
+            let expires_at = Some(self.backend.store.time_bounds(now).latest + REFUSAL_RETENTION);
             self.backend
                 .store
                 .append(LogEntry { log: log.untyped(), value, capacity: MAX_REFUSALS, expires_at }, now)

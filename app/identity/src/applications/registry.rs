@@ -254,7 +254,7 @@ impl Registry {
     /// # Errors
     /// Fails only if the tombstone or the catalog's marker cannot be sealed.
     pub fn delete_group(&self, tx: &mut Transaction<'_>, id: GroupId) -> Result<(), InternalError> {
-        tx.put(&tables::group(id), &None, Some(tx.now + TOMBSTONE_RETENTION))?;
+        tx.put(&tables::group(id), &None, Some(tx.time_bounds().latest + TOMBSTONE_RETENTION))?;
         self.mark_changed(tx)
     }
 

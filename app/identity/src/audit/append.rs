@@ -78,7 +78,7 @@ impl AuditLog {
         for (id, record) in self.backend.store.range(&tables::unlogged_range(MAX_ABANDONED), now).await? {
             let key = tables::unlogged(&id);
             let Ok(unlogged) = self.backend.records.open(&key, &record.value) else { continue };
-            if unlogged.chained_at + LOGGING_PERIOD <= now {
+            if unlogged.chained_at.abs_diff(now) >= LOGGING_PERIOD {
                 unlogged.additions.iter().for_each(log);
                 self.backend.store.remove(&key, now).await?;
             }
@@ -113,8 +113,9 @@ impl AuditLog {
         for segment in changed.values().flatten() {
             tx.put(&tables::segment(&segment.chain, &segment.first_id), segment, None)?;
         }
-        let today = epoch_day(tx.now);
-        head.days.retain(|day, _| day.abs_diff(today) <= COUNTED_DAYS.unsigned_abs());
+        let time = tx.time_bounds();
+        let counted = epoch_day(time.earliest) - COUNTED_DAYS..=epoch_day(time.latest) + COUNTED_DAYS;
+        head.days.retain(|day, _| counted.contains(day));
         tx.put(&tables::head(), &head, None)?;
         Ok(additions.into_values().collect())
     }

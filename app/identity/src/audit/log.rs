@@ -73,14 +73,15 @@ impl AuditLog {
         Ok(())
     }
 
-    /// Returns an event that happens now, in the current request.
+    /// Returns an event that happens now, in the current request. Its id decides how long it is kept, and so does not
+    /// follow a clock that has jumped back.
     pub fn event(&self, action: Action, actor: Actor, network: Option<Network>) -> AuditEvent {
-        let at = self.backend.now();
+        let time = self.backend.time_bounds();
         let sequence = self.shared.sequence.fetch_add(1, Ordering::Relaxed);
         let random: [u8; 16] = self.backend.entropy.id();
         AuditEvent {
-            id: format!("{}{sequence:08x}{}", first_id_at(at), HEXLOWER.encode(&random[..6])),
-            at,
+            id: format!("{}{sequence:08x}{}", first_id_at(time.latest), HEXLOWER.encode(&random[..6])),
+            at: time.now,
             action,
             actor,
             subject: None,
@@ -161,7 +162,7 @@ impl AuditLog {
 
     /// Returns a text that sorts before the ids within `audit.retention`, and after all others.
     pub(super) fn oldest_kept_id(&self) -> String {
-        first_id_at(self.backend.now() - self.backend.settings.audit_retention)
+        first_id_at(self.backend.time_bounds().earliest - self.backend.settings.audit_retention)
     }
 
     /// Notes that this process has deleted the start of chains, but could not write the head.

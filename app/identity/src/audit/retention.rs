@@ -206,7 +206,8 @@ impl AuditLog {
         share: u64,
         is_shrinking: &mut bool,
     ) -> Result<Vec<RecordKey<Segment>>, InternalError> {
-        let overdue = first_id_at(self.backend.now() - self.backend.settings.audit_retention - EXPIRY_DELAY);
+        let earliest = self.backend.time_bounds().earliest;
+        let overdue = first_id_at(earliest - self.backend.settings.audit_retention - EXPIRY_DELAY);
         let may_have_expired = head.chains_of(class).any(|chain| !chain.is_empty() && chain.start.last_id < overdue);
         if !may_have_expired && !*is_shrinking && head.bytes(class) <= share {
             return Ok(Vec::new());

@@ -12,7 +12,8 @@ use strum::IntoEnumIterator as _;
 use super::tables;
 use crate::backend::Backend;
 
-/// Reads and writes per-user activity logs.
+/// Reads and writes per-user activity logs. The newest entry decides when a log expires, so entries do not follow a clock
+/// that has jumped back.
 #[derive(Clone)]
 pub struct ActivityLog {
     backend: Arc<Backend>,
@@ -34,10 +35,11 @@ impl ActivityLog {
         factor: &FactorKind,
         now: Timestamp,
     ) -> Result<LogEntry, InternalError> {
-        let event = Event::new(now, kind, factor.clone(), context.network.into());
+        let at = self.backend.store.time_bounds(now).latest;
+        let event = Event::new(at, kind, factor.clone(), context.network.into());
         // Anonymous users' events share one category, so the first entry after sign-up extends the TTL of them all.
         let (category, expires_at) = if context.is_signed_in() {
-            (kind.category(), now + self.backend.settings.activity_retention)
+            (kind.category(), at + self.backend.settings.activity_retention)
         } else {
             (ActivityCategory::Account, context.session.expires_at)
         };
@@ -46,7 +48,8 @@ impl ActivityLog {
 
     /// Builds an activity log entry for an event triggered outside the account's sessions.
     pub(crate) fn external_event(&self, account: UserId, event: &Event) -> Result<LogEntry, InternalError> {
-        self.entry(account, event, event.kind.category(), event.at + self.backend.settings.activity_retention)
+        let event = Event { at: self.backend.store.time_bounds(event.at).latest, ..event.clone() };
+        self.entry(account, &event, event.kind.category(), event.at + self.backend.settings.activity_retention)
     }
 
     fn entry(

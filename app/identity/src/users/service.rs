@@ -132,7 +132,7 @@ impl Users {
         let UserEdit { id, mut user, effects, session, before, restored_since } = edit;
         let mut expires_at = session.map(|(_, expires_at)| expires_at);
         if let Some(account) = &mut user.account {
-            account.last_active_at = Some(tx.now);
+            account.last_active_at = Some(tx.time_bounds().latest);
             expires_at = None;
             let timeouts = self.backend.settings.session_timeouts;
             user.sessions.retain(|session| session.origin.as_ref().is_some_and(|it| timeouts.is_live(it, tx.now)));
@@ -184,7 +184,7 @@ impl Users {
         self.stage_follow_up(tx, &follow_up)?;
 
         let (retention, capacity) = tables::DELETIONS_LIMITS;
-        let expires_at = Some(tx.now + retention);
+        let expires_at = Some(tx.time_bounds().latest + retention);
         tx.append(LogEntry { log: tables::deletions(), value: id.to_string().into_bytes(), capacity, expires_at });
         effects.stage(tx)?;
 
@@ -227,7 +227,8 @@ impl Users {
     fn stage_follow_up(&self, tx: &mut Transaction<'_>, follow_up: &FollowUp) -> Result<(), InternalError> {
         if follow_up.ends_grants || follow_up.withdraws_invitations || follow_up.restored_since.is_some() {
             let value = self.backend.records.seal(&tables::follow_up(), follow_up)?;
-            tx.enqueue(NewJob { lane: Lane::FollowUp, value, due: tx.now, expires_at: tx.now + FOLLOW_UP_LIFETIME });
+            let expires_at = tx.time_bounds().latest + FOLLOW_UP_LIFETIME;
+            tx.enqueue(NewJob { lane: Lane::FollowUp, value, due: tx.now, expires_at });
             let queued = Arc::clone(&self.follow_up_queued);
             tx.after_commit(async move { queued.notify_one() });
         }

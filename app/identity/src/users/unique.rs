@@ -166,7 +166,7 @@ impl UniqueIndex<'_, '_> {
             return Ok(());
         }
         if leaves_tombstone {
-            let expires_at = self.tx.now + TOMBSTONE_TTL;
+            let expires_at = self.tx.time_bounds().latest + TOMBSTONE_TTL;
             return self.tx.put(&key, &CredentialEntry { user: self.id, is_removed: true }, Some(expires_at));
         }
         self.tx.delete(&key);

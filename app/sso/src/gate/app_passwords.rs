@@ -128,7 +128,8 @@ impl Gate {
                 let account = user.account.as_mut().ok_or(Refusal::NoSession)?;
                 let passwords = &mut account.app_passwords;
                 if passwords.len() >= limits::MAX_APP_PASSWORDS {
-                    passwords.retain(|password| password.is_live(effects.now));
+                    let time = self.backend.time_bounds();
+                    passwords.retain(|password| password.is_live(time.earliest) || password.is_live(time.latest));
                 }
                 if passwords.len() >= limits::MAX_APP_PASSWORDS {
                     return Err(Refusal::TooManyAppPasswords.into());

@@ -76,8 +76,8 @@ impl LogoutQueue {
     /// Adds a logout to a transaction.
     pub(super) fn enqueue(&self, tx: &mut Transaction<'_>, job: &LogoutJob) -> Result<(), InternalError> {
         let value = self.backend.records.seal(&tables::logout_job(), job)?;
-        let now = tx.now;
-        tx.enqueue(NewJob { lane: Lane::Logout, value, due: now, expires_at: now + JOB_LIFETIME });
+        let time = tx.time_bounds();
+        tx.enqueue(NewJob { lane: Lane::Logout, value, due: time.now, expires_at: time.latest + JOB_LIFETIME });
         let queued = Arc::clone(&self.queued);
         tx.after_commit(async move { queued.notify_one() });
         Ok(())

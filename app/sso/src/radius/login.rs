@@ -117,8 +117,9 @@ impl Radius {
     ) -> Result<Effects<'_>, InternalError> {
         let mut effects = self.users.effects(id, login.now);
         let Some(account) = &mut user.account else { return Ok(effects) };
-        account.radius_failures.prune(login.now);
-        let is_lockout = account.radius_failures.count(&login.application.id, login.now);
+        let time = self.backend.store.time_bounds(login.now);
+        account.radius_failures.prune(time.earliest);
+        let is_lockout = account.radius_failures.count(&login.application.id, time);
         effects.log_event(&refusal_event(login, refusal))?;
         if is_lockout {
             effects.log_event(&activity_event(login, EventKind::ApplicationLocked))?;

@@ -5,7 +5,7 @@ use std::time::Duration;
 use postern_core::engine::Result;
 use postern_core::factor::security_key::RegistrationResponse;
 use postern_core::factor::{hotp, recovery_codes, security_key, totp};
-use postern_core::model::{DeviceHandle, Email, FactorId, FactorKind, Refusal};
+use postern_core::model::{DeviceHandle, Email, FactorId, FactorKind, Refusal, Timestamp};
 use postern_identity::email::CodeForm;
 use postern_identity::users::{FactorAnswer, SignedIn};
 use postern_sign_in::SignInOutcome;
@@ -101,6 +101,16 @@ pub async fn link_token_sent_to(app: &TestApp, address: &str) -> String {
 }
 
 impl TestApp {
+    /// Runs `action` while the clock has jumped to `wrong`, and then sets the clock right again.
+    pub async fn with_wrong_clock<T>(&self, wrong: Timestamp, action: impl Future<Output = T>) -> T {
+        let right = self.now();
+        self.portal.backend.store.settled_time().set(right);
+        self.clock.set(wrong);
+        let output = action.await;
+        self.clock.set(right);
+        output
+    }
+
     /// Creates an account, signs in and discards all emails so far.
     pub async fn account(&self, address: &str) -> Visitor {
         let owner = self.visitor().await.sign_in(address).await;

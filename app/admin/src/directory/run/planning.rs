@@ -45,7 +45,7 @@ impl DirectoryRun {
             // Once all accounts are unlinked, the directory may be another one.
             is_first_run: self.active.is_first || accounts.iter().all(|account| account.entry.is_none()),
             resolution: self.resolution(),
-            now: self.service.backend.now(),
+            now: self.service.backend.time_bounds().latest,
         };
         Ok(plan::plan(entries, &situation))
     }

@@ -1,0 +1,3 @@
+//! A clock that is wrong for a while.
+
+mod retention;
