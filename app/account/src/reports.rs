@@ -62,7 +62,8 @@ impl Reports {
             return Err(Refusal::LinkExpired.into());
         };
         let now = self.backend.now();
-        let found = self.repository.load(ticket.user, now).await?.filter(|_| now < ticket.expires_at);
+        let is_live = now.is_within_last(limits::REPORT_LINK_LIFETIME, ticket.expires_at);
+        let found = self.repository.load(ticket.user, now).await?.filter(|_| is_live);
         Ok((ticket, found.ok_or(Refusal::LinkExpired)?.0))
     }
 

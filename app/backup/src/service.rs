@@ -175,7 +175,8 @@ impl Maintenance {
 
         // Another instance may have retired the master key that this instance still uses.
         register_newest(store, &self.backend.records.sealer, now).await?;
-        let was_recently_wiped = self.store_emptied_at().is_some_and(|lost_at| now < lost_at + LOSS_REPORT_PERIOD);
+        let was_recently_wiped =
+            self.store_emptied_at().is_some_and(|lost_at| now.is_within(lost_at, LOSS_REPORT_PERIOD));
         if was_recently_wiped { Err(NotReady::StoreEmptied) } else { Ok(()) }
     }
 

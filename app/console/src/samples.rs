@@ -47,10 +47,10 @@ pub fn samples(samples: &mut Samples, factors: &FactorCatalog) {
 fn api_token_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     let frame = |page| frame(page, Role::Administrator);
     let value = AdminTokenValue(AppPasswordValue::new([1; 16].into(), [2; 16].into(), [3; 16]));
-    let token = |name: &str, expires_at| {
-        AdminToken::new(&value, name.to_owned(), vec![Permission::ReadAuditLog], [4; 16].into(), expires_at)
-    };
     let now = frame(Page::ADMIN_API_TOKENS).now;
+    let token = |name: &str, expires_at| {
+        AdminToken::new(&value, name.to_owned(), vec![Permission::ReadAuditLog], [4; 16].into(), now..expires_at)
+    };
     let valid = token("Reports", now + Duration::from_hours(48));
     let tokens = vec![valid.clone(), token("Old script", now)];
 

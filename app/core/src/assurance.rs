@@ -359,7 +359,7 @@ pub fn is_confirmed_for_role(user: &User, key: FactorId) -> bool {
 /// Returns the admin tokens that work: they have not expired, and the role still works with the key that authorised
 /// them.
 pub fn valid_admin_tokens(user: &User, now: Timestamp) -> impl Iterator<Item = &AdminToken> {
-    user.admin_tokens().iter().filter(move |token| now < token.expires_at && is_confirmed_for_role(user, token.key))
+    user.admin_tokens().iter().filter(move |token| token.is_live(now) && is_confirmed_for_role(user, token.key))
 }
 
 /// Returns the session's latest proof that lets it use the account's role.

@@ -57,7 +57,7 @@ impl ActiveRun {
         loop {
             let mut history = load_history(&mut tx).await?;
             let is_early = started_at < history.next_run_at(connection.settings.every, started_at);
-            if (kind == RunKind::Scheduled && is_early) || tx.get(&tables::lease()).await?.is_some() {
+            if (kind == RunKind::Scheduled && is_early) || load_lease(&mut tx).await?.is_some() {
                 return Ok(None);
             }
             history.begin(run.clone(), started_at);
@@ -179,4 +179,10 @@ impl ActiveRun {
 /// A history that cannot be read begins anew, so the next run is a preview again.
 pub(super) async fn load_history(tx: &mut Transaction<'_>) -> Result<History, InternalError> {
     Ok(InternalError::skip_unreadable(tx.get(&tables::history()).await)?.unwrap_or_default())
+}
+
+/// Returns the lease, unless a run has left it behind on a clock that was ahead.
+pub(super) async fn load_lease(tx: &mut Transaction<'_>) -> Result<Option<Lease>, InternalError> {
+    let lease = tx.get(&tables::lease()).await?;
+    Ok(lease.filter(|lease| !lease.progress.started_at.parse::<Timestamp>().is_ok_and(|at| at.is_ahead_of(tx.now))))
 }

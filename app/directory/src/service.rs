@@ -7,7 +7,7 @@ use postern_core::engine::InternalError;
 use postern_core::model::{GroupName, Timestamp};
 use postern_identity::backend::Backend;
 
-use super::active_run::{ActiveRun, load_history};
+use super::active_run::{ActiveRun, load_history, load_lease};
 use super::connection::{Connection, DirectorySettings, GroupMapping};
 use super::reader::DirectoryReader;
 use super::records::History;
@@ -75,7 +75,7 @@ impl DirectorySync {
         let mut tx = self.backend.begin();
         let mut before = load_history(&mut tx).await?;
         loop {
-            let lease = tx.get(&tables::lease()).await?;
+            let lease = load_lease(&mut tx).await?;
             let after = load_history(&mut tx).await?;
             if after.runs == before.runs {
                 return Ok((after, lease.map(|lease| lease.progress)));

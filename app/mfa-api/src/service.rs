@@ -293,7 +293,7 @@ impl Clients {
             return self.reject_credentials(network, key, ClientRefusal::InvalidCredentials).await;
         };
         let now = self.backend.now();
-        if caller.client.last_used_at.is_none_or(|last| now >= last + LAST_USE_INTERVAL) {
+        if caller.client.last_used_at.is_none_or(|last| !now.is_within(last, LAST_USE_INTERVAL)) {
             caller.client.last_used_at = Some(now);
             // After a conflict, the other request has updated `last_used_at`.
             let written = caller.slot.write(&caller.client, Expect::Revision(revision)).await;

@@ -55,7 +55,8 @@ impl VerificationContext for ClientUser<'_> {
     }
 
     fn has_expired(&self, record: &FactorRecord, now: Timestamp) -> bool {
-        record.confirmed_at.is_none() && now >= record.added_at + self.caller.client.options.enrolment_lifetime()
+        record.confirmed_at.is_none()
+            && !now.is_within(record.added_at, self.caller.client.options.enrolment_lifetime())
     }
 
     fn admit(&self, user_record: &User, _now: Timestamp) -> Result<(), ClientRefusal> {
@@ -194,7 +195,8 @@ impl<'a> ClientUser<'a> {
         let mut update = self.records().update(&key, now);
         loop {
             if let Some(entry) = update.load().await?.filter(|entry| entry.slot != self.key.slot())
-                && (now < entry.reserved_at + RESERVATION_TTL || is_enrolled(self.caller, &entry, credential).await?)
+                && (now.is_within(entry.reserved_at, RESERVATION_TTL)
+                    || is_enrolled(self.caller, &entry, credential).await?)
             {
                 return Err(Refusal::AlreadyEnrolled.into());
             }

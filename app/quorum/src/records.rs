@@ -4,6 +4,7 @@
 //! share index until the hash commitment identifies the genuine one.
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 use std::str::FromStr;
 
 use age::x25519::{Identity, Recipient};
@@ -41,6 +42,9 @@ pub(super) struct Session {
     pub reason: String,
     /// Set if the session reshares the secret instead of generating TOTP codes.
     pub redeal: Option<Redeal>,
+    /// `None` in records of version 0.2.0.
+    #[serde(default)]
+    pub started_at: Option<Timestamp>,
     pub expires_at: Timestamp,
     /// The requester's own share first, then the others in the order of submission.
     shares: Vec<StoredShare>,
@@ -109,14 +113,15 @@ impl Session {
         network: &str,
         recipient: &Recipient,
         reason: String,
-        expires_at: Timestamp,
+        validity: Range<Timestamp>,
     ) -> Result<Self> {
         Ok(Self {
             group: share.group.clone(),
             public_key: recipient.to_string(),
             reason,
             redeal: None,
-            expires_at,
+            started_at: Some(validity.start),
+            expires_at: validity.end,
             shares: vec![encrypt_share(recipient, share, network)?],
             waiting: Vec::new(),
             dropped: Vec::new(),

@@ -252,7 +252,8 @@ impl Quorum {
         let id: QuorumId = self.backend.entropy.id();
         let public_key = identity.to_public();
         let expires_at = now + Duration::from_secs(ttl_secs);
-        let mut session = Session::begin(&share, &self.hash_network(&id, network), &public_key, reason, expires_at)?;
+        let mut session =
+            Session::begin(&share, &self.hash_network(&id, network), &public_key, reason, now..expires_at)?;
         session.redeal = redeal;
 
         self.audit.record(self.event(Action::QuorumRequested, network, share.group.prefix())).await?;
@@ -447,7 +448,7 @@ impl Quorum {
 
     /// Unwraps `found`, or fails with `SessionEnded` if there is a tombstone and `NoSession` otherwise.
     async fn require_session(&self, id: &QuorumId, found: Option<Session>, now: Timestamp) -> Result<Session> {
-        if let Some(session) = found {
+        if let Some(session) = found.filter(|session| !session.started_at.is_some_and(|at| at.is_ahead_of(now))) {
             return Ok(session);
         }
         let has_ended = self.backend.store.load(&tables::tombstone(id), now).await?.is_some();

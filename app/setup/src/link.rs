@@ -6,7 +6,6 @@ use std::time::Duration;
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{InternalError, Result, Transaction};
 use postern_core::model::{Refusal, Secret, Timestamp};
-use postern_core::rules::limits::CLOCK_SKEW;
 use postern_identity::audit::{Action, Actor};
 use postern_identity::users::records::SetupLink;
 use postern_identity::users::tables;
@@ -76,7 +75,7 @@ impl Setup {
     pub(super) async fn valid_link(&self, tx: &mut Transaction<'_>, ticket: &str) -> Result<SetupLink> {
         let hash = self.hash(ticket);
         let link = tx.get(&tables::setup_link()).await?.filter(|link| link.hash == hash).ok_or(Refusal::LinkExpired)?;
-        let is_live = link.issued_at <= tx.now + CLOCK_SKEW && tx.now < link.issued_at + LINK_LIFETIME;
+        let is_live = tx.now.is_within(link.issued_at, LINK_LIFETIME);
         if !is_live || has_administrator(tx).await? {
             return Err(Refusal::LinkExpired.into());
         }

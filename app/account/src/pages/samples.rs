@@ -120,7 +120,7 @@ fn app_password(name: &str, applications: &[&str], expired: Option<i64>, used: O
 fn admin_token() -> AdminToken {
     let value = AdminTokenValue(AppPasswordValue::new([0; 16].into(), [1; 16].into(), Default::default()));
     let scopes = vec![Permission::ReadAccounts, Permission::SupportAccounts];
-    AdminToken::new(&value, "Personnel system".to_owned(), scopes, [1; 16].into(), ago(-2_000_000))
+    AdminToken::new(&value, "Personnel system".to_owned(), scopes, [1; 16].into(), ago(0)..ago(-2_000_000))
 }
 
 fn access() -> Access {

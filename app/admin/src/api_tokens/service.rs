@@ -92,12 +92,13 @@ impl ApiTokenService {
             let is_current = self.operator.is_still_authorised(&edit.user);
             let grant = account_mut(&mut edit.user)?.role.as_mut().filter(|_| is_current);
             let tokens = &mut grant.ok_or(RequestRefusal::Forbidden)?.tokens;
-            tokens.retain(|token| tx.time_bounds().earliest < token.expires_at);
+            let time = tx.time_bounds();
+            tokens.retain(|token| token.is_live(time.earliest) || token.is_live(time.latest));
             if tokens.len() >= MAX_TOKENS {
                 return Err(ApiTokenRefusal::TooMany.into());
             }
             let expires_at = tx.now + Duration::from_hours(24 * new.days);
-            tokens.push(AdminToken::new(&value, name.clone(), scopes.clone(), key, expires_at));
+            tokens.push(AdminToken::new(&value, name.clone(), scopes.clone(), key, tx.now..expires_at));
             let change = AccountChange::AdminTokenCreated(name.clone());
             edit.effects.record(&edit.user, context, &email_code::KIND, &change)?;
             self.users.save(&mut tx, edit).await?;

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use postern_core::model::{DisplayAddress, GroupName, Timestamp, User};
+use postern_core::rules::limits::INVITATION_LIFETIME;
 use postern_identity::applications::Groups;
 use postern_identity::import::FileProblem;
 use postern_identity::users::address_of;
@@ -50,7 +51,7 @@ impl Invitation {
             groups: groups.names(&account.groups),
             created_groups: Vec::new(),
             until: invitation.expires_at.rfc3339(),
-            expired: sent && invitation.expires_at <= now,
+            expired: sent && !now.is_within_last(INVITATION_LIFETIME, invitation.expires_at),
             sent,
         })
     }

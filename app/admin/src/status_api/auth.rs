@@ -88,7 +88,8 @@ impl AdminAuthenticator {
         }
 
         let hash = self.key.hash("login", &[login.user.expose().as_bytes(), login.password.expose().as_bytes()]);
-        let is_cached = lock(&self.last_accepted).is_some_and(|(accepted, until)| accepted == hash && now < until);
+        let is_cached = lock(&self.last_accepted)
+            .is_some_and(|(accepted, until)| accepted == hash && now.is_within_last(CACHE_TTL, until));
         // Reserve a pool slot first, so that a full queue does not consume an attempt.
         let order = WorkOrder::new(WorkPriority::Verification, network);
         let slot = if is_cached { None } else { Some(backend.blocking_pool.reserve(order)?) };

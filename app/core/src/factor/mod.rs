@@ -28,6 +28,6 @@ pub fn is_second_factor(factor: &FactorRecord) -> bool {
 impl FactorRecord {
     /// Returns whether an unconfirmed enrolment has expired.
     pub fn has_expired(&self, now: Timestamp) -> bool {
-        self.confirmed_at.is_none() && now >= self.added_at + crate::rules::limits::ENROLMENT_LIFETIME
+        self.confirmed_at.is_none() && !now.is_within(self.added_at, crate::rules::limits::ENROLMENT_LIFETIME)
     }
 }

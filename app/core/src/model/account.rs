@@ -130,6 +130,9 @@ pub struct PendingInvitation {
 }
 
 impl PendingInvitation {
+    /// How long an invitation is valid.
+    pub(crate) const LIFETIME: Duration = Duration::from_hours(7 * 24);
+
     /// Returns the invitation of a joiner from the directory. It admits nobody until it is sent.
     pub const fn unsent(now: Timestamp) -> Self {
         Self {
@@ -146,7 +149,7 @@ impl PendingInvitation {
 
     /// Returns whether the invitation was sent, and has neither expired nor been revoked. Its issuers must be checked too.
     pub fn is_open(&self, now: Timestamp) -> bool {
-        !self.is_unsent && !self.is_revoked && now < self.expires_at
+        !self.is_unsent && !self.is_revoked && now.is_within_last(Self::LIFETIME, self.expires_at)
     }
 }
 
@@ -435,6 +438,14 @@ mod tests {
     #[test]
     fn unsent_invitation_admits_nobody_even_if_the_clock_is_set_back() {
         assert!(!PendingInvitation::unsent(Timestamp::from_secs(60)).is_open(Timestamp::from_secs(0)));
+    }
+
+    #[test]
+    fn invitation_from_a_clock_that_was_ahead_is_not_open() {
+        let sent_at = Timestamp::from_secs(7_200);
+        let expires_at = sent_at + PendingInvitation::LIFETIME;
+        let invitation = PendingInvitation { expires_at, is_unsent: false, ..PendingInvitation::unsent(sent_at) };
+        assert!(invitation.is_open(sent_at) && !invitation.is_open(Timestamp::from_secs(0)));
     }
 
     fn device(number: u8) -> DeviceId {

@@ -61,7 +61,7 @@ pub enum SessionKind {
 
 impl Session {
     /// The maximum tolerated clock skew between instances.
-    pub(crate) const SKEW: Duration = Duration::from_mins(1);
+    pub(crate) const SKEW: Duration = Timestamp::MAX_SKEW;
 
     /// The generation of a credential that survives id rotation, because it gains nothing from later verifications.
     pub const ANY_GENERATION: u32 = u32::MAX;

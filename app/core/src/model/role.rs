@@ -1,5 +1,6 @@
 //! Administrative roles, their permissions, and tokens for the admin API.
 
+use std::ops::Range;
 use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
@@ -108,6 +109,9 @@ pub struct AdminToken {
     pub scopes: Vec<Permission>,
     /// The confirmed key that authorised the token. The token ends with it.
     pub key: FactorId,
+    /// When the token was created. `None` in records of version 0.2.0.
+    #[serde(default)]
+    created_at: Option<Timestamp>,
     /// When the token expires.
     pub expires_at: Timestamp,
 }
@@ -119,9 +123,22 @@ impl AdminToken {
         name: String,
         scopes: Vec<Permission>,
         key: FactorId,
-        expires_at: Timestamp,
+        validity: Range<Timestamp>,
     ) -> Self {
-        Self { id: value.0.id, digest: Secret::new(value.0.digest().to_vec()), name, scopes, key, expires_at }
+        Self {
+            id: value.0.id,
+            digest: Secret::new(value.0.digest().to_vec()),
+            name,
+            scopes,
+            key,
+            created_at: Some(validity.start),
+            expires_at: validity.end,
+        }
+    }
+
+    /// Returns whether the token is within its lifetime.
+    pub fn is_live(&self, now: Timestamp) -> bool {
+        now < self.expires_at && !self.created_at.is_some_and(|at| at.is_ahead_of(now))
     }
 
     /// Returns whether `value` is this token. Compares in constant time.
@@ -149,5 +166,18 @@ impl FromStr for AdminTokenValue {
     fn from_str(text: &str) -> Result<Self, IdError> {
         let encoded = text.strip_prefix(Self::PREFIX).ok_or(IdError)?;
         Secret::new([AppPasswordValue::PREFIX, encoded].concat()).expose().parse().map(Self)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn admin_token_from_a_clock_that_was_ahead_is_not_live() {
+        let value = AdminTokenValue(AppPasswordValue::new([1; 16].into(), [2; 16].into(), [3; 16]));
+        let validity = Timestamp::from_secs(7_200)..Timestamp::from_secs(9_000);
+        let token = AdminToken::new(&value, String::new(), Vec::new(), [4; 16].into(), validity);
+        assert_eq!([0, 7_200, 9_000].map(|secs| token.is_live(Timestamp::from_secs(secs))), [false, true, false]);
     }
 }

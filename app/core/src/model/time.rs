@@ -16,6 +16,9 @@ use time::format_description::well_known::Rfc3339;
 pub struct Timestamp(i64);
 
 impl Timestamp {
+    /// How far the clocks of instances may differ.
+    pub(super) const MAX_SKEW: Duration = Duration::from_mins(1);
+
     /// Returns the time that is this many milliseconds after the epoch.
     pub const fn from_millis(millis: i64) -> Self {
         Self(millis)
@@ -52,6 +55,22 @@ impl Timestamp {
     /// Returns the duration between two times, in either order.
     pub const fn abs_diff(self, other: Self) -> Duration {
         Duration::from_millis(self.0.abs_diff(other.0))
+    }
+
+    /// Returns whether this stored time comes from a clock that was ahead of the one that shows `now`.
+    pub fn is_ahead_of(self, now: Self) -> bool {
+        self > now + Self::MAX_SKEW
+    }
+
+    /// Returns whether `self` is within the `lifetime` of something that was issued at `issued_at`. What a clock that
+    /// was ahead has issued is not valid before its time, because it would outlast its lifetime.
+    pub fn is_within(self, issued_at: Self, lifetime: Duration) -> bool {
+        !issued_at.is_ahead_of(self) && self < issued_at + lifetime
+    }
+
+    /// Like [`Self::is_within`], for a lifetime that ends at `expires_at`.
+    pub fn is_within_last(self, lifetime: Duration, expires_at: Self) -> bool {
+        self.is_within(expires_at - lifetime, lifetime)
     }
 
     /// Returns the seconds from `self` to `later`, rounded up: the value of `Retry-After` (RFC 9110 §10.2.3).
@@ -153,6 +172,13 @@ mod tests {
         assert_eq!(now.secs_until(Timestamp::from_millis(1_001)), 1);
         assert_eq!(now.secs_until(Timestamp::from_millis(3_000)), 2);
         assert_eq!(now.secs_until(Timestamp::from_millis(0)), 0);
+    }
+
+    #[test]
+    fn lifetime_begins_no_earlier_than_clocks_may_differ() {
+        let expires_at = Timestamp::from_secs(1_300);
+        let is_live = |secs| Timestamp::from_secs(secs).is_within_last(Duration::from_mins(5), expires_at);
+        assert_eq!([939, 940, 1_299, 1_300].map(is_live), [false, true, true, false]);
     }
 
     #[test]

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::{BrowserName, DeviceHandle, DeviceId, Session, SessionHandle, Timestamp};
+use super::{BrowserName, DeviceHandle, DeviceId, SessionHandle, Timestamp};
 
 /// The maximum number of trusted browsers per account. The oldest is evicted first.
 const MAX_TRUSTED_BROWSERS: usize = 20;
@@ -42,11 +42,7 @@ impl TrustedBrowsers {
 
     /// Returns the browsers that are trusted at `now`, with their lifetime capped at `ttl`.
     pub fn live(&self, ttl: Duration, now: Timestamp) -> impl Iterator<Item = &TrustedBrowser> {
-        self.0.iter().filter(move |browser| {
-            // A future start time indicates clock skew and is rejected, as it would extend the lifetime.
-            let has_started = browser.since <= now + Session::SKEW;
-            has_started && now < browser.expires_at && now < browser.since + ttl
-        })
+        self.0.iter().filter(move |browser| now.is_within(browser.since, ttl) && now < browser.expires_at)
     }
 
     /// Adds a browser, replacing an earlier entry for the same one.

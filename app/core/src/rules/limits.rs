@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use super::throttle::Policy;
-use crate::model::Session;
+use crate::model::{PendingInvitation, Session};
 
 /// Lifetime of a visitor's session and of all factors enrolled in it.
 pub const VISITOR_SESSION_LIFETIME: Duration = Duration::from_hours(1);
@@ -34,7 +34,7 @@ pub const RECOVERY_LINK_LIFETIME: Duration = Duration::from_hours(24);
 pub const UNSAVED_CODES_LIFETIME: Duration = Duration::from_hours(1);
 
 /// Lifetime of an invitation to create an account.
-pub const INVITATION_LIFETIME: Duration = Duration::from_hours(7 * 24);
+pub const INVITATION_LIFETIME: Duration = PendingInvitation::LIFETIME;
 
 /// Time allowed to activate an API key before it is deleted.
 pub const API_KEY_ACTIVATION_PERIOD: Duration = Duration::from_hours(24);

@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use super::limits::CLOCK_SKEW;
 use crate::model::{SessionOrigin, Timestamp};
 
 /// The timeouts of signed-in sessions.
@@ -24,7 +23,6 @@ impl SessionTimeouts {
     /// Returns whether a session is within both timeouts. Future timestamps beyond the allowed clock skew invalidate
     /// it.
     pub fn is_live(self, origin: &SessionOrigin, now: Timestamp) -> bool {
-        let is_ahead = origin.at.max(origin.seen_at) > now + CLOCK_SKEW;
-        !is_ahead && now < origin.seen_at + self.idle && now < origin.at + self.max_lifetime
+        now.is_within(origin.seen_at, self.idle) && now.is_within(origin.at, self.max_lifetime)
     }
 }

@@ -236,7 +236,7 @@ impl RecoveryTicket {
     /// Returns whether this is the account's current, unexpired link. Its issuer must be checked too.
     pub fn is_current(&self, user: &User, now: Timestamp) -> bool {
         let issued_at = self.link.issued_at;
-        let is_live = issued_at <= now + limits::CLOCK_SKEW && now < issued_at + limits::RECOVERY_LINK_LIFETIME;
+        let is_live = now.is_within(issued_at, limits::RECOVERY_LINK_LIFETIME);
         is_live && user.account.as_ref().is_some_and(|account| account.recovery_link == Some(self.link))
     }
 }

@@ -243,7 +243,7 @@ impl Gate {
 
         let level = Level::capped(level);
         let last = password.last_use.as_ref().map(|last| last.at);
-        if !last.is_some_and(|last| last <= now + limits::CLOCK_SKEW && now < last + limits::LAST_SEEN_PRECISION) {
+        if !last.is_some_and(|last| now.is_within(last, limits::LAST_SEEN_PRECISION)) {
             // After a conflict or on a full disk, a later request updates the time.
             let written = Box::pin(self.record_last_use(value, user.clone(), revision, request.network)).await;
             self.backend.check_last_use_write(written)?;

@@ -45,7 +45,7 @@ impl<K: Clone + Eq + Hash, V: Default> Recent<K, V> {
 
     fn live_entries(&self, now: Timestamp) -> MutexGuard<'_, Entries<K, V>> {
         let mut entries = self.entries.lock().unwrap_or_else(PoisonError::into_inner);
-        while let Some((key, _)) = entries.arrivals.pop_front_if(|(_, at)| *at + self.lifetime <= now) {
+        while let Some((key, _)) = entries.arrivals.pop_front_if(|(_, at)| !now.is_within(*at, self.lifetime)) {
             entries.values.remove(&key);
         }
         entries
@@ -74,6 +74,13 @@ mod tests {
         let recent = RecentKeys::new(2, LIFETIME);
         let is_new = [0, 29, 30].map(|secs| recent.insert(1, NOW + Duration::from_secs(secs)));
         assert_eq!(is_new, [true, false, true]);
+    }
+
+    #[test]
+    fn key_from_a_clock_that_was_ahead_does_not_keep_later_ones() {
+        let recent = RecentKeys::new(9, LIFETIME);
+        recent.insert(1, NOW + Duration::from_hours(2));
+        assert!(recent.insert(2, NOW) && recent.insert(2, NOW + LIFETIME));
     }
 
     #[test]

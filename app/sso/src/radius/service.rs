@@ -238,7 +238,11 @@ impl Radius {
     /// accepts it once.
     fn use_state(&self, login: &Login<'_>, state: &[u8]) -> bool {
         let purpose = tables::challenge(&login.application.id, login.user_name);
-        let is_live = self.backend.records.open(&purpose, state).is_ok_and(|expiry: Timestamp| login.now < expiry);
+        let is_live = self
+            .backend
+            .records
+            .open(&purpose, state)
+            .is_ok_and(|expiry: Timestamp| login.now.is_within_last(CHALLENGE_LIFETIME, expiry));
         is_live && self.memory.used_states.insert(state.to_vec(), login.now)
     }
 

@@ -85,6 +85,14 @@ async fn run_that_has_crashed_is_completed_once_its_lease_has_expired() {
 }
 
 #[tokio::test]
+async fn run_that_has_crashed_on_a_clock_that_was_ahead_keeps_nobody_out() {
+    let (app, _, run) = during_first_run().await;
+    drop(run);
+    app.clock.set(app.now() - Duration::from_hours(3));
+    assert_next_run_completes(&app).await;
+}
+
+#[tokio::test]
 async fn run_that_an_outage_of_the_store_has_stopped_is_completed_by_the_next() {
     let (app, _, run) = during_first_run().await;
     app.store.set_down(true);

@@ -124,6 +124,15 @@ async fn session_expires_after_ttl_and_is_deleted_a_day_later() {
 }
 
 #[tokio::test]
+async fn session_from_a_clock_that_was_ahead_has_ended() {
+    let app = TestApp::open().await;
+    let shares = app.deal_shares(2, 2).await;
+    let session = app.begin(&shares[0]).await;
+    app.clock.set(app.now() - Duration::from_secs(2 * HOUR));
+    assert_eq!(app.code(&session).await, Err(QuorumRefusal::SessionEnded));
+}
+
+#[tokio::test]
 async fn forged_share_gives_no_code_until_enough_genuine_shares_arrive() {
     let app = TestApp::open().await;
     let shares = app.deal_shares(2, 4).await;

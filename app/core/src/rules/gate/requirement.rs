@@ -189,7 +189,7 @@ impl Requirement {
         let is_domain = |member: &Member| matches!(member, Member::Listed(AllowListEntry::Domain(_)));
         // Applications trust the address, whatever the rule admits the account by.
         let mailbox_verified_at = session.mailbox_verified_at.ok_or(Shortfall::Mailbox)?;
-        if now > mailbox_verified_at + MAX_MAILBOX_PROOF_AGE
+        if now.abs_diff(mailbox_verified_at) > MAX_MAILBOX_PROOF_AGE
             && rule.matches(session.address, session.groups).all(is_domain)
         {
             return Err(Shortfall::Mailbox);
