@@ -40,6 +40,8 @@ pub struct Catalog {
     stored_hosts: HashMap<String, StoredHost>,
     /// The source ranges of all RADIUS clients, narrowest first.
     radius_clients: Vec<(IpNet, Arc<Application>)>,
+    /// When the last upcoming level that this catalog applies has started.
+    pub valid_from: Option<Timestamp>,
     /// When the next upcoming level starts, which outdates this catalog.
     pub(super) valid_until: Option<Timestamp>,
 }
@@ -99,11 +101,13 @@ impl Catalog {
         applications.sort_by_cached_key(|it| (it.audit_name(), it.source, it.id.clone()));
         let clients = applications.iter().filter_map(|it| Some((it.id.clone(), Arc::new(it.to_openid()?)))).collect();
         let origin = format!("{}/", settings.origin).parse::<Target>();
+        let level_starts = stored.applications.iter().filter_map(|it| Some(it.upcoming_level?.from));
 
         Self {
             portal_host: origin.map(|origin| origin.host().to_owned()).unwrap_or_default(),
             stored_hosts: stored_hosts(&applications, &declarations.gate.rules),
             radius_clients: radius_clients(&applications),
+            valid_from: level_starts.filter(|from| *from <= now).max(),
             valid_until: applications.iter().filter_map(|it| Some(it.upcoming_level?.from)).min(),
             declarations,
             stored,

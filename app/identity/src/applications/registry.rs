@@ -80,7 +80,7 @@ impl Registry {
         let now = self.backend.now();
         {
             let State { catalog, checked_at, .. } = &*self.state.read().unwrap_or_else(PoisonError::into_inner);
-            if checked_at.is_some_and(|at| (at..at + MAX_AGE).contains(&now)) && !is_outdated(catalog, now) {
+            if checked_at.is_some_and(|at| (at..at + MAX_AGE).contains(&now)) && !self.is_outdated(catalog, now) {
                 return Ok(Arc::clone(catalog));
             }
         }
@@ -101,7 +101,7 @@ impl Registry {
                 self.rebuild(|catalog| (Arc::clone(&catalog.declarations), stored));
             }
         }
-        if is_outdated(&self.last_known(), now) {
+        if self.is_outdated(&self.last_known(), now) {
             self.rebuild(|catalog| (Arc::clone(&catalog.declarations), Arc::clone(&catalog.stored)));
         }
         let mut state = self.state.write().unwrap_or_else(PoisonError::into_inner);
@@ -124,7 +124,8 @@ impl Registry {
     fn rebuild(&self, parts: impl FnOnce(&Catalog) -> (Arc<Declarations>, Arc<StoredRecords>)) {
         let mut state = self.state.write().unwrap_or_else(PoisonError::into_inner);
         let (declarations, stored) = parts(&state.catalog);
-        state.catalog = Arc::new(Catalog::new(declarations, stored, &self.backend.settings, self.backend.now()));
+        state.catalog =
+            Arc::new(Catalog::new(declarations, stored, &self.backend.settings, self.backend.time_bounds().latest));
     }
 
     /// Sets what the configuration files declare, without checking it against the store. A stored host that they rule
@@ -143,7 +144,12 @@ impl Registry {
         }
         let current = self.refresh().await.unwrap_or_else(|_| self.last_known());
         let stored = Arc::clone(&current.stored);
-        let changed = Catalog::new(Arc::new(declarations.clone()), stored, &self.backend.settings, self.backend.now());
+        let changed = Catalog::new(
+            Arc::new(declarations.clone()),
+            stored,
+            &self.backend.settings,
+            self.backend.time_bounds().latest,
+        );
         for application in changed.applications() {
             let known = current.host_problems(application);
             if let Some((host, problem)) = changed.host_problems(application).iter().find(|it| !known.contains(it)) {
@@ -268,10 +274,12 @@ impl Registry {
         });
         tx.put(&tables::marker(), &(), None)
     }
-}
 
-fn is_outdated(catalog: &Catalog, now: Timestamp) -> bool {
-    catalog.valid_until.is_some_and(|until| until <= now)
+    /// Returns whether a level has started since the catalog was built, or had started only by a clock that was ahead.
+    fn is_outdated(&self, catalog: &Catalog, now: Timestamp) -> bool {
+        let latest = self.backend.store.time_bounds(now).latest;
+        catalog.valid_until.is_some_and(|until| until <= latest) || catalog.valid_from > Some(latest)
+    }
 }
 
 async fn load_revision(backend: &Backend) -> Result<Option<Revision>, InternalError> {

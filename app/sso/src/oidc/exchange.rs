@@ -133,7 +133,7 @@ fn decide_rotating(hash: Hash, scopes: Scopes, grant: &Grant, now: Timestamp) ->
         return Decision::Issue(scopes);
     }
     match grant.last_exchange.filter(|last| last.presented == hash) {
-        Some(last) if now < last.at + REFRESH_GRACE => Decision::Repeat,
+        Some(last) if now.is_within(last.at, REFRESH_GRACE) => Decision::Repeat,
         Some(_) => Decision::Replace(scopes),
         None => Decision::Replay,
     }
@@ -144,7 +144,7 @@ fn decide_fixed(hash: Hash, scopes: Scopes, grant: &Grant, now: Timestamp) -> De
     if grant.refresh_token != Some(hash) {
         return Decision::Replay;
     }
-    let recent = grant.last_exchange.filter(|last| last.presented == hash && now < last.at + REFRESH_GRACE);
+    let recent = grant.last_exchange.filter(|last| last.presented == hash && now.is_within(last.at, REFRESH_GRACE));
     match (recent, grant.access_tokens.first()) {
         (Some(last), Some(newest)) if newest.hash == last.access_token && newest.scopes == scopes => Decision::Repeat,
         _ => Decision::Issue(scopes),
@@ -237,7 +237,7 @@ impl Provider {
         let salt: [u8; 16] = self.backend.entropy.id();
         let hash = |kind| presented.successor(kind, &salt, &self.backend.lookup).hash();
         let access_token = hash(TokenKind::Access);
-        grant.access_tokens.retain(|token| now < token.expires_at);
+        grant.access_tokens.retain(|token| token.is_live(now));
         grant.access_tokens.insert(0, AccessToken { hash: access_token, scopes, expires_at: now + TOKEN_LIFETIME });
         grant.access_tokens.truncate(if application.connection.is_public() {
             MAX_PUBLIC_ACCESS_TOKENS
@@ -248,7 +248,7 @@ impl Provider {
             grant.refresh_token = grant.scopes.contains(&Scope::OfflineAccess).then(|| hash(TokenKind::Refresh));
         }
         grant.last_exchange = Some(Exchange { presented: presented.hash(), salt, access_token, at: now });
-        grant.expires_at = now + grant.retention(application);
+        grant.expires_at = self.backend.store.time_bounds(now).latest + grant.retention(application);
     }
 
     /// Returns the tokens of the grant's last exchange, or `None` if they were revoked.
@@ -311,8 +311,7 @@ impl Provider {
         let LoadedGrant { user, grant, .. } = self.grants.load(token.user, token.grant).await?.ok_or_else(invalid)?;
         let now = self.backend.now();
         let hash = token.hash();
-        let stored =
-            grant.access_tokens.iter().find(|it| it.hash == hash && now < it.expires_at).ok_or_else(invalid)?;
+        let stored = grant.access_tokens.iter().find(|it| it.hash == hash && it.is_live(now)).ok_or_else(invalid)?;
         let catalog = self.registry.current().await?;
         if !grant.is_valid(&user, &catalog, &self.backend.settings, now)? {
             return Err(invalid().into());

@@ -83,6 +83,12 @@ pub(super) struct AccessToken {
     pub expires_at: Timestamp,
 }
 
+impl AccessToken {
+    pub fn is_live(&self, now: Timestamp) -> bool {
+        now.is_within_last(TOKEN_LIFETIME, self.expires_at)
+    }
+}
+
 impl Grant {
     /// Returns the browser or the program that the grant belongs to.
     pub fn device(&self) -> DeviceHandle {
@@ -124,9 +130,25 @@ impl Grant {
         self.last_exchange.map_or(self.session_started_at, |exchange| exchange.at)
     }
 
-    /// Returns whether the grant has a refresh token that has not expired.
+    /// Returns whether the grant has a refresh token that has not expired. A refresh on a clock that was a little ahead
+    /// does not end it: see [`Self::correct_times`].
     pub(crate) fn can_refresh(&self, application: &OpenIdApplication, now: Timestamp) -> bool {
-        self.refresh_token.is_some() && now < self.last_used_at() + application.connection.refresh_lifetime
+        self.refresh_token.is_some() && now.abs_diff(self.last_used_at()) < application.connection.refresh_lifetime
+    }
+
+    /// Dates an exchange from a clock that was ahead back to `now`, and drops the tokens that would become valid when
+    /// their time comes. Returns whether there was such an exchange.
+    pub(crate) fn correct_times(&mut self, application: &OpenIdApplication, now: Timestamp) -> bool {
+        let Some(exchange) = self.last_exchange.filter(|exchange| exchange.at.is_ahead_of(now)) else { return false };
+        if !self.can_refresh(application, now) {
+            self.refresh_token = None;
+        }
+
+        self.access_tokens.retain(|token| token.is_live(now));
+        // Without its access token, the exchange cannot be repeated.
+        self.last_exchange = Some(Exchange { at: now - REFRESH_GRACE, ..exchange });
+        self.expires_at = now + self.retention(application);
+        true
     }
 
     /// Makes the grant depend on further factors that its session has proved. Returns whether any is new.
@@ -170,6 +192,7 @@ impl Grant {
         let level = application.requirement.level.max(principal.minimum_level);
         let requirement = Requirement { level, max_age: None, ..application.requirement.clone() };
         Ok(now < self.expires_at
+            && (self.is_redeemed() || now.is_within_last(CODE_LIFETIME, self.expires_at))
             && self.is_upheld(user)
             && principal.check(&requirement, self.authentication.level, &[], now).is_ok())
     }

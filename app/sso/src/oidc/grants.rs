@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::metrics;
-use postern_core::model::{FactorId, GrantId, SessionHandle, User, UserId};
+use postern_core::model::{FactorId, GrantId, SessionHandle, TimeBounds, User, UserId};
 use postern_core::port::{Expect, MAX_COMMIT_SIZE, Revision};
 use postern_identity::applications::{Catalog, OpenIdApplication, Registry};
 use postern_identity::backend::Backend;
@@ -76,14 +76,16 @@ impl Grants {
         Ok(grants)
     }
 
-    /// Loads grants and their revisions. Expired ones are left out, and so are corrupt ones, which are logged.
+    /// Loads grants and their revisions. Those that have certainly expired are left out, and so are corrupt ones, which
+    /// are logged.
     async fn load_each(&self, account: UserId, ids: &[GrantId]) -> Result<(Vec<Grant>, Vec<Revision>), InternalError> {
         let mut grants = (Vec::new(), Vec::new());
         if ids.is_empty() {
             return Ok(grants);
         }
         let keys: Vec<_> = ids.iter().map(|id| tables::grant(account, *id).untyped()).collect();
-        for (id, record) in ids.iter().zip(self.backend.store.load_each(&keys, self.backend.now()).await?) {
+        let earliest = self.backend.time_bounds().earliest;
+        for (id, record) in ids.iter().zip(self.backend.store.load_each(&keys, earliest).await?) {
             let Some(record) = record else { continue };
             let grant = self.backend.records.open(&tables::grant(account, *id), &record.value);
             grants.extend(InternalError::skip_unreadable(grant.map(Some))?.map(|grant| (grant, record.revision)));
@@ -100,7 +102,8 @@ impl Grants {
 
     /// Applies `change` to a grant, again after a conflict. Writes nothing if it is missing or stays unchanged.
     pub async fn update(&self, account: UserId, id: GrantId, change: impl Fn(&mut Grant)) -> Result<(), InternalError> {
-        let mut tx = self.backend.begin();
+        // A revocation must also reach a grant that has expired only by a clock that is ahead.
+        let mut tx = Transaction::new(&self.backend.records, self.backend.time_bounds().earliest);
         while let Some(stored) = tx.get(&tables::grant(account, id)).await? {
             let mut grant = stored.clone();
             change(&mut grant);
@@ -154,7 +157,7 @@ impl Grants {
         let catalog = self.registry.current().await?;
         grants.sort_by_cached_key(|grant| {
             let can_refresh = known_client(&catalog, &grant.client_id).is_some_and(|it| grant.can_refresh(&it, now));
-            (can_refresh || grant.access_tokens.iter().any(|token| now < token.expires_at), grant.last_used_at())
+            (can_refresh || grant.access_tokens.iter().any(|token| token.is_live(now)), grant.last_used_at())
         });
         let (evicted, kept) = grants.split_at(grants.len().saturating_sub(room));
         // Without its last grant, an application's session could not be ended later.
@@ -204,18 +207,18 @@ impl Grants {
             // A grant may have been made under a change that this instance has not seen yet.
             let catalog = self.registry.refresh().await?;
 
+            // A grant that has expired only since it was read may have been refreshed meanwhile.
+            let time = TimeBounds { earliest: tx.time_bounds().earliest, ..self.backend.time_bounds() };
             let mut has_changes = false;
             let mut valid = Vec::new();
             let mut ended = Vec::new();
             for (mut grant, revision) in grants.into_iter().zip(revisions) {
                 let session = grant.session;
                 let is_extended = grant.add_factors(new_proofs.iter().filter(|it| it.0 == session).map(|it| it.1));
-                // An application that this process does not know may be in the configuration file of another.
-                let is_valid = match known_client(&catalog, &grant.client_id) {
-                    Some(_) => grant.is_valid(&user, &catalog, &self.backend.settings, now)?,
-                    None => grant.is_upheld(&user),
-                };
-                if is_valid && is_extended {
+                let is_corrected = time.now == time.latest
+                    && known_client(&catalog, &grant.client_id).is_some_and(|it| grant.correct_times(&it, time.now));
+                let is_valid = self.may_be_valid(&grant, &user, &catalog, time)?;
+                if is_valid && (is_extended || is_corrected) && now < grant.expires_at {
                     Self::put(&mut tx, account, &grant, Expect::Revision(revision))?;
                     has_changes = true;
                 }
@@ -244,6 +247,24 @@ impl Grants {
                 return Ok(());
             }
         }
+    }
+
+    /// Returns `false` only if a grant is invalid whichever time is right, and for every instance.
+    fn may_be_valid(
+        &self,
+        grant: &Grant,
+        user: &User,
+        catalog: &Catalog,
+        time: TimeBounds,
+    ) -> Result<bool, InternalError> {
+        // An application that this process does not know may be in the configuration file of another.
+        let is_unknown = known_client(catalog, &grant.client_id).is_none();
+        if is_unknown || catalog.valid_from > Some(time.earliest) {
+            return Ok(grant.is_upheld(user));
+        }
+
+        let is_valid_at = |at| grant.is_valid(user, catalog, &self.backend.settings, at);
+        Ok(is_valid_at(time.earliest)? || is_valid_at(time.latest)?)
     }
 
     /// Deletes the invalid grants of all accounts. A failure for one account is only logged.

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use data_encoding::{BASE64URL_NOPAD, HEXLOWER};
 use postern_core::engine::{InternalError, Transaction};
-use postern_core::model::{Network, Timestamp};
+use postern_core::model::{Network, TimeBounds, Timestamp};
 use postern_core::port::{Expect, WorkOrder, WorkPriority};
 use postern_identity::applications::Algorithm;
 use postern_identity::audit::{AuditEvent, AuditLog};
@@ -218,18 +218,22 @@ impl SigningKeys {
         event: AuditEvent,
     ) -> Result<Timestamp, InternalError> {
         let key = tables::signing_keys();
-        let now = self.backend.now();
+        let TimeBounds { now, earliest, latest } = self.backend.time_bounds();
         let new = self.generate(now).await?;
         let mut tx = Transaction::new(&self.backend.records, now);
         loop {
             // With `drop_old` nothing is read, so that a corrupt record is replaced too.
             let mut ring = if drop_old { Vec::new() } else { tx.get(&key).await?.unwrap_or_default() };
-            if let Some(waiting) = ring.iter().skip(1).find(|keys| now < keys.signs_from) {
+            // Keys from a clock that was ahead would keep every rotation waiting.
+            if ring.len() > 1 && now == latest {
+                ring.pop_if(|keys| keys.signs_from.is_ahead_of(now + PUBLICATION_PERIOD));
+            }
+            if let Some(waiting) = ring.iter().skip(1).find(|keys| latest < keys.signs_from) {
                 return Ok(waiting.signs_from);
             }
-            let withdrawn = ring.iter().rposition(|keys| keys.signs_from + RETENTION_PERIOD <= now).unwrap_or(0);
+            let withdrawn = ring.iter().rposition(|keys| keys.signs_from + RETENTION_PERIOD <= earliest).unwrap_or(0);
             ring.drain(..withdrawn);
-            let signs_from = if ring.is_empty() { now } else { now + PUBLICATION_PERIOD };
+            let signs_from = if ring.is_empty() { now } else { latest + PUBLICATION_PERIOD };
             ring.push(StoredKeys { signs_from, ..new.clone() });
             tx.put(&key, &ring, None)?;
             audit.stage(&mut tx, event.clone())?;

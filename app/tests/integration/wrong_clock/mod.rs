@@ -1,3 +1,4 @@
 //! A clock that is wrong for a while.
 
+mod lifetimes;
 mod retention;

@@ -10,7 +10,7 @@ use super::setup::{
     ADMITTED, CAROL, NEEDS_LEVEL_2, Outcome, WIKI, add, change_wiki, check, member, open, outcome, pass, portal,
 };
 use crate::account::reports::report_latest;
-use crate::harness::accounts::{BOB, MILLISECOND, MINUTE, with_totp};
+use crate::harness::accounts::{BOB, DECADE, MILLISECOND, MINUTE, with_totp};
 use crate::harness::{ResultExt, TestApp};
 
 /// Stores the wiki with level 1, and with level 2 from 10 minutes on. Returns that time.
@@ -111,4 +111,17 @@ async fn removing_the_start_cancels_the_upcoming_level() {
     change_wiki(&app, json!({ "level_from": "" })).await.done();
     app.advance(MINUTE * 10);
     assert_eq!(open(&carol, WIKI).await, ADMITTED);
+}
+
+#[tokio::test]
+async fn wrong_clock_neither_starts_a_level_for_good_nor_takes_it_back() {
+    let app = portal().await;
+    let from = add_wiki_with_upcoming_level(&app).await;
+    let level = async || app.portal.admin.applications().get("Wiki").await.done().application.level;
+
+    assert_eq!(app.with_wrong_clock(from + DECADE, level()).await, 2);
+    assert_eq!(level().await, 1);
+
+    app.clock.set(from);
+    assert_eq!(app.with_wrong_clock(from - DECADE, level()).await, 2);
 }

@@ -1,0 +1,89 @@
+//! Grants outlast a wrong clock, and what it issues does not outlast its lifetime.
+
+use postern_sso::oidc::TokenResponse;
+
+use crate::harness::accounts::{DECADE, HOUR, email_account, ticket, with_totp};
+use crate::harness::oidc::{Client, deliver_logouts, handle_in, has_access, register};
+use crate::harness::{ADA, ResultExt, TestApp};
+
+const WIKI: Client = Client { id: "wiki", level: 1, who: None };
+
+async fn portal() -> TestApp {
+    let app = TestApp::open().await;
+    register(&app, &[WIKI]).await;
+    app
+}
+
+async fn open_wiki(app: &TestApp) -> TokenResponse {
+    let code = WIKI.authorize(&email_account(app).await).await.expect("a code");
+    WIKI.redeem(app, &code).await.expect("tokens")
+}
+
+async fn sweep(app: &TestApp) {
+    app.portal.oidc.end_invalid_grants().await.expect("a store");
+}
+
+#[tokio::test]
+async fn grant_is_refused_under_a_wrong_clock_and_works_afterwards() {
+    let app = portal().await;
+    let tokens = open_wiki(&app).await;
+
+    for wrong in [app.now() + DECADE, app.now() - DECADE] {
+        assert!(app.with_wrong_clock(wrong, WIKI.refresh(&app, &tokens)).await.is_none());
+        app.with_wrong_clock(wrong, sweep(&app)).await;
+        assert!(has_access(&app, &tokens).await);
+    }
+
+    // The account still lists the grant, so the sweep finds it when it ends.
+    app.portal.admin.accounts().disable(&ADA).await.done();
+    assert!(deliver_logouts(&app).await.contains(&("wiki".to_owned(), handle_in(&tokens.id_token))));
+}
+
+#[tokio::test]
+async fn tokens_from_a_clock_that_was_years_ahead_never_work() {
+    let app = portal().await;
+    let tokens = app.with_wrong_clock(app.now() + DECADE, Box::pin(open_wiki(&app))).await;
+
+    for _ in 0..2 {
+        assert!(!has_access(&app, &tokens).await);
+        assert!(WIKI.refresh(&app, &tokens).await.is_none());
+        sweep(&app).await;
+        app.advance(DECADE);
+    }
+}
+
+#[tokio::test]
+async fn refresh_two_hours_ahead_costs_its_access_token_but_not_the_grant() {
+    let app = portal().await;
+    let tokens = open_wiki(&app).await;
+    let tokens = app.with_wrong_clock(app.now() + HOUR * 2, WIKI.refresh(&app, &tokens)).await.expect("tokens");
+
+    sweep(&app).await;
+    app.advance(HOUR * 2);
+
+    assert!(!has_access(&app, &tokens).await);
+    assert!(WIKI.refresh(&app, &tokens).await.is_some());
+}
+
+#[tokio::test]
+async fn report_link_from_a_clock_that_was_ahead_does_not_work() {
+    let app = TestApp::open().await;
+    let works = async |ticket: &str| app.portal.reports.preview(&app.visitor().await.context, ticket).await.is_ok();
+    let right = app.now();
+    app.advance(DECADE);
+    with_totp(&app).await;
+    let ticket = ticket(&app).await;
+    assert!(works(&ticket).await);
+
+    app.clock.set(right);
+    assert!(!works(&ticket).await);
+}
+
+#[tokio::test]
+async fn slow_signing_keys_from_a_clock_that_was_ahead_do_not_block_a_rotation() {
+    let app = portal().await;
+    let applications = app.portal.admin.applications();
+    app.with_wrong_clock(app.now() + DECADE, applications.rotate_signing_keys(false)).await.done();
+
+    assert_eq!(applications.rotate_signing_keys(false).await.done(), app.now() + HOUR * 24);
+}
