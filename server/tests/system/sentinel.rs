@@ -6,6 +6,8 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use futures::future::join_all;
+use postern_core::port::Store as _;
+use postern_store::RedisStore;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::browser::{Browser, TestResponse};
@@ -259,6 +261,21 @@ async fn isolated_primary_causes_no_damage() {
     let mut portal = Portal::start("1").await;
     portal.lose_isolated_primary().await;
     assert_eq!(portal.assess().await, Damage::default());
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn one_sentinel_under_two_names_is_not_a_majority() {
+    let mut redis = Replication::start();
+    let url = format!("{}&node=localhost:{}", redis.url(), redis.sentinels[0].port());
+    let store = RedisStore::connect(&url).await.expect("a connection");
+
+    redis.sentinels[1].stop();
+    redis.sentinels[2].stop();
+    let is_refused = async || store.ping().await.is_err_and(|error| error.0.contains("1 of 3 sentinels"));
+    until("the primary is given up", is_refused).await;
+
+    redis.sentinels[1].start_again();
+    until("a majority is enough", async || store.ping().await.is_ok()).await;
 }
 
 /// Shows that the other tests can detect damage, and that the warning at startup is warranted.

@@ -1,12 +1,12 @@
 //! Redis Sentinel support: primary discovery and early failover detection.
 //!
-//! In a planned failover, the old primary keeps accepting writes for a few seconds after a replica is promoted, and
-//! those writes are lost. Connections are therefore closed as soon as a sentinel announces a failover, and are not
-//! reopened until it completes.
+//! A primary does not know that it was replaced. It answers reads with old data, and a replica that has not been
+//! redirected yet acknowledges writes that will be lost. So a primary is used only while a majority of the sentinels
+//! report it as up, and none reports a failover. Sentinel needs a majority to replace it.
 
 use std::collections::HashMap;
-use std::sync::Arc;
-use std::time::Duration;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
 use fred::interfaces::{EventInterface as _, PubsubInterface as _};
@@ -25,11 +25,13 @@ use super::pool::{Connector, SupervisedPool};
 /// How often sentinels are polled in case an event was missed, and how often an unreachable one is tried.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// Sentinel pub/sub channels for failover events.
-const FAILOVER_CHANNELS: [&str; 5] =
-    ["+try-failover", "+elected-leader", "+failover-state-*", "+promoted-slave", "+switch-master"];
+const FAILOVER_CHANNELS: [&str; 6] =
+    ["+sdown", "+try-failover", "+elected-leader", "+failover-state-*", "+promoted-slave", "+switch-master"];
 /// Maximum number of sentinel connections, both configured and discovered.
 const MAX_SENTINELS: usize = 16;
-const FAILING_OVER: &str = "a failover is in progress";
+/// How long a sentinel that does not respond may be leading a failover that the others have not heard of. It is the
+/// `failover-timeout` of `deploy/redis`.
+const FAILOVER_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// What a sentinel reports about one node.
 type Report = HashMap<String, String>;
@@ -40,6 +42,10 @@ pub(super) struct Sentinels {
     config: Config,
     service: Arc<Service>,
     known: Vec<(Server, SupervisedPool)>,
+    /// The primary that was used last.
+    previous: Option<Server>,
+    /// When the sentinels last failed to confirm a primary.
+    unconfirmed_at: Mutex<Option<Instant>>,
 }
 
 struct Service {
@@ -56,7 +62,8 @@ impl Sentinels {
         let own = Config { username, password, database: None, version: RespVersion::RESP3, ..config.clone() };
         let service = Arc::new(Service { name, config: own, failover_announced: Notify::new() });
         let hosts = config.server.hosts();
-        let mut sentinels = Self { config, service, known: Vec::new() };
+        let mut sentinels =
+            Self { config, service, known: Vec::new(), previous: None, unconfirmed_at: Mutex::default() };
         for host in hosts {
             sentinels.add(host);
         }
@@ -70,52 +77,8 @@ impl Sentinels {
         }
     }
 
-    /// Sends a `SENTINEL` subcommand to every connected sentinel. Fails if none of them answers it.
-    async fn query<R: FromValue + Send>(&self, subcommand: &'static str) -> FredResult<Vec<R>> {
-        let mut queries = Vec::new();
-        for pool in self.known.iter().filter_map(|(_, sentinel)| sentinel.get().ok()) {
-            let command = CustomCommand::new_static("SENTINEL", ClusterHash::Random, false);
-            let args = vec![subcommand.to_owned(), self.service.name.clone()];
-            queries.push(async move { pool.next().custom::<R, String>(command, args).await });
-        }
-        let (replies, errors): (Vec<_>, Vec<_>) = join_all(queries).await.into_iter().partition(Result::is_ok);
-        let results = if replies.is_empty() { errors } else { replies };
-        results.into_iter().collect()
-    }
-
-    /// Returns the primary according to the sentinel with the highest configuration epoch, or `None` during a failover.
-    async fn primary(&self) -> FredResult<Option<Server>> {
-        let unknown = |reason: &str| {
-            failure(format!("the sentinels report no primary for the sentinelServiceName in redis.url: {reason}"))
-        };
-        let reports: Vec<Report> = self.query("MASTER").await.map_err(|error| unknown(&describe(&error)))?;
-        if reports.iter().any(|report| report.get("flags").is_some_and(|flags| flags.contains("failover_in_progress")))
-        {
-            return Ok(None);
-        }
-        let epoch = |report: &&Report| report.get("config-epoch").and_then(|epoch| epoch.parse::<u64>().ok());
-        reports.iter().max_by_key(epoch).and_then(address).map(Some).ok_or_else(|| unknown("none responds"))
-    }
-
-    /// Waits until `from` is not the primary any more or a failover has begun, and returns the reason. Sentinels that
-    /// do not respond are ignored.
-    async fn wait_for_move(&self, from: &Server) -> Error {
-        loop {
-            match self.primary().await {
-                Ok(Some(server)) if server == *from => {}
-                Ok(Some(_)) => return failure("Sentinel reports a new primary"),
-                Ok(None) => return failure(FAILING_OVER),
-                Err(error) => tracing::debug!(reason = %describe(&error), "no sentinel reports the primary"),
-            }
-            // Continues after an event or after the polling interval.
-            let _ = tokio::time::timeout(POLL_INTERVAL, self.service.failover_announced.notified()).await;
-        }
-    }
-}
-
-#[async_trait]
-impl Connector for Sentinels {
-    async fn connect(&mut self) -> FredResult<Connections> {
+    /// Connects to the sentinels that the known ones report, and forgets those that are gone.
+    async fn discover(&mut self) -> FredResult<()> {
         let attempts: Vec<_> = self.known.iter().map(|(_, sentinel)| Box::pin(sentinel.connected())).collect();
         select_ok(attempts).await.map(drop).map_err(|error| {
             let message = if *error.kind() == ErrorKind::Auth {
@@ -126,12 +89,97 @@ impl Connector for Sentinels {
             };
             if is_permanent(&error) { Error::new(ErrorKind::Config, message) } else { failure(message) }
         })?;
-        let server = self.primary().await?.ok_or_else(|| failure(FAILING_OVER))?;
-        // All sentinels are needed, because only the leader announces a failover early enough.
-        let others: Vec<Vec<Report>> = self.query("SENTINELS").await.unwrap_or_default();
-        for other in others.iter().flatten().filter_map(address) {
-            self.add(other);
+
+        let others: Vec<Vec<Report>> = self.query("SENTINELS").await?;
+        let mut servers = self.config.server.hosts();
+        servers.extend(others.iter().flatten().filter_map(address));
+        self.known.retain(|(server, sentinel)| servers.contains(server) || sentinel.get().is_ok());
+        for server in servers {
+            self.add(server);
         }
+
+        // Each gets the chance to respond, because only the leader knows of a failover early enough.
+        for (_, sentinel) in &self.known {
+            drop(sentinel.connected().await);
+        }
+        Ok(())
+    }
+
+    /// Sends a `SENTINEL` subcommand to every connected sentinel. Returns one reply for each that answers, even if it is
+    /// known under several addresses. Fails if none does.
+    async fn query<R: FromValue + Send>(&self, subcommand: &'static str) -> FredResult<Vec<R>> {
+        let mut queries = Vec::new();
+        for pool in self.known.iter().filter_map(|(_, sentinel)| sentinel.get().ok()) {
+            let command = CustomCommand::new_static("SENTINEL", ClusterHash::Random, false);
+            let args = vec![subcommand.to_owned(), self.service.name.clone()];
+            queries.push(async move {
+                let id = pool.next().custom::<String, String>(command.clone(), vec!["MYID".to_owned()]);
+                tokio::try_join!(id, pool.next().custom::<R, String>(command, args))
+            });
+        }
+
+        let mut replies = HashMap::new();
+        let mut reason = "none responds".to_owned();
+        for result in join_all(queries).await {
+            match result {
+                Ok((id, reply)) => drop(replies.insert(id, reply)),
+                Err(error) => reason = describe(&error),
+            }
+        }
+
+        if replies.is_empty() {
+            let message = format!("the sentinels report no primary for the sentinelServiceName in redis.url: {reason}");
+            return Err(failure(message));
+        }
+        Ok(replies.into_values().collect())
+    }
+
+    /// Returns the primary that the sentinels confirm.
+    async fn primary(&self) -> FredResult<Primary> {
+        let reports = self.query::<Report>("MASTER").await;
+        reports.and_then(|reports| Primary::confirmed_by(&reports)).inspect_err(|_| self.mark_unconfirmed())
+    }
+
+    fn mark_unconfirmed(&self) {
+        *self.unconfirmed_at.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
+    }
+
+    /// Returns whether a sentinel that does not respond may be replacing `primary`. When a partition heals, the
+    /// sentinels that have voted for a failover report the old primary as up again.
+    fn may_be_replaced(&self, primary: &Primary) -> bool {
+        let unconfirmed_at = *self.unconfirmed_at.lock().unwrap_or_else(PoisonError::into_inner);
+        !primary.is_unanimous
+            && self.previous.as_ref() == Some(&primary.server)
+            && unconfirmed_at.is_some_and(|time| time.elapsed() < FAILOVER_TIMEOUT)
+    }
+
+    /// Waits until the sentinels no longer confirm `from` as the primary, and returns the reason.
+    async fn wait_for_move(&self, from: &Server) -> Error {
+        loop {
+            match self.primary().await {
+                Ok(primary) if primary.server == *from => {}
+                Ok(_) => return failure("Sentinel reports a new primary"),
+                Err(error) => return error,
+            }
+            // Continues after an event or after the polling interval.
+            let _ = tokio::time::timeout(POLL_INTERVAL, self.service.failover_announced.notified()).await;
+        }
+    }
+}
+
+#[async_trait]
+impl Connector for Sentinels {
+    async fn connect(&mut self) -> FredResult<Connections> {
+        let discovery = self.discover().await;
+        discovery.inspect_err(|_| self.mark_unconfirmed())?;
+
+        let primary = self.primary().await?;
+        if self.may_be_replaced(&primary) {
+            return Err(failure("a failover may be in progress; waiting for the remaining sentinels"));
+        }
+
+        let server = primary.server;
+        self.previous = Some(server.clone());
         tokio::select! {
             connections = Connections::open(&self.config, &server, POOL_SIZE) => connections,
             error = self.wait_for_move(&server) => Err(error),
@@ -145,6 +193,41 @@ impl Connector for Sentinels {
     async fn watch(&self, server: &Server, _pool: &Pool) -> Error {
         self.wait_for_move(server).await
     }
+}
+
+/// A primary that a majority of the sentinels report as up.
+#[derive(Debug, PartialEq, Eq)]
+struct Primary {
+    server: Server,
+    is_unanimous: bool,
+}
+
+impl Primary {
+    /// Evaluates the replies to `SENTINEL MASTER`. Only those with the highest configuration epoch count.
+    fn confirmed_by(reports: &[Report]) -> FredResult<Self> {
+        if reports.iter().any(|report| has_flag(report, "failover_in_progress")) {
+            return Err(failure("a failover is in progress"));
+        }
+
+        let highest = |field: &str| reports.iter().map(|report| number(report, field)).max().unwrap_or(0);
+        let epoch = highest("config-epoch");
+        let total = reports.len().max(highest("num-other-sentinels") + 1);
+        let confirms = |report: &&Report| number(report, "config-epoch") == epoch && !has_flag(report, "s_down");
+        let count = reports.iter().filter(confirms).count();
+
+        match reports.iter().find(confirms).and_then(address) {
+            Some(server) if count > total / 2 => Ok(Self { server, is_unanimous: count == total }),
+            _ => Err(failure(format!("{count} of {total} sentinels confirm the primary, which is not a majority"))),
+        }
+    }
+}
+
+fn has_flag(report: &Report, flag: &str) -> bool {
+    report.get("flags").is_some_and(|flags| flags.contains(flag))
+}
+
+fn number(report: &Report, field: &str) -> usize {
+    report.get(field).and_then(|text| text.parse().ok()).unwrap_or(0)
 }
 
 fn address(report: &Report) -> Option<Server> {
@@ -183,6 +266,50 @@ impl Connector for Sentinel {
             if text.split(' ').take(2).any(|word| word == self.service.name) {
                 self.service.failover_announced.notify_one();
             }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the report of one of three sentinels.
+    fn report(host: &str, epoch: &str, flags: &str) -> Report {
+        [("ip", host), ("port", "6379"), ("config-epoch", epoch), ("flags", flags), ("num-other-sentinels", "2")]
+            .map(|(field, value)| (field.to_owned(), value.to_owned()))
+            .into()
+    }
+
+    #[tokio::test]
+    async fn return_to_an_unconfirmed_primary_needs_all_sentinels() {
+        let primary = |host: &str, is_unanimous| Primary { server: Server::new(host, 6379), is_unanimous };
+        let mut sentinels = Sentinels::new(Config::default(), "postern".to_owned(), None, None);
+        sentinels.previous = Some(Server::new("old", 6379));
+        assert!(!sentinels.may_be_replaced(&primary("old", false)), "it was never in doubt");
+
+        sentinels.mark_unconfirmed();
+        assert!(sentinels.may_be_replaced(&primary("old", false)));
+        assert!(!sentinels.may_be_replaced(&primary("old", true)));
+        assert!(!sentinels.may_be_replaced(&primary("new", false)));
+    }
+
+    #[test]
+    fn primary_needs_a_majority_in_the_highest_epoch_and_no_failover() {
+        let old = || report("old", "0", "master");
+        let new = || report("new", "1", "master");
+        let primary = |host: &str, is_unanimous| Some(Primary { server: Server::new(host, 6379), is_unanimous });
+
+        for (reports, expected) in [
+            (vec![old(), old(), old()], primary("old", true)),
+            (vec![old(), old()], primary("old", false)),
+            (vec![old(), new(), new()], primary("new", false)),
+            (vec![old()], None),
+            (vec![old(), old(), new()], None),
+            (vec![old(), report("old", "0", "s_down,master")], None),
+            (vec![old(), old(), report("old", "0", "master,failover_in_progress")], None),
+        ] {
+            assert_eq!(Primary::confirmed_by(&reports).ok(), expected, "{reports:?}");
         }
     }
 }
