@@ -12,7 +12,7 @@ use axum::response::Response;
 use axum::routing::Route;
 use futures::FutureExt as _;
 use http::request::Parts;
-use http::{HeaderValue, Method, Uri, header};
+use http::{HeaderValue, Method, StatusCode, Uri, header};
 use metrics::{counter, histogram};
 use postern_config::{Config, ConnectionLimits};
 use postern_core::model::Network;
@@ -20,6 +20,8 @@ use postern_identity::{audit, i18n};
 use postern_listener::{FORWARD_AUTH_PATHS, InFlight};
 use postern_platform::telemetry::metrics::{REQUEST_DURATION, REQUESTS};
 use postern_platform::telemetry::request_id::{self, RequestId};
+use postern_sso::oidc;
+use postern_store::Reads;
 use postern_web::api::set_retry_after;
 use postern_web::session::{LazySession, Sessions};
 use postern_web::ui::Site;
@@ -126,7 +128,7 @@ impl Edge {
                 }
                 let locale = language::locale(&parts, self.site.is_https());
                 let dispatch = pin!(self.dispatch(&summary, parts, &mut body, route, handlers));
-                i18n::scope(locale, self.observe(&summary, dispatch)).await
+                i18n::scope(locale, self.observe(&summary, self.confirm(&summary, dispatch))).await
             }
             Err(rejection) => rejection.into_response(summary.format),
         };
@@ -159,6 +161,29 @@ impl Edge {
         response.headers_mut().insert(request_id::HEADER, id.into_header());
         summary.log(&response);
         response
+    }
+
+    /// Holds back the answer to a request for a change until what it rests on is stored safely. The handler may have
+    /// written nothing, because it found the change already made, or the object already deleted.
+    async fn confirm(
+        &self,
+        summary: &Summary,
+        dispatch: impl Future<Output = Result<Response, Response>>,
+    ) -> Result<Response, Response> {
+        if !summary.asks_for_change() {
+            return dispatch.await;
+        }
+
+        let (result, reads) = Reads::track(dispatch).await;
+        let response = result?;
+        if response.status().is_server_error() || response.status() == StatusCode::TOO_MANY_REQUESTS {
+            return Ok(response);
+        }
+
+        match reads.confirm().await {
+            Ok(()) => Ok(response),
+            Err(error) => Err(errors::internal(error.into(), &self.site, &summary.uri, summary.format)),
+        }
     }
 
     /// Checks the request, reads its body and runs its handler. `Err` is a rejection.
@@ -217,6 +242,12 @@ impl Summary {
     fn method(&self) -> &'static str {
         let known = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"];
         known.into_iter().find(|name| *name == self.method.as_str()).unwrap_or("other")
+    }
+
+    /// Returns whether the client asks for a change. Forward auth may have the method of the request that it is about,
+    /// and OpenID Connect signs out with `GET`.
+    fn asks_for_change(&self) -> bool {
+        !self.is_forward_auth && (!self.method.is_safe() || self.route() == oidc::path::LOGOUT)
     }
 
     /// Returns whether the response lets a request through to an application. It goes no further than the proxy, which

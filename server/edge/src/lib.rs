@@ -9,12 +9,13 @@
 //! | `guard` | Checks the target length, `Host` and the origin (CSRF) |
 //! | `body` | Buffers the request body within limits |
 //! | | The handler runs. If it has loaded the session, that is saved or rotated |
+//! | | A request for a change waits until the replicas of Redis have what it has read |
 //! | `errors` | Renders errors as pages or problem documents; the access log follows |
 //! | `headers` | Sets the security headers; the metrics follow |
 //! | `body` | Drains what was not read of the request body |
 //!
-//! May use `postern-identity`, `postern-web`, `postern-sso`, the configuration and the listener. The [`health`] probes
-//! also ask the store, `postern-backup` and the mail worker.
+//! May use `postern-identity`, `postern-web`, `postern-sso`, the store, the configuration and the listener. The
+//! [`health`] probes also ask `postern-backup` and the mail worker.
 
 mod admission;
 mod body;

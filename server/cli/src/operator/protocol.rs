@@ -443,6 +443,27 @@ impl Request {
         levels.map_while(|level| level["command"].as_str()).collect::<Vec<_>>().join(" ")
     }
 
+    /// Returns whether the command asks for no change, and so need not wait for the replicas of Redis.
+    pub(super) const fn is_read_only(&self) -> bool {
+        use AccountsCommand::{Group, List, Show, Why};
+        matches!(
+            self,
+            Self::Accounts(List { .. } | Show(_) | Why { .. } | Group(GroupCommand::List))
+                | Self::Invitations(InvitationsCommand::List)
+                | Self::Tokens(TokensCommand::List)
+                | Self::Apps(AppsCommand::List | AppsCommand::Show(_))
+                | Self::Groups(GroupsCommand::List)
+                | Self::Directory(DirectoryCommand::Status)
+                | Self::Clients(ClientsCommand::List)
+                | Self::Audit(_)
+                | Self::Gate(_)
+                | Self::CheckConfig { .. }
+                | Self::AuditUsage
+                | Self::DirectorySummary
+                | Self::Backup
+        )
+    }
+
     pub(super) const fn sends_email(&self) -> bool {
         use AccountsCommand::{Disable, Enable, Group, List, ReleaseAddress, SetName, Show, Why};
         match self {

@@ -4,6 +4,7 @@
 //! fred's client is a large, recursive type. A trait object ends that search.
 
 use std::borrow::Borrow;
+use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 use std::ops::Deref;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -37,6 +38,19 @@ impl Pool {
 
     pub fn clients(&self) -> &[Client] {
         &self.0.clients
+    }
+
+    pub fn is_same_as(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.0, &other.0)
+    }
+
+    /// Returns a connection that `WAIT` may block: not the first, if there are others. It is picked by the whole key
+    /// name, because the hash tag would put all identity data on one.
+    pub fn for_waiting(&self, key: &str) -> &Client {
+        let (first, others) = self.clients().split_at(1);
+        let hash = BuildHasherDefault::<DefaultHasher>::default().hash_one(key);
+        let index = hash.checked_rem(others.len() as u64).and_then(|index| usize::try_from(index).ok());
+        index.map_or(&first[0], |index| &others[index])
     }
 
     /// Returns each connection in turn.

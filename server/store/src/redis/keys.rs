@@ -82,6 +82,12 @@ impl KeyNames {
         format!("{}:r:{}", self.pattern(), escape_glob(name))
     }
 
+    /// Returns an unused key in the hash slot of `name`, which may be that of a session.
+    pub(super) fn barrier(&self, name: &str) -> String {
+        let hash_tag = name.split(['{', '}']).nth(1).unwrap_or(name);
+        format!("{}{{{hash_tag}}}:barrier", self.prefix)
+    }
+
     /// Returns a Redis key in the job queue namespace.
     pub(super) fn queue(&self, name: &str) -> String {
         format!("{}{{{IDENTITY}}}:queue:{name}", self.prefix)
@@ -148,6 +154,15 @@ mod tests {
         );
         for (slot, name) in ["", "a", "}", "{", "a}b", "%", "%7D"].into_iter().zip(names) {
             assert!(matches!(keys.parse(name.as_bytes()), Some((Kind::Record, key)) if key == Key::new(slot, "x")));
+        }
+    }
+
+    #[test]
+    fn barrier_is_in_the_hash_slot_of_its_key() {
+        let keys = KeyNames::new("postern:");
+        let slot = |name: &str| fred::util::redis_keyslot(name.as_bytes());
+        for name in ["postern:{identity}/{ada}:r:x", "postern:{a}:r:x", "AAAAAAAAAAAAAAAAAAAAAA"] {
+            assert_eq!(slot(&keys.barrier(name)), slot(name), "{name}");
         }
     }
 

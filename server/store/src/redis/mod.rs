@@ -13,6 +13,7 @@ mod fence;
 mod keys;
 mod node;
 mod pool;
+mod replication;
 mod router;
 mod scan;
 mod scripts;
@@ -23,15 +24,14 @@ mod shard;
 mod standalone;
 mod tls;
 
-use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
 use fred::interfaces::{KeysInterface as _, LuaInterface as _, SortedSetsInterface as _};
-use fred::prelude::{ClientLike as _, Config, Error, FredResult, FromValue, Value};
+use fred::prelude::{Config, Error, FredResult, FromValue, Value};
+use fred::types::Expiration;
 use fred::types::scripts::Script;
-use fred::types::{ClusterHash, CustomCommand, Expiration};
 use futures::future::{join, try_join_all};
 use postern_core::model::Timestamp;
 use postern_core::port::{
@@ -43,11 +43,13 @@ use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 
 use self::client::Client;
 use self::codec::{arg, time_arg};
-use self::errors::{describe, failure, is_permanent};
+use self::errors::{describe, is_permanent};
 use self::fence::Fence;
 use self::keys::{KeyNames, Kind};
 use self::node::NodeInfo;
 use self::pool::RETRY_INTERVAL;
+pub use self::replication::Reads;
+use self::replication::await_replicas;
 use self::router::Router;
 use self::scan::RedisScan;
 pub use self::sessions::RedisSessions;
@@ -57,9 +59,6 @@ use super::error::{OpenError, Result, report_quarantined_job, store_error};
 
 /// Maximum number of expired jobs removed per lease script call, to avoid blocking Redis for long.
 const MAX_EXPIRED_JOBS_PER_CALL: u32 = 100;
-
-/// How long Redis waits for its replicas. Less than the command timeout, so that the reply still arrives.
-const REPLICA_TIMEOUT_MILLIS: u32 = 1_000;
 
 /// A store backed by Redis 6.2 or later.
 #[derive(Clone, Debug)]
@@ -122,10 +121,9 @@ impl RedisStore {
         let required = if ack == Ack::Replicas { self.wait_replicas } else { 0 };
         self.router
             .send(key.as_bytes(), |pool| async move {
-                let (shared, others) = pool.clients().split_at(1);
-                let other = if required > 0 { pick(others, key) } else { None };
-                let client = other.unwrap_or(&shared[0]);
+                let client = if required > 0 { pool.for_waiting(key) } else { &pool.clients()[0] };
                 let reply = batched(command(client.clone())).await?;
+                Reads::record(&pool, key, &self.names, self.wait_replicas);
                 await_replicas(client, required).await?;
                 Ok(reply)
             })
@@ -234,12 +232,6 @@ async fn connect_with_retry(config: &Config, wait: Duration) -> FredResult<Route
     }
 }
 
-/// Picks a connection by the whole key name. The hash tag would put all identity data on one.
-fn pick<'a>(clients: &'a [Client], key: &str) -> Option<&'a Client> {
-    let hash = BuildHasherDefault::<DefaultHasher>::default().hash_one(key);
-    clients.get(usize::try_from(hash.checked_rem(clients.len() as u64)?).ok()?)
-}
-
 /// Sends a command so that those of other ready requests can share its system call.
 ///
 /// fred writes to the socket whenever its queue is empty, and tokio runs the task that was woken last first (the LIFO
@@ -247,19 +239,6 @@ fn pick<'a>(clients: &'a [Client], key: &str) -> Option<&'a Client> {
 /// it to the end of the run queue.
 async fn batched<F: Future>(command: F) -> F::Output {
     join(command, async { drop(tokio::spawn(async {})) }).await.0
-}
-
-/// Waits until `required` replicas have the writes of this connection.
-async fn await_replicas(client: &Client, required: u32) -> FredResult<()> {
-    if required == 0 {
-        return Ok(());
-    }
-    let wait = CustomCommand::new_static("WAIT", ClusterHash::Random, false);
-    let count: u32 = client.custom(wait, vec![required, REPLICA_TIMEOUT_MILLIS]).await?;
-    if count < required {
-        return Err(failure(format!("the write reached {count} of {required} replicas in time (redis.wait_replicas)")));
-    }
-    Ok(())
 }
 
 fn unusable(reason: impl std::fmt::Display) -> OpenError {
@@ -486,7 +465,10 @@ impl Store for RedisStore {
     }
 
     async fn import(&self, values: Vec<StoredValue>, now: Timestamp) -> Result<()> {
-        try_join_all(values.into_iter().map(|value| self.import_one(value, now))).await.map(drop)
+        let imports = try_join_all(values.into_iter().map(|value| self.import_one(value, now)));
+        let (result, reads) = Reads::track(imports).await;
+        result?;
+        reads.confirm().await
     }
 
     async fn ping(&self) -> Result<()> {

@@ -8,5 +8,6 @@ mod fence;
 mod outage;
 mod redis;
 mod redis_tls;
+mod replication;
 mod session_fixture;
 mod sessions;

@@ -18,6 +18,7 @@ use postern_identity::applications::ApplicationFields;
 use postern_identity::audit::Action;
 use postern_identity::users::{AccountOrder, Invitee};
 use postern_mfa_api::{ApiCredentials, ClientRefusal};
+use postern_store::Reads;
 use postern_tasks::upkeep;
 use postern_web::api::ToProblem as _;
 use serde_json::json;
@@ -42,7 +43,18 @@ pub(super) async fn execute(
 ) {
     let command = request.name();
     let admin = services.admin.for_command(user);
-    let (result, problem, reply) = match Box::pin(dispatch(services, &admin, request, mail_failure, &replies)).await {
+    let is_read_only = request.is_read_only();
+
+    let (mut outcome, reads) =
+        Reads::track(Box::pin(dispatch(services, &admin, request, mail_failure, &replies))).await;
+    if !is_read_only
+        && !matches!(outcome, Err(CommandError::Internal(_)))
+        && let Err(error) = reads.confirm().await
+    {
+        outcome = Err(InternalError::from(error).into());
+    }
+
+    let (result, problem, reply) = match outcome {
         Ok(reply) => ("done", None, reply),
         Err(CommandError::Refused { code, message }) => ("refused", Some(code), failed(&message)),
         Err(CommandError::Internal(error)) => {

@@ -1,0 +1,93 @@
+//! Waits until replicas have what was written, or what was read.
+//!
+//! A write that no replica acknowledges fails, but stays on the primary until a failover discards it. A retry reads it
+//! and finds nothing to do. So the answer to a request for a change is final only once its reads are replicated too.
+
+use std::cell::RefCell;
+
+use fred::interfaces::LuaInterface as _;
+use fred::prelude::{ClientLike as _, FredResult, Value};
+use fred::types::{ClusterHash, CustomCommand};
+use postern_core::port::StoreError;
+
+use super::client::{Client, Pool};
+use super::errors::{describe, failure};
+use super::keys::KeyNames;
+
+/// How long Redis waits for its replicas. Less than the command timeout, so that the reply still arrives.
+const REPLICA_TIMEOUT_MILLIS: u32 = 1_000;
+
+const BARRIER_SCRIPT: &str = include_str!("scripts/barrier.lua");
+
+tokio::task_local! {
+    static BARRIERS: RefCell<Vec<Barrier>>;
+}
+
+/// The Redis primaries that have replied to a future. There are none with the embedded store, or if
+/// `redis.wait_replicas` is 0.
+#[must_use = "call `confirm` before reporting a success"]
+pub struct Reads(Vec<Barrier>);
+
+/// A write that reaches the replicas of a primary after everything that was read there.
+struct Barrier {
+    /// The connections that were read from. They never reconnect, so a new primary cannot confirm the old one's data.
+    pool: Pool,
+    client: Client,
+    key: String,
+    replicas: u32,
+}
+
+impl Reads {
+    /// Runs `work`, and returns what it has read from, not counting tasks that it spawns.
+    pub async fn track<F: Future>(work: F) -> (F::Output, Self) {
+        let tracked = async { (work.await, Self(BARRIERS.with(RefCell::take))) };
+        BARRIERS.scope(RefCell::default(), tracked).await
+    }
+
+    /// Waits until everything that was read is stored as safely as a successful write.
+    ///
+    /// # Errors
+    ///
+    /// Fails if too few replicas acknowledge it, or a primary has been given up since.
+    pub async fn confirm(self) -> Result<(), StoreError> {
+        for barrier in self.0 {
+            Box::pin(barrier.replicate()).await.map_err(|error| StoreError(describe(&error)))?;
+        }
+        Ok(())
+    }
+
+    /// Notes that `pool` has replied to a command for `key`. Does nothing outside of [`track`](Self::track).
+    pub(super) fn record(pool: &Pool, key: &str, names: &KeyNames, replicas: u32) {
+        if replicas == 0 || key.is_empty() {
+            return;
+        }
+
+        let _ = BARRIERS.try_with(|barriers| {
+            let mut barriers = barriers.borrow_mut();
+            if !barriers.iter().any(|barrier| barrier.pool.is_same_as(pool)) {
+                let client = pool.for_waiting(key).clone();
+                barriers.push(Barrier { pool: pool.clone(), client, key: names.barrier(key), replicas });
+            }
+        });
+    }
+}
+
+impl Barrier {
+    async fn replicate(self) -> FredResult<()> {
+        let _: Value = self.client.eval(BARRIER_SCRIPT, vec![self.key], Vec::<Value>::new()).await?;
+        await_replicas(&self.client, self.replicas).await
+    }
+}
+
+/// Waits until `required` replicas have the writes of this connection.
+pub(super) async fn await_replicas(client: &Client, required: u32) -> FredResult<()> {
+    if required == 0 {
+        return Ok(());
+    }
+    let wait = CustomCommand::new_static("WAIT", ClusterHash::Random, false);
+    let count: u32 = client.custom(wait, vec![required, REPLICA_TIMEOUT_MILLIS]).await?;
+    if count < required {
+        return Err(failure(format!("the write reached {count} of {required} replicas in time (redis.wait_replicas)")));
+    }
+    Ok(())
+}
