@@ -238,6 +238,7 @@ impl App {
         upkeep::schedule(tasks, services.upkeep.clone(), services.maintenance.clone());
         applications::schedule(tasks, services.applications.clone(), services.monitor.clone());
         logout::schedule(tasks, services.oidc.clone());
+        tasks.add(store.clone().watch_for_rollbacks());
         if services.directory.settings().is_some() {
             directory::schedule(tasks, services.admin.directory());
         }

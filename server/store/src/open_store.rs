@@ -12,7 +12,7 @@ use postern_core::port::{Clock, Key, SessionRecords, Store, StoreError, StoreMem
 use super::embedded::{ChangeLog, EmbeddedStore};
 use super::error::OpenError;
 use super::marker::marker_path;
-use super::redis::{RedisSessions, RedisSettings, RedisStore};
+use super::redis::{RedisSessions, RedisSettings, RedisStore, Rollback};
 use super::timed::{TimedSessions, TimedStore};
 
 /// How often the embedded store removes expired rows and flushes deferred writes.
@@ -154,6 +154,25 @@ impl OpenStore {
         match &self.adapter {
             Adapter::Embedded(store) => store.probe().await,
             Adapter::Redis(redis) => redis.probe().await,
+        }
+    }
+
+    /// Returns the latest loss of confirmed commits on Redis, unless an operator has dealt with it.
+    ///
+    /// # Errors
+    ///
+    /// Fails if Redis is unavailable.
+    pub async fn rollback(&self) -> Result<Option<Rollback>, StoreError> {
+        match &self.adapter {
+            Adapter::Embedded(_) => Ok(None),
+            Adapter::Redis(redis) => redis.rollback().await,
+        }
+    }
+
+    /// Checks periodically that Redis still has all confirmed commits. Returns at once for the embedded store.
+    pub async fn watch_for_rollbacks(self) {
+        if let Adapter::Redis(redis) = self.adapter {
+            redis.watch_for_rollbacks().await;
         }
     }
 

@@ -6,17 +6,22 @@ use postern_core::port::{Commit, Operation, RecordChange, Revision};
 
 use super::codec::{self, arg, time_arg};
 use super::keys::{KeyNames, Kind};
+use super::rollback::Bookmark;
 
-/// Returns `KEYS` and `ARGV`. `revision` is that of the records that are put.
+/// Returns `KEYS` and `ARGV`. `revision` is that of the records that are put. With a `bookmark`, the commit is counted.
 pub(super) fn encode(
     names: &KeyNames,
     commit: &Commit,
     revision: Revision,
+    bookmark: Option<&Bookmark>,
     time: TimeBounds,
 ) -> (Vec<String>, Vec<Value>) {
     let TimeBounds { now, earliest, .. } = time;
     let mut keys = Vec::new();
-    let mut args = vec![time_arg(now), time_arg(earliest), arg(commit.records.len())];
+    let mut args = vec![time_arg(now), time_arg(earliest)];
+    args.extend(bookmark.map_or_else(|| vec![arg("")], Bookmark::args));
+
+    args.push(arg(commit.records.len()));
     for RecordChange { key, expect, operation } in &commit.records {
         keys.push(names.name(Kind::Record, key));
         args.push(codec::encode_condition(*expect));
@@ -57,5 +62,6 @@ pub(super) fn encode(
 
     args.push(arg(commit.resets.len()));
     keys.extend(commit.resets.iter().map(|count| names.name(Kind::Count, count)));
+    keys.extend(bookmark.map(|_| names.commit_counter()));
     (keys, args)
 }

@@ -2,6 +2,7 @@
 //!
 //! - `postern:{identity}/owner:kind:name` for identity data,
 //! - `postern:{identity}:queue:name` for the job queue,
+//! - `postern:{identity}:commits` for the commit counter,
 //! - `postern:{slot}:kind:name` for everything else.
 
 use std::borrow::Cow;
@@ -80,6 +81,11 @@ impl KeyNames {
     /// Returns a `SCAN` pattern for records called `name`. It may yield false positives.
     pub(super) fn record_pattern(&self, name: &str) -> String {
         format!("{}:r:{}", self.pattern(), escape_glob(name))
+    }
+
+    /// Returns the key that counts the commits to identity data.
+    pub(super) fn commit_counter(&self) -> String {
+        format!("{}{{{IDENTITY}}}:commits", self.prefix)
     }
 
     /// Returns an unused key in the hash slot of `name`, which may be that of a session.

@@ -14,6 +14,7 @@ mod keys;
 mod node;
 mod pool;
 mod replication;
+mod rollback;
 mod router;
 mod scan;
 mod scripts;
@@ -50,6 +51,8 @@ use self::node::NodeInfo;
 use self::pool::RETRY_INTERVAL;
 pub use self::replication::Reads;
 use self::replication::await_replicas;
+use self::rollback::Bookmark;
+pub use self::rollback::Rollback;
 use self::router::Router;
 use self::scan::RedisScan;
 pub use self::sessions::RedisSessions;
@@ -67,6 +70,7 @@ pub struct RedisStore {
     names: KeyNames,
     fence: Arc<OnceLock<Fence>>,
     wait_replicas: u32,
+    bookmark: Arc<Bookmark>,
     settled_time: SettledTime,
 }
 
@@ -105,6 +109,7 @@ impl RedisStore {
             names: KeyNames::new(&settings.prefix),
             fence: Arc::default(),
             wait_replicas: settings.wait_replicas,
+            bookmark: Arc::new(Bookmark::new(random().map_err(unusable)?)),
             settled_time: SettledTime::default(),
         };
         store.nodes().await.unwrap_or_default().iter().try_for_each(NodeInfo::check_at_startup).map_err(unusable)?;
@@ -163,7 +168,7 @@ impl RedisStore {
 
     /// Applies a commit that has no records, without waiting for replicas.
     async fn commit_on_primary(&self, commit: Commit, now: Timestamp) -> Result<()> {
-        let (keys, args) = commit::encode(&self.names, &commit, Revision(0), self.time_bounds(now));
+        let (keys, args) = commit::encode(&self.names, &commit, Revision(0), None, self.time_bounds(now));
         let (keys, args) = self.fenced(keys, args).await?;
         self.run::<i64>(&scripts::COMMIT, keys, args).await.map(drop)
     }
@@ -302,10 +307,15 @@ impl Store for RedisStore {
     async fn commit(&self, commit: Commit, now: Timestamp) -> Result<WriteOutcome> {
         commit.validate()?;
         let revision = Revision(random()?);
-        let (keys, args) = commit::encode(&self.names, &commit, revision, self.time_bounds(now));
+        let bookmark = rollback::is_counted(&commit).then_some(&*self.bookmark);
+        let (keys, args) = commit::encode(&self.names, &commit, revision, bookmark, self.time_bounds(now));
         let (keys, args) = self.fenced(keys, args).await?;
-        let is_applied = self.run_replicated(&scripts::COMMIT, keys, args).await?;
-        Ok(if is_applied { WriteOutcome::Done(revision) } else { WriteOutcome::Conflict })
+
+        let number: u64 = self.eval(&scripts::COMMIT, &keys, &args, Ack::Replicas).await.map_err(to_store_error)?;
+        if let Some(bookmark) = bookmark {
+            bookmark.confirm(number);
+        }
+        Ok(if number > 0 { WriteOutcome::Done(revision) } else { WriteOutcome::Conflict })
     }
 
     async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<WriteOutcome<()>> {

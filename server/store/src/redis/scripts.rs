@@ -10,7 +10,8 @@ macro_rules! script {
     };
 }
 
-pub(super) static COMMIT: LazyLock<Script> = script!("fence.lua", "record.lua", "log.lua", "job.lua", "commit.lua");
+pub(super) static COMMIT: LazyLock<Script> =
+    script!("fence.lua", "record.lua", "log.lua", "job.lua", "counter.lua", "commit.lua");
 pub(super) static DELETE: LazyLock<Script> = script!("fence.lua", "record.lua", "delete.lua");
 pub(super) static POSITIONS: LazyLock<Script> = script!("positions.lua");
 pub(super) static ATTEMPT: LazyLock<Script> = script!("attempt.lua");
@@ -22,4 +23,5 @@ pub(super) static RECENT: LazyLock<Script> = script!("recent.lua");
 pub(super) static LEASE: LazyLock<Script> = script!("fence.lua", "lease.lua");
 pub(super) static FINISH: LazyLock<Script> = script!("finish.lua");
 pub(super) static POSTPONE: LazyLock<Script> = script!("postpone.lua");
+pub(super) static ROLLBACK: LazyLock<Script> = script!("counter.lua", "rollback.lua");
 pub(super) static PROBE: LazyLock<Script> = script!("probe.lua");

@@ -15,8 +15,10 @@ use postern_store::{RedisSettings, RedisStore};
 use testkit::browser::Browser;
 use testkit::process::Process;
 use testkit::redis::RedisServer;
+use testkit::wait::until;
 
 const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);
+const COMMIT_COUNTER: &str = "postern:{identity}:commits";
 const MINUTE: Duration = Duration::from_mins(1);
 const POLICY: Policy = Policy {
     free_attempts: 5,
@@ -125,7 +127,37 @@ async fn full_redis_refuses_a_commit_whole_unless_it_only_deletes() {
         assert_eq!(key_names(&server), before);
     }
     assert!(store.commit(deletion, NOW).await.expect("a deletion needs no memory").is_done());
-    assert_eq!(key_names(&server), BTreeSet::new());
+    assert_eq!(key_names(&server), BTreeSet::from([COMMIT_COUNTER.to_owned()]));
+}
+
+#[tokio::test]
+async fn restart_from_older_files_is_reported_to_every_process_until_it_is_cleared() {
+    let mut server = RedisServer::start();
+    let store = RedisStore::connect(&server.url()).await.expect("a connection");
+    let change = async || store.put(listed("ada"), Vec::new(), None, NOW).await.expect("the store responds");
+    let restart = async |server: &mut RedisServer| {
+        server.stop();
+        server.start_again();
+        until("Redis is back", async || store.ping().await.is_ok()).await;
+    };
+
+    change().await;
+    assert_eq!(server.cli(&["save"]), "OK");
+    restart(&mut server).await;
+    assert_eq!(store.rollback().await.expect("the store responds"), None, "nothing was lost");
+
+    change().await;
+    restart(&mut server).await;
+    // New commits, of other processes or this one, must not make up for the lost one.
+    assert_eq!(server.cli(&["hincrby", COMMIT_COUNTER, "count", "5"]), "6");
+    change().await;
+    let other = RedisStore::connect(&server.url()).await.expect("a connection");
+    let rollback = other.rollback().await.expect("the store responds").expect("a commit was lost");
+
+    let remedy = ["HDEL", COMMIT_COUNTER, "rolled-back-at"];
+    assert!(rollback.to_string().contains(&remedy.join(" ")), "{rollback}");
+    assert_eq!(server.cli(&remedy), "1");
+    assert_eq!(store.rollback().await.expect("the store responds"), None);
 }
 
 #[tokio::test]

@@ -1,5 +1,6 @@
--- Implements `Store::commit`. Returns 1 if everything was applied, and 0 on a conflict.
--- ARGV starts with now and the earliest time (see `TimeBounds`).
+-- Implements `Store::commit`. Returns 0 on a conflict, and otherwise the number of a counted commit, or 1.
+-- ARGV starts with now, the earliest time (see `TimeBounds`) and the caller's bookmark. That is '' unless the commit is
+-- counted, in which case its confirmed value follows, and the commit counter is the last key.
 -- Four lists follow, each after its length, whose items take these KEYS and ARGV in turn:
 --   records: the key; the condition; 'check', 'put' or 'delete'. For a put, the record and its TTL or ''. Except for
 --            a check, '1' with the index's key and the position if the key is ordered, and otherwise '0'.
@@ -28,6 +29,9 @@ end
 -- Redis does not roll a script back, so whatever can fail is checked before the first write.
 local now = tonumber(next_arg())
 local earliest = tonumber(next_arg())
+local bookmark = next_arg()
+local counter = bookmark ~= '' and KEYS[#KEYS]
+local number = counter and checked_count(counter, bookmark, tonumber(next_arg())) + 1
 local records = {}
 for i = 1, tonumber(next_arg()) do
   local key = next_key()
@@ -81,4 +85,8 @@ end
 for _ = 1, tonumber(next_arg()) do
   redis.call('DEL', next_key())
 end
-return 1
+
+if counter then
+  redis.call('HSET', counter, 'count', number, bookmark, number)
+end
+return number or 1

@@ -1,0 +1,118 @@
+//! Detects that Redis has lost confirmed commits, in a failover or by starting from older files.
+//!
+//! Redis cannot tell: its replication ID and offset do not survive a restart from the append-only file. So it counts the
+//! commits to identity data, and each process keeps a [`Bookmark`] of that count, both in Redis and in memory. If the one
+//! in Redis is behind, that is recorded there, where every process sees it until an operator removes it.
+
+use std::fmt;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
+
+use fred::prelude::Value;
+use postern_core::model::Timestamp;
+use postern_core::port::{Commit, IDENTITY, Operation};
+
+use super::codec::arg;
+use super::replication::Reads;
+use super::{RedisStore, scripts};
+use crate::error::Result;
+
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
+
+/// The number of bookmarks, which are reused instead of removed. Processes that share one may miss a rollback, but never
+/// report a false one.
+const BOOKMARKS: u64 = 4_096;
+
+/// The last commit that this process has seen. The count alone would not do: while this process is cut off, the commits
+/// of others make up for the lost ones.
+#[derive(Debug)]
+pub(super) struct Bookmark {
+    /// Its field in the commit counter.
+    field: u64,
+    confirmed: AtomicU64,
+}
+
+impl Bookmark {
+    pub const fn new(random: u64) -> Self {
+        Self { field: random % BOOKMARKS, confirmed: AtomicU64::new(0) }
+    }
+
+    /// Returns the arguments for `scripts/counter.lua`.
+    pub fn args(&self) -> Vec<Value> {
+        vec![arg(self.field), arg(self.confirmed())]
+    }
+
+    /// Notes that the bookmark in Redis has reached `count`, and is stored safely.
+    pub fn confirm(&self, count: u64) {
+        self.confirmed.fetch_max(count, Ordering::SeqCst);
+    }
+
+    fn confirmed(&self) -> u64 {
+        self.confirmed.load(Ordering::SeqCst)
+    }
+}
+
+/// A loss of confirmed commits. It is displayed with what the operator must do.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Rollback {
+    /// When it was noticed, by the clock of Redis.
+    pub detected_at: Timestamp,
+    counter: String,
+}
+
+impl fmt::Display for Rollback {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { detected_at, counter } = self;
+        write!(
+            f,
+            "Redis went back to older data at {detected_at}, so revoked access may work again; repeat the lost \
+             changes, and then run HDEL {counter} rolled-back-at in redis-cli"
+        )
+    }
+}
+
+/// Returns whether a commit changes identity data.
+pub(super) fn is_counted(commit: &Commit) -> bool {
+    let mut records = commit.records.iter();
+    records.any(|change| change.key.placement() == IDENTITY && !matches!(change.operation, Operation::Check))
+}
+
+impl RedisStore {
+    /// Returns the latest rollback that any process has noticed, unless an operator has dealt with it.
+    ///
+    /// # Errors
+    ///
+    /// Fails if Redis is unavailable.
+    pub async fn rollback(&self) -> Result<Option<Rollback>> {
+        Ok(self.check_counter(false).await?.1)
+    }
+
+    /// Logs rollbacks, and follows the commits of other processes, so that their loss is noticed after they have ended.
+    pub(crate) async fn watch_for_rollbacks(&self) {
+        let mut logged = None;
+        loop {
+            // The health check reports store errors.
+            if let (Ok((count, rollback)), reads) = Reads::track(Box::pin(self.check_counter(true))).await {
+                if let Some(reason) = rollback.as_ref().filter(|_| rollback != logged) {
+                    tracing::error!(%reason, "the store lost confirmed changes");
+                }
+                logged = rollback;
+
+                if count > self.bookmark.confirmed() && reads.confirm().await.is_ok() {
+                    self.bookmark.confirm(count);
+                }
+            }
+            tokio::time::sleep(POLL_INTERVAL).await;
+        }
+    }
+
+    /// Returns the count of commits and the latest rollback.
+    async fn check_counter(&self, moves_bookmark: bool) -> Result<(u64, Option<Rollback>)> {
+        let counter = self.names.commit_counter();
+        let mut args = self.bookmark.args();
+        args.push(arg(u8::from(moves_bookmark)));
+
+        let (count, secs): (u64, Option<i64>) = self.run(&scripts::ROLLBACK, vec![counter.clone()], args).await?;
+        Ok((count, secs.map(|secs| Rollback { detected_at: Timestamp::from_secs(secs), counter })))
+    }
+}
