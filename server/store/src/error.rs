@@ -1,6 +1,7 @@
 //! Store error types and corruption reporting.
 
 use std::fmt::Display;
+use std::sync::{Arc, Mutex, PoisonError};
 
 use postern_core::port::{Key, StoreError};
 use postern_platform::telemetry::metrics::CORRUPT_VALUES;
@@ -21,6 +22,20 @@ pub(super) fn report_quarantined_job(job: impl Display) {
     tracing::error!(%job, "corrupt job quarantined");
 }
 
-pub(super) fn report_skipped_value(key: &Key, error: impl Display) {
-    tracing::error!(name = key.name(), %error, "corrupt value skipped in scan");
+/// The records that a scan has skipped. Clones share the list.
+#[derive(Clone, Default)]
+pub(super) struct DamagedKeys(Arc<Mutex<Vec<Key>>>);
+
+impl DamagedKeys {
+    /// Logs a skipped value, and remembers it if it is a record.
+    pub fn report(&self, key: &Key, is_record: bool, error: impl Display) {
+        tracing::error!(name = key.name(), %error, "corrupt value skipped in scan");
+        if is_record {
+            self.0.lock().unwrap_or_else(PoisonError::into_inner).push(key.clone());
+        }
+    }
+
+    pub fn to_vec(&self) -> Vec<Key> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
 }

@@ -562,6 +562,11 @@ pub trait Scan: Send {
         None
     }
 
+    /// Returns the keys of the records that were skipped so far, because the store could not decode them.
+    fn damaged_keys(&self) -> Vec<Key> {
+        Vec::new()
+    }
+
     /// Lets the rest of the scan see later changes. A snapshot keeps the old version of everything that is written
     /// meanwhile, so a caller that rewrites the store would make its file grow.
     fn release_snapshot(&mut self) {}

@@ -11,7 +11,7 @@ use redb::ReadTransaction;
 
 use super::file::{DataFile, Snapshot, blocking};
 use super::tables::{self, ENTRIES, Error, LAST_COMMIT, LogRange, ROWS, Result, Row, RowValue as _};
-use crate::error::report_skipped_value;
+use crate::error::DamagedKeys;
 
 /// Maximum number of rows and value bytes per scan page.
 const PAGE_ROWS: usize = 10_000;
@@ -27,13 +27,22 @@ pub(super) struct EmbeddedScan {
     scope: Scope,
     now: Timestamp,
     cursor: Bound<Vec<u8>>,
+    damaged: DamagedKeys,
 }
 
 impl EmbeddedScan {
     pub fn new(file: Arc<DataFile>, scope: Scope, now: Timestamp) -> Result<Self> {
         let snapshot = file.snapshot()?;
         let position = tables::read_number(&snapshot.transaction, LAST_COMMIT)?;
-        Ok(Self { file, snapshot: Some(snapshot), position, scope, now, cursor: Bound::Unbounded })
+        Ok(Self {
+            file,
+            snapshot: Some(snapshot),
+            position,
+            scope,
+            now,
+            cursor: Bound::Unbounded,
+            damaged: DamagedKeys::default(),
+        })
     }
 
     /// Returns the next page and the key of its last row.
@@ -57,7 +66,7 @@ impl EmbeddedScan {
                     values.push(StoredValue { key, content });
                 }
                 Ok(None) => {}
-                Err(error @ Error::CorruptRow(_)) => report_skipped_value(&key, error),
+                Err(error @ Error::CorruptRow(_)) => self.damaged.report(&key, tag == LoadedRecord::TAG, error),
                 Err(error) => return Err(error),
             }
             if bytes > PAGE_BYTES {
@@ -99,6 +108,10 @@ impl Scan for EmbeddedScan {
 
     fn position(&self) -> Option<u64> {
         self.position
+    }
+
+    fn damaged_keys(&self) -> Vec<Key> {
+        self.damaged.to_vec()
     }
 
     fn release_snapshot(&mut self) {

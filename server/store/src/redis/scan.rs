@@ -6,13 +6,13 @@ use async_trait::async_trait;
 use fred::interfaces::{KeysInterface as _, ListInterface as _};
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_core::model::Timestamp;
-use postern_core::port::{Content, Scan, Scope, StoredValue};
+use postern_core::port::{Content, Key, Scan, Scope, StoredValue};
 
 use super::keys::{KeyNames, Kind};
 use super::router::Router;
 use super::shard::Shards;
 use super::{codec, to_store_error};
-use crate::error::{Result, report_skipped_value, store_error};
+use crate::error::{DamagedKeys, Result, store_error};
 
 /// The `COUNT` hint for `SCAN`.
 const PAGE_SIZE: u32 = 500;
@@ -27,11 +27,21 @@ pub(super) struct RedisScan {
     shards: Shards,
     finished_shards: usize,
     cursor: String,
+    damaged: DamagedKeys,
 }
 
 impl RedisScan {
     pub fn begin(router: Router, names: KeyNames, scope: Scope, now: Timestamp) -> Self {
-        Self { shards: router.shards(), router, names, scope, now, finished_shards: 0, cursor: "0".to_owned() }
+        Self {
+            shards: router.shards(),
+            router,
+            names,
+            scope,
+            now,
+            finished_shards: 0,
+            cursor: "0".to_owned(),
+            damaged: DamagedKeys::default(),
+        }
     }
 
     /// Returns the value of a key; `None` if it is out of scope, expired, deleted or corrupt.
@@ -61,7 +71,8 @@ impl RedisScan {
             Err(error) if codec::is_corruption(&error) => Err(codec::corrupt("value")),
             reply => reply.map_err(to_store_error)?,
         };
-        let content = content.inspect_err(|error| report_skipped_value(&key, error)).unwrap_or_default();
+        let is_record = matches!(kind, Kind::Record);
+        let content = content.inspect_err(|error| self.damaged.report(&key, is_record, error)).unwrap_or_default();
         Ok(content.map(|content| StoredValue { key, content }))
     }
 }
@@ -84,5 +95,9 @@ impl Scan for RedisScan {
         self.cursor = cursor;
         let values = stream::iter(keys).map(|key| self.read(key)).buffer_unordered(MAX_CONCURRENT_READS);
         Ok(Some(values.try_collect::<Vec<_>>().await?.into_iter().flatten().collect()))
+    }
+
+    fn damaged_keys(&self) -> Vec<Key> {
+        self.damaged.to_vec()
     }
 }
