@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use postern_core::model::{ADDRESS_RESTORE_PERIOD, Timestamp};
-use postern_core::port::{Expect, Key, Store, StoreError, Write, WriteOutcome};
+use postern_core::port::{Content, Expect, Key, Store, StoreError, Write, WriteOutcome};
 use postern_core::seal::Sealer;
 use postern_identity::backend::portal_key;
 use serde::{Deserialize, Serialize};
@@ -53,6 +53,15 @@ pub(super) fn is_sealed_by_client(name: &str) -> bool {
 /// rotation cannot overlook a new kind of record.
 pub(super) fn is_sealed_by_portal(name: &str) -> bool {
     !RAW_KINDS.contains(&kind(name)) && !is_sealed_by_client(name)
+}
+
+/// Returns the parts of a value that are encrypted one by one, if its kind is encrypted.
+pub(super) fn ciphertexts(content: &Content) -> &[Vec<u8>] {
+    match content {
+        Content::Record(record, _) => std::slice::from_ref(&record.value),
+        Content::Log(entries, _) => entries,
+        Content::Attempts(..) | Content::Sum(_) => &[],
+    }
 }
 
 /// A master key that stored records depend on.

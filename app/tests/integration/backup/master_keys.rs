@@ -5,7 +5,10 @@ use std::time::Duration;
 use futures::TryStreamExt as _;
 use postern_backup::{OLD_KEY_GRACE_PERIOD, OpenError, RotationCounts};
 use postern_core::model::Language;
+use postern_core::port::{Key, LogEntry, Store as _};
+use postern_core::seal::Sealer;
 use postern_identity::users::Invitee;
+use postern_testing::SeededEntropy;
 
 use crate::harness::{ADA, Options, TestApp, address, masters};
 
@@ -14,14 +17,14 @@ async fn restart(app: &TestApp, keys: &[u8]) -> Result<TestApp, OpenError> {
     TestApp::try_start(Options { masters: masters(keys), ..app.peer() }).await
 }
 
-async fn reseal(app: &TestApp, grace: Duration) -> RotationCounts {
+async fn reseal(app: &TestApp) -> RotationCounts {
     let sum = |mut sum: RotationCounts, page| async move {
         sum += page;
         Ok(sum)
     };
     app.portal
         .maintenance
-        .reseal(grace)
+        .reseal()
         .await
         .expect("a store")
         .try_fold(RotationCounts::default(), sum)
@@ -38,11 +41,11 @@ async fn old_master_key_is_not_needed_after_rotation_and_grace_period() {
     let missing = restart(&app, &[2]).await.err();
     assert!(matches!(missing, Some(OpenError::MasterKeyMissing(_))), "{missing:?}");
 
-    let counts = reseal(&app_with_both_keys, OLD_KEY_GRACE_PERIOD).await;
+    let counts = reseal(&app_with_both_keys).await;
     assert!(counts.changed >= 3, "an account, its address and its activity: {counts:?}");
     assert_eq!((counts.contended, counts.unreadable, counts.of_clients), (0, 0, 0));
     assert_eq!(
-        reseal(&app_with_both_keys, OLD_KEY_GRACE_PERIOD).await,
+        reseal(&app_with_both_keys).await,
         RotationCounts { newest: counts.changed + counts.newest, ..RotationCounts::default() }
     );
     app_with_both_keys.portal.maintenance.retire_older_keys(OLD_KEY_GRACE_PERIOD).await.expect("a store");
@@ -80,10 +83,32 @@ async fn rotation_without_grace_period_allows_immediate_removal_of_old_key() {
     let invited = app.diagnose("bob@example.org").await;
     let app_with_both_keys = restart(&app, &[2, 1]).await.expect("startup");
     for grace in [OLD_KEY_GRACE_PERIOD, Duration::ZERO] {
-        assert_eq!(reseal(&app_with_both_keys, grace).await.unreadable, 0);
+        assert_eq!(reseal(&app_with_both_keys).await.unreadable, 0);
         app_with_both_keys.portal.maintenance.retire_older_keys(grace).await.expect("a store");
     }
     let new = restart(&app, &[2]).await.expect("the old key is not needed");
     assert_eq!(new.portal.admin.inspection().account(&address(ADA)).await.expect("an account").factors.len(), 1);
     assert_eq!(new.diagnose("bob@example.org").await, invited);
+}
+
+#[tokio::test]
+async fn log_that_is_about_to_expire_is_rotated_even_if_one_entry_needs_a_lost_key() {
+    let app = TestApp::open().await;
+    let log = Key::new("ada", "events");
+    let sealer = |key| Sealer::new(&masters(&[key])).expect("a key");
+    for key in [1, 9] {
+        let value = sealer(key).seal(&log, b"event", &SeededEntropy::new(1));
+        let expires_at = Some(app.now() + Duration::from_hours(1));
+        let entry = LogEntry { log: log.clone(), value, capacity: 9, expires_at };
+        app.store.append(entry, app.now()).await.expect("a store");
+    }
+
+    let rotating = restart(&app, &[2, 1]).await.expect("startup");
+    let counts = rotating.portal.maintenance.rotate_keys(false, |_| ()).await.expect("a store");
+
+    assert_eq!(counts.map(|counts| counts.unreadable), Some(1));
+    let entries = app.store.recent(&log, 9, app.now()).await.expect("a store");
+    sealer(2).open(&log, &entries[1]).expect("the readable entry has the new key");
+    app.advance(OLD_KEY_GRACE_PERIOD);
+    restart(&app, &[2]).await.expect("the old key was retired");
 }

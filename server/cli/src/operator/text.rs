@@ -108,8 +108,10 @@ pub fn rotation(counts: &RotationCounts, drop_old: bool) -> String {
     let lines = [
         (true, format!("Re-encrypted {changed} records; {newest} already used the newest master key.")),
         (*of_clients > 0, format!("{of_clients} records of API clients are encrypted with API secrets instead.")),
-        (*unreadable > 0, format!("{unreadable} records cannot be decrypted with any master key.")),
-        (*unreadable > 0 && !drop_old, "The older keys stay in use.".to_owned()),
+        (
+            *unreadable > 0,
+            format!("{unreadable} records cannot be decrypted with any master key: run `postern doctor`."),
+        ),
         (
             drop_old,
             "Remove the older keys from master_key now, restart all instances, and make a new backup. The restart \
@@ -117,7 +119,7 @@ pub fn rotation(counts: &RotationCounts, drop_old: bool) -> String {
                 .to_owned(),
         ),
         (
-            *unreadable == 0 && !drop_old,
+            !drop_old,
             format!("Keep the older keys for {days} more days: sessions, emails and their links still need them."),
         ),
     ];
