@@ -5,13 +5,14 @@ use std::sync::Arc;
 use futures::stream::{self, Stream};
 use postern_core::engine::Result;
 use postern_core::metrics;
-use postern_core::model::Timestamp;
+use postern_core::model::{TimeBounds, Timestamp};
 use postern_core::port::{Content, Entropy, Expect, Key, LogEntry, Scope, Store, StoreError, StoredValue, Write};
 use postern_core::seal::Sealer;
 use postern_identity::audit::AuditSnapshot;
 use postern_identity::backend::portal_key;
 use postern_identity::users::tables::is_derived;
 
+use super::damage::{is_damaged, placeholders};
 use super::service::{Maintenance, emptied_key};
 use super::version::{OpenError, Stamp, State, is_unconverted, version_key, write_version};
 
@@ -22,15 +23,26 @@ pub(super) const MAX_CHECKPOINTS: usize = 10_000;
 const CHECKPOINT_ID_BYTES: usize = 16;
 
 /// Authenticates backups and journals by encrypting their hashes with the master key.
+#[derive(Clone)]
 pub struct BackupSealer {
     pub(super) sealer: Arc<Sealer>,
     pub(super) entropy: Arc<dyn Entropy>,
 }
 
 impl BackupSealer {
-    /// Encrypts a backup hash for verification by [`Restorer`](super::Restorer).
+    /// Encrypts a backup hash for verification by [`Self::is_authentic`].
     pub fn seal(&self, hash: &[u8; 32]) -> Vec<u8> {
         self.sealer.seal(&backup_seal_key(), hash, &*self.entropy)
+    }
+
+    /// Returns whether `sealed` authenticates this hash under one of the master keys.
+    pub fn is_authentic(&self, hash: &[u8; 32], sealed: &[u8]) -> bool {
+        self.sealer.open(&backup_seal_key(), sealed).is_ok_and(|sealed| sealed.as_slice() == hash)
+    }
+
+    /// Returns whether a value is a record that a restore would have to take from an earlier backup.
+    pub fn is_damaged_record(&self, StoredValue { key, content }: &StoredValue) -> bool {
+        matches!(content, Content::Record(..)) && is_damaged(&self.sealer, key, content)
     }
 
     /// Returns the ids of the master keys, the newest first.
@@ -68,15 +80,20 @@ impl Maintenance {
         self.add_checkpoint(last_commit).await;
         let audit = if last_commit.is_none() { AuditSnapshot::take(&self.backend).await? } else { None };
 
-        let scan = self.backend.store.scan(Scope::Everything, now).await?;
+        let bounds = self.backend.time_bounds();
+        let scan = self.backend.store.scan(Scope::Everything, bounds.earliest).await?;
         let position = scan.position();
         let pages = stream::try_unfold(Some((scan, audit)), move |state| async move {
             let Some((mut scan, audit)) = state else { return Ok(None) };
             let Some(mut values) = scan.next().await? else {
-                let Some(audit) = audit else { return Ok(None) };
-                return Ok(Some((audit.finish().await?, None)));
+                let mut rest = placeholders(&*scan);
+                rest.retain(|value| !is_derived(&value.key));
+                if let Some(audit) = audit {
+                    rest.extend(audit.finish().await?);
+                }
+                return Ok(Some((rest, None)));
             };
-            values.retain(|value| is_backed_up(value, now));
+            values.retain(|value| is_backed_up(value, bounds));
             values.retain_mut(|value| audit.as_ref().is_none_or(|audit| audit.roll_back(value)));
             Ok(Some((values, Some((scan, audit)))))
         });
@@ -125,13 +142,13 @@ pub(super) fn checkpoints() -> Key {
 }
 
 /// The associated data of encrypted backup hashes.
-pub(super) fn backup_seal_key() -> Key {
+fn backup_seal_key() -> Key {
     portal_key("backup")
 }
 
 /// Returns whether a value belongs in a backup.
-pub(super) fn is_backed_up(value: &StoredValue, now: Timestamp) -> bool {
-    (value.is_long_lived(now) || is_unique_key(&value.key)) && !is_derived(&value.key)
+pub(super) fn is_backed_up(value: &StoredValue, bounds: TimeBounds) -> bool {
+    (value.is_long_lived(bounds) || is_unique_key(&value.key)) && !is_derived(&value.key)
 }
 
 /// Returns whether a key is one of an account's unique keys. They are backed up even if they expire within a day.

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use postern_core::model::{ADDRESS_RESTORE_PERIOD, Timestamp};
-use postern_core::port::{Content, Expect, Key, Store, StoreError, Write, WriteOutcome};
+use postern_core::port::{Content, Expect, Key, Store, StoreError, StoredValue, Write, WriteOutcome};
 use postern_core::seal::Sealer;
 use postern_identity::backend::portal_key;
 use serde::{Deserialize, Serialize};
@@ -87,6 +87,17 @@ async fn load(store: &dyn Store, now: Timestamp) -> Result<(Vec<KeyInUse>, Expec
 /// Fails if `sealer` lacks a master key that is still in use.
 pub(super) async fn check_keys(store: &dyn Store, sealer: &Sealer, now: Timestamp) -> Result<(), OpenError> {
     let (in_use, _) = load(store, now).await?;
+    check_list(in_use, sealer, now)
+}
+
+/// Returns whether `sealer` has every master key that was in use at `time`, according to the values of a backup.
+pub(super) fn has_keys_for(values: &[StoredValue], sealer: &Sealer, time: Timestamp) -> bool {
+    let key = list_key();
+    let mut lists = values.iter().filter(|value| value.key == key).flat_map(|value| ciphertexts(&value.content));
+    lists.all(|list| check_list(serde_json::from_slice(list).unwrap_or_default(), sealer, time).is_ok())
+}
+
+fn check_list(in_use: Vec<KeyInUse>, sealer: &Sealer, now: Timestamp) -> Result<(), OpenError> {
     let is_missing = |key: &KeyInUse| key.until.is_none_or(|until| now < until) && !sealer.ids().contains(&key.id);
     let missing: Vec<String> = in_use.into_iter().filter(is_missing).map(|key| key.id).collect();
     if missing.is_empty() { Ok(()) } else { Err(OpenError::MasterKeyMissing(missing.join(", "))) }

@@ -12,14 +12,18 @@ use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_core::engine::{InternalError, RecordKey, Result, records};
 use postern_core::factor::{Factor, Factors};
 use postern_core::model::{EmailAddress, Timestamp, User, UserId};
-use postern_core::port::{Content, Entropy, Key, LogEntry, PORTAL_SLOT, Scope, Store, StoreError, StoredValue, Tally};
+use postern_core::port::{
+    Commit, Content, Entropy, Expect, Key, LogEntry, Operation, PORTAL_SLOT, RecordChange, Scope, Store, StoreError,
+    StoredValue, Tally,
+};
 use postern_core::seal::{MasterBytes, Sealer};
 use postern_identity::audit;
 use postern_identity::backend::{CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES, portal_key};
 use postern_identity::users::tables::{self, DELETIONS_LIMITS, USER};
 use postern_identity::users::{FactorMethod, address_of};
 
-use super::backup::{MAX_CHECKPOINTS, backup_seal_key, checkpoints, new_checkpoint, position_before};
+use super::backup::{BackupSealer, MAX_CHECKPOINTS, checkpoints, new_checkpoint, position_before};
+use super::damage::{is_damaged, placeholders};
 use super::master_keys;
 use super::migrations::{Migration, STORE_VERSION};
 use super::open::restored_key;
@@ -85,6 +89,8 @@ pub struct RestoreReport {
     pub records_from_backup: BTreeMap<String, usize>,
     /// The number of records that are left out because they were deleted or expired after the snapshot.
     pub deleted_records: usize,
+    /// The number of unreadable entries that are left out of activity logs.
+    pub dropped_log_entries: usize,
     /// Descriptions of unreadable data, whose loss the operator must accept.
     pub problems: BTreeSet<String>,
 }
@@ -138,7 +144,7 @@ impl Merge {
 
 /// Plans a restore by merging a backup with the target store.
 pub struct Restorer {
-    sealer: Sealer,
+    sealer: Arc<Sealer>,
     entropy: Arc<dyn Entropy>,
     factors: Factors,
     vault_pages: VaultPages,
@@ -161,12 +167,11 @@ impl Restorer {
         now: Timestamp,
     ) -> Option<Self> {
         let factors = Factors::new(methods.iter().map(|method| -> Arc<dyn Factor> { Arc::clone(method) as _ }));
-        Some(Self { sealer: Sealer::new(masters)?, entropy, factors, vault_pages, now })
+        Some(Self { sealer: Arc::new(Sealer::new(masters)?), entropy, factors, vault_pages, now })
     }
 
-    /// Returns whether `sealed` authenticates this backup hash under one of the master keys.
-    pub fn is_authentic(&self, hash: &[u8; 32], sealed: &[u8]) -> bool {
-        self.sealer.open(&backup_seal_key(), sealed).is_ok_and(|sealed| sealed.as_slice() == hash)
+    pub fn backup_sealer(&self) -> BackupSealer {
+        BackupSealer { sealer: Arc::clone(&self.sealer), entropy: Arc::clone(&self.entropy) }
     }
 
     /// Applies the [pending migrations](super::pending_migrations) to the values of a backup and its journal.
@@ -187,6 +192,11 @@ impl Restorer {
     /// Merges a snapshot with the store that it replaces, if there is one. Writes nothing.
     pub async fn plan(&self, snapshot: Snapshot, replaced: Option<&dyn Store>) -> RestorePlan {
         let age = snapshot.as_of.until(self.now);
+        let advice = if master_keys::has_keys_for(&snapshot.values, &self.sealer, snapshot.as_of) {
+            "No earlier backup in the same directory has an intact copy"
+        } else {
+            "Add all previous master keys to master_key"
+        };
         let mut backup: Values = snapshot.values.into_iter().map(map_entry).collect();
         // These records are regenerated. The vault inactivity period restarts at the restore.
         let obsolete = [portal_key("version"), master_keys::list_key(), Key::new(SHARED_VAULT_SLOT, "unused-began")];
@@ -210,7 +220,9 @@ impl Restorer {
 
         let Merge { backup, mut merged, deleted_accounts, checkpoints: mut history, position, mut report } = merge;
         history.insert(0, new_checkpoint(&*self.entropy, position));
+        let mut damaged_vaults = BTreeSet::new();
         for ((key, kind), mut content) in backup {
+            report.dropped_log_entries += self.drop_unreadable_entries(&key, &mut content);
             match self.prepare(&key, &mut content, !report.is_move) {
                 Ok(Some(address)) => report.accounts_from_backup.push(address),
                 Ok(None) if kind == ValueKind::Record && is_carried_over(&key) => {
@@ -218,7 +230,8 @@ impl Restorer {
                 }
                 Ok(None) => report.vaults_from_backup += usize::from(key.name() == VAULT),
                 Err(error) => {
-                    report.problems.insert(format!("{error}. Add all previous master keys to master_key"));
+                    report.problems.insert(format!("{key}: {error}. {advice}"));
+                    damaged_vaults.extend(vault_of(&key));
                     continue;
                 }
             }
@@ -228,6 +241,8 @@ impl Restorer {
             }
             merged.insert((key, kind), content);
         }
+        // A vault that lacks a page could be neither opened nor backed up.
+        merged.retain(|(key, _), _| vault_of(key).is_none_or(|vault| !damaged_vaults.contains(&vault)));
 
         merged.insert(
             (tables::deletions(), ValueKind::Log),
@@ -279,6 +294,9 @@ impl Restorer {
                 }
             }
         }
+        for value in placeholders(&*scan).into_iter().filter(|value| is_carried_over(&value.key)) {
+            self.keep_newer(merge, value);
+        }
         self.keep_newer_vaults(merge, vaults);
 
         let audit_log = self.take_audit_log(merge);
@@ -328,7 +346,7 @@ impl Restorer {
 
     /// Returns whether a value is a vault, an API key or an account, even one that is encrypted with another master
     /// key.
-    fn is_user_data(&self, StoredValue { key, content }: &StoredValue) -> bool {
+    pub fn is_user_data(&self, StoredValue { key, content }: &StoredValue) -> bool {
         match content {
             Content::Record(record, _) if key.name() == USER => {
                 !records::open::<User>(&self.sealer, key, &record.value).is_ok_and(|user| user.account.is_none())
@@ -341,6 +359,7 @@ impl Restorer {
         let is_long_lived = value.is_long_lived(self.now);
         let (id, mut content) = map_entry(value);
         let is_in_backup = merge.backup.contains_key(&id);
+        merge.report.dropped_log_entries += self.drop_unreadable_entries(&id.0, &mut content);
         match self.prepare(&id.0, &mut content, false) {
             Ok(address) if is_long_lived || is_in_backup || address.is_some() => {
                 merge.backup.remove(&id);
@@ -349,7 +368,7 @@ impl Restorer {
                 merge.report.accounts_from_newer_store += usize::from(is_new && address.is_some());
             }
             Err(error) if is_long_lived && !is_in_backup => {
-                merge.report.problems.insert(format!("{error}, and the backup has no copy of it"));
+                merge.report.problems.insert(format!("{}: {error}, and the backup has no copy of it", id.0));
             }
             _ => {}
         }
@@ -391,33 +410,39 @@ impl Restorer {
         }
     }
 
+    /// Removes the unreadable entries of a log, and returns their number. Encrypted logs are history, and grant nothing.
+    fn drop_unreadable_entries(&self, key: &Key, content: &mut Content) -> usize {
+        match content {
+            Content::Log(entries, _) if master_keys::is_sealed_by_portal(key.name()) => {
+                entries.extract_if(.., |entry| self.sealer.open(key, entry).is_err()).count()
+            }
+            _ => 0,
+        }
+    }
+
     /// Checks that a value is readable. If it is an account, ends its sessions and returns its address.
     fn prepare(&self, key: &Key, content: &mut Content, is_stale: bool) -> Result<Option<EmailAddress>, InternalError> {
-        let sealed = match content {
-            Content::Record(record, expires_at) if key.name() == USER => {
-                let mut user = records::open::<User>(&self.sealer, key, &record.value)?;
-                // An account from a backup of version 0.1.0 may still have an expiry.
-                *expires_at = expires_at.filter(|_| user.account.is_none());
-                user.sessions.clear();
-                if let Some(account) = &mut user.account {
-                    account.end_sign_ins_after_restore(self.now);
-                }
-                if is_stale {
-                    self.invalidate_stale_credentials(&mut user)?;
-                }
-                let key = RecordKey::of(key.clone(), User::MAX_BYTES);
-                record.value = records::seal(&self.sealer, &key, &user, &*self.entropy)?;
-                return Ok(user.account.as_ref().and(address_of(&user)?));
-            }
-            Content::Record(record, _) => std::slice::from_ref(&record.value),
-            Content::Log(entries, _) => entries.as_slice(),
-            Content::Attempts(..) | Content::Sum(_) => &[],
-        };
-
-        if master_keys::is_sealed_by_portal(key.name())
-            && let Some(error) = sealed.iter().find_map(|sealed| self.sealer.open(key, sealed).err())
+        if let Content::Record(record, expires_at) = content
+            && key.name() == USER
         {
-            return Err(InternalError::Unreadable { name: record_kind(key).to_owned(), reason: error.to_string() });
+            let mut user = records::open::<User>(&self.sealer, key, &record.value)?;
+            // An account from a backup of version 0.1.0 may still have an expiry.
+            *expires_at = expires_at.filter(|_| user.account.is_none());
+            user.sessions.clear();
+            if let Some(account) = &mut user.account {
+                account.end_sign_ins_after_restore(self.now);
+            }
+            if is_stale {
+                self.invalidate_stale_credentials(&mut user)?;
+            }
+            let key = RecordKey::of(key.clone(), User::MAX_BYTES);
+            record.value = records::seal(&self.sealer, &key, &user, &*self.entropy)?;
+            return Ok(user.account.as_ref().and(address_of(&user)?));
+        }
+
+        if is_damaged(&self.sealer, key, content) {
+            let reason = "no master key decrypts it".to_owned();
+            return Err(InternalError::Unreadable { name: record_kind(key).to_owned(), reason });
         }
         Ok(None)
     }
@@ -488,6 +513,14 @@ impl RestorePlan {
                 }
             }
         }
+        for key in scan.damaged_keys() {
+            // One that the plan has is overwritten below. Deleting it would make a repeated restore drop it.
+            if !values.contains_key(&(key.clone(), ValueKind::Record)) {
+                let deletion = RecordChange { key, expect: Expect::Anything, operation: Operation::Delete };
+                // There is no condition that could fail.
+                store.commit(Commit { records: vec![deletion], ..Commit::default() }, now).await?.ignore_conflict();
+            }
+        }
         drop(scan);
 
         // Order matters for retries: missing accounts signal an incomplete import, and checkpoints signal a complete
@@ -554,6 +587,11 @@ fn map_entry(StoredValue { key, content }: StoredValue) -> ((Key, ValueKind), Co
 
 fn record_kind(key: &Key) -> &str {
     key.name().split('/').next().unwrap_or_default()
+}
+
+/// Returns the key of the root record, if `key` is that of a vault or of one of its pages.
+pub(super) fn vault_of(key: &Key) -> Option<Key> {
+    (record_kind(key) == VAULT).then(|| Key::new(key.slot(), VAULT))
 }
 
 fn is_vault_data(key: &Key) -> bool {

@@ -106,7 +106,7 @@ impl<'a> Upgrade<'a> {
         let position = scan.position();
         let pages = stream::try_unfold(scan, move |mut scan| async move {
             let Some(mut values) = scan.next().await? else { return self.check_stamp().await.map(|()| None) };
-            values.retain(|value| is_backed_up(value, self.now));
+            values.retain(|value| is_backed_up(value, self.store.time_bounds(self.now)));
             Ok(Some((values, scan)))
         });
         Ok((position, pages))

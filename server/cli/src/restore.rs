@@ -115,7 +115,8 @@ impl Restore<'_> {
         let (header, values) =
             self.read_backup(&path, at).map_err(|error| anyhow!("{} cannot be restored: {error}", path.display()))?;
         let mut replay = Replay::new(&header);
-        let verify_hash = |hash: &[u8; 32], encrypted_hash: &[u8]| self.restorer.is_authentic(hash, encrypted_hash);
+        let verify_hash =
+            |hash: &[u8; 32], encrypted_hash: &[u8]| self.restorer.backup_sealer().is_authentic(hash, encrypted_hash);
         if let Err(error) = replay.read(postern_backup_files::parent_dir(&path), at, verify_hash) {
             self.require_partial_flag(&format!("{error}. Changes after {} cannot be replayed", replay.as_of))?;
         }
@@ -153,7 +154,7 @@ impl Restore<'_> {
             values.extend(page);
         }
         let (hash, encrypted_hash) = decoder.end()?;
-        let is_authentic = self.restorer.is_authentic(&hash, &encrypted_hash);
+        let is_authentic = self.restorer.backup_sealer().is_authentic(&hash, &encrypted_hash);
         ensure!(is_authentic, "it was changed, or was made with another master key than the one given (master_key)");
         Ok((header, values))
     }
@@ -212,6 +213,9 @@ impl Restore<'_> {
             );
         }
         plan.report.problems.iter().try_for_each(|problem| self.require_partial_flag(problem))?;
+        if plan.report.dropped_log_entries > 0 {
+            outln!("unreadable entries of activity logs that are left out: {}", plan.report.dropped_log_entries);
+        }
         if old_store.is_some() && !plan.report.used_newer_store {
             outln!(
                 "the existing store does not continue this backup, or has a newer format: only its deletions of \

@@ -8,7 +8,7 @@ use postern_backup::{RestoreReport, Snapshot};
 use postern_core::engine::records;
 use postern_core::factor::hotp;
 use postern_core::model::{Language, Secret, SessionContext, User};
-use postern_core::port::{Expect, Key, PORTAL_SLOT, Store as _, Write};
+use postern_core::port::{Content, Expect, Key, LogEntry, PORTAL_SLOT, Store as _, Write};
 use postern_core::rules::gate::{Access, HostPattern, Requirement, Rule, Rules};
 use postern_core::seal::Sealer;
 use postern_identity::applications::{Declarations, GateSettings};
@@ -384,4 +384,51 @@ async fn backup_contains_accounts_but_no_visitors() {
     assert_eq!((count("user"), count("account-of-address")), (1, 1));
     let (restored, _) = restore(&app, &backup, Arc::default()).await;
     assert_eq!(accounts(&restored).await, accounts(&app).await);
+}
+
+#[tokio::test]
+async fn unreadable_log_entry_is_named_and_a_restore_removes_only_that_entry() {
+    let app = TestApp::open().await;
+    let user = user_key(&app.account(ADA).await);
+    let mut values = backup(&app).await.values.into_iter();
+    let log = values.find(|value| value.key.slot() == user.slot() && matches!(value.content, Content::Log(..)));
+    let log = log.expect("an activity log").key;
+    let intact = app.store.recent(&log, 9, app.now()).await.expect("a store");
+    let entry = LogEntry { log: log.clone(), value: vec![0; 99], capacity: 9, expires_at: None };
+    app.store.append(entry, app.now()).await.expect("a store");
+
+    let damaged = app.portal.maintenance.damaged_records().await.expect("a store");
+    assert_eq!(
+        damaged.iter().map(ToString::to_string).collect::<Vec<_>>(),
+        [format!("{log} of the account {}", address(ADA).normalized())]
+    );
+
+    let backup = backup(&app).await;
+    for store in [Arc::default(), app.store.clone()] {
+        let (restored, report) = restore(&app, &backup, store).await;
+        assert_eq!(report.dropped_log_entries, 1);
+        assert_eq!(restored.store.recent(&log, 9, app.now()).await.expect("a store"), intact);
+    }
+}
+
+#[tokio::test]
+async fn vault_with_a_damaged_page_is_repaired_as_a_whole_from_an_earlier_backup() {
+    let app = TestApp::open().await;
+    let long: Vec<_> = (0..100).map(|number| format!("{number:01000}")).collect();
+    app.add_entries("damaged", &long.iter().map(String::as_str).collect::<Vec<_>>()).await;
+    let earlier = backup(&app).await;
+    app.add_entries("damaged", &["a"]).await;
+    app.add_entries("new", &["b"]).await;
+    let page = app.store.keys(app.now()).into_iter().find(|key| key.name().starts_with("vault/")).expect("a page");
+    app.store.put(page.clone(), vec![0; 99], None, app.now()).await.expect("a store");
+    let mut later = backup(&app).await;
+
+    let sealer = app.portal.maintenance.backup_sealer();
+    let damaged = later.damaged_keys(&sealer);
+    assert!(later.repair_from(later.clone(), &damaged, &sealer).is_empty());
+    assert_eq!(Vec::from_iter(later.repair_from(earlier, &damaged, &sealer)), [page]);
+
+    let (restored, _) = restore(&app, &later, Arc::default()).await;
+    assert_eq!(restored.list_entries("damaged").await.expect("a vault"), long);
+    assert_eq!(restored.list_entries("new").await.expect("a vault"), ["b"]);
 }

@@ -1,0 +1,92 @@
+//! Finds and names the values that no master key decrypts.
+
+use std::collections::{BTreeSet, HashMap};
+use std::fmt;
+use std::sync::Arc;
+
+use postern_core::engine::Result;
+use postern_core::port::{Content, Key, LoadedRecord, Revision, Scan, Scope, StoredValue};
+use postern_core::seal::Sealer;
+use postern_identity::users::{People, tables};
+
+use super::master_keys::{ciphertexts, is_sealed_by_client, is_sealed_by_portal};
+use super::service::Maintenance;
+
+/// What an operator does about a [`DamagedRecord`].
+pub const REPAIR_ADVICE: &str = "stop the portal and run `postern restore BACKUP_DIR --replace`, which keeps everything \
+    else and takes the last intact copy from the backups. If there is none, add --partial to remove the record";
+
+/// A record, or a log with an entry, that cannot be read.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DamagedRecord {
+    pub key: Key,
+    /// The address of the account that it belongs to, if the list of people has it.
+    pub address: Option<String>,
+}
+
+impl fmt::Display for DamagedRecord {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.address {
+            Some(address) => write!(f, "{} of the account {address}", self.key),
+            None => write!(f, "{}", self.key),
+        }
+    }
+}
+
+impl Maintenance {
+    /// Decrypts every long-lived value of the store, and returns those that fail.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn damaged_records(&self) -> Result<Vec<DamagedRecord>> {
+        let now = self.backend.now();
+        let sealer = &self.backend.records.sealer;
+
+        let mut keys = BTreeSet::new();
+        let mut scan = self.backend.store.scan(Scope::Everything, now).await?;
+        while let Some(mut values) = scan.next().await? {
+            values.retain(|value| value.is_long_lived(now) && is_damaged(sealer, &value.key, &value.content));
+            keys.extend(values.into_iter().map(|value| value.key));
+        }
+        keys.extend(placeholders(&*scan).into_iter().map(|value| value.key));
+        drop(scan);
+
+        let mut records: Vec<_> = keys.into_iter().map(|key| DamagedRecord { key, address: None }).collect();
+        if !records.is_empty() {
+            self.add_addresses(&mut records).await;
+        }
+        Ok(records)
+    }
+
+    async fn add_addresses(&self, records: &mut [DamagedRecord]) {
+        let people = People::new(Arc::clone(&self.backend));
+        let mut addresses = HashMap::new();
+        // The list may be what is damaged. The key then has to name the record.
+        let _ = people.for_each(|id, row| drop(addresses.insert(id, row.address.clone()))).await;
+
+        for record in records {
+            record.address = tables::owner(&record.key).and_then(|id| addresses.get(&id).cloned());
+        }
+    }
+}
+
+/// Returns whether a value is known to be damaged. Only an API client can decrypt its own records, so of those, only
+/// [`placeholders`] are.
+pub(super) fn is_damaged(sealer: &Sealer, key: &Key, content: &Content) -> bool {
+    let mut parts = ciphertexts(content).iter();
+    if is_sealed_by_portal(key.name()) {
+        parts.any(|part| sealer.open(key, part).is_err())
+    } else {
+        is_sealed_by_client(key.name()) && parts.any(Vec::is_empty)
+    }
+}
+
+/// Returns an empty record for each encrypted one that a scan has skipped, so that a backup shows the loss.
+pub(super) fn placeholders(scan: &dyn Scan) -> Vec<StoredValue> {
+    let mut keys = scan.damaged_keys();
+    keys.retain(|key| is_sealed_by_portal(key.name()) || is_sealed_by_client(key.name()));
+
+    let content = Content::Record(LoadedRecord { value: Vec::new(), revision: Revision(0) }, None);
+    keys.into_iter().map(|key| StoredValue { key, content: content.clone() }).collect()
+}
