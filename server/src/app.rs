@@ -228,7 +228,7 @@ impl App {
 
     async fn set_up_store_tasks(&mut self, config: &Config, platform: &Platform) -> Result<()> {
         let Self { services, store, tasks, .. } = self;
-        let backups = BackupSchedule::new(config.backup.clone(), store, backup_source(services))?;
+        let backups = BackupSchedule::new(config.backup.clone(), store, backup_source(services)).await?;
         // Must follow the journal's start, so that the checkpoint is journaled.
         if let last_commit @ Some(_) = store.last_commit() {
             services.maintenance.add_checkpoint(last_commit).await;

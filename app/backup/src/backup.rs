@@ -1,6 +1,7 @@
 //! Backup creation, and the checkpoints that restores rely on.
 
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 use futures::stream::{self, Stream};
 use postern_core::engine::Result;
@@ -14,6 +15,7 @@ use postern_identity::users::tables::is_derived;
 
 use super::damage::{is_damaged, placeholders};
 use super::service::{Maintenance, emptied_key};
+use super::tables;
 use super::version::{OpenError, Stamp, State, is_unconverted, version_key, write_version};
 
 /// Checkpoint log capacity: enough for a year of hourly backups.
@@ -98,6 +100,38 @@ impl Maintenance {
             Ok(Some((values, Some((scan, audit)))))
         });
         Ok((position, pages))
+    }
+
+    /// Returns the number of the store's latest backup, or 0. An unreadable number counts as none, so that it cannot
+    /// stop backups.
+    pub async fn last_backup_number(&self) -> u64 {
+        let stored = self.backend.records.load(&tables::backup_number(), self.backend.now()).await;
+        let stored = stored.ok().flatten().map_or(0, |(number, _)| number);
+        self.backup_number.fetch_max(stored, Ordering::SeqCst).max(stored)
+    }
+
+    /// Numbers a backup that is about to begin. `after` is the highest number at its destination, which is ahead of
+    /// the store's after a restore or a rollback. A failure to save it is only logged, as for a checkpoint.
+    pub async fn next_backup_number(&self, after: u64) -> u64 {
+        let number = self.last_backup_number().await.max(after).saturating_add(1);
+        self.backup_number.fetch_max(number, Ordering::SeqCst);
+
+        let saved = self.backend.records.put(&tables::backup_number(), &number, None, self.backend.now()).await;
+        metrics::best_effort("backup number", saved);
+        number
+    }
+
+    /// Returns a function that tells the number of the latest backup without calling the store, or keeping it open.
+    pub async fn watch_backup_number(&self) -> Box<dyn Fn() -> u64 + Send> {
+        self.last_backup_number().await;
+        let number = Arc::clone(&self.backup_number);
+        Box::new(move || number.load(Ordering::SeqCst))
+    }
+
+    /// Returns the store's settled time, if it disagrees with a clock that shows `now`.
+    pub fn settled_time_unless(&self, now: Timestamp) -> Option<Timestamp> {
+        let bounds = self.backend.store.time_bounds(now);
+        [bounds.earliest, bounds.latest].into_iter().find(|time| *time != now)
     }
 
     /// Appends a checkpoint that distinguishes the store from earlier copies. A failure is only logged, so that a full

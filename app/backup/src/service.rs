@@ -4,7 +4,7 @@
 //! from memory so that no other instance regenerates them, and readiness fails for a minute to alert monitoring.
 
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use data_encoding::HEXLOWER;
@@ -65,17 +65,19 @@ pub struct Maintenance {
     pub(super) emails: EmailQueue,
     pub(super) hardware_tokens: HardwareTokens,
     pub(super) identity: Arc<StoreIdentity>,
+    /// The highest backup number that this process has seen. A full store cannot save it.
+    pub(super) backup_number: Arc<AtomicU64>,
 }
 
 impl Maintenance {
-    pub const fn new(
+    pub fn new(
         backend: Arc<Backend>,
         users: Users,
         emails: EmailQueue,
         hardware_tokens: HardwareTokens,
         identity: Arc<StoreIdentity>,
     ) -> Self {
-        Self { backend, users, emails, hardware_tokens, identity }
+        Self { backend, users, emails, hardware_tokens, identity, backup_number: Arc::default() }
     }
 
     /// Returns whether the store was empty when this process opened it.

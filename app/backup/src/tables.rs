@@ -35,6 +35,11 @@ pub(super) fn clock() -> RecordKey<Settling> {
     RecordKey::new(PORTAL_SLOT, "clock", KIB)
 }
 
+/// The number of the latest backup.
+pub(super) fn backup_number() -> RecordKey<u64> {
+    RecordKey::new(PORTAL_SLOT, "backup-number", KIB)
+}
+
 /// The most recently issued certificate.
 pub(super) fn certificate() -> RecordKey<IssuedCertificate> {
     RecordKey::new(SLOT, "certificate", 64 * KIB)

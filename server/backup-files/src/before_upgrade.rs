@@ -1,7 +1,7 @@
 //! The backup before an upgrade, which the previous version can restore.
 
 use std::fs::{self, File};
-use std::io::{self, BufReader};
+use std::io;
 use std::os::unix::fs::{MetadataExt as _, lchown};
 use std::path::{Path, PathBuf};
 
@@ -9,8 +9,9 @@ use futures::TryStreamExt as _;
 use postern_backup::Upgrade;
 use postern_core::model::Timestamp;
 
+use super::catalog::highest_number;
 use super::files::{BackupFile, create_private_dir, parent_dir};
-use super::format::{Decoder, Encoder, FormatError, Header};
+use super::format::{Encoder, Header};
 
 /// Writes a backup to `dir`, reads it back, and returns its path.
 ///
@@ -34,6 +35,8 @@ pub async fn back_up_before(upgrade: &Upgrade<'_>, dir: &Path, now: Timestamp) -
         identity: upgrade.store_identity().to_owned(),
         position,
         is_move: false,
+        number: highest_number(dir).saturating_add(1),
+        settled_at: None,
     });
     file.append(&header)?;
 
@@ -42,26 +45,8 @@ pub async fn back_up_before(upgrade: &Upgrade<'_>, dir: &Path, now: Timestamp) -
         file.append(&encoder.values(&values))?;
     }
 
-    let mut written = None;
-    file.append(&encoder.end(|hash| {
-        let sealed = upgrade.backup_sealer().seal(hash);
-        written = Some((*hash, sealed.clone()));
-        sealed
-    }))?;
-    let path = file.finish()?;
-
-    if read_hashes(&path).ok() != written {
-        fs::remove_file(&path)?;
-        return Err(io::Error::other("the file cannot be read back"));
-    }
-    Ok(path)
-}
-
-/// Decodes a whole backup, and returns its computed and its encrypted hash.
-fn read_hashes(path: &Path) -> Result<([u8; 32], Vec<u8>), FormatError> {
-    let (mut decoder, _) = Decoder::begin(BufReader::new(File::open(path)?))?;
-    while decoder.next_values()?.is_some() {}
-    decoder.end()
+    file.append(&encoder.end(|hash| upgrade.backup_sealer().seal(hash)))?;
+    file.finish()
 }
 
 /// Creates a private directory and its parents. Root gives each to the owner of its parent, so that the service can

@@ -50,13 +50,13 @@ impl Bucket {
         Ok(Self { store: Arc::new(store), dir })
     }
 
-    /// Uploads backup and journal files that are missing remotely or differ in size, and returns the upload count.
+    /// Uploads backup and journal files that are missing remotely or have grown, and returns the upload count.
     /// Continues after a failure and returns the last error.
     pub async fn copy(&self, dir: &Path) -> Result<usize, BucketError> {
         let remote_sizes = self.list_object_sizes().await?;
         let mut upload_count = 0;
         let mut last_error = None;
-        let journals = files::list_journals(dir)?.into_iter().map(|(_, path)| path);
+        let journals = files::list_journals(dir)?.into_iter().map(|journal| journal.path);
         for path in files::list_backups(dir)?.into_iter().chain(journals) {
             match self.upload_file(&path, &remote_sizes).await {
                 Ok(is_new) => upload_count += usize::from(is_new),
@@ -66,13 +66,21 @@ impl Bucket {
         last_error.map_or(Ok(upload_count), Err)
     }
 
+    /// Returns the highest backup number in the bucket, or 0.
+    pub async fn highest_number(&self) -> Result<u64, BucketError> {
+        let objects = self.list_object_sizes().await?;
+        Ok(objects.keys().filter_map(|path| files::number_in_name(path.filename()?)).max().unwrap_or(0))
+    }
+
     /// Uploads a file. Returns `false` if it was already up to date.
     async fn upload_file(&self, path: &Path, remote_sizes: &HashMap<ObjectPath, u64>) -> Result<bool, BucketError> {
         let add_file_name = |error| with_file_name(&path.display().to_string(), &error);
         let mut file = tokio::fs::File::open(path).await.map_err(add_file_name)?;
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         let target = self.dir.clone().join(name.as_ref());
-        if remote_sizes.get(&target) == Some(&file.metadata().await?.len()) {
+        let size = file.metadata().await?.len();
+        // A file that has shrunk is damaged, and must not replace its copy.
+        if remote_sizes.get(&target).is_some_and(|remote_size| *remote_size >= size) {
             return Ok(false);
         }
         let mut upload = BufWriter::new(Arc::clone(&self.store) as _, target).with_max_concurrency(1);

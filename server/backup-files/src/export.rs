@@ -50,12 +50,16 @@ pub struct Contents {
 }
 
 impl Export {
+    /// Begins a backup whose number is higher than `after`, the highest at its destination.
+    ///
     /// # Errors
     ///
     /// Fails if the store is unavailable, or a vault keeps changing while it is read.
-    pub async fn begin(source: &BackupSource, is_move: bool) -> Result<Self> {
+    pub async fn begin(source: &BackupSource, after: u64, is_move: bool) -> Result<Self> {
         let now = SystemClock.now();
         let sealer = source.maintenance.backup_sealer();
+        // Must precede the scan, so that all later commits are journaled under this number.
+        let number = source.maintenance.next_backup_number(after).await;
         let (position, pages) = source.maintenance.backup().await?;
         let (encoder, header) = Encoder::begin(&Header {
             version: env!("CARGO_PKG_VERSION").to_owned(),
@@ -65,6 +69,8 @@ impl Export {
             identity: source.maintenance.store_identity().to_owned(),
             position,
             is_move,
+            number,
+            settled_at: source.maintenance.settled_time_unless(now),
         });
         let vaults = position.is_none().then(|| Arc::clone(&source.vaults));
         let by_master_key = sealer.master_keys().into_iter().map(|id| (id, 0)).collect();
@@ -102,8 +108,13 @@ impl Export {
 /// # Errors
 ///
 /// Fails if the store cannot be read or the file cannot be written.
-pub async fn write_file(source: &BackupSource, file: &mut BackupFile, is_move: bool) -> std::io::Result<Contents> {
-    let mut export = Export::begin(source, is_move).await.map_err(std::io::Error::other)?;
+pub async fn write_file(
+    source: &BackupSource,
+    file: &mut BackupFile,
+    after: u64,
+    is_move: bool,
+) -> std::io::Result<Contents> {
+    let mut export = Export::begin(source, after, is_move).await.map_err(std::io::Error::other)?;
     while let Some(chunk) = export.next_chunk().await.map_err(std::io::Error::other)? {
         file.append(&chunk)?;
     }

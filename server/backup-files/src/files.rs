@@ -1,27 +1,24 @@
-//! Manages the backup directory. Backups are written under a temporary name and renamed when complete.
+//! Names and writes the files of the backup directory. A backup gets its name only once it has been read back.
 
-use std::collections::BTreeSet;
 use std::fs::{DirBuilder, File, OpenOptions};
-use std::io::{self, Write as _};
+use std::io::{self, BufReader, Seek as _, Write as _};
 use std::os::unix::fs::{DirBuilderExt as _, MetadataExt as _, OpenOptionsExt as _, fchown};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use data_encoding::HEXLOWER;
-use postern_config::Retention;
+use postern_backup::MAX_COMMIT_DISTANCE;
 use postern_core::model::Timestamp;
-use postern_core::port::{Clock as _, Entropy as _};
-use postern_platform::{SystemClock, SystemEntropy};
+use postern_core::port::Entropy as _;
+use postern_platform::SystemEntropy;
+use sha2::{Digest as _, Sha256};
 
-use super::format::read_header;
+use super::format::{Decoder, FormatError, Header};
 
-/// File name prefix. A timestamp follows it, so that names sort chronologically.
+/// File name prefix. The timestamp that follows it is for people, and orders nothing.
 const PREFIX: &str = "postern-";
 const BACKUP_SUFFIX: &str = ".backup";
 const JOURNAL_SUFFIX: &str = ".journal";
-
-/// The tolerated clock skew between machines that share the directory.
-const MAX_CLOCK_SKEW: Duration = Duration::from_hours(1);
 
 /// Age after which an unfinished backup file is deleted.
 const PARTIAL_FILE_TTL: Duration = Duration::from_hours(24);
@@ -31,6 +28,9 @@ pub struct BackupFile {
     file: File,
     path: PathBuf,
     partial_path: PathBuf,
+    /// Whether the name is ours, and so gets the number of the backup.
+    is_numbered: bool,
+    written: Sha256,
 }
 
 impl BackupFile {
@@ -40,23 +40,25 @@ impl BackupFile {
     ///
     /// Fails if the file exists or cannot be created.
     pub fn create(target: &Path, now: Timestamp) -> io::Result<Self> {
-        let path = if target.is_dir() { target.join(backup_file_name(now)) } else { target.to_owned() };
+        let is_numbered = target.is_dir();
+        let path = if is_numbered { target.join(backup_file_name(now)) } else { target.to_owned() };
         if path.exists() {
             return Err(io::Error::new(io::ErrorKind::AlreadyExists, format!("{} exists", path.display())));
         }
         let mut partial_path = path.clone().into_os_string();
         partial_path.push(".part");
         let partial_path = PathBuf::from(partial_path);
-        let file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&partial_path);
+        let file = OpenOptions::new().read(true).write(true).create_new(true).mode(0o600).open(&partial_path);
         let file =
             file.map_err(|error| io::Error::new(error.kind(), format!("{}: {error}", partial_path.display())))?;
-        Ok(Self { file, path, partial_path })
+        Ok(Self { file, path, partial_path, is_numbered, written: Sha256::new() })
     }
 
     /// # Errors
     ///
     /// Fails if the file cannot be written.
     pub fn append(&mut self, chunk: &[u8]) -> io::Result<()> {
+        self.written.update(chunk);
         self.file.write_all(chunk)
     }
 
@@ -75,16 +77,38 @@ impl BackupFile {
         Ok(())
     }
 
-    /// Syncs and renames the file. Returns its final path.
+    /// Syncs the file, reads it back and gives it its name. Returns its final path.
     ///
     /// # Errors
     ///
-    /// Fails if the file cannot be synced or given its name.
-    pub fn finish(self) -> io::Result<PathBuf> {
+    /// Fails if the file cannot be synced or renamed, or is not the complete backup that was written.
+    pub fn finish(mut self) -> io::Result<PathBuf> {
         self.file.sync_all()?;
+        let header = self.read_back();
+        let header = header.map_err(|error| io::Error::other(format!("the backup cannot be read back: {error}")))?;
+
+        if self.is_numbered {
+            let stem = self.path.file_stem().unwrap_or_default().display();
+            self.path = self.path.with_file_name(format!("{stem}-n{}{BACKUP_SUFFIX}", header.number));
+        }
         std::fs::rename(&self.partial_path, &self.path)?;
         File::open(parent_dir(&self.path))?.sync_all()?;
         Ok(self.path.clone())
+    }
+
+    fn read_back(&mut self) -> Result<Header, FormatError> {
+        // Asks for the disk's copy instead of the page cache's. A file system may decline.
+        #[cfg(target_os = "linux")]
+        let _ = nix::fcntl::posix_fadvise(&self.file, 0, 0, nix::fcntl::PosixFadviseAdvice::POSIX_FADV_DONTNEED);
+        self.file.rewind()?;
+
+        let (mut decoder, header) = Decoder::begin(BufReader::new(&self.file))?;
+        while decoder.next_values()?.is_some() {}
+        if decoder.file_hash()? == <[u8; 32]>::from(self.written.clone().finalize()) {
+            Ok(header)
+        } else {
+            Err(FormatError::Corrupt)
+        }
     }
 }
 
@@ -102,7 +126,11 @@ fn backup_file_name(now: Timestamp) -> String {
     format!("{}-{}{BACKUP_SUFFIX}", timestamp_prefix(now), HEXLOWER.encode(&random))
 }
 
-/// Includes milliseconds, so that backups made within one second sort in the order in which they were begun.
+/// Returns the backup number in the name of a backup or a journal file. Those of Postern 0.2.0 have none.
+pub(super) fn number_in_name(name: &str) -> Option<u64> {
+    name.strip_prefix(PREFIX)?.split(['-', '.']).find_map(|part| part.strip_prefix('n')?.parse().ok())
+}
+
 fn timestamp_prefix(now: Timestamp) -> String {
     let seconds = now.rfc3339().replace([':', 'Z'], "");
     format!("{PREFIX}{seconds}.{:03}Z", now.as_millis().rem_euclid(1_000))
@@ -113,9 +141,9 @@ pub(super) fn create_private_dir(dir: &Path) -> io::Result<()> {
     DirBuilder::new().recursive(true).mode(0o700).create(dir)
 }
 
-/// Creates a journal file that starts at commit `number`.
-pub(super) fn new_journal(dir: &Path, now: Timestamp, number: u64) -> io::Result<(PathBuf, File)> {
-    let path = dir.join(format!("{}-{number:016x}{JOURNAL_SUFFIX}", timestamp_prefix(now)));
+/// Creates a journal file that starts at commit `number`, and follows the backup with the number `backup`.
+pub(super) fn new_journal(dir: &Path, now: Timestamp, backup: u64, number: u64) -> io::Result<(PathBuf, File)> {
+    let path = dir.join(format!("{}-n{backup}-{number:016x}{JOURNAL_SUFFIX}", timestamp_prefix(now)));
     let file = OpenOptions::new().append(true).create_new(true).mode(0o600).open(&path)?;
     Ok((path, file))
 }
@@ -130,26 +158,8 @@ fn age(path: &Path) -> Option<Duration> {
     std::fs::metadata(path).ok()?.modified().ok()?.elapsed().ok()
 }
 
-/// Applies the retention policy, always keeping the backup just `created`. Backups dated in the future count as the
-/// oldest. Also removes abandoned partial files, and journal files that the newest backups do not need.
-pub fn prune(dir: &Path, retention: Retention, created: &Path) -> io::Result<()> {
-    let mut newest_first = vec![created.to_owned()];
-    let (mut others, future_dated): (Vec<_>, Vec<_>) =
-        list_backups(dir)?.into_iter().partition(|path| age(path).is_some());
-    others.retain(|path| path != created);
-    newest_first.extend(others.into_iter().rev());
-    newest_first.extend(future_dated.into_iter().filter(|path| path != created));
-
-    let created = newest_first.iter().map(|path| age(path).map(|age| SystemClock.now() - age));
-    let retained = retained(&created.collect::<Vec<_>>(), retention);
-    let prunable = (0..).zip(&newest_first).filter(|(number, _)| !retained.contains(number));
-    prunable.map(|(_, path)| path).try_for_each(std::fs::remove_file)?;
-
-    let oldest = newest_first.iter().take(retention.newest).next_back();
-    if let Some(Ok(oldest)) = oldest.map(|path| read_header(path)) {
-        remove_journals_before(dir, oldest.created_at)?;
-    }
-
+/// Removes the unfinished backups that a crash has left.
+pub(super) fn remove_partial_files(dir: &Path) -> io::Result<()> {
     for entry in std::fs::read_dir(dir)? {
         let path = entry?.path();
         let is_partial = path.to_str().is_some_and(|path| path.ends_with(".backup.part"));
@@ -160,49 +170,7 @@ pub fn prune(dir: &Path, retention: Retention, created: &Path) -> io::Result<()>
     Ok(())
 }
 
-/// Returns the indices of the backups to retain: the newest, plus weekly and monthly backups. `created` lists the
-/// creation times, newest first, with `None` if unknown.
-fn retained(created: &[Option<Timestamp>], retention: Retention) -> BTreeSet<usize> {
-    let mut retained: BTreeSet<_> = (0..retention.newest.min(created.len())).collect();
-    let mut weeks = Vec::new();
-    let mut months = Vec::new();
-    for (number, created) in created.iter().enumerate().filter_map(|(number, created)| Some((number, (*created)?))) {
-        // Weeks begin on Monday, and 1 January 1970 was a Thursday.
-        let week = (created.unix_secs() / 86_400 + 3) / 7;
-        let month = created.rfc3339()[..7].to_owned();
-        if weeks.len() < retention.weeks && !weeks.contains(&week) {
-            weeks.push(week);
-            retained.insert(number);
-        }
-        if months.len() < retention.months && !months.contains(&month) {
-            months.push(month);
-            retained.insert(number);
-        }
-    }
-    retained
-}
-
-/// Removes journal files last modified before `time`.
-fn remove_journals_before(dir: &Path, time: Timestamp) -> io::Result<()> {
-    let max_age = time.until(SystemClock.now());
-    for (_, path) in list_journals(dir)? {
-        // The directory may be on a file server with a different clock.
-        if age(&path).is_some_and(|age| age > max_age + MAX_CLOCK_SKEW) {
-            std::fs::remove_file(path)?;
-        }
-    }
-    Ok(())
-}
-
-/// Returns the newest backup in a directory, and its age. Ignores files dated in the future.
-pub fn newest_backup(dir: &Path) -> Option<(PathBuf, Duration)> {
-    let backups = list_backups(dir).ok()?.into_iter();
-    let dated = backups.filter_map(|path| Some((std::fs::metadata(&path).ok()?.modified().ok()?, age(&path)?, path)));
-    // Modification times can be coarse. Among equal ones, this picks the last name.
-    dated.max_by_key(|(modified, ..)| *modified).map(|(_, age, path)| (path, age))
-}
-
-/// Returns the backups in a directory, oldest first.
+/// Returns the backup files in a directory, sorted by name. [`Catalog`](crate::Catalog) knows their order.
 ///
 /// # Errors
 ///
@@ -211,13 +179,46 @@ pub fn list_backups(dir: &Path) -> io::Result<Vec<PathBuf>> {
     list_files(dir, BACKUP_SUFFIX)
 }
 
-/// Returns the first commit number and the path of each journal file, sorted by number.
-pub(super) fn list_journals(dir: &Path) -> io::Result<Vec<(u64, PathBuf)>> {
-    let number = |path: &Path| u64::from_str_radix(path.file_stem()?.to_str()?.rsplit_once('-')?.1, 16).ok();
-    let files = list_files(dir, JOURNAL_SUFFIX)?.into_iter();
-    let mut journals: Vec<_> = files.filter_map(|path| Some((number(&path)?, path))).collect();
+/// What the name of a journal file says.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct JournalName {
+    /// The number of its first commit.
+    pub first: u64,
+    /// The number of the latest backup at the time of its commits.
+    pub backup: Option<u64>,
+    pub path: PathBuf,
+}
+
+impl JournalName {
+    fn parse(path: PathBuf) -> Option<Self> {
+        let stem = path.file_stem()?.to_str()?;
+        let first = u64::from_str_radix(stem.rsplit_once('-')?.1, 16).ok()?;
+        let backup = number_in_name(stem);
+        Some(Self { first, backup, path })
+    }
+}
+
+/// Returns whether two commits are of the same store file. Each restore makes a new one.
+pub(super) const fn is_same_lineage(commit: u64, other: u64) -> bool {
+    commit.abs_diff(other) < MAX_COMMIT_DISTANCE
+}
+
+/// Returns the journal files, sorted by their first commits.
+pub(super) fn list_journals(dir: &Path) -> io::Result<Vec<JournalName>> {
+    let mut journals: Vec<_> = list_files(dir, JOURNAL_SUFFIX)?.into_iter().filter_map(JournalName::parse).collect();
     journals.sort_unstable();
     Ok(journals)
+}
+
+/// Selects the files that can have commits after a backup. A store file that was rolled back uses commit numbers
+/// again, so the backup numbers tell which files are from before that.
+pub(super) fn journals_after<'a>(journals: &'a [JournalName], backup: &Header) -> Vec<&'a JournalName> {
+    let Some(position) = backup.position else { return Vec::new() };
+
+    let mut files: Vec<_> = journals.iter().filter(|file| is_same_lineage(file.first, position)).collect();
+    files.retain(|file| file.backup.is_none_or(|number| number >= backup.number));
+    let start = files.iter().rposition(|file| file.first <= position).unwrap_or(0);
+    files.split_off(start)
 }
 
 fn list_files(dir: &Path, suffix: &str) -> io::Result<Vec<PathBuf>> {
@@ -234,89 +235,58 @@ fn list_files(dir: &Path, suffix: &str) -> io::Result<Vec<PathBuf>> {
 
 #[cfg(test)]
 mod tests {
+    use std::os::unix::fs::FileExt as _;
+
     use super::*;
+    use crate::format::Encoder;
+
+    fn backup() -> Vec<u8> {
+        let (encoder, header) = Encoder::begin(&Header::sample(12, None, 0));
+        [header, encoder.end(|hash| hash.to_vec())].concat()
+    }
+
+    fn write(dir: &Path, bytes: &[u8]) -> BackupFile {
+        let mut file = BackupFile::create(dir, Timestamp::from_secs(0)).expect("a file");
+        file.append(bytes).expect("append succeeds");
+        file
+    }
 
     #[test]
     fn backup_file_is_renamed_on_finish_and_removed_on_drop() {
         let dir = tempfile::tempdir().expect("a directory");
         let files = || std::fs::read_dir(dir.path()).expect("a directory").count();
-        let mut file = BackupFile::create(dir.path(), Timestamp::from_secs(0)).expect("a file");
-        file.append(b"half").expect("append succeeds");
+        let file = write(dir.path(), b"half");
         assert_eq!((files(), list_backups(dir.path()).expect("a directory").len()), (1, 0));
         drop(file);
         assert_eq!(files(), 0);
-        let file = BackupFile::create(dir.path(), Timestamp::from_secs(0)).expect("a file");
-        let path = file.finish().expect("a file");
-        assert!(
-            path.to_str().is_some_and(|path| path.contains("/postern-1970-01-01T000000.000Z-")),
-            "{}",
-            path.display()
-        );
+
+        let path = write(dir.path(), &backup()).finish().expect("a file");
+        let name = path.file_name().and_then(|name| name.to_str()).expect("a name");
+        assert!(name.starts_with("postern-1970-01-01T000000.000Z-") && number_in_name(name) == Some(12), "{name}");
         assert!(BackupFile::create(&path, Timestamp::from_secs(0)).is_err(), "no backup is replaced");
         assert_eq!(files(), 1);
     }
 
     #[test]
-    fn backups_of_one_second_are_ordered_by_creation() {
+    fn backup_that_is_incomplete_or_reads_back_changed_does_not_count() {
         let dir = tempfile::tempdir().expect("a directory");
-        let create = |millis| {
-            let file = BackupFile::create(dir.path(), Timestamp::from_millis(millis)).expect("a file");
-            file.file.set_modified(std::time::UNIX_EPOCH).expect("a time");
-            file.finish().expect("a file")
-        };
-        let created = [0, 1, 2, 9, 10, 11, 99, 100, 500, 998, 999].map(create);
-        assert_eq!(list_backups(dir.path()).expect("a directory"), created);
-        assert_eq!(newest_backup(dir.path()).map(|(path, _)| path).as_ref(), created.last());
+        let bytes = backup();
+        let last = bytes.len() - 1;
+        write(dir.path(), &bytes[..last]).finish().expect_err("it is incomplete");
+
+        let file = write(dir.path(), &bytes);
+        file.file.write_all_at(&[bytes[last] ^ 1], last as u64).expect("a file");
+        file.finish().expect_err("the disk has changed it");
+        assert_eq!(std::fs::read_dir(dir.path()).expect("a directory").count(), 0);
     }
 
     #[test]
-    fn prune_keeps_newest_backups_and_unrelated_files() {
+    fn only_abandoned_partial_files_are_removed() {
         let dir = tempfile::tempdir().expect("a directory");
-        let write = |name: &str| {
-            let path = dir.path().join(name);
-            std::fs::write(&path, "").expect("a file");
-            path
-        };
-        for name in ["postern-1-a.backup", "postern-3-a.backup", "postern-2-a.backup", "postern-0.txt", "mine.backup"] {
-            write(name);
-        }
-        let future_dated = File::open(write("postern-9-a.backup")).expect("a file");
-        let now = future_dated.metadata().and_then(|item| item.modified()).expect("a time");
-        future_dated.set_modified(now + PARTIAL_FILE_TTL).expect("a time");
-        let created = write("postern-4-a.backup");
-        File::open(write("postern-0.backup.part"))
-            .expect("a file")
-            .set_modified(now - PARTIAL_FILE_TTL * 2)
-            .expect("a time");
-        prune(dir.path(), Retention { newest: 2, weeks: 0, months: 0 }, &created).expect("a directory");
-        let remaining =
-            std::fs::read_dir(dir.path()).expect("a directory").map(|item| item.expect("a file").file_name());
-        let mut remaining: Vec<_> = remaining.collect();
-        remaining.sort();
-        assert_eq!(remaining, ["mine.backup", "postern-0.txt", "postern-3-a.backup", "postern-4-a.backup"]);
-    }
+        let [abandoned, current] = [b"a", b"b"].map(|bytes| write(dir.path(), bytes));
+        abandoned.file.set_modified(std::time::UNIX_EPOCH).expect("a time");
 
-    #[test]
-    fn journal_files_older_than_cutoff_are_removed() {
-        let dir = tempfile::tempdir().expect("a directory");
-        let now = SystemClock.now();
-        for (hours, number) in [(0, 3), (5, 2), (9, 1)] {
-            let (_, file) = new_journal(dir.path(), now, number).expect("a file");
-            let modified = file.metadata().and_then(|item| item.modified()).expect("a time");
-            file.set_modified(modified - Duration::from_hours(hours)).expect("a time");
-        }
-        remove_journals_before(dir.path(), now - Duration::from_hours(6)).expect("a directory");
-        let remaining = list_journals(dir.path()).expect("a directory");
-        assert_eq!(remaining.iter().map(|(number, _)| *number).collect::<Vec<_>>(), [2, 3]);
-    }
-
-    #[test]
-    fn retention_keeps_weekly_and_monthly_backups() {
-        // Daily backups, ending on Wednesday, 23 December 2026.
-        let newest: Timestamp = "2026-12-23T03:00:00Z".parse().expect("a time");
-        let created: Vec<_> = (0..100).map(|days| Some(newest - Duration::from_hours(24 * days))).collect();
-        let retained = retained(&created, Retention { newest: 3, weeks: 4, months: 3 });
-        // Three Sundays, and the last days of November and October.
-        assert_eq!(retained.into_iter().collect::<Vec<_>>(), [0, 1, 2, 3, 10, 17, 23, 53]);
+        remove_partial_files(dir.path()).expect("a directory");
+        assert_eq!((abandoned.partial_path.exists(), current.partial_path.exists()), (false, true));
     }
 }

@@ -38,6 +38,36 @@ pub struct Header {
     pub position: Option<u64>,
     /// Whether the backup was created by `postern backup --move`.
     pub is_move: bool,
+    /// Orders the backups of a portal; see [`Catalog`](crate::Catalog). It is 0 in those of Postern 0.2.0.
+    #[serde(default)]
+    pub number: u64,
+    /// The store's settled time, if the clock disagreed with it. Then `created_at` may be wrong.
+    #[serde(default)]
+    pub settled_at: Option<Timestamp>,
+}
+
+impl Header {
+    /// Returns the latest time at which the backup may have been made.
+    pub fn latest_time(&self) -> Timestamp {
+        self.settled_at.map_or(self.created_at, |settled_at| settled_at.max(self.created_at))
+    }
+
+    /// Returns the header of a backup that was made `days` after the start of 1970.
+    #[cfg(test)]
+    pub(super) fn sample(number: u64, position: Option<u64>, days: i64) -> Self {
+        let created_at = Timestamp::from_secs(days * 86_400);
+        Self {
+            version: "1".to_owned(),
+            store_version: 2,
+            created: created_at.rfc3339(),
+            created_at,
+            identity: "ab".to_owned(),
+            position,
+            is_move: false,
+            number,
+            settled_at: None,
+        }
+    }
 }
 
 /// Writes a backup. Its methods return the bytes to append to the file.
@@ -84,6 +114,8 @@ pub enum FormatError {
     Unknown,
     #[error("it is truncated or corrupt")]
     Corrupt,
+    #[error("it was changed, or was made with another master key than the one given (master_key)")]
+    NotAuthentic,
     #[error(transparent)]
     Io(io::Error),
 }
@@ -146,11 +178,19 @@ impl<R: BufRead> Decoder<R> {
     ///
     /// Fails if the input is unreadable, truncated or damaged.
     pub fn end(mut self) -> Result<([u8; 32], Vec<u8>), FormatError> {
-        let encrypted_hash = read_frame(&mut self.input)?;
-        if self.input.read(&mut [0])? > 0 {
-            return Err(FormatError::Corrupt);
-        }
+        let encrypted_hash = self.read_last_frame()?;
         Ok((self.hash.finalize().into(), encrypted_hash))
+    }
+
+    /// Like [`Self::end`], but returns the SHA-256 hash of the whole file.
+    pub(super) fn file_hash(mut self) -> Result<[u8; 32], FormatError> {
+        let encrypted_hash = self.read_last_frame()?;
+        Ok(self.hash.chain_update(frame(&encrypted_hash)).finalize().into())
+    }
+
+    fn read_last_frame(&mut self) -> Result<Vec<u8>, FormatError> {
+        let bytes = read_frame(&mut self.input)?;
+        if self.input.read(&mut [0])? == 0 { Ok(bytes) } else { Err(FormatError::Corrupt) }
     }
 }
 
@@ -186,15 +226,7 @@ mod tests {
     }
 
     fn backup() -> (Vec<u8>, Header) {
-        let header = Header {
-            version: "1".to_owned(),
-            store_version: 2,
-            created: "2026-12-22T19:00:00Z".to_owned(),
-            created_at: Timestamp::from_secs(1_798_138_800),
-            identity: "ab".to_owned(),
-            position: Some(7),
-            is_move: false,
-        };
+        let header = Header::sample(3, Some(7), 20_000);
         let (mut encoder, mut bytes) = Encoder::begin(&header);
         bytes.extend(encoder.values(&values()));
         bytes.extend(encoder.values(&values()));

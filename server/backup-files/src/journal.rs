@@ -52,15 +52,21 @@ pub struct Journal {
 }
 
 impl Journal {
-    /// Starts or resumes the journal in `dir`. `last` is the store's latest commit number.
-    pub fn start(dir: &Path, sealer: BackupSealer, last: u64) -> io::Result<(Self, JournalCoverage)> {
+    /// Starts or resumes the journal in `dir`. `last` is the store's latest commit number, and `last_backup` tells
+    /// the number of its latest backup.
+    pub fn start(
+        dir: &Path,
+        sealer: BackupSealer,
+        last: u64,
+        last_backup: Box<dyn Fn() -> u64 + Send>,
+    ) -> io::Result<(Self, JournalCoverage)> {
         let since = coverage_start(dir, last).unwrap_or_else(|error| {
             tracing::warn!(%error, "the journal cannot be read; it restarts with the next backup");
             None
         });
         let coverage = JournalCoverage(Arc::new(Mutex::new(CommitRange { since: since.unwrap_or(last), last })));
         let (sender, entries) = sync_channel(QUEUE_CAPACITY);
-        let writer = JournalWriter { dir: dir.to_owned(), sealer, file: None, coverage: coverage.clone() };
+        let writer = JournalWriter { dir: dir.to_owned(), sealer, last_backup, file: None, coverage: coverage.clone() };
         let thread = JoinOnDrop::spawn("journal", move || writer.run(&entries))?;
         Ok((Self { entries: sender, _thread: thread }, coverage))
     }
@@ -107,6 +113,7 @@ impl JournalCoverage {
 struct JournalWriter {
     dir: PathBuf,
     sealer: BackupSealer,
+    last_backup: Box<dyn Fn() -> u64 + Send>,
     file: Option<JournalFile>,
     coverage: JournalCoverage,
 }
@@ -115,6 +122,8 @@ struct JournalFile {
     file: File,
     path: PathBuf,
     created_at: Timestamp,
+    /// The backup number in its name.
+    backup: u64,
     hash: Sha256,
     /// The pending file header, which is written together with the first entry.
     header: Vec<u8>,
@@ -138,12 +147,15 @@ impl JournalWriter {
     }
 
     fn append(&mut self, entry: &Entry) -> io::Result<()> {
-        if self.file.as_ref().is_none_or(|file| file.created_at.until(entry.at) >= ROTATION_INTERVAL) {
+        let backup = (self.last_backup)();
+        let is_current =
+            |file: &JournalFile| file.backup == backup && file.created_at.until(entry.at) < ROTATION_INTERVAL;
+        if !self.file.as_ref().is_some_and(is_current) {
             files::create_private_dir(&self.dir)?;
-            let (path, file) = files::new_journal(&self.dir, entry.at, entry.number)?;
+            let (path, file) = files::new_journal(&self.dir, entry.at, backup, entry.number)?;
             let header = [MAGIC, &self.coverage.since(entry.number).to_be_bytes()].concat();
             let hash = Sha256::new_with_prefix(&header);
-            self.file = Some(JournalFile { file, path, created_at: entry.at, hash, header });
+            self.file = Some(JournalFile { file, path, created_at: entry.at, backup, hash, header });
         }
         let Some(JournalFile { file, hash, header, .. }) = &mut self.file else { return Ok(()) };
         let bytes = frame(&encode(entry));
@@ -248,15 +260,20 @@ impl JournalReader {
     }
 }
 
-/// Returns the commit after which the journal has no gap, or `None` if it does not end with commit `last`. Entries are
+/// Returns the commit after which the journal has no gap, or `None` if it ends before commit `last`. Entries are
 /// not verified.
 fn coverage_start(dir: &Path, last: u64) -> Result<Option<u64>, FormatError> {
     let journals = if dir.exists() { files::list_journals(dir)? } else { Vec::new() };
-    let Some((_, path)) = journals.iter().rfind(|(first, _)| *first <= last) else { return Ok(None) };
-    let Some(mut reader) = JournalReader::open(path)? else { return Ok(None) };
+    let journals = journals.iter().filter(|file| files::is_same_lineage(file.first, last));
+    let Some(newest) = journals.max_by_key(|file| (file.backup, file.first)) else { return Ok(None) };
+    let Some(mut reader) = JournalReader::open(&newest.path)? else { return Ok(None) };
     let mut last_number = None;
     while let Some(entry) = reader.next(|_, _| true)? {
         last_number = Some(entry.number);
+    }
+    if last_number > Some(last) {
+        // The store file was rolled back, so not even a backup of its last commit is continued by one history only.
+        return Ok(Some(last + 1));
     }
     Ok((last_number == Some(last)).then_some(reader.since))
 }

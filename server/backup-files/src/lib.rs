@@ -7,16 +7,19 @@
 
 mod before_upgrade;
 mod bucket;
+mod catalog;
 mod export;
 mod files;
 mod format;
 mod journal;
 mod replay;
+mod retention;
 mod schedule;
 
 pub use before_upgrade::back_up_before;
+pub use catalog::{Backup, Catalog, highest_number, newest_backup};
 pub use export::{BackupSource, Contents, Export, VaultReader, write_file};
-pub use files::{BackupFile, list_backups, newest_backup, parent_dir};
-pub use format::{Decoder, Encoder, Header, read_header};
-pub use replay::Replay;
+pub use files::{BackupFile, list_backups, parent_dir};
+pub use format::{Decoder, Encoder, FormatError, Header, read_header};
+pub use replay::{Replay, ReplayError};
 pub use schedule::BackupSchedule;

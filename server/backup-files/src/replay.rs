@@ -3,18 +3,18 @@
 use std::collections::HashMap;
 use std::path::Path;
 
-use postern_backup::{MAX_COMMIT_DISTANCE, is_unique_key};
+use postern_backup::is_unique_key;
 use postern_core::model::Timestamp;
 use postern_core::port::{Content, Key, LoadedRecord, LogEntry, Revision, StoredValue};
 use postern_store::Change;
 
 use super::files;
 use super::format::{FormatError, Header};
-use super::journal::JournalReader;
+use super::journal::{Entry, JournalReader};
 
 /// The accumulated journal changes to apply on top of a backup.
 pub struct Replay {
-    /// The time of the last replayed change, or of the backup.
+    /// The latest time of the backup and the replayed changes that is not in the future.
     pub as_of: Timestamp,
     /// The number of the last commit. `None` if the store has no journal.
     pub position: Option<u64>,
@@ -39,65 +39,42 @@ struct Log {
 pub enum ReplayError {
     #[error("the journal has a gap between {0} and {1}; only a later backup contains those changes")]
     Gap(Timestamp, Timestamp),
+    #[error("the journal has two histories, because the store file was replaced with an earlier copy at {0}")]
+    Fork(Timestamp),
     #[error("{0}: {1}")]
     File(String, FormatError),
 }
 
 impl Replay {
-    /// Creates a replay without changes, positioned at the backup.
-    pub fn new(backup: &Header) -> Self {
+    /// Reads the journal in `dir` that continues `backup`, up to `until` or to its end. `verify_hash` receives the
+    /// computed and the encrypted hash of each entry.
+    ///
+    /// If the journal is unreadable, damaged or incomplete, returns the changes before that place and the error.
+    pub fn read(
+        dir: &Path,
+        backup: &Header,
+        until: Option<Timestamp>,
+        now: Timestamp,
+        verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool,
+    ) -> (Self, Option<ReplayError>) {
+        let last = until.and_then(|until| last_commit_at(dir, backup, until, &verify_hash));
+        let unless_future = |time: Timestamp| (time <= until.unwrap_or(now)).then_some(time);
+
+        let mut as_of = unless_future(backup.created_at).max(backup.settled_at.and_then(unless_future));
         let records = HashMap::new();
         let logs = HashMap::new();
-        Self { as_of: backup.created_at, position: backup.position, is_truncated: false, records, logs }
-    }
-
-    /// Reads the journal in `dir`, up to `until` or to its end. `verify_hash` receives the computed and the encrypted
-    /// hash of each entry. After an error, the changes before it can still be applied.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the journal is unreadable, damaged or incomplete.
-    pub fn read(
-        &mut self,
-        dir: &Path,
-        until: Option<Timestamp>,
-        verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool,
-    ) -> Result<(), ReplayError> {
-        let Some(mut next) = self.position.map(|position| position + 1) else { return Ok(()) };
-        let created_at = self.as_of;
-        let file_error = |path: &Path| {
-            let path = path.display().to_string();
-            move |error| ReplayError::File(path, error)
-        };
-
-        let mut journals = files::list_journals(dir).map_err(|error| file_error(dir)(error.into()))?;
-        // Skip older files and other stores' files, which may be encrypted with a retired master key.
-        journals.retain(|(first, _)| first.abs_diff(next) < MAX_COMMIT_DISTANCE);
-        let first = journals.iter().rposition(|(first, _)| *first <= next).unwrap_or(0);
-
-        for (_, path) in &journals[first..] {
-            let reader = JournalReader::open(path).map_err(file_error(path))?;
-            self.is_truncated = reader.is_none();
-            let Some(mut reader) = reader else { continue };
-            while let Some(entry) = reader.next(&verify_hash).map_err(file_error(path))? {
-                // Skip entries that predate the backup or a rollback of the store file.
-                if entry.at < created_at || entry.number < next {
-                    continue;
-                }
-                if entry.number != next && until.is_none_or(|until| until > self.as_of) {
-                    return Err(ReplayError::Gap(self.as_of, entry.at));
-                }
-                if entry.number != next || until.is_some_and(|until| entry.at > until) {
-                    return Ok(());
-                }
-                self.as_of = entry.at;
-                self.position = Some(next);
-                next += 1;
-                entry.changes.into_iter().for_each(|change| self.apply(change, self.as_of));
+        let mut replay = Self { as_of: now, position: backup.position, is_truncated: false, records, logs };
+        let outcome = for_each_commit(dir, backup, last, &verify_hash, |entry| {
+            as_of = as_of.max(unless_future(entry.at));
+            replay.position = Some(entry.number);
+            for change in entry.changes {
+                replay.apply(change, as_of.unwrap_or(now));
             }
-            self.is_truncated = reader.is_truncated;
-        }
-        Ok(())
+        });
+
+        replay.as_of = as_of.unwrap_or(now);
+        replay.is_truncated = matches!(outcome, Ok(true));
+        (replay, outcome.err())
     }
 
     /// Returns the values of the backup with the changes applied.
@@ -168,9 +145,113 @@ impl Replay {
     }
 }
 
+/// Returns the commit whose time is closest to `until` without being later. Commits under a wrong clock thus neither end
+/// a replay early nor extend it. Returns `None` if no commit is known to follow it, so that all must be replayed.
+fn last_commit_at(
+    dir: &Path,
+    backup: &Header,
+    until: Timestamp,
+    verify_hash: &impl Fn(&[u8; 32], &[u8]) -> bool,
+) -> Option<u64> {
+    let mut closest = (backup.latest_time(), backup.position?);
+    let mut is_followed = false;
+    // If an error comes early enough to matter, the replay meets it too.
+    let _ = for_each_commit(dir, backup, None, verify_hash, |entry| {
+        is_followed = !(closest.0..=until).contains(&entry.at);
+        if !is_followed {
+            closest = (entry.at, entry.number);
+        }
+    });
+    (is_followed || closest.0 == until).then_some(closest.1)
+}
+
+/// Visits the consecutive commits after a backup, up to `last`. Returns whether the journal ended inside an entry.
+fn for_each_commit(
+    dir: &Path,
+    backup: &Header,
+    last: Option<u64>,
+    verify_hash: &impl Fn(&[u8; 32], &[u8]) -> bool,
+    mut visit: impl FnMut(Entry),
+) -> Result<bool, ReplayError> {
+    let Some(start) = backup.position.filter(|start| last != Some(*start)) else { return Ok(false) };
+    let file_error = |path: &Path, error| ReplayError::File(path.display().to_string(), error);
+    let journals = files::list_journals(dir).map_err(|error| file_error(dir, FormatError::from(error)))?;
+
+    let mut position = start;
+    let mut time = backup.created_at;
+    let mut is_truncated = false;
+    for file in files::journals_after(&journals, backup) {
+        let reader = JournalReader::open(&file.path).map_err(|error| file_error(&file.path, error))?;
+        is_truncated = reader.is_none();
+        let Some(mut reader) = reader else { continue };
+
+        while let Some(entry) = reader.next(verify_hash).map_err(|error| file_error(&file.path, error))? {
+            match entry.number {
+                number if number <= start => continue,
+                number if number <= position => return Err(ReplayError::Fork(entry.at)),
+                number if number > position + 1 => return Err(ReplayError::Gap(time, entry.at)),
+                number => position = number,
+            }
+            time = entry.at;
+            visit(entry);
+            if last == Some(position) {
+                return Ok(false);
+            }
+        }
+        is_truncated = reader.is_truncated;
+    }
+    Ok(is_truncated)
+}
+
 #[cfg(test)]
 mod tests {
+    use std::io::Write as _;
+
     use super::*;
+    use crate::format::{encode, frame};
+
+    fn day(number: i64) -> Timestamp {
+        Timestamp::from_secs(number * 86_400)
+    }
+
+    /// Writes a journal file with a commit on each of `days`.
+    fn write_journal(dir: &Path, backup: u64, first: u64, days: &[i64]) {
+        let mut bytes = [&b"postern journal 2\n"[..], &[0; 8]].concat();
+        for (number, at) in (first..).zip(days) {
+            bytes.extend(frame(&encode(&Entry { at: day(*at), number, changes: Vec::new() })));
+            bytes.extend(frame(&[0; 77]));
+        }
+        let (_, mut file) = files::new_journal(dir, day(days[0]), backup, first).expect("a file");
+        file.write_all(&bytes).expect("a file");
+    }
+
+    /// Replays on day 100, and returns the last commit and the time.
+    fn replay(dir: &Path, backup: &Header, until: Option<i64>) -> Result<(u64, Timestamp), ReplayError> {
+        let (replay, error) = Replay::read(dir, backup, until.map(day), day(100), |_, _| true);
+        error.map_or(Ok((replay.position.expect("a journal"), replay.as_of)), Err)
+    }
+
+    #[test]
+    fn wrong_clocks_neither_skip_commits_nor_move_a_point_in_time() {
+        let dir = tempfile::tempdir().expect("a directory");
+        write_journal(dir.path(), 1, 11, &[51, 9_999, 52, 60, 0, 9_999]);
+
+        for made_on in [0, 50, 9_999] {
+            assert_eq!(replay(dir.path(), &Header::sample(1, Some(10), made_on), None).ok(), Some((16, day(60))));
+        }
+        assert_eq!(replay(dir.path(), &Header::sample(1, Some(10), 50), Some(55)).ok(), Some((13, day(52))));
+    }
+
+    #[test]
+    fn histories_from_before_and_after_a_rollback_are_never_mixed() {
+        let dir = tempfile::tempdir().expect("a directory");
+        write_journal(dir.path(), 1, 11, &[51, 52, 53]);
+        write_journal(dir.path(), 1, 14, &[54]);
+        write_journal(dir.path(), 2, 12, &[0, 0]);
+
+        assert_eq!(replay(dir.path(), &Header::sample(2, Some(12), 0), None).ok(), Some((13, day(0))));
+        assert!(matches!(replay(dir.path(), &Header::sample(1, Some(10), 50), None), Err(ReplayError::Fork(_))));
+    }
 
     fn entry(value: u8, capacity: usize, days: i64) -> Change {
         let expires_at = Some(Timestamp::from_secs(days * 24 * 3_600));

@@ -1,25 +1,32 @@
 //! Scheduled online backups and journaling.
 
+use std::collections::BTreeSet;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use futures::future::BoxFuture;
+use postern_backup::BackupSealer;
 use postern_config::BackupSettings;
-use postern_core::port::Clock as _;
+use postern_core::port::{Clock as _, Key};
 use postern_platform::SystemClock;
 use postern_platform::telemetry::{format_error_chain, metrics};
 use postern_store::OpenStore;
+use tokio::task::spawn_blocking;
 use url::Url;
 
 use super::bucket::Bucket;
-use super::export::BackupSource;
-use super::files::{BackupFile, create_private_dir, newest_backup, prune};
-use super::format::read_header;
+use super::catalog::{Backup, Catalog, highest_number, newest_backup};
+use super::export::{BackupSource, write_file};
+use super::files::{BackupFile, create_private_dir, remove_partial_files};
 use super::journal::{Journal, JournalCoverage};
+use super::retention::prune;
 
 /// How often to check whether a backup is due, and to retry a failed one.
 const POLL_INTERVAL: Duration = Duration::from_mins(10);
+
+/// How long a backup waits for the list of the bucket.
+const LIST_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Runs scheduled backups, if enabled.
 pub struct BackupSchedule {
@@ -35,9 +42,11 @@ impl BackupSchedule {
     /// # Errors
     ///
     /// Fails if the journal cannot be started.
-    pub fn new(settings: Option<BackupSettings>, store: &OpenStore, source: BackupSource) -> io::Result<Self> {
+    pub async fn new(settings: Option<BackupSettings>, store: &OpenStore, source: BackupSource) -> io::Result<Self> {
+        let last_backup = source.maintenance.watch_backup_number().await;
         let coverage = settings.as_ref().zip(store.last_commit()).map(|(settings, last)| {
-            let (journal, coverage) = Journal::start(&settings.dir, source.maintenance.backup_sealer(), last)?;
+            let (journal, coverage) =
+                Journal::start(&settings.dir, source.maintenance.backup_sealer(), last, last_backup)?;
             store.record_changes(Box::new(journal));
             Ok::<_, io::Error>(coverage)
         });
@@ -49,10 +58,14 @@ impl BackupSchedule {
     pub fn run(self) -> BoxFuture<'static, ()> {
         Box::pin(async move {
             let Some(settings) = &self.settings else { return };
+            self.warn_of_other_portals(&settings.dir);
+
+            let mut verified = None;
             loop {
-                let outcome = match self.time_until_due(settings) {
+                let outcome = match self.time_until_due(settings, &mut verified).await {
                     Ok(Duration::ZERO) => self.back_up(settings).await.map(|path| {
                         tracing::info!(path = %path.display(), "backup made");
+                        verified = Some(path);
                         POLL_INTERVAL
                     }),
                     next => next,
@@ -85,32 +98,78 @@ impl BackupSchedule {
         }
     }
 
-    /// Returns the time until the next backup is due, and updates the last-backup metric.
-    fn time_until_due(&self, settings: &BackupSettings) -> io::Result<Duration> {
-        create_private_dir(&settings.dir)?;
-        let Some((newest, age)) = newest_backup(&settings.dir) else { return Ok(Duration::ZERO) };
-        metrics::set(metrics::LAST_BACKUP, (SystemClock.now() - age).unix_secs());
-        let header = read_header(&newest).ok();
-        if header.as_ref().is_some_and(|header| header.identity != self.source.maintenance.store_identity()) {
-            let message = "contains backups of another portal; use a separate directory for each portal, or move them";
-            return Err(io::Error::other(format!("{} {message}", settings.dir.display())));
+    fn warn_of_other_portals(&self, dir: &Path) {
+        let mut portals = Catalog::read(dir).unwrap_or_default().portals;
+        portals.remove(self.source.maintenance.store_identity());
+        if !portals.is_empty() {
+            let dir = dir.display();
+            tracing::warn!("{dir} (backup.dir) also has backups of another portal: restore them, or move them away");
         }
-        let covers_backup =
-            |coverage: &JournalCoverage| header.as_ref().is_some_and(|header| coverage.covers_changes_since(header));
-        // After a journal gap, point-in-time recovery requires a new backup.
-        let is_due = !self.coverage.as_ref().is_none_or(covers_backup);
-        Ok(if is_due { Duration::ZERO } else { settings.interval.saturating_sub(age) })
+    }
+
+    /// Returns the time until the next backup is due, and updates the last-backup metric. `verified` is the last backup
+    /// that this process has read back.
+    async fn time_until_due(&self, settings: &BackupSettings, verified: &mut Option<PathBuf>) -> io::Result<Duration> {
+        create_private_dir(&settings.dir)?;
+        let maintenance = &self.source.maintenance;
+        let Some(newest) = newest_backup(&settings.dir, maintenance.store_identity()) else {
+            return Ok(Duration::ZERO);
+        };
+        let Some(age) = newest.age(SystemClock.now()) else { return Ok(Duration::ZERO) };
+
+        if verified.as_ref() != Some(&newest.path) && !self.is_readable(newest.clone()).await? {
+            return Ok(Duration::ZERO);
+        }
+        *verified = Some(newest.path);
+        metrics::set(metrics::LAST_BACKUP, newest.header.created_at.unix_secs());
+
+        // After a restore, a rollback or a gap in the journal, the newest backup does not lead to the store's state.
+        let is_continued = newest.header.number <= maintenance.last_backup_number().await
+            && self.coverage.as_ref().is_none_or(|coverage| coverage.covers_changes_since(&newest.header));
+        Ok(if is_continued { settings.interval.saturating_sub(age) } else { Duration::ZERO })
+    }
+
+    async fn is_readable(&self, backup: Backup) -> io::Result<bool> {
+        let sealer = self.source.maintenance.backup_sealer();
+        Ok(spawn_blocking(move || verify(&backup, &sealer).is_some()).await?)
     }
 
     async fn back_up(&self, settings: &BackupSettings) -> io::Result<PathBuf> {
+        let after = highest_number(&settings.dir).max(Self::highest_uploaded(settings).await.unwrap_or(0));
         let mut file = BackupFile::create(&settings.dir, SystemClock.now())?;
-        let contents = super::export::write_file(&self.source, &mut file, false).await?;
-        let path = file.finish()?;
+        let contents = write_file(&self.source, &mut file, after, false).await?;
+        let path = spawn_blocking(|| file.finish()).await??;
+
         metrics::set(metrics::LAST_BACKUP, SystemClock.now().unix_secs());
         for (id, count) in contents.by_master_key {
             ::metrics::gauge!(metrics::SEALED_RECORDS, "master_key" => id).set(metrics::to_f64(count));
         }
-        prune(&settings.dir, settings.retention, &path)?;
+
+        let BackupSettings { dir, retention, .. } = settings.clone();
+        remove_partial_files(&dir)?;
+        let backups = Catalog::read(&dir)?.into_backups_of(self.source.maintenance.store_identity());
+        let sealer = self.source.maintenance.backup_sealer();
+        spawn_blocking(move || prune(&dir, &backups, retention, |backup| verify(backup, &sealer))).await??;
         Ok(path)
     }
+
+    /// Returns the highest backup number in the bucket. A failure must not hold up the backup, and the upload logs it.
+    async fn highest_uploaded(settings: &BackupSettings) -> Option<u64> {
+        let bucket = Bucket::open(settings.bucket.as_ref()?).ok()?;
+        tokio::time::timeout(LIST_TIMEOUT, bucket.highest_number()).await.ok()?.ok()
+    }
+}
+
+/// Like [`Backup::verify`], but logs what is wrong.
+fn verify(backup: &Backup, sealer: &BackupSealer) -> Option<BTreeSet<Key>> {
+    let path = backup.path.display();
+    let verdict = backup.verify(sealer);
+    match &verdict {
+        Ok(damaged) if damaged.is_empty() => {}
+        Ok(damaged) => {
+            tracing::warn!(%path, records = damaged.len(), "backup has damaged records: run `postern doctor`")
+        }
+        Err(error) => tracing::error!(%path, %error, "backup cannot be read"),
+    }
+    verdict.ok()
 }

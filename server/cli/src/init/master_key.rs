@@ -5,7 +5,7 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, bail, ensure};
-use postern_backup_files::newest_backup;
+use postern_backup_files::list_backups;
 use postern_config::{new_master_key, parse_master_keys};
 use postern_core::model::Secret;
 use postern_platform::SystemEntropy;
@@ -60,5 +60,6 @@ fn existing_data(draft: &Draft) -> Option<PathBuf> {
     let data_dir = Path::new(draft.get("data_dir")?);
     let files = [EmbeddedStore::path_in(data_dir), marker_path(data_dir), data_dir.join("master.key")];
     let backup_dir = Path::new(draft.get("backup.dir")?);
-    files.into_iter().find(|file| file.exists()).or_else(|| newest_backup(backup_dir).map(|_| backup_dir.to_owned()))
+    let has_backups = list_backups(backup_dir).is_ok_and(|backups| !backups.is_empty());
+    files.into_iter().find(|file| file.exists()).or_else(|| has_backups.then(|| backup_dir.to_owned()))
 }

@@ -6,7 +6,7 @@ use anyhow::{Result, ensure};
 use data_encoding::BASE64;
 use indicatif::HumanBytes;
 use nix::unistd::Uid;
-use postern_backup_files::{BackupFile, write_file};
+use postern_backup_files::{BackupFile, highest_number, parent_dir, write_file};
 use postern_config::Config;
 use postern_core::port::Clock as _;
 use postern_platform::{SystemClock, process};
@@ -24,9 +24,10 @@ use crate::progress;
 /// Fails if the store cannot be read, the file exists or cannot be written, or a portal runs during a move.
 pub async fn backup(portal: &dyn Portal, config: &Config, target: &Path, is_move: bool) -> Result<()> {
     let mut file = BackupFile::create(target, SystemClock.now())?;
+    let after = highest_number(if target.is_dir() { target } else { parent_dir(target) });
     let spinner = progress::spinner("Backing up");
     let values = if is_move {
-        write_and_mark_moved(portal, config, &mut file).await?
+        write_and_mark_moved(portal, config, &mut file, after).await?
     } else {
         let append = |reply| match reply {
             Reply::Chunk(chunk) => {
@@ -37,7 +38,7 @@ pub async fn backup(portal: &dyn Portal, config: &Config, target: &Path, is_move
             }
             _ => Ok(()),
         };
-        serde_json::from_value(client::send(portal, config, Request::Backup, append).await?.json)?
+        serde_json::from_value(client::send(portal, config, Request::Backup { after }, append).await?.json)?
     };
 
     // The server could not upload a root-owned file to the bucket.
@@ -56,10 +57,15 @@ pub async fn backup(portal: &dyn Portal, config: &Config, target: &Path, is_move
 
 /// Writes the backup, marks the store as moved and returns the value count. The caller finalises the file afterwards,
 /// so a `--move` backup never coexists with a writable source store.
-async fn write_and_mark_moved(portal: &dyn Portal, config: &Config, file: &mut BackupFile) -> Result<usize> {
+async fn write_and_mark_moved(
+    portal: &dyn Portal,
+    config: &Config,
+    file: &mut BackupFile,
+    after: u64,
+) -> Result<usize> {
     check_stopped(config).await?;
     let services = portal.open(config).await?;
-    let contents = write_file(&services.backup, file, true).await?;
+    let contents = write_file(&services.backup, file, after, true).await?;
     // An instance may have started on Redis meanwhile.
     check_stopped(config).await?;
     services.maintenance.mark_moved().await?;

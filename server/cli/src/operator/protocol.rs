@@ -49,8 +49,10 @@ pub enum Request {
     AuditUsage,
     /// Returns the state of the directory runs, and how many accounts are linked.
     DirectorySummary,
-    /// Streams a backup in base64 chunks.
-    Backup,
+    /// Streams a backup in base64 chunks. `after` is the highest backup number at its destination.
+    Backup {
+        after: u64,
+    },
     /// `drop_old` retires the older master keys without a grace period.
     RotateKeys {
         drop_old: bool,
@@ -460,7 +462,7 @@ impl Request {
                 | Self::CheckConfig { .. }
                 | Self::AuditUsage
                 | Self::DirectorySummary
-                | Self::Backup
+                | Self::Backup { .. }
         )
     }
 

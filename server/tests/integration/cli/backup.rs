@@ -225,7 +225,7 @@ async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
     let journal = std::fs::read_dir(&dir).expect("a directory").map(|file| file.expect("a file").path());
     let journal = journal
         .filter(|path| path.extension().is_some_and(|extension| extension == "journal"))
-        .min()
+        .max()
         .expect("a journal");
     let original = std::fs::read(&journal).expect("a file");
     let mut corrupted = original.clone();

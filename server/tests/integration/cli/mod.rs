@@ -4,6 +4,7 @@ mod accounts;
 mod apps;
 mod audit;
 mod backup;
+mod backup_directory;
 mod check;
 mod clients;
 mod custodians;

@@ -60,6 +60,8 @@ async fn backups_and_journal_are_copied_to_a_bucket() {
     let _moto = ChildGuard::start(Command::new(python).args(["-m", "moto.server", "--port", port]));
     let bucket = format!("{server}/company");
     curl(&["--request", "PUT", &bucket]);
+    // Left by a machine that was lost.
+    curl(&["--request", "PUT", &format!("{bucket}/mfa/postern-2036-01-01T000000.000Z-0a1b2c3d-n41.backup")]);
     let (mut process, _key) = start_with_bucket(&server);
     process.wait_for_line("backups copied");
     let files =
@@ -67,7 +69,7 @@ async fn backups_and_journal_are_copied_to_a_bucket() {
     let files = files
         .map(|file| (format!("mfa/{}", file.file_name().to_string_lossy()), file.metadata().expect("a size").len()));
     let copied = objects(&curl(&[&format!("{bucket}?list-type=2")]));
-    assert!(copied.keys().any(|name| name.ends_with(".backup")), "{copied:?}");
+    assert!(copied.keys().any(|name| name.ends_with("-n42.backup")), "{copied:?}");
     for (name, size) in files {
         let copied_size = copied.get(&name).copied();
         // The journal grows while the portal runs.

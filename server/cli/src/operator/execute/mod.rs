@@ -135,13 +135,13 @@ async fn dispatch(
             Output::done()
         }
         Request::AuditUsage => Output { json: json!(services.audit.usage().await?), ..Output::done() },
-        Request::Backup => {
+        Request::Backup { after } => {
             // A store that has stopped accepting writes needs a backup most.
             best_effort(
                 "audit event",
                 services.audit.record(admin.operator().event(Action::CommandRun).detail("backup")).await,
             );
-            let mut export = Export::begin(&services.backup, false).await?;
+            let mut export = Export::begin(&services.backup, after, false).await?;
             while let Some(chunk) = export.next_chunk().await?
                 && replies.send(Reply::Chunk(BASE64.encode(&chunk))).await.is_ok()
             {}

@@ -1,24 +1,25 @@
 //! `postern restore`: restores a backup and its journal, or only checks them.
 
-use std::fs::File;
-use std::io::{BufReader, ErrorKind};
-use std::path::{Path, PathBuf};
+mod source;
 
-use anyhow::{Result, anyhow, bail, ensure};
+use std::fs::File;
+use std::io::ErrorKind;
+use std::path::PathBuf;
+
+use anyhow::{Result, bail, ensure};
 use clap::Args;
 use postern_backup::{
-    OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, is_outdated, is_unconverted, pending_migrations,
-    undo_move,
+    OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, is_outdated, is_unconverted, undo_move,
 };
-use postern_backup_files::{Decoder, Header, Replay};
 use postern_config::Config;
 use postern_core::model::Timestamp;
-use postern_core::port::{Clock as _, Store, StoredValue};
+use postern_core::port::{Clock as _, Store};
 use postern_core::seal::MasterBytes;
 use postern_identity::audit::Action;
 use postern_platform::{SystemClock, process};
 use postern_store::{EmbeddedStore, OpenStore};
 
+use self::source::{Source, require_partial_flag};
 use super::progress;
 use crate::output::outln;
 use crate::portal::Portal;
@@ -45,7 +46,7 @@ pub struct RestoreArgs {
     /// Verifies the backup and its journal without restoring
     #[arg(long)]
     check: bool,
-    /// Skips unreadable records and the rest of a damaged journal instead of failing
+    /// Skips damaged files, and records of which no backup has an intact copy, instead of failing
     #[arg(long)]
     partial: bool,
     /// Replaces an existing store, and keeps its newer accounts, vaults and API keys
@@ -70,10 +71,12 @@ pub async fn restore(portal: &dyn Portal, config: &Config, args: RestoreArgs) ->
     let restorer = portal.restorer(config, &master_keys, now).ok_or_else(|| config.missing_master_key_error())?;
     let command = Restore { portal, config, args: &args, master_keys, restorer, now };
 
-    let mut snapshot = command.read(path, args.at)?;
+    let source = Source::open(path, &command.restorer, args.partial, now)?;
+    let mut snapshot = source.read(args.at)?;
+    snapshot.is_move &= !args.discard_newer;
     let vaults_as_of = snapshot.as_of;
     if args.at.is_some() && !args.discard_newer {
-        let earlier = std::mem::replace(&mut snapshot, command.read(path, None)?);
+        let earlier = std::mem::replace(&mut snapshot, source.read(None)?);
         snapshot.take_vaults_from(earlier);
     }
     if args.check {
@@ -109,78 +112,6 @@ struct Restore<'a> {
 }
 
 impl Restore<'_> {
-    /// Reads a backup and replays its journal, up to `at` or to the end.
-    fn read(&self, path: &Path, at: Option<Timestamp>) -> Result<Snapshot> {
-        let path = if path.is_dir() { self.newest_backup(path, at)? } else { path.to_owned() };
-        let (header, values) =
-            self.read_backup(&path, at).map_err(|error| anyhow!("{} cannot be restored: {error}", path.display()))?;
-        let mut replay = Replay::new(&header);
-        let verify_hash =
-            |hash: &[u8; 32], encrypted_hash: &[u8]| self.restorer.backup_sealer().is_authentic(hash, encrypted_hash);
-        if let Err(error) = replay.read(postern_backup_files::parent_dir(&path), at, verify_hash) {
-            self.require_partial_flag(&format!("{error}. Changes after {} cannot be replayed", replay.as_of))?;
-        }
-        let Header { created, version, .. } = &header;
-        outln!("{}: complete, {} values, made {created} by Postern {version}", path.display(), values.len());
-        let as_of = replay.as_of;
-        let position = replay.position;
-        if position != header.position {
-            outln!("the journal continues it until {as_of}");
-        }
-        if replay.is_truncated {
-            outln!("the last journal entry is incomplete, as after a crash, and is left out");
-        }
-        let is_move = header.is_move && position == header.position && !self.args.discard_newer;
-        let mut values = replay.apply_to(values);
-        self.restorer.migrate(&mut values, pending_migrations(header.store_version).unwrap_or_default())?;
-        Ok(Snapshot { values, as_of, position, is_move, rolls_back_vaults: false })
-    }
-
-    fn read_backup(&self, path: &Path, at: Option<Timestamp>) -> Result<(Header, Vec<StoredValue>)> {
-        let file = File::open(path)?;
-        let bar = progress::bar("Reading", file.metadata()?.len());
-        let (mut decoder, header) = Decoder::begin(BufReader::new(bar.wrap_read(file)))?;
-        ensure!(
-            header.store_version != Restorer::STORE_VERSION_OF_0_1_0,
-            "it is from Postern 0.1.0: restore it with Postern 0.2.0, and then install this version again"
-        );
-        ensure!(pending_migrations(header.store_version).is_some(), "it needs Postern {}", header.version);
-        if let Some(at) = at {
-            ensure!(header.created_at <= at, "it was made later, at {}", header.created);
-            ensure!(header.position.is_some(), "--at needs a journal, which only the embedded store has");
-        }
-        let mut values = Vec::new();
-        while let Some(page) = decoder.next_values()? {
-            values.extend(page);
-        }
-        let (hash, encrypted_hash) = decoder.end()?;
-        let is_authentic = self.restorer.backup_sealer().is_authentic(&hash, &encrypted_hash);
-        ensure!(is_authentic, "it was changed, or was made with another master key than the one given (master_key)");
-        Ok((header, values))
-    }
-
-    /// Returns the latest backup in `dir` created at or before `at`.
-    fn newest_backup(&self, dir: &Path, at: Option<Timestamp>) -> Result<PathBuf> {
-        // After a failed upgrade, the directory also has backups of the newer version.
-        let is_usable = |header: Header| {
-            header.store_version <= Restorer::STORE_VERSION && at.is_none_or(|at| header.created_at <= at)
-        };
-        let mut backups = postern_backup_files::list_backups(dir)?.into_iter();
-        let newest = backups
-            .rfind(|path| self.args.at.is_none() || postern_backup_files::read_header(path).is_ok_and(is_usable));
-        newest.ok_or_else(|| {
-            let before = at.map(|at| format!(" that was made before {at}")).unwrap_or_default();
-            anyhow!("{} has no backup{before}", dir.display())
-        })
-    }
-
-    /// Fails unless the operator accepts losses with `--partial`.
-    fn require_partial_flag(&self, problem: &str) -> Result<()> {
-        ensure!(self.args.partial, "{problem}. Nothing was changed; use --partial to restore the rest");
-        eprintln!("postern: left out: {problem}");
-        Ok(())
-    }
-
     async fn plan(&self, snapshot: Snapshot, old_store: Option<&dyn Store>) -> Result<RestorePlan> {
         let old_store = old_store.filter(|_| !self.args.discard_newer);
         // The revocations in such a store cannot be read, and would be lost. The plan deals with a damaged store.
@@ -212,7 +143,7 @@ impl Restore<'_> {
                  first, or restore with that version"
             );
         }
-        plan.report.problems.iter().try_for_each(|problem| self.require_partial_flag(problem))?;
+        plan.report.problems.iter().try_for_each(|problem| require_partial_flag(self.args.partial, problem))?;
         if plan.report.dropped_log_entries > 0 {
             outln!("unreadable entries of activity logs that are left out: {}", plan.report.dropped_log_entries);
         }
