@@ -8,12 +8,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::stream::{self, Stream, StreamExt as _, TryStreamExt as _};
-use postern_core::engine::InternalError;
-use postern_core::model::Timestamp;
+use postern_core::engine::{InternalError, records};
+use postern_core::model::{TimeBounds, Timestamp};
 use postern_core::port::{
     Commit, Entropy, Expect, LogEntry, Operation, RecordChange, Revision, Scope, Store, StoreError, StoredValue, Write,
     WriteOutcome,
 };
+use postern_core::rules::settling::Settling;
 use postern_core::seal::{MasterBytes, Sealer};
 use postern_identity::backend::MAX_CONCURRENT_WRITES;
 use postern_identity::users::tables;
@@ -21,6 +22,7 @@ use postern_identity::users::tables;
 use super::backup::{BackupSealer, MAX_CHECKPOINTS, checkpoints, is_backed_up, new_checkpoint};
 use super::migrations::{Migration, SealedRecords};
 use super::open::{StoreState, check_identity};
+use super::tables::clock;
 use super::version::{OpenError, Stamp, State, check_layout, version_key};
 
 /// The upgrade that a store needs.
@@ -102,11 +104,12 @@ impl<'a> Upgrade<'a> {
         let checkpoint = LogEntry { log: checkpoints(), value, capacity: MAX_CHECKPOINTS, expires_at: None };
         self.store.append(checkpoint, self.now).await?;
 
-        let scan = self.store.scan(Scope::Everything, self.now).await?;
+        let bounds = self.time_bounds().await;
+        let scan = self.store.scan(Scope::Everything, bounds.earliest).await?;
         let position = scan.position();
         let pages = stream::try_unfold(scan, move |mut scan| async move {
             let Some(mut values) = scan.next().await? else { return self.check_stamp().await.map(|()| None) };
-            values.retain(|value| is_backed_up(value, self.store.time_bounds(self.now)));
+            values.retain(|value| is_backed_up(value, bounds));
             Ok(Some((values, scan)))
         });
         Ok((position, pages))
@@ -136,6 +139,16 @@ impl<'a> Upgrade<'a> {
             self.write_stamp(migration.from + 1, state).await?;
         }
         Ok(())
+    }
+
+    /// Compares the clock with the settled time, if the store has a readable one. A store of 0.2.0 has none.
+    async fn time_bounds(&self) -> TimeBounds {
+        if let Ok(Some(record)) = self.store.load(&clock(), self.now).await
+            && let Ok(settling) = records::open::<Settling>(&self.sealer, &clock(), &record.value)
+        {
+            self.store.settled_time().set(settling.time());
+        }
+        self.store.time_bounds(self.now)
     }
 
     /// Loads the records that a migration uses. Includes expired ones, because the clock may be wrong at boot.

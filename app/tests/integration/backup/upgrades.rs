@@ -8,7 +8,8 @@ use futures::TryStreamExt as _;
 use postern_backup::{Dataset, MIGRATIONS, Migration, OpenError, Restorer, STORE_VERSION, Step, Upgrade, version_key};
 use postern_core::engine::{InternalError, KIB, RecordKey, records};
 use postern_core::model::{Secret, Timestamp, User};
-use postern_core::port::{Key, Store as _};
+use postern_core::port::{Key, PORTAL_SLOT, Store as _};
+use postern_core::rules::settling::Settling;
 use postern_core::seal::Sealer;
 use postern_identity::users::{address_of, tables};
 use postern_testing::{MemoryStore, SeededEntropy};
@@ -47,7 +48,7 @@ fn resolve_addresses(data: &mut Dataset<'_>) -> Result<(), InternalError> {
     }
 
     for (key, member) in data.read::<String>(is_rule) {
-        if let Some(slot) = slots.get(&member) {
+        if let Some(slot) = slots.get(&member.to_lowercase()) {
             data.put(&rule(key.slot()), slot)?;
         }
     }
@@ -137,6 +138,18 @@ async fn upgrade_under_a_clock_that_is_ahead_skips_no_record_and_keeps_its_expir
 
     assert_eq!(rules(&app.store), expected);
     assert_eq!(app.store.load(&rule("expiring"), EXPIRES_AT).await.expect("a store"), None);
+}
+
+#[tokio::test]
+async fn backup_before_an_upgrade_goes_by_the_settled_time() {
+    let (app, _) = Box::pin(outdated()).await;
+    let clock = RecordKey::new(PORTAL_SLOT, "clock", KIB);
+    app.portal.backend.records.put(&clock, &Settling::at(app.now()), None, app.now()).await.expect("a store");
+
+    let upgrade = find(&app.store, Timestamp::from_secs(5_000_000_000)).await.expect("a store");
+    let values = upgrade.backup().await.expect("a store").1.try_concat().await.expect("a backup");
+
+    assert!(values.iter().any(|value| value.key.slot() == "expiring"));
 }
 
 #[tokio::test]
