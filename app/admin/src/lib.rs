@@ -25,6 +25,7 @@
 //! | [`upkeep`] | [`Upkeep`](upkeep::Upkeep) | background work on accounts: follow-ups, summarised failures, unused accounts |
 //!
 //! The areas share `operator`, which checks permissions, `targets`, which finds and saves accounts, and `error`.
+//! [`checks`] lists what can be wrong with an installation.
 
 #[macro_use]
 extern crate postern_identity;
@@ -36,6 +37,7 @@ mod api;
 mod api_tokens;
 mod applications;
 mod audit;
+pub mod checks;
 mod diagnosis;
 mod digest;
 mod directory;

@@ -1,0 +1,152 @@
+//! The list of checks from which `postern doctor`, the console and the alerts take their verdicts.
+//!
+//! `postern-checks` runs those that are [monitored](Check::is_monitored), and `doctor` adds the others.
+
+use std::cmp::Reverse;
+
+use serde::{Deserialize, Serialize};
+use strum::{Display, VariantArray};
+
+/// Something that can be wrong with an installation, the most urgent first. Scripts and alerts rely on the names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, Display, VariantArray)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
+pub enum Check {
+    Portal,
+    Store,
+    DataLoss,
+    Records,
+    Clock,
+    Mail,
+    Certificate,
+    Directory,
+    #[serde(rename = "directory runs")]
+    #[strum(serialize = "directory runs")]
+    DirectoryRuns,
+    Applications,
+    Backup,
+    BackupUpload,
+    #[serde(rename = "audit log")]
+    #[strum(serialize = "audit log")]
+    AuditLog,
+    Proxy,
+    Redis,
+    PublicOrigin,
+    MasterKey,
+    Strangers,
+    #[serde(rename = "level 3")]
+    #[strum(serialize = "level 3")]
+    Level3,
+    #[serde(rename = "ldap.allow_plaintext")]
+    #[strum(serialize = "ldap.allow_plaintext")]
+    PlaintextLdap,
+    Files,
+    Version,
+}
+
+impl Check {
+    /// Returns whether a serving process runs this check. The others review the configuration, or probe the
+    /// installation from outside.
+    pub const fn is_monitored(self) -> bool {
+        !matches!(
+            self,
+            Self::Portal
+                | Self::Directory
+                | Self::Proxy
+                | Self::Redis
+                | Self::PublicOrigin
+                | Self::MasterKey
+                | Self::Strangers
+                | Self::PlaintextLdap
+                | Self::Files
+                | Self::Version
+        )
+    }
+
+    /// Returns a finding of this check.
+    pub fn finding(self, severity: Severity, text: impl Into<String>) -> Finding {
+        Finding { check: self, severity, text: text.into() }
+    }
+}
+
+/// The verdict of a check. The numbers are the values of its gauge.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Severity {
+    #[serde(rename = "ok")]
+    Good = 0,
+    /// Works, but should be changed.
+    Advice = 1,
+    Problem = 2,
+}
+
+/// One result of a check.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Finding {
+    #[serde(rename = "subject")]
+    pub check: Check,
+    pub severity: Severity,
+    /// What was found and what to do, in English. It may name files and hosts, so only `doctor` shows it.
+    pub text: String,
+}
+
+/// Findings in the order of their checks. A check has either one good finding, or only those that need action.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct CheckReport(Vec<Finding>);
+
+impl CheckReport {
+    pub fn findings(&self) -> &[Finding] {
+        &self.0
+    }
+
+    /// Returns the worst severity of a check, which is good if the check does not apply.
+    pub fn severity(&self, check: Check) -> Severity {
+        let findings = self.0.iter().filter(|finding| finding.check == check);
+        findings.map(|finding| finding.severity).max().unwrap_or(Severity::Good)
+    }
+
+    pub fn has_problem(&self, check: Check) -> bool {
+        self.severity(check) == Severity::Problem
+    }
+}
+
+impl FromIterator<Finding> for CheckReport {
+    fn from_iter<I: IntoIterator<Item = Finding>>(findings: I) -> Self {
+        let mut sorted: Vec<_> = findings.into_iter().collect();
+        sorted.sort_by_key(|finding| (finding.check, Reverse(finding.severity)));
+
+        let mut kept = Vec::<Finding>::new();
+        for finding in sorted {
+            let is_redundant = match finding.severity {
+                Severity::Good => kept.last().is_some_and(|last| last.check == finding.check),
+                Severity::Advice | Severity::Problem => kept.contains(&finding),
+            };
+            if !is_redundant {
+                kept.push(finding);
+            }
+        }
+        Self(kept)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn check_with_a_problem_is_not_also_reported_as_good() {
+        let responds = Check::Store.finding(Severity::Good, "responds");
+        let connects = Check::Mail.finding(Severity::Good, "connects");
+        let rejects = Check::Mail.finding(Severity::Problem, "rejects the sender");
+
+        let report = CheckReport::from_iter([connects, rejects.clone(), responds.clone(), rejects.clone()]);
+        assert_eq!(report.findings(), [responds, rejects]);
+    }
+
+    #[test]
+    fn check_has_the_same_name_in_json_and_in_text() {
+        for check in Check::VARIANTS {
+            assert_eq!(serde_json::json!(check), check.to_string());
+        }
+    }
+}
