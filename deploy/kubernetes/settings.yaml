@@ -8,6 +8,8 @@ metadata:
 data:
   POSTERN_PUBLIC_ORIGIN: https://mfa.example.org
   POSTERN_MAIL_FROM: Postern <mfa@example.org>
+  # An emptyDir is world-writable, and the socket for `postern doctor` needs a private directory.
+  POSTERN_DATA_DIR: /data/postern
   # The addresses of the ingress controller's pods.
   POSTERN_TRUSTED_PROXIES: 10.244.0.0/16
   # A terminating pod receives requests until every ingress controller has removed its endpoint.

@@ -10,13 +10,15 @@ use axum::Router;
 use axum::middleware::map_response;
 use axum::response::Response;
 use futures::FutureExt as _;
+use postern_admin::checks::CheckReport;
 use postern_admin::status_api::{AdminState, BackupStatus, Operators, Process};
 use postern_admin::{Admin, AdminAuthenticator, LogFilters};
 use postern_app::Services;
 use postern_backup::{OpenError, StoreState, Timekeeper};
-use postern_backup_files::{BackupSchedule, BackupSource, VaultReader, newest_backup};
-use postern_cli::OperatorServices;
-use postern_config::{AdminCredentials, BackupSettings, CertificateSource, Config, Mail};
+use postern_backup_files::{BackupHealth, BackupSchedule, BackupSource, VaultReader};
+use postern_checks::{Checker, Serving, Sources};
+use postern_cli::{OperatorServices, operator_program};
+use postern_config::{AdminCredentials, CertificateSource, Config, Mail};
 use postern_core::engine::InternalError;
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock, Entropy, MailServer, Mailer, Store, StoreMemory, StoreStatus, StoredValue};
@@ -81,6 +83,7 @@ pub struct App {
     pub(crate) store: OpenStore,
     pub(crate) health: Health,
     pub(crate) mail: Arc<ReloadableTransport>,
+    pub(crate) process: Arc<dyn Process>,
     listener: Listener,
     tasks: Tasks,
 }
@@ -139,6 +142,19 @@ impl App {
         let deliveries = queue.clone().run(tasks.shutdown_token());
         tasks.add_graceful(|_| deliveries);
 
+        let backup_health = Arc::new(BackupHealth::default());
+        let serving = Serving {
+            health: health.clone(),
+            backups: Arc::clone(&backup_health),
+            certificate: config.tls.is_some().then(|| certificate.clone()),
+        };
+        let checker = Arc::new(checker(config, &services, &store, serving));
+        tasks.add(Arc::clone(&checker).run_scrubs());
+
+        let logger = platform.logger.clone().unwrap_or_else(|| Logger::detached(&config.log));
+        let process =
+            Arc::new(RunningProcess { checker: Arc::clone(&checker), store: store.clone(), mail: queue, logger });
+
         let listener = Listener {
             caps: ConnectionCaps::within_descriptor_limit(config.max_connections),
             limits: config.connections,
@@ -155,14 +171,15 @@ impl App {
             store,
             health,
             mail,
+            process,
             listener,
             tasks,
         };
 
-        app.set_up_routes(config, &platform, queue);
-        app.set_up_store_tasks(config, &platform).await?;
+        app.set_up_routes(config, &platform);
+        app.set_up_store_tasks(config, &platform, backup_health).await?;
         if let Some(address) = config.metrics_address {
-            app.set_up_metrics(address, platform.logger).await?;
+            app.set_up_metrics(address, checker, platform.logger).await?;
         }
         if let Some(address) = config.settings.radius_address {
             app.set_up_radius(address).await?;
@@ -170,13 +187,8 @@ impl App {
         Ok(app)
     }
 
-    fn set_up_routes(&mut self, config: &Config, platform: &Platform, mail: Queue) {
-        let process = Arc::new(RunningProcess {
-            backups: config.backup.clone(),
-            store: self.store.clone(),
-            mail,
-            logger: platform.logger.clone().unwrap_or_else(|| Logger::detached(&config.log)),
-        });
+    fn set_up_routes(&mut self, config: &Config, platform: &Platform) {
+        let process = Arc::clone(&self.process);
         let operators = self.set_up_status_api(config, platform, process.clone());
 
         let services = &self.services;
@@ -226,14 +238,19 @@ impl App {
         }))
     }
 
-    async fn set_up_store_tasks(&mut self, config: &Config, platform: &Platform) -> Result<()> {
+    async fn set_up_store_tasks(
+        &mut self,
+        config: &Config,
+        platform: &Platform,
+        backup_health: Arc<BackupHealth>,
+    ) -> Result<()> {
         let Self { services, store, tasks, .. } = self;
         let backups = BackupSchedule::new(config.backup.clone(), store, backup_source(services)).await?;
         // Must follow the journal's start, so that the checkpoint is journaled.
         if let last_commit @ Some(_) = store.last_commit() {
             services.maintenance.add_checkpoint(last_commit).await;
         }
-        tasks.add(backups.run());
+        tasks.add(backups.run(backup_health));
         audit::schedule(tasks, services.audit.clone(), store.clone());
         upkeep::schedule(tasks, services.upkeep.clone(), services.maintenance.clone());
         applications::schedule(tasks, services.applications.clone(), services.monitor.clone());
@@ -246,7 +263,12 @@ impl App {
         Ok(())
     }
 
-    async fn set_up_metrics(&mut self, address: SocketAddr, logger: Option<Logger>) -> Result<()> {
+    async fn set_up_metrics(
+        &mut self,
+        address: SocketAddr,
+        checker: Arc<Checker>,
+        logger: Option<Logger>,
+    ) -> Result<()> {
         let mail = Arc::clone(&self.health.mail);
         let maintenance = self.services.maintenance.clone();
         let router = metrics::router(move || {
@@ -255,6 +277,9 @@ impl App {
             if let Some(time) = maintenance.store_emptied_at() {
                 metrics::set(metrics::STORE_EMPTIED, time.unix_secs());
             }
+
+            let checker = Arc::clone(&checker);
+            async move { checker.update_gauges().await }
         });
         let address = add_listener(&mut self.tasks, "metrics.address", address, METRICS_CONNECTIONS, router).await?;
         self.metrics_address = Some(address);
@@ -466,6 +491,19 @@ pub(crate) fn operator_services(services: &Services) -> OperatorServices {
     }
 }
 
+fn checker(config: &Config, services: &Services, store: &OpenStore, serving: Serving) -> Checker {
+    Checker::new(Sources {
+        backend: services.backend.clone(),
+        admin: services.admin.clone(),
+        audit: services.audit.clone(),
+        maintenance: services.maintenance.clone(),
+        store: store.clone(),
+        backups: config.backup.clone(),
+        program: operator_program(),
+        serving: Some(serving),
+    })
+}
+
 fn backup_source(services: &Services) -> BackupSource {
     let vaults = StoredVaults(Vaults::new(services.backend.clone()));
     BackupSource { maintenance: services.maintenance.clone(), vaults: Arc::new(vaults) }
@@ -503,7 +541,7 @@ async fn follow_log_filter(filters: LogFilters, logger: Logger, mut since: Times
 
 /// Exposes the health of this process and its log filter to the console and the admin API.
 struct RunningProcess {
-    backups: Option<BackupSettings>,
+    checker: Arc<Checker>,
     store: OpenStore,
     mail: Queue,
     logger: Logger,
@@ -511,6 +549,14 @@ struct RunningProcess {
 
 #[async_trait::async_trait]
 impl Process for RunningProcess {
+    async fn run_checks(&self) -> CheckReport {
+        self.checker.run().await
+    }
+
+    async fn scrub(&self) {
+        self.checker.scrub().await;
+    }
+
     async fn store_status(&self) -> StoreStatus {
         self.store.status().await
     }
@@ -520,9 +566,7 @@ impl Process for RunningProcess {
     }
 
     async fn backup_status(&self) -> Option<BackupStatus> {
-        let BackupSettings { dir, interval, .. } = self.backups.clone()?;
-        let newest = tokio::task::spawn_blocking(move || newest_backup(&dir)).await.ok().flatten();
-        Some(BackupStatus { interval, age: newest.map(|(_, age)| age) })
+        self.checker.backup_status().await
     }
 
     fn mail_failure(&self) -> Option<String> {

@@ -96,7 +96,7 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     }
 
     let stop = app.shutdown_token().cancelled_owned();
-    let commands = listen_for_commands(config, operator_services(&app.services), Arc::clone(&app.health.mail), stop);
+    let commands = listen_for_commands(config, operator_services(&app.services), Arc::clone(&app.process), stop);
     let store = app.store.store();
     let lease = if config.store().is_shared() { Some(InstanceLease::acquire(store).await) } else { None };
 

@@ -1,14 +1,15 @@
-//! The store and the mail server, as this instance sees them.
+//! The verdicts of the checks on this instance, and what it knows about the mail server.
 
+use postern_admin::checks::{Check, CheckReport, Severity};
 use postern_admin::status_api::Process;
 use postern_admin::{Administration, MailStatus, Result};
-use postern_core::port::{MailServer, StoreStatus};
+use postern_core::port::MailServer;
 use postern_web::ui::prelude::*;
 
 use super::components::Status;
 
 pub struct Health {
-    pub store: StoreStatus,
+    pub checks: CheckReport,
     /// `None` in the demo.
     pub mail_server: Option<MailServer>,
     /// Why the last attempt to reach the mail server failed, if it did.
@@ -20,25 +21,36 @@ impl Health {
     pub async fn load(admin: &Administration, process: &dyn Process) -> Result<Self> {
         Ok(Self {
             mail: admin.email().status().await?,
-            store: process.store_status().await,
+            checks: process.run_checks().await,
             mail_server: process.mail_server(),
             mail_failure: process.mail_failure(),
         })
     }
 
+    /// Returns the colour of a check's verdict.
+    pub fn tone(&self, check: Check) -> Tone {
+        match self.checks.severity(check) {
+            Severity::Good => Tone::Positive,
+            Severity::Advice => Tone::Warning,
+            Severity::Problem => Tone::Negative,
+        }
+    }
+
     pub fn store_status(&self) -> AnyView {
-        if self.store.is_up {
-            status(Tone::Positive, t!("console-health-up"))
-        } else {
+        if self.checks.has_problem(Check::DataLoss) || self.checks.has_problem(Check::Records) {
+            status(Tone::Negative, t!("console-health-store-damaged"))
+        } else if self.checks.has_problem(Check::Store) {
             status(Tone::Negative, t!("console-health-store-down"))
+        } else {
+            status(Tone::Positive, t!("console-health-up"))
         }
     }
 
     pub fn mail_status(&self) -> AnyView {
-        match (&self.mail_failure, self.mail.last_sent_at) {
-            (Some(_), _) => status(Tone::Negative, t!("console-health-mail-down")),
-            (None, Some(_)) => status(Tone::Positive, t!("console-health-up")),
-            (None, None) => status(Tone::Neutral, t!("console-health-email", "none")),
+        match (self.checks.has_problem(Check::Mail), self.mail.last_sent_at) {
+            (true, _) => status(Tone::Negative, t!("console-health-mail-down")),
+            (false, Some(_)) => status(Tone::Positive, t!("console-health-up")),
+            (false, None) => status(Tone::Neutral, t!("console-health-email", "none")),
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use postern_admin::checks::{Check, CheckReport, Severity};
 use postern_admin::{AccountSummary, MailStatus};
 use postern_core::model::{
     AdminToken, AdminTokenValue, AppPasswordValue, DisplayAddress, EmailAddress, Permission, Role,
@@ -86,19 +87,28 @@ fn settings_samples(samples: &mut Samples, frame: &Frame) {
     let earlier = Some(frame.now - Duration::from_mins(4));
     let used = || Health { mail: MailStatus { last_sent_at: earlier, tested_at: earlier }, ..healthy() };
     let failure = "mail server mail.example.org:465 (smtp.url) timed out after 20 s".to_owned();
-    let mail_down = Health { mail_failure: Some(failure), ..used() };
+    let mail_down = Health { checks: failing(&[Check::Mail]), mail_failure: Some(failure), ..used() };
     let demo = Health { mail_server: None, ..used() };
+    let store = StoreStatus { is_shared: true, version: Some("7.0.15".to_owned()), is_up: true };
     for (name, health) in [("", used()), ("-mail-down", mail_down), ("-demo", demo)] {
         samples.add(format!("admin-settings{name}"), frame.page, || {
-            settings::view(frame.clone(), &Settings::default(), &health, "ada@example.org", false)
+            settings::view(frame.clone(), &Settings::default(), &health, &store, "ada@example.org", false)
         });
     }
 }
 
+pub(super) fn failing(checks: &[Check]) -> CheckReport {
+    checks.iter().map(|check| check.finding(Severity::Problem, "")).collect()
+}
+
 pub(super) fn healthy() -> Health {
     let server = MailServer { address: "mail.example.org:465".to_owned(), sender: "mfa@example.org".to_owned() };
-    let store = StoreStatus { is_shared: true, version: Some("7.0.15".to_owned()), is_up: true };
-    Health { store, mail_server: Some(server), mail_failure: None, mail: MailStatus::default() }
+    Health {
+        checks: CheckReport::default(),
+        mail_server: Some(server),
+        mail_failure: None,
+        mail: MailStatus::default(),
+    }
 }
 
 fn address() -> DisplayAddress {

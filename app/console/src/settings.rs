@@ -5,7 +5,7 @@ use std::sync::Arc;
 use postern_admin::status_api::Process;
 use postern_admin::{Administration, MailStatus, Result};
 use postern_core::model::{Permission, Timestamp};
-use postern_core::port::MailServer;
+use postern_core::port::{MailServer, StoreStatus};
 use postern_core::rules::features::Availability;
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
 use postern_identity::i18n::{self, time};
@@ -31,11 +31,19 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let own_address = if request.context.is_signed_in() { address_of(request.state().await?.user())? } else { None };
     let own_address = own_address.map(|address| address.to_string()).unwrap_or_default();
     let has_backups = process.backup_status().await.is_some();
-    let view = view(frame, admin.overview().settings(), &health, &own_address, has_backups);
+    let store = process.store_status().await;
+    let view = view(frame, admin.overview().settings(), &health, &store, &own_address, has_backups);
     Ok(Reply::page(t!("console-settings"), SCRIPTS, view))
 }
 
-pub fn view(frame: Frame, settings: &Settings, health: &Health, own_address: &str, has_backups: bool) -> AnyView {
+pub fn view(
+    frame: Frame,
+    settings: &Settings,
+    health: &Health,
+    store: &StoreStatus,
+    own_address: &str,
+    has_backups: bool,
+) -> AnyView {
     let panels = vec![
         panel(t!("console-settings-portal"), portal(settings)),
         panel(t!("console-settings-email"), email(settings, health.mail_server.as_ref())),
@@ -47,7 +55,7 @@ pub fn view(frame: Frame, settings: &Settings, health: &Health, own_address: &st
     let test = frame.has(Permission::SupportAccounts).then(|| test_email_section(&frame, own_address));
     let backups = (!has_backups).then(backups_section);
     let directory = (!frame.has_directory).then(directory::not_connected_section);
-    let side = (mail_section(health, frame.now), test, store_section(health), backups, directory).into_any();
+    let side = (mail_section(health, frame.now), test, store_section(health, store), backups, directory).into_any();
     let lede = t!("console-settings-intro").into_any();
     view! {
         <ConsolePage frame title=t!("console-settings") lede>
@@ -79,10 +87,10 @@ fn mail_section(health: &Health, now: Timestamp) -> AnyView {
     .into_any()
 }
 
-fn store_section(health: &Health) -> AnyView {
+fn store_section(health: &Health, store: &StoreStatus) -> AnyView {
     let status = health.store_status();
-    let kind = if health.store.is_shared { "Redis".to_owned() } else { t!("console-settings-embedded-store") };
-    let version = health.store.version.clone();
+    let kind = if store.is_shared { "Redis".to_owned() } else { t!("console-settings-embedded-store") };
+    let version = store.version.clone();
     view! {
         <Section title=t!("console-health-storage")>
             <p>{status}</p>

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::io;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::BoxFuture;
@@ -19,6 +20,7 @@ use super::bucket::Bucket;
 use super::catalog::{Backup, Catalog, highest_number, newest_backup};
 use super::export::{BackupSource, write_file};
 use super::files::{BackupFile, create_private_dir, remove_partial_files};
+use super::health::BackupHealth;
 use super::journal::{Journal, JournalCoverage};
 use super::retention::prune;
 
@@ -54,8 +56,8 @@ impl BackupSchedule {
         Ok(Self { settings, source, coverage })
     }
 
-    /// Runs the backup loop until cancelled.
-    pub fn run(self) -> BoxFuture<'static, ()> {
+    /// Runs the backup loop until cancelled, and records in `health` how each attempt ends.
+    pub fn run(self, health: Arc<BackupHealth>) -> BoxFuture<'static, ()> {
         Box::pin(async move {
             let Some(settings) = &self.settings else { return };
             self.warn_of_other_portals(&settings.dir);
@@ -70,22 +72,25 @@ impl BackupSchedule {
                     }),
                     next => next,
                 };
+                health.lock().backup = outcome.as_ref().err().map(ToString::to_string);
+
                 let wait = outcome.unwrap_or_else(|error| {
                     tracing::error!(%error, retry_minutes = POLL_INTERVAL.as_secs() / 60, "backup failed (backup.dir)");
                     POLL_INTERVAL
                 });
                 if let Some(bucket) = &settings.bucket {
-                    Self::upload(bucket, &settings.dir).await;
+                    Self::upload(bucket, &settings.dir, &health).await;
                 }
                 tokio::time::sleep(wait.min(POLL_INTERVAL)).await;
             }
         })
     }
 
-    async fn upload(bucket: &Url, dir: &Path) {
+    async fn upload(bucket: &Url, dir: &Path, health: &BackupHealth) {
         let copied = async { Bucket::open(bucket)?.copy(dir).await };
         match copied.await {
             Ok(files) => {
+                health.lock().upload = None;
                 if files > 0 {
                     tracing::info!(files, "backups copied");
                 }
@@ -93,6 +98,7 @@ impl BackupSchedule {
             }
             Err(error) => {
                 let error = format_error_chain(&error);
+                health.lock().upload = Some(error.clone());
                 tracing::error!(error, "cannot upload backups to {bucket} (backup.bucket)");
             }
         }

@@ -19,11 +19,6 @@ pub(super) async fn run(config: &Config) -> anyhow::Result<()> {
     }
 }
 
-/// Returns whether the portal is running, but has no certificate yet.
-pub(super) async fn is_awaiting_certificate(config: &Config) -> bool {
-    probe(config).await.is_err_and(|error| is_missing_certificate(&error))
-}
-
 async fn probe(config: &Config) -> reqwest::Result<()> {
     let mut address = config.address;
     match address.ip() {

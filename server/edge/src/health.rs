@@ -61,7 +61,11 @@ impl StoreHealth {
     }
 
     /// Checks whether the store can serve requests now.
-    async fn check(&self) -> Result<(), NotReady> {
+    ///
+    /// # Errors
+    ///
+    /// Returns the reason why it cannot.
+    pub async fn check(&self) -> Result<(), NotReady> {
         let before = self.checks_started.load(Ordering::SeqCst);
         let mut last = self.last.lock().await;
         if last.0 > before {

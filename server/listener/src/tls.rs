@@ -106,7 +106,8 @@ impl CertificateResolver {
         }))
     }
 
-    fn current(&self) -> Option<Certificate> {
+    /// Returns the certificate in use, or `None` until one is issued.
+    pub fn current(&self) -> Option<Certificate> {
         self.current.read().unwrap_or_else(PoisonError::into_inner).clone()
     }
 

@@ -5,12 +5,19 @@ use postern_core::model::Email;
 use postern_core::port::{DeliveryError, MailServer, Mailer, StoreMemory, StoreStatus};
 
 use super::process::{BackupStatus, Process};
+use crate::checks::CheckReport;
 
 /// Stands in for the server where tests mount the routes without one. It discards emails.
 pub struct HealthyProcess;
 
 #[async_trait]
 impl Process for HealthyProcess {
+    async fn run_checks(&self) -> CheckReport {
+        CheckReport::default()
+    }
+
+    async fn scrub(&self) {}
+
     async fn store_status(&self) -> StoreStatus {
         StoreStatus { is_shared: false, version: None, is_up: true }
     }

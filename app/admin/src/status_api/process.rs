@@ -4,9 +4,17 @@ use std::time::Duration;
 
 use postern_core::port::{MailServer, Mailer, StoreMemory, StoreStatus};
 
+use crate::checks::CheckReport;
+
 /// Runtime status and controls exposed to the admin API.
 #[async_trait::async_trait]
 pub trait Process: Send + Sync {
+    /// Runs the monitored checks.
+    async fn run_checks(&self) -> CheckReport;
+
+    /// Reads every record and the newest backup, which is slow. Later checks report the damage that it finds.
+    async fn scrub(&self);
+
     async fn store_status(&self) -> StoreStatus;
 
     /// Returns `None` unless the store is Redis, has a memory limit and responds.
@@ -37,15 +45,6 @@ pub trait Process: Send + Sync {
 /// The state of scheduled backups.
 #[derive(Clone, Copy, Debug)]
 pub struct BackupStatus {
-    /// The setting `backup.every`.
-    pub interval: Duration,
     /// The age of the newest backup in `backup.dir`, if there is one.
     pub age: Option<Duration>,
-}
-
-impl BackupStatus {
-    /// Returns whether the newest backup is more than two intervals old.
-    pub fn is_overdue(&self) -> bool {
-        self.age.is_some_and(|age| age > 2 * self.interval)
-    }
 }

@@ -2,17 +2,18 @@
 
 use std::time::Duration;
 
-use postern_admin::status_api::BackupStatus;
+use postern_admin::checks::{Check, Severity};
 use postern_admin::{Administrators, Overview, RejectedInvitations};
 use postern_core::model::Permission;
 use postern_identity::i18n::{self, Message};
 use postern_identity::users::StatusFilter;
 use postern_web::ui::prelude::*;
+use strum::VariantArray as _;
 
 use super::Report;
 use super::figures::{add_administrator_url, people_url};
 use crate::components::{EmptyState, Item, Items, NavLink, Panel, names_in_sentence, person_url, url};
-use crate::directory::{Directory, health_problem};
+use crate::directory::health_problem;
 use crate::{Frame, paths};
 
 /// From this age on, the chart of a demo has a noticeable gap.
@@ -28,23 +29,22 @@ struct Problem {
 }
 
 pub fn panel(frame: &Frame, report: &Report) -> AnyView {
-    let directory = report.directory.as_ref();
-    let last_run = directory.and_then(|directory| directory.report.as_ref());
-    let problems = [
-        store(report),
-        mail_server(report),
-        directory.and_then(directory_health),
-        last_run.and_then(leaver_with_access),
+    let checks_with = |severity: Severity| {
+        let checks = Check::VARIANTS.iter().filter(move |check| report.health.checks.severity(**check) == severity);
+        checks.flat_map(move |check| describe_check(frame, report, *check))
+    };
+    let last_run = report.directory.as_ref().and_then(|directory| directory.report.as_ref());
+    let tasks = [
         old_sample_history(frame, &report.overview),
         rejected_invitations(frame, &report.rejected),
         last_run.and_then(waiting_adoptions),
         last_run.and_then(directory_conflicts),
         not_enrolled(frame, &report.overview),
         single_administrator(frame, &report.overview.administrators),
-        report.backups.and_then(old_backup),
-        full_audit_log(frame, report),
     ];
-    let items: Vec<_> = problems.into_iter().flatten().map(item).collect();
+    let problems =
+        checks_with(Severity::Problem).chain(checks_with(Severity::Advice)).chain(tasks.into_iter().flatten());
+    let items: Vec<_> = problems.map(item).collect();
 
     let title = t!("console-attention");
     if items.is_empty() {
@@ -62,22 +62,31 @@ fn item(Problem { icon, tone, message: Message { title, text }, action }: Proble
     view! { <Item icon tone title facts /> }.into_any()
 }
 
-fn store(report: &Report) -> Option<Problem> {
-    (!report.health.store.is_up).then(|| Problem {
-        icon: IconName::Database,
-        tone: Tone::Negative,
-        message: message!("console-problem-store"),
-        action: None,
-    })
-}
+/// Puts a verdict into words. Every problem is listed, but not the advice that other pages show.
+fn describe_check(frame: &Frame, report: &Report, check: Check) -> Vec<Problem> {
+    let tone = report.health.tone(check);
+    let problem = |icon, message, action| vec![Problem { icon, tone, message, action }];
+    let see_doctor =
+        |icon, title: String| problem(icon, Message::new(title, t!("console-problem-check", "text")), None);
 
-fn mail_server(report: &Report) -> Option<Problem> {
-    report.health.mail_failure.is_some().then(|| Problem {
-        icon: IconName::Mail,
-        tone: Tone::Negative,
-        message: message!("console-problem-mail"),
-        action: Some(NavLink::new(t!("console-check-mail-server"), paths::SETTINGS.path())),
-    })
+    match check {
+        Check::DirectoryRuns => directory_runs(report, tone),
+        Check::AuditLog => vec![full_audit_log(frame, report, tone)],
+        Check::Backup if report.backups.is_some() => see_doctor(IconName::Database, backup_title(report)),
+        _ if !report.health.checks.has_problem(check) => Vec::new(),
+        Check::Store => problem(IconName::Database, message!("console-problem-store"), None),
+        Check::DataLoss => see_doctor(IconName::Database, t!("console-problem-check", "data-loss")),
+        Check::Records => see_doctor(IconName::Database, t!("console-problem-check", "records")),
+        Check::Clock => see_doctor(IconName::Clock, t!("console-problem-check", "clock")),
+        Check::Mail => {
+            let action = NavLink::new(t!("console-check-mail-server"), paths::SETTINGS.path());
+            problem(IconName::Mail, message!("console-problem-mail"), Some(action))
+        }
+        Check::Certificate => see_doctor(IconName::Key, t!("console-problem-check", "certificate")),
+        Check::Applications => see_doctor(tone.icon(), t!("console-problem-check", "applications")),
+        Check::BackupUpload => see_doctor(IconName::Database, t!("console-problem-check", "backup-upload")),
+        _ => see_doctor(tone.icon(), t!("console-problem-check")),
+    }
 }
 
 fn directory_problem(tone: Tone, message: Message) -> Problem {
@@ -85,14 +94,14 @@ fn directory_problem(tone: Tone, message: Message) -> Problem {
     Problem { icon: IconName::BookUser, tone, message, action: Some(action) }
 }
 
-fn directory_health(directory: &Directory) -> Option<Problem> {
-    health_problem(&directory.status).map(|(tone, message)| directory_problem(tone, message))
-}
+fn directory_runs(report: &Report, tone: Tone) -> Vec<Problem> {
+    let Some(directory) = &report.directory else { return Vec::new() };
+    let health = health_problem(&directory.status).map(|(_, message)| message);
+    let leaver = directory.report.as_ref().and_then(postern_directory::Report::enabled_leaver);
+    let leaver =
+        leaver.map(|it| Message::new(t!("console-directory-attention", "last-administrator"), it.kind.message()));
 
-fn leaver_with_access(report: &postern_directory::Report) -> Option<Problem> {
-    let problem = report.enabled_leaver()?;
-    let message = Message::new(t!("console-directory-attention", "last-administrator"), problem.kind.message());
-    Some(directory_problem(Tone::Negative, message))
+    health.into_iter().chain(leaver).map(|message| directory_problem(tone, message)).collect()
 }
 
 /// A held run includes the adoptions, and is listed already.
@@ -182,30 +191,29 @@ fn single_administrator(frame: &Frame, administrators: &Administrators) -> Optio
     })
 }
 
-fn old_backup(status: BackupStatus) -> Option<Problem> {
-    let title = match status.age.map(|age| age.as_secs() / 3_600) {
-        Some(_) if !status.is_overdue() => return None,
-        Some(hours @ ..48) => t!("console-problem-backup", "hours", count = hours),
-        Some(hours) => t!("console-problem-backup", "days", count = hours / 24),
-        None => t!("console-problem-backup"),
-    };
-    let message = Message::new(title, t!("console-problem-backup", "text"));
-    Some(Problem { icon: IconName::Database, tone: Tone::Warning, message, action: None })
+fn backup_title(report: &Report) -> String {
+    if !report.health.checks.has_problem(Check::Backup) {
+        return t!("console-problem-backup");
+    }
+
+    match report.backups.and_then(|backups| backups.age).map(|age| age.as_secs() / 86_400) {
+        Some(days @ 2..) => t!("console-problem-backup", "days", count = days),
+        _ => t!("console-problem-backup", "failing"),
+    }
 }
 
-fn full_audit_log(frame: &Frame, report: &Report) -> Option<Problem> {
+fn full_audit_log(frame: &Frame, report: &Report, tone: Tone) -> Problem {
     let usage = report.overview.audit_usage;
-    usage.warning(report.store_memory)?;
     let text = if usage.is_limited_by_store(report.store_memory) {
         t!("console-problem-audit-log", "redis")
     } else {
         t!("console-problem-audit-log", "text")
     };
     let action = NavLink::new(t!("console-problem-audit-log", "action"), paths::AUDIT.path());
-    Some(Problem {
+    Problem {
         icon: IconName::FileText,
-        tone: Tone::Warning,
+        tone,
         message: Message::new(t!("console-problem-audit-log"), text),
         action: frame.has(Permission::ReadAuditLog).then_some(action),
-    })
+    }
 }

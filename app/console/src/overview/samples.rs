@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
+use postern_admin::checks::{Check, Severity};
 use postern_admin::status_api::BackupStatus;
 use postern_admin::{Administrators, Overview, RejectedInvitations};
 use postern_core::model::Role;
-use postern_core::port::StoreStatus;
 use postern_identity::audit::{DailyCounts, Usage};
 use postern_identity::users::Coverage;
 use postern_web::ui::path::Page;
@@ -13,7 +13,7 @@ use postern_web::ui::samples::{Samples, at};
 
 use super::{PAGE, Report, view};
 use crate::health::Health;
-use crate::samples::healthy;
+use crate::samples::{failing, healthy};
 use crate::{Frame, Totals, directory};
 
 const DAY: Duration = Duration::from_hours(24);
@@ -23,8 +23,21 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     samples.add("admin-overview", PAGE, || view(administrator(), &troubled(), false));
     samples.add("admin-overview-auditor", PAGE, || view(frame(PAGE, Role::Auditor), &troubled(), true));
     samples.add("admin-overview-directory", PAGE, || {
-        let report = Report { directory: Some(directory::samples::held()), ..empty() };
+        let health = Health { checks: failing(&[Check::DirectoryRuns]), ..healthy() };
+        let report = Report { health, directory: Some(directory::samples::held()), ..empty() };
         view(Frame { has_directory: true, ..administrator() }, &report, false)
+    });
+    samples.add("admin-overview-checks", PAGE, || {
+        let checks = failing(&[
+            Check::DataLoss,
+            Check::Records,
+            Check::Clock,
+            Check::Certificate,
+            Check::Applications,
+            Check::BackupUpload,
+        ]);
+        let backups = Some(BackupStatus { age: Some(DAY) });
+        view(administrator(), &Report { health: Health { checks, ..healthy() }, backups, ..empty() }, false)
     });
     samples.add("admin-overview-empty", PAGE, || {
         view(Frame { totals: Totals::default(), ..administrator() }, &empty(), false)
@@ -64,8 +77,9 @@ fn troubled() -> Report {
         is_checklist_hidden: false,
         last_sample_day: None,
     };
-    let backups = Some(BackupStatus { interval: DAY, age: Some(DAY * 9) });
-    let store = StoreStatus { is_up: false, ..healthy().store };
-    let health = Health { store, mail_failure: Some("timed out".to_owned()), ..healthy() };
+    let backups = Some(BackupStatus { age: Some(DAY * 9) });
+    let problems = [Check::Store, Check::Mail, Check::Backup].map(|check| check.finding(Severity::Problem, ""));
+    let checks = problems.into_iter().chain([Check::AuditLog.finding(Severity::Advice, "")]).collect();
+    let health = Health { checks, ..healthy() };
     Report { overview, health, backups, ..empty() }
 }

@@ -25,7 +25,6 @@ use indicatif::HumanCount;
 use postern_admin::ApplicationView;
 use postern_config::Config;
 use postern_core::model::{ApiKey, EmailAddress};
-use postern_identity::audit::Usage;
 use serde_json::json;
 
 use self::apps::{AppsCommand, GroupsCommand};
@@ -96,12 +95,7 @@ pub(super) async fn applications(portal: &dyn Portal, config: &Config) -> Result
     Ok(serde_json::from_value(output.json)?)
 }
 
-/// Returns the size of the audit log.
-pub(super) async fn audit_usage(portal: &dyn Portal, config: &Config) -> Result<Usage> {
-    Ok(serde_json::from_value(client::send(portal, config, Request::AuditUsage, |_| Ok(())).await?.json)?)
-}
-
-/// Returns the state of the directory runs, and how many accounts are linked.
+/// Returns whether the portal has a directory, and how many accounts are linked.
 pub(super) async fn directory_summary(portal: &dyn Portal, config: &Config) -> Result<DirectorySummary> {
     Ok(serde_json::from_value(client::send(portal, config, Request::DirectorySummary, |_| Ok(())).await?.json)?)
 }

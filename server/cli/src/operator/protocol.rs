@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use clap::{Args, Subcommand};
 use postern_admin::{AccountSummary, DirectoryRequest, RunResult};
 use postern_core::model::{ApiKey, DeviceHandle, EmailAddress, FactorId, GroupName, Language, Role, Secret};
-use postern_directory::{DirectoryStatus, EntryProblem, Progress};
+use postern_directory::Progress;
 use postern_mfa_api::{PortableClient, PortableUser};
 use postern_web::ui::decode_text;
 use serde::{Deserialize, Serialize};
@@ -45,9 +45,9 @@ pub enum Request {
     CheckConfig {
         canary: Option<Vec<u8>>,
     },
-    /// Returns the size of the audit log.
-    AuditUsage,
-    /// Returns the state of the directory runs, and how many accounts are linked.
+    /// Scrubs the data and runs the monitored checks in the serving process.
+    RunChecks,
+    /// Returns whether the portal has a directory, and how many accounts are linked.
     DirectorySummary,
     /// Streams a backup in base64 chunks. `after` is the highest backup number at its destination.
     Backup {
@@ -460,7 +460,7 @@ impl Request {
                 | Self::Audit(_)
                 | Self::Gate(_)
                 | Self::CheckConfig { .. }
-                | Self::AuditUsage
+                | Self::RunChecks
                 | Self::DirectorySummary
                 | Self::Backup { .. }
         )
@@ -503,14 +503,12 @@ pub struct FinishedRun {
     pub invites: bool,
 }
 
-/// What `doctor` needs to know about directory runs.
+/// What `doctor` needs to know about the directory.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct DirectorySummary {
-    /// `None` if the process that has the store has no directory.
-    pub status: Option<DirectoryStatus>,
+    /// Whether the process that has the store has a directory.
+    pub is_connected: bool,
     pub linked_accounts: usize,
-    /// The leaver whom the latest run has left enabled as the last administrator.
-    pub enabled_leaver: Option<EntryProblem>,
 }
 
 /// One of the replies to a request. The last one is `Done` or `Failed`.

@@ -1,5 +1,5 @@
 //! The operator socket of a running portal: a file in the data directory that only the portal's own user can open.
-//! Commands need it because only one process can open the embedded store.
+//! Commands need it because only one process can open the embedded store. With Redis, only `doctor` uses it.
 
 use std::fs::{self, DirBuilder, Permissions};
 use std::io;
@@ -10,9 +10,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::BoxFuture;
+use postern_admin::status_api::Process;
 use postern_config::Config;
 use postern_core::model::Secret;
-use postern_mail::MailHealth;
 use postern_platform::process;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::net::{UnixListener, UnixStream};
@@ -54,21 +54,21 @@ pub fn check_dir_permissions(dir: &Path) -> io::Result<()> {
     Ok(())
 }
 
-/// Binds the operator socket (embedded store only) and returns a future that serves it until `stop` resolves.
+/// Binds the operator socket and returns a future that serves it until `stop` resolves.
 pub fn listen_for_commands(
     config: &Config,
     services: OperatorServices,
-    mail: Arc<MailHealth>,
+    server: Arc<dyn Process>,
     stop: WaitForCancellationFutureOwned,
 ) -> BoxFuture<'static, ()> {
-    let socket = (!config.store().is_shared()).then(|| OperatorSocket::open(&config.data_dir));
-    if let Some(Err(error)) = &socket {
+    let socket = OperatorSocket::open(&config.data_dir);
+    if let Err(error) = &socket {
         tracing::warn!(%error, "the operator socket cannot be created: commands cannot reach this process");
     }
 
     Box::pin(async move {
-        if let Some(Ok(socket)) = socket {
-            socket.serve(Arc::new(services), mail, stop).await;
+        if let Ok(socket) = socket {
+            socket.serve(Arc::new(services), server, stop).await;
         }
     })
 }
@@ -81,8 +81,8 @@ struct OperatorSocket {
 }
 
 impl OperatorSocket {
-    /// Creates the socket, and replaces one that an earlier process left behind. The caller must have exclusive use of
-    /// the data directory, which the embedded store ensures.
+    /// Creates the socket, and replaces one that an earlier process left behind. If instances on Redis share a
+    /// data directory, the last one to start gets the socket.
     fn open(dir: &Path) -> io::Result<Self> {
         check_dir_permissions(dir)?;
         let path = socket_path(dir);
@@ -100,7 +100,7 @@ impl OperatorSocket {
     }
 
     /// Serves until `stop`, then lets commands in progress finish.
-    async fn serve(self, services: Arc<OperatorServices>, mail: Arc<MailHealth>, stop: impl Future<Output = ()>) {
+    async fn serve(self, services: Arc<OperatorServices>, server: Arc<dyn Process>, stop: impl Future<Output = ()>) {
         let mut stop = pin!(stop);
         let mut commands = JoinSet::new();
         loop {
@@ -109,7 +109,7 @@ impl OperatorSocket {
                 Some(_) = commands.join_next() => {}
                 accepted = self.listener.accept(), if commands.len() < MAX_CONCURRENT_COMMANDS => match accepted {
                     Ok((stream, _)) => {
-                        commands.spawn(handle_connection(stream, Arc::clone(&services), Arc::clone(&mail)));
+                        commands.spawn(handle_connection(stream, Arc::clone(&services), Arc::clone(&server)));
                     }
                     Err(error) => {
                         tracing::warn!(%error, "operator socket: connection rejected");
@@ -151,7 +151,7 @@ async fn read_line(stream: &mut BufReader<UnixStream>) -> Option<Secret<String>>
     matches!(read, Ok(Ok(1..))).then_some(line)
 }
 
-async fn handle_connection(stream: UnixStream, services: Arc<OperatorServices>, mail: Arc<MailHealth>) {
+async fn handle_connection(stream: UnixStream, services: Arc<OperatorServices>, server: Arc<dyn Process>) {
     let user = stream.peer_cred().map_or_else(|_| "unknown".to_owned(), |peer| process::user_name(peer.uid()));
     let mut stream = BufReader::new(stream);
     let Some(mut line) = read_line(&mut stream).await else { return };
@@ -165,7 +165,7 @@ async fn handle_connection(stream: UnixStream, services: Arc<OperatorServices>, 
     let (sender, mut replies) = mpsc::channel(1);
     let run_request = async move {
         match serde_json::from_str(line.expose()) {
-            Ok(request) => Box::pin(execute(&services, request, &user, mail.failure(), sender)).await,
+            Ok(request) => Box::pin(execute(&services, request, &user, Some(&*server), sender)).await,
             Err(error) => _ = sender.send(Reply::Failed(Failure(format!("invalid request: {error}")))).await,
         }
     };

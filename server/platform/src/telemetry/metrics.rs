@@ -43,6 +43,7 @@ declare_metrics! {
     }
     describe_gauge {
         CONNECTIONS = "postern_connections", "Open connections";
+        CHECK_STATUS = "postern_check_status", "The verdict of each check: 0 ok, 1 advice, 2 problem";
         MAIL_UP = "postern_mail_up", "0 while email delivery is failing, otherwise 1";
         LAST_BACKUP = "postern_backup_last_success_timestamp_seconds", "Unix time of the last scheduled backup";
         LAST_UPLOAD = "postern_backup_last_upload_timestamp_seconds", "Unix time of the last upload to the bucket";
@@ -106,9 +107,11 @@ pub async fn run_upkeep() {
 }
 
 /// Returns the router of the metrics listener. `collect` updates sampled metrics before each scrape.
-pub fn router(collect: impl Fn() + Clone + Send + Sync + 'static) -> Router {
+pub fn router<F: Future<Output = ()> + Send + 'static>(
+    collect: impl Fn() -> F + Clone + Send + Sync + 'static,
+) -> Router {
     let scrape = move || async move {
-        collect();
+        collect().await;
         if let (Some(open), Ok(limit)) = (process::open_descriptors(), process::descriptor_limit()) {
             set(OPEN_FDS, open as u64);
             set(MAX_FDS, limit as u64);

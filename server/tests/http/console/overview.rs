@@ -1,7 +1,5 @@
 //! The overview, and the pages that stand in for a refused one.
 
-use std::fs::File;
-use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use postern_core::model::{Language, Role};
@@ -12,6 +10,7 @@ use testkit::account::{ADA, GRACE, Owner, request_sign_in_code, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::smtp::SmtpBehavior;
+use testkit::wait::until;
 
 use crate::admin::roles::{operator, register_application};
 use crate::demo::sample_company;
@@ -161,26 +160,13 @@ async fn rejected_invitation_needs_attention() {
     assert!(browser.open(&href).await.text().contains("550"));
 }
 
-fn first_backup(dir: &Path) -> Option<PathBuf> {
-    let mut paths = std::fs::read_dir(dir).ok()?.map(|entry| entry.expect("an entry").path());
-    paths.find(|path| path.extension().is_some_and(|extension| extension == "backup"))
-}
-
 #[tokio::test]
-async fn backup_needs_attention_after_two_intervals() {
-    let parent = tempfile::tempdir().expect("a directory");
-    let dir = parent.path().join("backups");
-    let app = TestApp::with(Backend::Embedded, &[("POSTERN_BACKUP_DIR", &dir.to_string_lossy())]).await;
+async fn failed_backup_needs_attention() {
+    let app = TestApp::with(Backend::redis(), &[("POSTERN_BACKUP_DIR", "/dev/null/backups")]).await;
     let mut browser = operator(&app, Some(Role::Auditor)).await;
-    while first_backup(&dir).is_none() {
-        tokio::time::sleep(POLL_INTERVAL).await;
-    }
-    let file = File::open(first_backup(&dir).expect("a backup")).expect("a file");
-    let made_at = file.metadata().and_then(|metadata| metadata.modified()).expect("a file");
-    file.set_modified(made_at - Duration::from_hours(47)).expect("a file");
-    assert_eq!(problems(&mut browser).await.len(), 0);
-    file.set_modified(made_at - Duration::from_hours(9 * 24 + 1)).expect("a file");
-    assert_eq!(problems(&mut browser).await, ["The last backup is 9 days old"]);
+
+    until("the first attempt ends", async || problems(&mut browser).await != ["There is no backup yet"]).await;
+    assert_eq!(problems(&mut browser).await, ["Backups are not working"]);
 }
 
 #[tokio::test]

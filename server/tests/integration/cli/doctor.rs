@@ -1,7 +1,6 @@
 //! `postern doctor`: findings and exit codes.
 
 use std::net::UdpSocket;
-use std::time::{Duration, SystemTime};
 
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
@@ -82,24 +81,6 @@ async fn doctor_names_level_3_without_groups_where_sign_up_is_self_service() {
 }
 
 #[tokio::test]
-async fn overdue_scheduled_backup_is_reported() {
-    let mut postern = Postern::embedded().await;
-    postern.process.set("POSTERN_BACKUP_DIR", "regular");
-    let mut postern = postern.running();
-    postern.process.wait_for_line("backup made");
-    let (status, report) = findings(&postern, &[]);
-    assert_eq!((status, severity(&report, "backup").as_str()), (0, "ok"));
-    let dir = postern.process.data_dir().join("regular");
-    let mut files = std::fs::read_dir(dir).expect("a directory").map(|file| file.expect("a file"));
-    let file =
-        files.find(|file| file.path().extension().is_some_and(|extension| extension == "backup")).expect("a backup");
-    let old = SystemTime::UNIX_EPOCH + Duration::from_secs(SystemClock.now().unix_secs() - 49 * 3_600);
-    std::fs::File::open(file.path()).expect("a file").set_modified(old).expect("a time");
-    let (status, report) = findings(&postern, &[]);
-    assert_eq!((status, severity(&report, "backup").as_str()), (1, "problem"));
-}
-
-#[tokio::test]
 async fn doctor_detects_proxy_misconfiguration() {
     let mut postern = Postern::embedded().await;
     let origin = postern.process.origin();
@@ -155,22 +136,4 @@ async fn clock_skew_is_reported() {
         let (status, report) = findings_with(&postern, &["--ntp", &ntp_server(offset_secs)], &[]);
         assert_eq!((status, severity(&report, "clock").as_str()), expected, "{report}");
     }
-}
-
-#[tokio::test]
-async fn doctor_reports_an_unreachable_directory_and_lists_plaintext() {
-    let postern = Postern::embedded().await;
-    assert!(!findings(&postern, &[]).1.to_string().contains(r#""subject":"directory"#));
-    let settings = [
-        ("POSTERN_SMTP_URL", "smtp://127.0.0.1:1"),
-        ("POSTERN_MAIL_FROM", "mfa@example.org"),
-        ("POSTERN_LDAP_URL", "ldap://127.0.0.1:1"),
-        ("POSTERN_LDAP_ALLOW_PLAINTEXT", "true"),
-        ("POSTERN_LDAP_BASE_DN", "dc=example,dc=org"),
-        ("POSTERN_LDAP_BIND_DN", "cn=postern,dc=example,dc=org"),
-        ("POSTERN_LDAP_BIND_PASSWORD", "secret"),
-    ];
-    let (_, report) = findings(&postern, &settings);
-    let severities = ["directory", "ldap.allow_plaintext", "directory runs"].map(|subject| severity(&report, subject));
-    assert_eq!(severities, ["problem", "advice", "advice"]);
 }

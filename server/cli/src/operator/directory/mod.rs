@@ -11,7 +11,6 @@ use postern_config::Config;
 use postern_directory::{Hold, Outcome, Progress, RunKind};
 
 pub(crate) use self::report_text::{read_problem, read_summary};
-pub(crate) use self::status_text::health_text;
 pub(crate) use super::protocol::DirectorySummary;
 use super::protocol::{DirectoryCommand, FinishedRun, Output, Reply, Request};
 use super::{client, print_result};

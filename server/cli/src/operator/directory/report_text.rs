@@ -4,8 +4,9 @@
 use std::collections::BTreeMap;
 
 use postern_admin::RunResult;
+use postern_checks::directory::hold_text;
 use postern_directory::{
-    ChangeCounts, ChangeKind, Conflict, EntryProblem, Hold, Person, PlannedChange, Proposal, ReadSummary, Report,
+    ChangeCounts, ChangeKind, Conflict, EntryProblem, Person, PlannedChange, Proposal, ReadSummary, Report,
 };
 
 use crate::operator::text::{lines, list};
@@ -197,15 +198,4 @@ fn next_step(report: &Report, program: &str) -> Vec<String> {
         lines.push(format!("  {program} directory sync --confirm {digest}"));
     }
     lines
-}
-
-pub(super) const fn hold_text(hold: Hold) -> &'static str {
-    match hold {
-        Hold::FirstRun => "The first run changes nothing until it is confirmed.",
-        Hold::Empty => {
-            "The search has found nobody with a stable id. Check ldap.base_dn, ldap.user_filter, ldap.kind, and what \
-             ldap.bind_dn may read."
-        }
-        Hold::MassChange => "More than a tenth of the people would lose access. Check that this is intended.",
-    }
 }

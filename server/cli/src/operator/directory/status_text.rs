@@ -1,9 +1,10 @@
-//! Formats the state of the directory runs, for `directory status` and `doctor`.
+//! Formats the state of the directory runs, for `directory status`.
 
 use postern_admin::DirectoryDetails;
-use postern_directory::{DirectoryStatus, Failure, Health, Outcome, Progress, Report, Run, RunKind};
+use postern_checks::directory::health_text;
+use postern_directory::{Failure, Outcome, Progress, Report, Run, RunKind};
 
-use super::report_text::{change_counts, hold_text};
+use super::report_text::change_counts;
 use crate::operator::text::{lines, sanitize, table};
 
 /// `program` is what the operator types before a command.
@@ -27,32 +28,6 @@ pub(super) fn status(DirectoryDetails { status, report }: &DirectoryDetails, pro
     }
     let runs = table(["STARTED", "KIND", "BY", "DURATION", "OUTCOME", "CHANGES"], status.runs.iter().map(run));
     format!("{fields}\n{runs}")
-}
-
-/// Says whether an operator has to act, and how.
-pub fn health_text(status: &DirectoryStatus, program: &str) -> String {
-    let review = format!("`{program} directory sync --dry-run`");
-    match status.health {
-        Health::Ok if status.consecutive_failures > 0 => {
-            format!("the last run has failed; run `{program} directory test`")
-        }
-        Health::Ok => "accounts follow the directory".to_owned(),
-        Health::NotConfirmed => {
-            format!("no account follows the directory until the first run is confirmed; run {review}")
-        }
-        Health::Held => {
-            let reason = status.hold.map_or("", hold_text);
-            format!("a run is held, so leavers may still have access. {reason} Run {review}")
-        }
-        Health::Failing => format!(
-            "the last {} runs have failed, so leavers may still have access; run `{program} directory test`",
-            status.consecutive_failures
-        ),
-        Health::Overdue => {
-            "no run has begun for three intervals (ldap.every); check that the portal runs with these settings"
-                .to_owned()
-        }
-    }
 }
 
 fn progress(Progress { kind, started_at, done, total }: &Progress) -> String {

@@ -1,4 +1,5 @@
 use postern_admin::DirectoryRequest;
+use postern_checks::directory::health_text;
 use postern_directory::{
     ChangeCounts, ChangeKind, Conflict, ConflictKind, Counts, DirectoryStatus, EntryProblem, EntryProblemKind, Failure,
     Health, Person, PlannedChange, Proposal, ReadSummary, Report, Run,

@@ -56,9 +56,8 @@ async fn finish_with_progress(run: DirectoryRun, replies: &Sender<Reply>) -> Res
 /// Returns a [`DirectorySummary`].
 pub async fn summarize(admin: &Administration) -> postern_admin::Result<Output> {
     let summary = DirectorySummary {
-        status: admin.directory().status().await?,
+        is_connected: admin.directory().status().await?.is_some(),
         linked_accounts: admin.directory().linked_accounts().await?,
-        enabled_leaver: admin.directory().report().await?.and_then(|report| report.enabled_leaver().cloned()),
     };
     Ok(Output { json: json!(summary), ..Output::done() })
 }

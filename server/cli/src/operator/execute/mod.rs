@@ -1,11 +1,13 @@
 //! Executes operator requests, either in the server or directly in the CLI process.
 
+mod checks;
 mod directory;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use data_encoding::BASE64;
 use futures::{Stream, TryStreamExt as _, stream};
+use postern_admin::status_api::Process;
 use postern_admin::{
     AccountQuery, AdminError, AdminRefusal, Administration, ApplicationCredentials, AuditQuery, ExportFormat,
     GroupFields,
@@ -32,21 +34,20 @@ use super::protocol::{
 use super::{apps_text, text};
 use crate::portal::OperatorServices;
 
-/// Executes and logs a request. `user` names the caller's Unix user, and who ran `sudo`. Only a process that serves
-/// the portal knows of a `mail_failure`.
+/// Executes and logs a request. `user` names the caller's Unix user, and who ran `sudo`. `process` is `None` unless
+/// this process serves the portal.
 pub(super) async fn execute(
     services: &OperatorServices,
     request: Request,
     user: &str,
-    mail_failure: Option<String>,
+    process: Option<&dyn Process>,
     replies: Sender<Reply>,
 ) {
     let command = request.name();
     let admin = services.admin.for_command(user);
     let is_read_only = request.is_read_only();
 
-    let (mut outcome, reads) =
-        Reads::track(Box::pin(dispatch(services, &admin, request, mail_failure, &replies))).await;
+    let (mut outcome, reads) = Reads::track(Box::pin(dispatch(services, &admin, request, process, &replies))).await;
     if !is_read_only
         && !matches!(outcome, Err(CommandError::Internal(_)))
         && let Err(error) = reads.confirm().await
@@ -73,7 +74,7 @@ async fn dispatch(
     services: &OperatorServices,
     admin: &Administration,
     request: Request,
-    mail_failure: Option<String>,
+    process: Option<&dyn Process>,
     replies: &Sender<Reply>,
 ) -> Result<Reply, CommandError> {
     let OperatorServices { clients, maintenance, .. } = services;
@@ -85,7 +86,9 @@ async fn dispatch(
     let done = |()| Output::done();
     Ok(Reply::Done(match request {
         Request::SetupLink => setup_link(services, admin).await?,
-        Request::Accounts(command) => accounts(admin, command, mail_failure, replies).await?,
+        Request::Accounts(command) => {
+            accounts(admin, command, process.and_then(Process::mail_failure), replies).await?
+        }
         Request::Invitations(command) => invitations(admin, command).await?,
         Request::Tokens(command) => tokens(admin, command).await?,
         Request::Apps(command) => Box::pin(apps(services, admin, command)).await?,
@@ -134,7 +137,10 @@ async fn dispatch(
             }
             Output::done()
         }
-        Request::AuditUsage => Output { json: json!(services.audit.usage().await?), ..Output::done() },
+        Request::RunChecks => match process {
+            Some(process) => checks::execute(process, replies).await,
+            None => return Ok(failed("the portal is not running")),
+        },
         Request::Backup { after } => {
             // A store that has stopped accepting writes needs a backup most.
             best_effort(

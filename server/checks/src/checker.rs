@@ -1,0 +1,246 @@
+//! Gathers the facts for the monitored checks.
+//!
+//! Most are read for each report. The *scrub* reads every record and the newest backup, so it runs rarely, and reports
+//! include its last result.
+
+use std::fmt::Debug;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use anyhow::{Context as _, Result, anyhow};
+use futures::FutureExt as _;
+use futures::future::{BoxFuture, join_all};
+use postern_admin::checks::Severity::{Advice, Good, Problem};
+use postern_admin::checks::{Check, CheckReport, Finding};
+use postern_admin::status_api::BackupStatus;
+use postern_admin::{AdminError, Administration};
+use postern_backup::Maintenance;
+use postern_backup_files::{Backup, BackupHealth, Catalog, newest_backup};
+use postern_config::BackupSettings;
+use postern_directory::Report;
+use postern_edge::health::Health;
+use postern_identity::audit::AuditLog;
+use postern_identity::backend::Backend;
+use postern_listener::CertificateResolver;
+use postern_platform::telemetry::format_error_chain;
+use postern_platform::telemetry::metrics::CHECK_STATUS;
+use postern_store::OpenStore;
+use strum::VariantArray as _;
+use tokio::task::spawn_blocking;
+use tokio::time::{sleep, timeout};
+
+use crate::{applications, backups, certificate, data, directory};
+
+/// Half of the time that Prometheus allows for a scrape by default.
+const TIMEOUT: Duration = Duration::from_secs(5);
+
+/// Leaves the disk to the backup that may be due at startup.
+const FIRST_SCRUB_DELAY: Duration = Duration::from_mins(1);
+const SCRUB_INTERVAL: Duration = Duration::from_hours(6);
+/// The interval while there is damage, so that a repair shows soon.
+const DAMAGED_SCRUB_INTERVAL: Duration = Duration::from_mins(10);
+
+/// Where the facts come from.
+pub struct Sources {
+    pub backend: Arc<Backend>,
+    pub admin: Administration,
+    pub audit: AuditLog,
+    pub maintenance: Maintenance,
+    pub store: OpenStore,
+    pub backups: Option<BackupSettings>,
+    /// What the operator types before a command.
+    pub program: &'static str,
+    /// `None` in a command.
+    pub serving: Option<Serving>,
+}
+
+/// What only a serving process knows.
+pub struct Serving {
+    pub health: Health,
+    pub backups: Arc<BackupHealth>,
+    /// `None` unless the process terminates TLS.
+    pub certificate: Option<Arc<CertificateResolver>>,
+}
+
+/// Runs the monitored checks.
+pub struct Checker {
+    sources: Sources,
+    last_scrub: Mutex<Vec<Finding>>,
+}
+
+impl Checker {
+    pub const fn new(sources: Sources) -> Self {
+        Self { sources, last_scrub: Mutex::new(Vec::new()) }
+    }
+
+    /// Returns the current findings. A check that cannot get its facts in time is a problem.
+    pub fn run(&self) -> BoxFuture<'_, CheckReport> {
+        Box::pin(async move {
+            let sources = &self.sources;
+            let results = join_all([
+                limit(Check::Store, sources.check_store().boxed()),
+                limit(Check::DataLoss, sources.check_loss().boxed()),
+                limit(Check::DirectoryRuns, sources.check_directory().boxed()),
+                limit(Check::Applications, sources.check_applications().boxed()),
+                limit(Check::Backup, sources.check_backups().boxed()),
+                limit(Check::AuditLog, sources.check_audit_log().boxed()),
+            ])
+            .await;
+
+            let mut findings = self.last_scrub().clone();
+            findings.push(data::judge_clock(sources.backend.time_bounds()));
+            findings.extend(sources.check_mail());
+            findings.extend(sources.check_certificate());
+
+            // An outage of the store is one problem, and not one for each check that reads it.
+            let is_store_down = results.iter().any(|result| result.as_ref().is_err_and(|it| it.check == Check::Store));
+            for result in results {
+                match result {
+                    Ok(found) => findings.extend(found),
+                    Err(failure) if failure.check == Check::Store || !is_store_down => findings.push(failure),
+                    Err(_) => {}
+                }
+            }
+            CheckReport::from_iter(findings)
+        })
+    }
+
+    /// Runs the checks, and sets the gauge of each.
+    pub async fn update_gauges(&self) {
+        let report = self.run().await;
+        for &check in Check::VARIANTS.iter().filter(|check| check.is_monitored()) {
+            metrics::gauge!(CHECK_STATUS, "check" => check.to_string()).set(report.severity(check) as u8);
+        }
+    }
+
+    /// Reads every record and the newest backup, and keeps the findings for later reports.
+    pub fn scrub(&self) -> BoxFuture<'_, ()> {
+        Box::pin(async move {
+            let maintenance = &self.sources.maintenance;
+            let mut findings = match maintenance.damaged_records().await {
+                Ok(damaged) => data::judge_records(&damaged),
+                // An outage says nothing about the records.
+                Err(_) if maintenance.ping_store().await.is_err() => return,
+                Err(error) => vec![failure(Check::Records, &error.into())],
+            };
+
+            let backup = self.sources.verify_backup().await;
+            findings.extend(backup.unwrap_or_else(|error| Some(failure(Check::Backup, &error))));
+            *self.last_scrub() = findings;
+        })
+    }
+
+    /// Scrubs periodically, until cancelled.
+    pub async fn run_scrubs(self: Arc<Self>) {
+        sleep(FIRST_SCRUB_DELAY).await;
+        loop {
+            self.scrub().await;
+            let is_intact = self.last_scrub().iter().map(|finding| finding.severity).max() == Some(Good);
+            sleep(if is_intact { SCRUB_INTERVAL } else { DAMAGED_SCRUB_INTERVAL }).await;
+        }
+    }
+
+    /// Returns `None` if no backups are scheduled.
+    pub async fn backup_status(&self) -> Option<BackupStatus> {
+        let settings = self.sources.backups.as_ref()?;
+        let newest = self.sources.newest_backup(settings).await.unwrap_or_default();
+        let now = self.sources.backend.now();
+        Some(BackupStatus { age: newest.map(|backup| backup.age(now).unwrap_or_default()) })
+    }
+
+    fn last_scrub(&self) -> MutexGuard<'_, Vec<Finding>> {
+        self.last_scrub.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Sources {
+    /// The verdict of `/readyz`. A command leaves it out, because it writes.
+    async fn check_store(&self) -> Result<Vec<Finding>> {
+        let Some(serving) = &self.serving else { return Ok(Vec::new()) };
+        serving.health.store.check().await?;
+        Ok(vec![Check::Store.finding(Good, "accepts writes")])
+    }
+
+    async fn check_loss(&self) -> Result<Vec<Finding>> {
+        let rollback = self.store.rollback().await?;
+        Ok(vec![data::judge_loss(self.maintenance.store_emptied_at(), rollback.as_ref())])
+    }
+
+    fn check_mail(&self) -> Option<Finding> {
+        let reason = self.serving.as_ref()?.health.mail.failure()?;
+        Some(Check::Mail.finding(Problem, format!("the portal cannot deliver emails: {reason}")))
+    }
+
+    fn check_certificate(&self) -> Option<Finding> {
+        Some(match self.serving.as_ref()?.certificate.as_ref()?.current() {
+            Some(leaf) => certificate::judge(leaf.not_before..leaf.not_after, self.backend.now()),
+            None => Check::Certificate.finding(Problem, "not issued yet; see the portal's log"),
+        })
+    }
+
+    async fn check_directory(&self) -> Result<Vec<Finding>> {
+        let service = self.admin.directory();
+        let Some(status) = service.status().await.map_err(admin_error)? else { return Ok(Vec::new()) };
+        let report = service.report().await.map_err(admin_error)?;
+        Ok(vec![directory::judge(&status, report.as_ref().and_then(Report::enabled_leaver), self.program)])
+    }
+
+    async fn check_applications(&self) -> Result<Vec<Finding>> {
+        let views = self.admin.applications().list().await.map_err(admin_error)?;
+        Ok(applications::judge(views.into_iter().map(|view| (view.name, view.warnings))))
+    }
+
+    async fn check_audit_log(&self) -> Result<Vec<Finding>> {
+        let usage = self.audit.usage().await?;
+        let (severity, text) = match usage.warning(self.store.identity_memory().await?) {
+            Some(warning) => (Advice, warning),
+            None => (Good, format!("takes {} of {} bytes (audit.max_bytes)", usage.bytes, usage.max_bytes)),
+        };
+        Ok(vec![Check::AuditLog.finding(severity, text)])
+    }
+
+    async fn check_backups(&self) -> Result<Vec<Finding>> {
+        let Some(settings) = &self.backups else { return Ok(vec![backups::unscheduled()]) };
+        let dir = settings.dir.clone();
+        // The schedule reports a directory that it cannot use.
+        let catalog = spawn_blocking(move || Catalog::read(&dir).unwrap_or_default()).await?;
+
+        let mut findings =
+            backups::judge_files(settings, catalog, self.maintenance.store_identity(), self.backend.now());
+        if let Some(serving) = &self.serving {
+            findings.extend(backups::judge_attempts(settings, serving.backups.failures()));
+        }
+        Ok(findings)
+    }
+
+    async fn verify_backup(&self) -> Result<Option<Finding>> {
+        let Some(settings) = &self.backups else { return Ok(None) };
+        let Some(backup) = self.newest_backup(settings).await? else { return Ok(None) };
+        let maintenance = self.maintenance.clone();
+        Ok(spawn_blocking(move || backups::verify(&backup, &maintenance)).await?)
+    }
+
+    async fn newest_backup(&self, settings: &BackupSettings) -> Result<Option<Backup>> {
+        let dir = settings.dir.clone();
+        let identity = self.maintenance.store_identity().to_owned();
+        Ok(spawn_blocking(move || newest_backup(&dir, &identity)).await?)
+    }
+}
+
+/// Returns the problem of a check that has ended with an error.
+pub fn failure(check: Check, error: &anyhow::Error) -> Finding {
+    check.finding(Problem, format_error_chain(&**error))
+}
+
+/// Turns an error or a timeout into a problem of `check`.
+async fn limit(check: Check, findings: BoxFuture<'_, Result<Vec<Finding>>>) -> Result<Vec<Finding>, Finding> {
+    let result = timeout(TIMEOUT, findings).await.context("the check timed out").flatten();
+    result.map_err(|error| failure(check, &error))
+}
+
+fn admin_error<R: Debug>(error: AdminError<R>) -> anyhow::Error {
+    match error {
+        AdminError::InternalError(error) => error.into(),
+        AdminError::Refused(refusal) => anyhow!("refused: {refusal:?}"),
+    }
+}

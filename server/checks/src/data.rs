@@ -1,0 +1,49 @@
+//! Judges whether the store has all of its data, and whether the clock agrees with it.
+
+use std::time::Duration;
+
+use postern_admin::checks::Severity::{Advice, Good, Problem};
+use postern_admin::checks::{Check, Finding};
+use postern_backup::{DamagedRecord, REPAIR_ADVICE};
+use postern_core::model::{TimeBounds, Timestamp};
+use postern_store::Rollback;
+
+const MAX_NAMED_RECORDS: usize = 20;
+
+/// A clock that is ahead looks like downtime, which rarely lasts longer than this.
+const MAX_PLAUSIBLE_DOWNTIME: Duration = Duration::from_hours(30 * 24);
+
+pub(crate) fn judge_loss(emptied_at: Option<Timestamp>, rollback: Option<&Rollback>) -> Finding {
+    match (emptied_at, rollback) {
+        (Some(at), _) => {
+            let text = format!("the store was found empty at {at}; stop all instances, and restore the last backup");
+            Check::DataLoss.finding(Problem, text)
+        }
+        (None, Some(rollback)) => Check::DataLoss.finding(Problem, rollback.to_string()),
+        (None, None) => Check::DataLoss.finding(Good, "none was noticed"),
+    }
+}
+
+pub(crate) fn judge_records(damaged: &[DamagedRecord]) -> Vec<Finding> {
+    if damaged.is_empty() {
+        return vec![Check::Records.finding(Good, "all can be decrypted")];
+    }
+
+    let names = damaged.iter().take(MAX_NAMED_RECORDS).map(|record| format!("{record} cannot be read"));
+    let summary = format!("{} damaged in total; {REPAIR_ADVICE}", damaged.len());
+    names.chain([summary]).map(|text| Check::Records.finding(Problem, text)).collect()
+}
+
+pub(crate) fn judge_clock(TimeBounds { now, earliest, latest }: TimeBounds) -> Finding {
+    if latest > now {
+        let text = format!("shows {now}, but the store has already reached {latest}; synchronise it");
+        return Check::Clock.finding(Problem, text);
+    }
+    if earliest < now {
+        let severity = if earliest.until(now) > MAX_PLAUSIBLE_DOWNTIME { Problem } else { Advice };
+        let text =
+            format!("has jumped from {earliest} to {now}; synchronise it, unless the portal was stopped for that long");
+        return Check::Clock.finding(severity, text);
+    }
+    Check::Clock.finding(Good, "agrees with the store")
+}

@@ -1,0 +1,105 @@
+//! Judges the state of the directory runs.
+
+use postern_admin::checks::Severity::{Advice, Good, Problem};
+use postern_admin::checks::{Check, Finding};
+use postern_directory::{DirectoryStatus, EntryProblem, Health, Hold};
+
+/// `enabled_leaver` is the leaver whom the latest run has left enabled as the last administrator.
+pub(crate) fn judge(status: &DirectoryStatus, enabled_leaver: Option<&EntryProblem>, program: &str) -> Finding {
+    let severity = match status.health {
+        Health::Ok => Good,
+        Health::NotConfirmed => Advice,
+        Health::Held | Health::Failing | Health::Overdue => Problem,
+    };
+
+    match enabled_leaver {
+        Some(leaver) if severity != Problem => Check::DirectoryRuns.finding(Problem, leaver_text(leaver)),
+        _ => Check::DirectoryRuns.finding(severity, health_text(status, program)),
+    }
+}
+
+/// Says whether an operator has to act, and how.
+pub fn health_text(status: &DirectoryStatus, program: &str) -> String {
+    let review = format!("`{program} directory sync --dry-run`");
+    match status.health {
+        Health::Ok if status.consecutive_failures > 0 => {
+            format!("the last run has failed; run `{program} directory test`")
+        }
+        Health::Ok => "accounts follow the directory".to_owned(),
+        Health::NotConfirmed => {
+            format!("no account follows the directory until the first run is confirmed; run {review}")
+        }
+        Health::Held => {
+            let reason = status.hold.map_or("", hold_text);
+            format!("a run is held, so leavers may still have access. {reason} Run {review}")
+        }
+        Health::Failing => format!(
+            "the last {} runs have failed, so leavers may still have access; run `{program} directory test`",
+            status.consecutive_failures
+        ),
+        Health::Overdue => {
+            "no run has begun for three intervals (ldap.every); check that the portal runs with these settings"
+                .to_owned()
+        }
+    }
+}
+
+/// Says why a run is held.
+pub const fn hold_text(hold: Hold) -> &'static str {
+    match hold {
+        Hold::FirstRun => "The first run changes nothing until it is confirmed.",
+        Hold::Empty => {
+            "The search has found nobody with a stable id. Check ldap.base_dn, ldap.user_filter, ldap.kind, and what \
+             ldap.bind_dn may read."
+        }
+        Hold::MassChange => "More than a tenth of the people would lose access. Check that this is intended.",
+    }
+}
+fn leaver_text(EntryProblem { kind, person }: &EntryProblem) -> String {
+    format!("{}: {}", person.address.as_ref().unwrap_or(&person.dn).escape_debug(), kind.message())
+}
+
+#[cfg(test)]
+mod tests {
+    use postern_directory::{EntryProblemKind, Person};
+
+    use super::*;
+
+    fn status(health: Health) -> DirectoryStatus {
+        DirectoryStatus {
+            url: String::new(),
+            interval_secs: 900,
+            invites: false,
+            health,
+            hold: None,
+            consecutive_failures: 0,
+            last_success_at: None,
+            next_run_at: String::new(),
+            running: None,
+            runs: Vec::new(),
+        }
+    }
+
+    #[test]
+    fn leaver_who_stays_enabled_as_the_last_administrator_is_a_problem() {
+        let person = Person { address: Some("boss@example.org".to_owned()), ..Person::default() };
+        let leaver = EntryProblem { kind: EntryProblemKind::LastAdministrator, person };
+        let Finding { severity, text, .. } = judge(&status(Health::Ok), Some(&leaver), "postern");
+        assert_eq!(severity, Problem);
+        assert!(text.starts_with("boss@example.org: ") && text.contains("Grant the role"), "{text}");
+    }
+
+    #[test]
+    fn runs_that_leave_leavers_with_access_are_a_problem() {
+        for (health, severity, advice) in [
+            (Health::Ok, Good, "follow"),
+            (Health::NotConfirmed, Advice, "sync --dry-run"),
+            (Health::Held, Problem, "sync --dry-run"),
+            (Health::Failing, Problem, "directory test"),
+            (Health::Overdue, Problem, "ldap.every"),
+        ] {
+            let finding = judge(&status(health), None, "postern");
+            assert!(finding.severity == severity && finding.text.contains(advice), "{finding:?}");
+        }
+    }
+}

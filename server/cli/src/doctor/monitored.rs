@@ -1,0 +1,64 @@
+//! Gets the findings of the monitored checks from the running portal, or else from its store.
+
+use anyhow::Result;
+use postern_admin::checks::Severity::{Advice, Good, Problem};
+use postern_admin::checks::{Check, CheckReport, Finding};
+use postern_backup::StoreState;
+use postern_checks::{Checker, Sources};
+use postern_config::Config;
+use postern_core::port::Clock as _;
+use postern_platform::SystemClock;
+
+use crate::operator::{Connection, Request};
+use crate::portal::{OperatorServices, Portal};
+use crate::service;
+
+/// Asks the portal that runs in `data_dir`. Returns whether it answers, and its report if it does.
+pub(super) async fn ask_portal(config: &Config) -> (Finding, Option<CheckReport>) {
+    let dir = config.data_dir.display();
+    let (severity, cause) = match Connection::open(&config.data_dir).await {
+        Ok(Some(connection)) => match request_report(connection).await {
+            Ok(report) => return (Check::Portal.finding(Good, format!("runs in {dir}")), Some(report)),
+            Err(error) => (Problem, format!("{error:#}; if it is another version, restart it")),
+        },
+        Ok(None) => (Advice, format!("none answers in {dir} (data_dir)")),
+        Err(error) => (Advice, format!("{error:#}")),
+    };
+
+    let text = format!("{cause}. Faults that only a running portal notices are not listed");
+    (Check::Portal.finding(severity, text), None)
+}
+
+async fn request_report(connection: Connection) -> Result<CheckReport> {
+    let output = connection.send(&Request::RunChecks, |_| Ok(())).await?;
+    Ok(serde_json::from_value(output.json)?)
+}
+
+/// Runs the checks in this process. Returns `None` before the first start, because opening the store would create it.
+pub(super) async fn run_here(portal: &dyn Portal, config: &Config) -> Result<Option<CheckReport>> {
+    if !config.store().exists() {
+        return Ok(None);
+    }
+
+    let store = config.store().open().await?;
+    let keys = config.existing_master_keys()?.unwrap_or_default();
+    if let StoreState::Empty = postern_backup::check(&*store.store(), &keys, None, SystemClock.now()).await? {
+        return Ok(None);
+    }
+
+    let OperatorServices { backend, admin, audit, maintenance, .. } =
+        portal.open_on_store(config, &store, &keys).await?;
+    let checker = Checker::new(Sources {
+        backend,
+        admin,
+        audit,
+        maintenance,
+        store,
+        backups: config.backup.clone(),
+        program: service::operator_program(),
+        serving: None,
+    });
+
+    checker.scrub().await;
+    Ok(Some(checker.run().await))
+}

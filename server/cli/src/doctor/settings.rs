@@ -1,0 +1,62 @@
+//! Reviews the configuration.
+
+use postern_admin::checks::Severity::{Advice, Good};
+use postern_admin::checks::{Check, Finding};
+use postern_config::{Config, MasterKeys, PublicOrigin};
+use postern_core::rules::features::Availability;
+use postern_core::rules::sign_up::SignUp;
+
+pub(super) fn check(config: &Config) -> Vec<Finding> {
+    let mut findings =
+        vec![check_origin(&config.public_origin), check_master_keys(&config.master_keys), check_public_access(config)];
+    for path in config.exposed_secret_files() {
+        let text = format!("secret file {} is accessible to other users; chmod 600 it", path.display());
+        findings.push(Check::Files.finding(Advice, text));
+    }
+    findings
+}
+
+fn check_origin(origin: &PublicOrigin) -> Finding {
+    if origin.is_loopback() {
+        return Check::PublicOrigin.finding(Advice, format!("{origin} is only reachable from this machine"));
+    }
+    Check::PublicOrigin
+        .finding(Good, format!("security keys are bound to {} and stop working if the host changes", origin.host()))
+}
+
+/// Lists what somebody without an account or an invitation can do.
+fn check_public_access(config: &Config) -> Finding {
+    let features = config.settings.features;
+    let is_public = |availability| availability == Availability::Everyone;
+    let is_sign_up_open = matches!(config.settings.sign_up, SignUp::Open);
+    let abilities = [
+        (is_sign_up_open, "create an account (sign_up)"),
+        (is_public(features.walkthrough), "use the walkthrough (features.walkthrough)"),
+        (is_public(features.vault), "create a vault (features.vault)"),
+        (is_public(features.quorum), "create a quorum (features.quorum)"),
+        (is_public(features.clients) && config.gateway_key.is_none(), "request an API key (features.clients)"),
+        (config.is_demo(), "read the demo's emails and enter its admin console (smtp.url is not set)"),
+    ];
+    let abilities: Vec<_> =
+        abilities.into_iter().filter_map(|(is_possible, text)| is_possible.then_some(text)).collect();
+    if abilities.is_empty() {
+        return Check::Strangers
+            .finding(Good, "can create nothing, and only use vaults, quorum shares and API keys that they hold");
+    }
+    Check::Strangers.finding(if is_sign_up_open { Good } else { Advice }, format!("can {}", abilities.join(", ")))
+}
+
+fn check_master_keys(keys: &MasterKeys) -> Finding {
+    match keys {
+        MasterKeys::Generated => {
+            Check::MasterKey.finding(Advice, "stored next to the data that it protects; set it in production")
+        }
+        MasterKeys::Configured(keys) if keys.len() > 1 => Check::MasterKey.finding(
+            Advice,
+            format!("{} keys are set; run `postern rotate-keys` to retire the older ones", keys.len()),
+        ),
+        MasterKeys::Configured(_) => {
+            Check::MasterKey.finding(Good, "one key is set; store a copy separately from your backups")
+        }
+    }
+}
