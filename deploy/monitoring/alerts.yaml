@@ -1,5 +1,7 @@
 # Prometheus rules for Postern, for a scrape job called "postern" (docs/tasks/monitor-with-prometheus.md).
 # Load them with `rule_files` in prometheus.yml. alerts_test.yaml tests each of them.
+#
+# Postern judges its own state (docs/reference/checks.md). The other rules are about traffic and resources.
 
 groups:
   - name: postern
@@ -15,16 +17,34 @@ groups:
             metrics.address.
           runbook: docs/tasks/check-an-installation.md
 
-      - alert: PosternMailDown
-        expr: postern_mail_up == 0
+      # Long enough to ignore a Redis failover, or a restart of the mail server.
+      - alert: PosternCheckFailed
+        expr: postern_check_status{check!="data_loss"} == 2
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} cannot deliver emails"
+          summary: 'The check "{{ $labels.check }}" fails on {{ $labels.instance }}'
+          description: Run `postern doctor` on that instance. It names the cause, and what to do.
+          runbook: docs/reference/checks.md
+
+      - alert: PosternDataLost
+        expr: postern_check_status{check="data_loss"} == 2
+        labels: { severity: critical }
+        annotations:
+          summary: "The store of {{ $labels.instance }} was wiped, or went back to older data"
           description: >-
-            Nobody can sign in with an email code. Run `postern send-test-email` with your address, which prints the
-            reply of the mail server.
-          runbook: docs/tasks/fix-email-delivery.md
+            Accounts may be missing, and revoked access may work again. Run `postern doctor` on that instance.
+          runbook: docs/tasks/recover-from-a-store-outage.md
+
+      # Other advice may describe a deliberate choice, such as backups from cron.
+      - alert: PosternNeedsAttention
+        expr: max by (job, check) (postern_check_status{check=~"directory runs|audit log"}) == 1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The check "{{ $labels.check }}" needs an administrator'
+          description: The console's overview and `postern doctor` say what to do.
+          runbook: docs/reference/checks.md
 
       # Long enough to ignore a Redis failover.
       - alert: PosternStoreFaults
@@ -78,76 +98,6 @@ groups:
             If TOTP fails for everyone, check for clock skew: run `postern doctor --ntp
             pool.ntp.org`.
           runbook: docs/tasks/investigate-failed-attempts.md
-
-      - alert: PosternStoreEmptied
-        expr: postern_store_emptied_timestamp_seconds > 0
-        labels: { severity: critical }
-        annotations:
-          summary: "The store of {{ $labels.instance }} was wiped"
-          description: >-
-            Postern is running with an empty store, where users can create accounts. Stop all instances, and restore
-            the last backup.
-          runbook: docs/tasks/recover-from-a-store-outage.md#if-redis-comes-back-empty
-
-      # Adjust this if backup.every is more than 24 hours.
-      - alert: PosternBackupOld
-        expr: |-
-          time() - postern_backup_last_success_timestamp_seconds > 36 * 3600
-          or time() - postern_backup_last_upload_timestamp_seconds > 36 * 3600
-        labels: { severity: warning }
-        annotations:
-          summary: "The last backup of {{ $labels.instance }} is {{ $value | humanizeDuration }} old"
-          description: >-
-            The backup or its upload to backup.bucket failed. Search the log for "backup". Common causes are a full
-            disk and expired credentials.
-          runbook: docs/tasks/back-up.md#check
-
-      # Postern renews a 90-day certificate 30 days before expiry. Adjust this for lifetimes under 30 days.
-      - alert: PosternCertificateExpires
-        expr: postern_certificate_expiry_timestamp_seconds - time() < 10 * 86400
-        labels: { severity: critical }
-        annotations:
-          summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
-          description: >-
-            Renewal failed. Search the log for "certificate". The CA must reach port 443, or port 80 with
-            tls.redirect_address. Certificate files must be readable by the service.
-          runbook: docs/tasks/renew-an-expired-certificate.md
-
-      # All instances report the same state of the directory, so these three fire once for each job.
-      - alert: PosternDirectoryHeld
-        expr: max by (job) (postern_directory_held) == 1
-        for: 15m
-        labels: { severity: warning }
-        annotations:
-          summary: A directory run waits for an administrator
-          description: >-
-            Leavers may still have access. Run `postern directory sync --dry-run`, and either confirm the changes or
-            correct the ldap settings.
-          runbook: docs/tasks/review-directory-changes.md
-
-      - alert: PosternDirectoryFailing
-        expr: max by (job) (postern_directory_consecutive_failures) >= 3
-        labels: { severity: critical }
-        annotations:
-          summary: The last {{ $value }} directory runs have failed
-          description: >-
-            Leavers keep their access. Run `postern directory test`, which names the setting that helps.
-          runbook: docs/reference/directory-errors.md
-
-      # Waits long enough for the run that follows a restart.
-      - alert: PosternDirectoryOverdue
-        expr: |-
-          time() - max by (job) (postern_directory_last_success_timestamp_seconds)
-            > 3 * max by (job) (postern_directory_interval_seconds)
-          unless max by (job) (postern_directory_consecutive_failures) >= 3
-        for: 15m
-        labels: { severity: warning }
-        annotations:
-          summary: The last successful directory run began {{ $value | humanizeDuration }} ago
-          description: >-
-            Runs do not start, or do not end. `postern directory status` shows the run that is in progress. Search the
-            log for "directory run".
-          runbook: docs/reference/directory-errors.md
 
       - alert: PosternLogLinesLost
         expr: increase(postern_log_lines_dropped_total[10m]) > 0

@@ -12,23 +12,51 @@ tests:
       - { series: 'up{job="postern", instance="restarted"}', values: "1 0 1x9" }
       - { series: 'up{job="other", instance="other"}', values: "0x11" }
     promql_expr_test:
-      - expr: &firing count by (alertname, instance, job, factor) (ALERTS{alertstate="firing"})
+      - expr: &firing count by (alertname, instance, job, factor, check) (ALERTS{alertstate="firing"})
         eval_time: 2m
       - expr: *firing
         eval_time: 10m
         exp_samples: [{ labels: '{alertname="PosternDown", instance="ill", job="postern"}', value: 1 }]
 
-  - name: emails cannot be delivered
+  - name: a check fails
     interval: 1m
     input_series:
-      - { series: 'postern_mail_up{instance="ill"}', values: "0x10" }
-      - { series: 'postern_mail_up{instance="recovered"}', values: "0x3 1x7" }
+      - { series: 'postern_check_status{instance="ill", check="mail"}', values: "2x10" }
+      - { series: 'postern_check_status{instance="recovered", check="store"}', values: "2x3 0x7" }
+      - { series: 'postern_check_status{instance="advised", check="backup"}', values: "1x10" }
     promql_expr_test:
       - expr: *firing
         eval_time: 4m
       - expr: *firing
         eval_time: 10m
-        exp_samples: [{ labels: '{alertname="PosternMailDown", instance="ill"}', value: 1 }]
+        exp_samples: [{ labels: '{alertname="PosternCheckFailed", instance="ill", check="mail"}', value: 1 }]
+
+  - name: data was lost
+    interval: 1m
+    input_series:
+      - { series: 'postern_check_status{instance="ill", check="data_loss"}', values: "0 2x10" }
+      - { series: 'postern_check_status{instance="well", check="data_loss"}', values: "0x11" }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1m
+        exp_samples: &lost [{ labels: '{alertname="PosternDataLost", instance="ill", check="data_loss"}', value: 1 }]
+      - expr: *firing
+        eval_time: 10m
+        exp_samples: *lost
+
+  - name: the first directory run is not confirmed
+    interval: 1m
+    input_series:
+      - { series: 'postern_check_status{job="ill", instance="a", check="directory runs"}', values: "1x20" }
+      - { series: 'postern_check_status{job="ill", instance="b", check="directory runs"}', values: "1x20" }
+      - { series: 'postern_check_status{job="confirmed", check="directory runs"}', values: "1x13 0x7" }
+      - { series: 'postern_check_status{job="cron", check="backup"}', values: "1x20" }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 14m
+      - expr: *firing
+        eval_time: 20m
+        exp_samples: [{ labels: '{alertname="PosternNeedsAttention", job="ill", check="directory runs"}', value: 1 }]
 
   - name: the store fails
     interval: 1m
@@ -83,91 +111,6 @@ tests:
         exp_samples:
           - { labels: '{alertname="PosternManyRefusals", job="ill"}', value: 1 }
           - { labels: '{alertname="PosternManyWrongAnswers", job="ill", factor="totp"}', value: 1 }
-
-  # Time begins at 0 in tests.
-  - name: backups are old
-    interval: 1h
-    input_series:
-      - { series: 'postern_backup_last_success_timestamp_seconds{instance="ill"}', values: "0x40" }
-      - { series: 'postern_backup_last_success_timestamp_seconds{instance="not copied"}', values: "0x23 86400x16" }
-      - { series: 'postern_backup_last_upload_timestamp_seconds{instance="not copied"}', values: "0x40" }
-      - { series: 'postern_backup_last_success_timestamp_seconds{instance="well"}', values: "0x23 86400x16" }
-    promql_expr_test:
-      - expr: *firing
-        eval_time: 36h
-      - expr: *firing
-        eval_time: 37h
-        exp_samples:
-          - { labels: '{alertname="PosternBackupOld", instance="ill"}', value: 1 }
-          - { labels: '{alertname="PosternBackupOld", instance="not copied"}', value: 1 }
-
-  - name: the store was emptied
-    interval: 1m
-    input_series:
-      - { series: 'postern_store_emptied_timestamp_seconds{instance="ill"}', values: "_x5 1798000000x5" }
-    promql_expr_test:
-      - expr: *firing
-        eval_time: 4m
-      - expr: *firing
-        eval_time: 6m
-        exp_samples: [{ labels: '{alertname="PosternStoreEmptied", instance="ill"}', value: 1 }]
-
-  - name: a certificate was not renewed
-    interval: 1h
-    input_series:
-      # After 11 and after 90 days.
-      - { series: 'postern_certificate_expiry_timestamp_seconds{instance="ill"}', values: "950400x40" }
-      - { series: 'postern_certificate_expiry_timestamp_seconds{instance="well"}', values: "7776000x40" }
-    promql_expr_test:
-      - expr: *firing
-        eval_time: 24h
-      - expr: *firing
-        eval_time: 25h
-        exp_samples: [{ labels: '{alertname="PosternCertificateExpires", instance="ill"}', value: 1 }]
-
-  - name: a directory run is held
-    interval: 1m
-    input_series:
-      - { series: 'postern_directory_held{job="ill", instance="a"}', values: "1x20" }
-      - { series: 'postern_directory_held{job="ill", instance="b"}', values: "1x20" }
-      - { series: 'postern_directory_held{job="confirmed", instance="c"}', values: "1x13 0x7" }
-    promql_expr_test:
-      - expr: *firing
-        eval_time: 14m
-      - expr: *firing
-        eval_time: 20m
-        exp_samples: [{ labels: '{alertname="PosternDirectoryHeld", job="ill"}', value: 1 }]
-
-  - name: directory runs keep failing
-    interval: 15m
-    input_series:
-      - { series: 'postern_directory_consecutive_failures{job="ill"}', values: "0 1 2 3" }
-      - { series: 'postern_directory_consecutive_failures{job="recovered"}', values: "0 1 2 0" }
-    promql_expr_test:
-      - expr: *firing
-        eval_time: 30m
-      - expr: *firing
-        eval_time: 45m
-        exp_samples: [{ labels: '{alertname="PosternDirectoryFailing", job="ill"}', value: 1 }]
-
-  - name: a directory run is overdue
-    interval: 1m
-    input_series:
-      - { series: 'postern_directory_last_success_timestamp_seconds{job="ill"}', values: "0x70" }
-      - { series: 'postern_directory_interval_seconds{job="ill"}', values: "900x70" }
-      - { series: 'postern_directory_last_success_timestamp_seconds{job="hourly"}', values: "0x70" }
-      - { series: 'postern_directory_interval_seconds{job="hourly"}', values: "3600x70" }
-      - { series: 'postern_directory_last_success_timestamp_seconds{job="failing"}', values: "0x70" }
-      - { series: 'postern_directory_interval_seconds{job="failing"}', values: "900x70" }
-      - { series: 'postern_directory_consecutive_failures{job="failing"}', values: "2x59 3x10" }
-    promql_expr_test:
-      - expr: *firing
-        eval_time: 59m
-      - expr: *firing
-        eval_time: 70m
-        exp_samples:
-          - { labels: '{alertname="PosternDirectoryOverdue", job="ill"}', value: 1 }
-          - { labels: '{alertname="PosternDirectoryFailing", job="failing"}', value: 1 }
 
   - name: log lines are lost
     interval: 1m
