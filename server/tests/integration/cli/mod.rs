@@ -11,6 +11,7 @@ mod custodians;
 mod demo_store;
 mod disk;
 mod doctor;
+mod faults;
 mod groups;
 mod init;
 mod organisation;
