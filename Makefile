@@ -6,7 +6,7 @@ SHELL := bash
 .NOTPARALLEL:
 .PHONY: help run demo-redis dev-https test test-slow test-all lint build rust modules playwright api-fuzz mutants
 .PHONY: book pictures
-.PHONY: test-browsers test-deploy test-cloud release image dev-up staging-up bench bench-scale
+.PHONY: test-browsers test-deploy test-partitions test-cloud release image dev-up staging-up bench bench-scale
 .PHONY: qr-library vault-libraries quorum-library icons
 
 BEGAN := $(shell date +%s)
@@ -126,6 +126,10 @@ staging-up: ## Starts two instances with Redis and Caddy in containers, see depl
 test-deploy: setup-test-deploy ## Tests package, image, compose files and monitoring; needs root
 	$(call step,release binary,$(BUILD_RELEASE))
 	$(call step,deployment,for test in package image compose staging; do deploy/test/$$test; done; deploy/test/monitoring $(RELEASE))
+
+test-partitions: setup-test-partitions ## Tests deploy/redis and two instances under network partitions; needs root
+	$(call step,binary,cargo build --locked --bin postern)
+	$(call step,partitions,$(DEBUG_BINARY) deploy/test/partitions)
 
 test-cloud: setup-test-cloud ## Checks the files for AWS and Kubernetes; needs terraform and kubectl
 	$(call step,cloud,deploy/test/cloud)

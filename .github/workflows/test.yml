@@ -1,4 +1,4 @@
-# Runs both test tiers and the lints, and checks the dependencies for security advisories.
+# Runs both test tiers, the lints and the partition test, and checks the dependencies for security advisories.
 name: test
 on:
   push:
@@ -27,6 +27,20 @@ jobs:
       - uses: actions/upload-artifact@v4
         if: failure()
         with: { name: playwright-report, path: end2end/playwright-report }
+
+  partitions:
+    runs-on: ubuntu-24.04
+    # The test creates namespaces and packet filters.
+    container: { image: 'rust:1.95-bookworm', options: --privileged }
+    timeout-minutes: 45
+    env:
+      RUSTUP_TOOLCHAIN: 1.95.0
+    steps:
+      - uses: actions/checkout@v4
+      - run: make test-partitions
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with: { name: partition-logs, path: '/tmp/partitions-*/*/*.log' }
 
   advisories:
     runs-on: ubuntu-24.04
