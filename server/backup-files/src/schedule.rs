@@ -60,8 +60,6 @@ impl BackupSchedule {
     pub fn run(self, health: Arc<BackupHealth>) -> BoxFuture<'static, ()> {
         Box::pin(async move {
             let Some(settings) = &self.settings else { return };
-            self.warn_of_other_portals(&settings.dir);
-
             let mut verified = None;
             loop {
                 let outcome = match self.time_until_due(settings, &mut verified).await {
@@ -101,15 +99,6 @@ impl BackupSchedule {
                 health.lock().upload = Some(error.clone());
                 tracing::error!(error, "cannot upload backups to {bucket} (backup.bucket)");
             }
-        }
-    }
-
-    fn warn_of_other_portals(&self, dir: &Path) {
-        let mut portals = Catalog::read(dir).unwrap_or_default().portals;
-        portals.remove(self.source.maintenance.store_identity());
-        if !portals.is_empty() {
-            let dir = dir.display();
-            tracing::warn!("{dir} (backup.dir) also has backups of another portal: restore them, or move them away");
         }
     }
 
@@ -173,7 +162,7 @@ fn verify(backup: &Backup, sealer: &BackupSealer) -> Option<BTreeSet<Key>> {
     match &verdict {
         Ok(damaged) if damaged.is_empty() => {}
         Ok(damaged) => {
-            tracing::warn!(%path, records = damaged.len(), "backup has damaged records: run `postern doctor`")
+            tracing::warn!(%path, records = damaged.len(), "backup has damaged records: run `postern doctor`");
         }
         Err(error) => tracing::error!(%path, %error, "backup cannot be read"),
     }

@@ -23,8 +23,9 @@ pub(crate) fn judge_files(
     let mut findings = vec![judge_age(settings, own.first(), now)];
 
     // This is what a new machine looks like if it was started before its restore.
-    if !catalog.portals.is_empty() {
-        let text = format!("{} has backups of another portal; restore them, or move them away", settings.dir.display());
+    for backups in catalog.portals.values() {
+        let newest = backups[0].path.display();
+        let text = format!("{newest} is the newest backup of another portal; restore it, or move that portal's away");
         findings.push(Check::Backup.finding(Problem, text));
     }
     for (path, error) in catalog.unreadable {
@@ -67,7 +68,7 @@ pub(crate) fn judge_attempts(settings: &BackupSettings, failures: BackupFailures
 pub(crate) fn verify(backup: &Backup, maintenance: &Maintenance) -> Option<Finding> {
     let fault = match backup.verify(&maintenance.backup_sealer()) {
         Ok(damaged) if damaged.is_empty() => return None,
-        Ok(damaged) => format!("has damaged records ({})", damaged.len()),
+        Ok(damaged) => format!("has damaged records ({}), which must be repaired in the store first", damaged.len()),
         Err(error) => format!("cannot be restored: {error}"),
     };
 
