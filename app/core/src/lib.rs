@@ -2,7 +2,7 @@
 //! and no HTML, opens no sockets or files, and does not read the clock. Everything that it needs from outside is a
 //! trait in [`port`].
 //!
-//! May use no other crate of the workspace. A module imports only modules above it in this list:
+//! May use only `postern-crypto`. A module imports only modules above it in this list:
 //!
 //! | module | contents |
 //! |---|---|
