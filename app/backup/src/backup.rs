@@ -14,7 +14,7 @@ use postern_identity::backend::portal_key;
 use postern_identity::users::tables::is_derived;
 
 use super::damage::{is_damaged, placeholders};
-use super::service::{Maintenance, emptied_key};
+use super::service::Maintenance;
 use super::tables;
 use super::version::{OpenError, Stamp, State, is_unconverted, version_key, write_version};
 
@@ -74,7 +74,7 @@ impl Maintenance {
         let now = self.backend.now();
         // Backing up a wiped store would rotate good backups out of retention.
         self.check_identity().await.map_err(|error| StoreError(error.to_string()))?;
-        if self.store_emptied_at().is_some() || self.backend.store.load(&emptied_key(), now).await?.is_some() {
+        if self.was_store_emptied().await? {
             return Err(StoreError("it was wiped, so backups are paused: restore it first".to_owned()).into());
         }
 

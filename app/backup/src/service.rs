@@ -125,6 +125,16 @@ impl Maintenance {
         (lost_at > 0).then(|| Timestamp::from_millis(lost_at))
     }
 
+    /// Returns whether this process has found the store wiped, or another one has within a day and no restore followed.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn was_store_emptied(&self) -> Result<bool> {
+        let store = &self.backend.store;
+        Ok(self.store_emptied_at().is_some() || store.load(&emptied_key(), self.backend.now()).await?.is_some())
+    }
+
     /// Checks store connectivity and identity, then runs a write-read probe.
     ///
     /// # Errors
@@ -226,6 +236,6 @@ impl Maintenance {
 }
 
 /// Store key for the marker that tells other processes, such as `postern backup`, that the store was emptied.
-pub(super) fn emptied_key() -> Key {
+fn emptied_key() -> Key {
     portal_key("emptied")
 }

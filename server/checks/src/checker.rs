@@ -162,8 +162,9 @@ impl Sources {
     }
 
     async fn check_loss(&self) -> Result<Vec<Finding>> {
+        let was_emptied = self.maintenance.was_store_emptied().await?;
         let rollback = self.store.rollback().await?;
-        Ok(vec![data::judge_loss(self.maintenance.store_emptied_at(), rollback.as_ref())])
+        Ok(vec![data::judge_loss(was_emptied, rollback.as_ref())])
     }
 
     fn check_mail(&self) -> Option<Finding> {

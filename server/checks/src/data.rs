@@ -5,7 +5,7 @@ use std::time::Duration;
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, Finding};
 use postern_backup::{DamagedRecord, REPAIR_ADVICE};
-use postern_core::model::{TimeBounds, Timestamp};
+use postern_core::model::TimeBounds;
 use postern_store::Rollback;
 
 const MAX_NAMED_RECORDS: usize = 20;
@@ -13,14 +13,15 @@ const MAX_NAMED_RECORDS: usize = 20;
 /// A clock that is ahead looks like downtime, which rarely lasts longer than this.
 const MAX_PLAUSIBLE_DOWNTIME: Duration = Duration::from_hours(30 * 24);
 
-pub(crate) fn judge_loss(emptied_at: Option<Timestamp>, rollback: Option<&Rollback>) -> Finding {
-    match (emptied_at, rollback) {
-        (Some(at), _) => {
-            let text = format!("the store was found empty at {at}; stop all instances, and restore the last backup");
-            Check::DataLoss.finding(Problem, text)
-        }
-        (None, Some(rollback)) => Check::DataLoss.finding(Problem, rollback.to_string()),
-        (None, None) => Check::DataLoss.finding(Good, "none was noticed"),
+pub(crate) fn judge_loss(was_emptied: bool, rollback: Option<&Rollback>) -> Finding {
+    if was_emptied {
+        return Check::DataLoss
+            .finding(Problem, "the store was wiped; stop all instances, and restore the last backup");
+    }
+
+    match rollback {
+        Some(rollback) => Check::DataLoss.finding(Problem, rollback.to_string()),
+        None => Check::DataLoss.finding(Good, "none was noticed"),
     }
 }
 

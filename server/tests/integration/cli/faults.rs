@@ -195,6 +195,10 @@ async fn redis_is_wiped(check: Check) {
     postern.process.wait_for_line("the store lost an identity record");
 
     assert!(expect(&postern, check, Problem).await.contains("restore the last backup"));
+
+    postern.process.stop();
+    start(&mut postern);
+    expect(&postern, check, Problem).await;
 }
 
 async fn redis_restarts_from_older_files(check: Check) {
