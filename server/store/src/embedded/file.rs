@@ -88,7 +88,7 @@ impl Handle {
         Ok(output)
     }
 
-    /// Compacts the file, which has `size` bytes, if that is worthwhile. Also returns whether it was.
+    /// Compacts the file, which occupies `size` bytes of the disk, if that is worthwhile. Also returns whether it was.
     fn compact(self, size: u64) -> Result<(Self, bool)> {
         let Self { latest, mut database, backend, .. } = self;
         // Frees the pages that only the snapshot before the last commit needed.
@@ -184,8 +184,10 @@ impl DataFile {
         }
         handle.as_ref().map_or(Ok(()), |handle| handle.backend.check())?;
         let size = self.storage.len()?;
+        // The file grows by doubling, and the new half takes no space until it is used.
+        let occupied = self.locked.metadata()?.blocks().saturating_mul(512);
         let open = handle.take().ok_or(redb::Error::DatabaseClosed)?;
-        match catch_panic(|| open.compact(size)) {
+        match catch_panic(|| open.compact(occupied)) {
             Ok((open, is_compacted)) => {
                 *handle = Some(open);
                 Ok(if is_compacted { size.saturating_sub(self.storage.len()?) } else { 0 })
