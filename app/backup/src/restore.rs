@@ -253,7 +253,8 @@ impl Restorer {
     }
 
     async fn carry_over(&self, merge: &mut Merge, store: &dyn Store, with_vaults: bool) -> Result<(), StoreError> {
-        let mut deleted = store.recent(&tables::deletions(), DELETIONS_LIMITS.1, self.now).await?;
+        // Includes an expired log, because the clock may be ahead.
+        let mut deleted = store.recent(&tables::deletions(), DELETIONS_LIMITS.1, Timestamp::from_secs(0)).await?;
         prepend_missing(&mut deleted, std::mem::take(&mut merge.deleted_accounts));
         merge.deleted_accounts = deleted;
         merge.drop_deleted_accounts();

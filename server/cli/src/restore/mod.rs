@@ -85,6 +85,7 @@ pub async fn restore(portal: &dyn Portal, config: &Config, args: RestoreArgs) ->
         return Ok(());
     }
 
+    source.check_clock()?;
     let as_of = snapshot.as_of;
     config.make_data_dir()?;
     let (report, identity) = if config.store().is_shared() {

@@ -1,6 +1,7 @@
 //! Chooses the backup to restore, replays its journal, and makes up for damage with earlier backups.
 
 use std::path::Path;
+use std::time::Duration;
 
 use anyhow::{Result, anyhow, bail, ensure};
 use postern_backup::{BackupSealer, Restorer, Snapshot, pending_migrations};
@@ -9,6 +10,9 @@ use postern_core::model::Timestamp;
 
 use crate::output::outln;
 use crate::progress;
+
+/// A clock that is further than this from every backup is probably wrong. Leaves room for twelve monthly backups.
+const MAX_CLOCK_DISTANCE: Duration = Duration::from_hours(400 * 24);
 
 /// The backups that a restore may use.
 pub(super) struct Source<'a> {
@@ -37,6 +41,19 @@ impl<'a> Source<'a> {
         let mut source = Self { backups: Vec::new(), is_named, is_partial, restorer, sealer, now };
         source.backups = if is_named { named_and_earlier(path)? } else { source.choose_portal(path)? };
         Ok(source)
+    }
+
+    /// Fails without `--partial` if the clock seems wrong, because a restore expires and dates values by it.
+    pub fn check_clock(&self) -> Result<()> {
+        let now = self.now;
+        let made_at = |backup: &Backup| backup.header.settled_at.unwrap_or(backup.header.created_at);
+        if self.backups.iter().any(|backup| made_at(backup).abs_diff(now) <= MAX_CLOCK_DISTANCE) {
+            return Ok(());
+        }
+
+        let newest = made_at(&self.backups[0]);
+        let problem = format!("data may have expired, since the backup is from {newest} and the clock shows {now}");
+        require_partial_flag(self.is_partial, &format!("{problem}. Check the clock"))
     }
 
     /// Returns the state at the time `at`, or the latest.

@@ -156,3 +156,19 @@ async fn slow_restore_of_an_earlier_backup_into_redis_is_followed_by_the_newest_
     let (status, output) = restore(&postern, dir.path(), &["--check"]);
     assert!(status == 0 && output.contains("-n4.backup") && output.contains("Accounts: 1."), "{output}");
 }
+
+#[tokio::test]
+async fn slow_restore_under_a_wrong_clock_is_refused_and_never_revives_a_deleted_account() {
+    let (postern, dir) = with_directory(Postern::embedded().await).await;
+    back_up(&postern, dir.path());
+    postern.accounts(&["delete", ADA, "--yes"]).expect("the command succeeds");
+
+    for wrong in [0, SystemClock.now().unix_secs() + 10 * YEAR_SECS] {
+        postern.process.set_clock(wrong);
+        let (status, output) = restore(&postern, dir.path(), &["--replace"]);
+        assert!(status == 1 && output.contains("Check the clock"), "{output}");
+    }
+
+    let (status, output) = restore(&postern, dir.path(), &["--replace", "--partial"]);
+    assert_eq!((status, postern.json(&["list"])), (0, json!([])), "{output}");
+}
