@@ -28,9 +28,13 @@ fn start_and_await_backup(postern: &mut Postern) {
 
 /// Runs `postern backup`, and returns the new file.
 fn back_up(postern: &Postern, dir: &Path) -> PathBuf {
+    back_up_with_status(postern, dir, 0)
+}
+
+fn back_up_with_status(postern: &Postern, dir: &Path, expected: i32) -> PathBuf {
     let before = list_backups(dir).expect("a directory");
     let (status, output) = postern.run(&["backup", dir.to_str().expect("a path")], &[], &[]);
-    assert_eq!(status, 0, "{output}");
+    assert_eq!(status, expected, "{output}");
     list_backups(dir).expect("a directory").into_iter().find(|path| !before.contains(path)).expect("a backup")
 }
 
@@ -85,7 +89,7 @@ async fn slow_damaged_account_is_repaired_from_the_last_intact_backup_or_removed
         let intact = back_up(&postern, dir.path());
         let key = damage_account(&postern).await;
         assert_eq!(damaged_keys(&postern).await, std::slice::from_ref(&key));
-        let superseded = back_up(&postern, dir.path());
+        let superseded = back_up_with_status(&postern, dir.path(), 1);
         // A damaged file makes the next backup due.
         let bytes = std::fs::read(&superseded).expect("a file");
         std::fs::write(&superseded, &bytes[..bytes.len() - 1]).expect("a file");
