@@ -3,7 +3,7 @@
 
 use std::fs::{self, DirBuilder, Permissions};
 use std::io;
-use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
+use std::os::unix::fs::{DirBuilderExt, MetadataExt, PermissionsExt};
 use std::path::{Path, PathBuf};
 use std::pin::pin;
 use std::sync::Arc;
@@ -78,6 +78,7 @@ pub fn listen_for_commands(
 struct OperatorSocket {
     listener: UnixListener,
     path: PathBuf,
+    inode: u64,
 }
 
 impl OperatorSocket {
@@ -96,7 +97,7 @@ impl OperatorSocket {
         let cleanup_result = fs::remove_dir_all(&private_dir);
         let listener = bind_result?;
         cleanup_result?;
-        Ok(Self { listener, path })
+        Ok(Self { listener, inode: fs::metadata(&path)?.ino(), path })
     }
 
     /// Serves until `stop`, then lets commands in progress finish.
@@ -131,8 +132,10 @@ impl OperatorSocket {
 
 impl Drop for OperatorSocket {
     fn drop(&mut self) {
-        // The file may have been removed already.
-        let _ = fs::remove_file(&self.path);
+        // The file may have been removed already, or replaced by another instance.
+        if fs::metadata(&self.path).is_ok_and(|file| file.ino() == self.inode) {
+            let _ = fs::remove_file(&self.path);
+        }
     }
 }
 
@@ -194,6 +197,15 @@ mod tests {
         assert_eq!(fs::read_dir(dir.path()).expect("a directory").count(), 1);
         drop(socket);
         assert_eq!(fs::read_dir(dir.path()).expect("a directory").count(), 0);
+    }
+
+    #[tokio::test]
+    async fn stopping_instance_leaves_the_socket_of_its_successor() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let first = OperatorSocket::open(dir.path()).expect("a socket");
+        let _second = OperatorSocket::open(dir.path()).expect("a socket");
+        drop(first);
+        UnixStream::connect(socket_path(dir.path())).await.expect("socket accepts connections");
     }
 
     #[tokio::test]
