@@ -25,7 +25,10 @@ pub(crate) fn judge_files(
     // This is what a new machine looks like if it was started before its restore.
     for backups in catalog.portals.values() {
         let newest = backups[0].path.display();
-        let text = format!("{newest} is the newest backup of another portal; restore it, or move that portal's away");
+        let text = format!(
+            "{newest} is the newest backup of another portal; restore it if accounts are missing here, and otherwise \
+             move that portal's files away"
+        );
         findings.push(Check::Backup.finding(Problem, text));
     }
     for (path, error) in catalog.unreadable {
