@@ -16,7 +16,7 @@ use postern_quorum::{Quorum, Streams};
 use postern_sso::gate::api::ForwardAuth;
 use postern_sso::{gate, oidc};
 use postern_vault::Vaults;
-use postern_web::api::Description;
+use postern_web::api::{ApiRouter, Description};
 use postern_web::reference;
 use postern_web::session::Sessions;
 use postern_web::ui::factor::FactorCatalog;
@@ -105,19 +105,18 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let gate = services.gate.clone();
     let proxies = Proxies::new(&config.trusted_proxies);
     let forward_auth = Arc::new(ForwardAuth { gate, site: site.clone(), proxies: Box::new(proxies.clone()) });
-    let mut openapi = Description::new(&site.origin);
     let vault_api = (features.vault != Availability::Off).then(|| postern_vault::api::routes().with_state(vaults));
-    let routes = vault_api
-        .map(|routes| openapi.register(routes))
+    let routes: ApiRouter<Site> = vault_api
         .unwrap_or_default()
-        .merge(openapi.register(gate::api::routes().with_state(forward_auth)))
-        .merge(openapi.register(routes.into_router()))
-        .merge(
-            operators
-                .map(|operators| openapi.register(postern_admin::status_api::routes(operators)))
-                .unwrap_or_default(),
-        )
-        .merge(openapi.register(health::routes(health)))
+        .merge(gate::api::routes().with_state(forward_auth))
+        .merge(routes.into_router())
+        .merge(operators.map(postern_admin::status_api::routes).unwrap_or_default())
+        .merge(health::routes(health));
+    let large_body_paths = routes.large_body_paths().to_vec();
+
+    let mut openapi = Description::new(&site.origin);
+    let routes = openapi
+        .register(routes)
         .merge(asset_routes)
         .merge(well_known(&site.origin))
         .route("/robots.txt", get(async || ROBOTS))
@@ -130,7 +129,7 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
         .fallback(trailing_slash::redirect)
         .with_state(site.clone());
 
-    Edge::new(config, site, sessions, proxies, requests_per_network).wrap(routes)
+    Edge::new(config, site, sessions, proxies, requests_per_network, large_body_paths).wrap(routes)
 }
 
 /// Serves the W3C well-known URLs that direct password managers to the account's sign-in methods.

@@ -25,6 +25,7 @@ pub fn routes() -> ApiRouter<Vaults> {
         .merge(routes!(status))
         .merge(routes!(status_with_slash))
         .merge(routes!(list, add, replace, remove))
+        .with_large_bodies()
 }
 
 #[derive(IntoParams)]

@@ -109,7 +109,7 @@ impl RequestBody {
     }
 }
 
-/// Limits the memory that requests to the vault API use.
+/// Limits the memory that uploads and requests to the vault API use.
 #[derive(Debug)]
 pub struct LargeBodyLimiter {
     /// Body limit in bytes for requests that add or delete vault entries; also bounds the response size.

@@ -25,7 +25,6 @@ use postern_store::Reads;
 use postern_web::api::set_retry_after;
 use postern_web::session::{LazySession, Sessions};
 use postern_web::ui::Site;
-use postern_web::ui::path::UPLOADS;
 use tower::layer::layer_fn;
 use tower::{ServiceExt as _, service_fn};
 use tracing::Instrument as _;
@@ -39,9 +38,6 @@ use super::run_to_completion::RunToCompletion;
 use super::{headers, language};
 use crate::health;
 
-/// The routes that transfer whole vaults.
-const VAULT_API: &str = "/api/v1/vault";
-
 pub struct Edge {
     site: Site,
     sessions: Arc<Sessions>,
@@ -49,6 +45,8 @@ pub struct Edge {
     admission: Admission,
     guard: Guard,
     limits: ConnectionLimits,
+    /// The templates of the routes that run under `large_bodies`.
+    large_body_paths: Vec<String>,
     large_bodies: LargeBodyLimiter,
     has_metrics: bool,
 }
@@ -65,7 +63,14 @@ struct Summary {
 }
 
 impl Edge {
-    pub fn new(config: &Config, site: Site, sessions: Arc<Sessions>, proxies: Proxies, per_network: usize) -> Self {
+    pub fn new(
+        config: &Config,
+        site: Site,
+        sessions: Arc<Sessions>,
+        proxies: Proxies,
+        per_network: usize,
+        large_body_paths: Vec<String>,
+    ) -> Self {
         Self {
             site,
             sessions,
@@ -73,6 +78,7 @@ impl Edge {
             admission: Admission::new(per_network),
             guard: Guard::new(config.public_origin.clone(), config.client_hosts.clone()),
             limits: config.connections,
+            large_body_paths,
             large_bodies: LargeBodyLimiter::default(),
             has_metrics: config.metrics_address.is_some(),
         }
@@ -206,7 +212,7 @@ impl Edge {
             let Ok(response) = route.clone().oneshot(request).await;
             response
         };
-        let mut response = if summary.route().starts_with(VAULT_API) || UPLOADS.contains(&summary.route()) {
+        let mut response = if self.large_body_paths.iter().any(|path| path == summary.route()) {
             self.large_bodies.run(summary.network, parts, body, handle).boxed().await?
         } else {
             let bytes = body.read(MAX_BODY_BYTES, |_| true).await?;

@@ -13,7 +13,7 @@ use crate::api::{Cursor, TAG};
 use crate::problems::{FileImport, TokenRoute};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
-    routes!(list_tokens).merge(routes!(import_tokens)).merge(routes!(unassign_token))
+    routes!(list_tokens).merge(routes!(import_tokens).with_large_bodies()).merge(routes!(unassign_token))
 }
 
 /// A page of hardware tokens.

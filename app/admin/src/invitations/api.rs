@@ -15,7 +15,9 @@ use crate::error::parse;
 use crate::problems::{FileImport, TokenRoute};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
-    routes!(list_invitations, invite).merge(routes!(import_invitations)).merge(routes!(revoke_invitation))
+    routes!(list_invitations, invite)
+        .merge(routes!(import_invitations).with_large_bodies())
+        .merge(routes!(revoke_invitation))
 }
 
 /// A page of invitations.

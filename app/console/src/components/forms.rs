@@ -17,11 +17,14 @@ pub fn Form(
     /// The URL to which "Cancel" leads.
     #[prop(optional, into)]
     cancel: Option<String>,
+    /// Whether the form posts a file.
+    #[prop(optional)]
+    multipart: bool,
     children: Children,
 ) -> impl IntoView {
     let cancel = cancel.map(|href| view! { <ButtonLink label=t!("console-cancel") href kind=Kind::Outlined /> });
     view! {
-        <PostForm once=true action class="form">
+        <PostForm once=true action multipart class="form">
             <Hidden fields=hidden />
             {children()}
             <div class="actions"><Submit label kind />{cancel}</div>
@@ -38,9 +41,10 @@ pub fn FormPanel(
     #[prop(into)] label: String,
     #[prop(optional)] kind: Kind,
     #[prop(optional, into)] cancel: Option<String>,
+    #[prop(optional)] multipart: bool,
     children: Children,
 ) -> impl IntoView {
-    let form = view! { <Form action hidden label kind nostrip:cancel=cancel>{children()}</Form> }.into_any();
+    let form = view! { <Form action hidden label kind multipart nostrip:cancel=cancel>{children()}</Form> }.into_any();
     view! { <Panel is_narrow=true is_padded=true>{form}</Panel> }.into_any()
 }
 

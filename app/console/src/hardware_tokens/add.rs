@@ -88,14 +88,16 @@ pub fn import_view(frame: Frame) -> AnyView {
             hint=t!("console-key-file-password", "hint")
             presence=Presence::Optional
         />
-    };
-    form_view(
-        frame,
-        t!("console-import-tokens"),
-        Import::PATH,
-        t!("console-import-tokens", "submit"),
-        fields.into_any(),
-    )
+    }
+    .into_any();
+
+    let label = t!("console-import-tokens", "submit");
+    view! {
+        <ConsolePage frame title=t!("console-import-tokens")>
+            <FormPanel action=Import::PATH multipart=true label cancel=LIST.path()>{fields}</FormPanel>
+        </ConsolePage>
+    }
+    .into_any()
 }
 
 pub fn new_view(frame: Frame) -> AnyView {
@@ -125,14 +127,13 @@ pub fn new_view(frame: Frame) -> AnyView {
             mono=true
         />
         <div class="field-pairs">{settings}</div>
-    };
-    form_view(frame, t!("console-add-token"), Add::PATH, t!("console-add-token"), fields.into_any())
-}
+    }
+    .into_any();
 
-fn form_view(frame: Frame, title: String, action: &'static str, label: String, fields: AnyView) -> AnyView {
+    let label = t!("console-add-token");
     view! {
-        <ConsolePage frame title>
-            <FormPanel action label cancel=LIST.path()>{fields}</FormPanel>
+        <ConsolePage frame title=t!("console-add-token")>
+            <FormPanel action=Add::PATH label cancel=LIST.path()>{fields}</FormPanel>
         </ConsolePage>
     }
     .into_any()

@@ -86,7 +86,9 @@ pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
         <ButtonLink label=t!("console-cancel") href=paths::PEOPLE.path() kind=Kind::Outlined />
     };
     let form = view! {
-        <PostForm action=Preview::PATH class="form">{file}{picker}<div class="actions">{actions}</div></PostForm>
+        <PostForm action=Preview::PATH multipart=true class="form">
+            {file}{picker}<div class="actions">{actions}</div>
+        </PostForm>
     }
     .into_any();
 
@@ -137,7 +139,7 @@ pub fn preview_view(frame: Frame, preview: ImportPreview, hidden: Vec<(&'static 
     let label = t_count!("console-import", "send", count = people.len());
     let actions = view! {
         <ButtonLink label=t!("console-cancel") href=PAGE.path() kind=Kind::Outlined />
-        <ButtonForm once=true action=Import::PATH hidden label />
+        <ButtonForm once=true multipart=true action=Import::PATH hidden label />
     }
     .into_any();
     let warning = external_addresses(&people);

@@ -200,6 +200,17 @@ fn every_form_but_filters_uses_post_and_has_submit_button() {
     }
 }
 
+/// Otherwise a browser sends only the file's name. Unnamed fields are read by scripts, and not posted.
+#[test]
+fn form_that_posts_a_file_is_multipart() {
+    for (name, html) in all_pages() {
+        for form in html.split("<form").skip(1).filter_map(|form| form.split("</form>").next()) {
+            let posts_file = form.split('<').any(|tag| tag.contains(" type=\"file\"") && tag.contains(" name=\""));
+            assert!(!posts_file || form.contains("enctype=\"multipart/form-data\""), "{name}: {form}");
+        }
+    }
+}
+
 /// Forms that are safe to submit twice and so carry no submission token. The export form downloads a file, so its page
 /// stays open and would reuse the token. Sign-out must work from a stale page.
 const REPEATABLE_FORMS: [&str; 25] = [

@@ -33,6 +33,9 @@ pub struct ApiRouter<S> {
     pub(super) parts: Vec<Describe>,
     pub(super) tags: Vec<Tag>,
     pub(super) problems: Vec<Kind>,
+    /// The path templates of the routes, which axum does not reveal.
+    paths: Vec<String>,
+    large_body_paths: Vec<String>,
 }
 
 impl<S: Clone + Send + Sync + 'static> Default for ApiRouter<S> {
@@ -43,7 +46,14 @@ impl<S: Clone + Send + Sync + 'static> Default for ApiRouter<S> {
 
 impl<S: Clone + Send + Sync + 'static> ApiRouter<S> {
     pub fn new() -> Self {
-        Self { router: Router::new(), parts: Vec::new(), tags: Vec::new(), problems: Vec::new() }
+        Self {
+            router: Router::new(),
+            parts: Vec::new(),
+            tags: Vec::new(),
+            problems: Vec::new(),
+            paths: Vec::new(),
+            large_body_paths: Vec::new(),
+        }
     }
 
     /// Returns an empty router that adds a section to the API reference.
@@ -85,16 +95,35 @@ impl<S: Clone + Send + Sync + 'static> ApiRouter<S> {
         self.parts.extend(other.parts);
         self.tags.extend(other.tags);
         self.problems.extend(other.problems);
+        self.paths.extend(other.paths);
+        self.large_body_paths.extend(other.large_body_paths);
         self.map(|router| router.merge(other.router))
     }
 
     /// Adds a route that is not part of the API.
-    pub fn route(self, path: &str, handler: MethodRouter<S>) -> Self {
+    pub fn route(mut self, path: &str, handler: MethodRouter<S>) -> Self {
+        self.paths.push(path.to_owned());
         self.map(|router| router.route(path, handler))
     }
 
+    /// Lets the routes that were added so far transfer a file or a whole vault, within the server's memory quotas.
+    pub fn with_large_bodies(mut self) -> Self {
+        self.large_body_paths.clone_from(&self.paths);
+        self
+    }
+
+    /// Returns the path templates of the routes [with large bodies](Self::with_large_bodies). The server needs them,
+    /// because it reads a body before any route runs.
+    pub fn large_body_paths(&self) -> &[String] {
+        &self.large_body_paths
+    }
+
     /// Moves all routes below `prefix`.
-    pub fn with_prefix(self, prefix: &'static str) -> Self {
+    pub fn with_prefix(mut self, prefix: &'static str) -> Self {
+        for path in self.paths.iter_mut().chain(&mut self.large_body_paths) {
+            path.insert_str(0, prefix);
+        }
+
         let nest = move || OpenApi::default().nest(prefix, merge(self.parts));
         Self { router: Router::new().nest(prefix, self.router), parts: vec![Box::new(nest)], ..self }
     }
@@ -105,7 +134,8 @@ impl<S: Clone + Send + Sync + 'static> ApiRouter<S> {
 
     /// Changes the axum router, for example to add a layer.
     pub fn map<T>(self, change: impl FnOnce(Router<S>) -> Router<T>) -> ApiRouter<T> {
-        ApiRouter { router: change(self.router), parts: self.parts, tags: self.tags, problems: self.problems }
+        let Self { router, parts, tags, problems, paths, large_body_paths } = self;
+        ApiRouter { router: change(router), parts, tags, problems, paths, large_body_paths }
     }
 }
 
@@ -127,4 +157,21 @@ fn conflicting_schema(current: &OpenApi, added: &OpenApi) -> Option<String> {
         current.schemas.get(*name).is_some_and(|existing| existing != *schema)
     };
     added.schemas.iter().find(conflicts).map(|(name, _)| name.clone())
+}
+
+#[cfg(test)]
+mod tests {
+    use axum::routing::MethodRouter;
+
+    use super::ApiRouter;
+
+    #[test]
+    fn only_marked_routes_take_large_bodies_after_merging_and_nesting() {
+        let route = |path: &str| ApiRouter::<()>::new().route(path, MethodRouter::new());
+        let marked = route("/import").merge(route("/files/{id}")).with_large_bodies();
+
+        let routes = route("/before").merge(marked).merge(route("/after")).with_prefix("/api");
+
+        assert_eq!(routes.large_body_paths(), ["/api/import", "/api/files/{id}"]);
+    }
 }

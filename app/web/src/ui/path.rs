@@ -102,15 +102,6 @@ pub const BEGIN_SESSION: &str = "/forms/session/begin";
 pub const OPEN_DEMO_CONSOLE: &str = "/forms/sample-company/console";
 pub const NEW_RECOVERY_CODES: &str = "/forms/account/recovery-codes";
 
-/// The routes that take a file: they accept large bodies, and the forms among them are `multipart/form-data`.
-pub const UPLOADS: [&str; 5] = [
-    "/forms/admin/invitations/preview",
-    "/forms/admin/invitations/import",
-    "/forms/admin/hardware-tokens/import",
-    "/api/v1/admin/invitations/import",
-    "/api/v1/admin/hardware-tokens/import",
-];
-
 /// Returns the path and query of a request.
 pub fn target(uri: &Uri) -> &str {
     uri.path_and_query().map_or("/", PathAndQuery::as_str)

@@ -118,7 +118,7 @@ struct FormHandler {
     /// The page to redirect to on error. `None` for sessionless forms.
     page: Option<Page>,
     echoed: Vec<&'static str>,
-    /// Whether the body may be `multipart/form-data`.
+    /// Whether the body may be large, and `multipart/form-data`.
     accepts_file: bool,
     accepts_expired_token: bool,
     summarize: Option<Summarizer>,
@@ -185,8 +185,7 @@ impl Routes {
         self.add_form::<F>(SessionPolicy::Required, action::<F>(scope), Some(page), echoed)
     }
 
-    /// Like [`form`](Self::form), for a form with a file. Its path has to be in [`path::UPLOADS`], by which the server
-    /// admits a large body before any route runs.
+    /// Like [`form`](Self::form), for a form with a file: its body may be large. Render it with `multipart=true`.
     pub fn upload_form<F: ServerForm>(self, page: Page, echoed: &[&'static str]) -> Self {
         let mut upload = Self::new().form::<F>(page, echoed);
         for form in &mut upload.forms {
@@ -360,7 +359,12 @@ impl Routes {
         }
         for form in std::mem::take(&mut self.forms) {
             let has_page = page_paths.contains(&form.path);
-            self = self.route(&form.path.clone(), form.into_route(has_page));
+            let path = form.path.clone();
+            self = if form.handler.accepts_file {
+                self.api(ApiRouter::new().route(&path, form.into_route(has_page)).with_large_bodies())
+            } else {
+                self.route(&path, form.into_route(has_page))
+            };
         }
         self.router
     }

@@ -177,6 +177,21 @@ async fn only_somebody_with_a_role_can_upload_a_large_file() {
 }
 
 #[tokio::test]
+async fn api_imports_accept_a_large_file() {
+    let (app, mut browser) = portal_with_operator(Some(Administrator)).await;
+    let token = create_token(&mut browser, Administrator).await;
+    let padding = "\n".repeat(100_000);
+
+    for (path, file) in [
+        ("/invitations/import", format!("new@example.org{padding}")),
+        ("/hardware-tokens/import", format!("TK1,{SEED}{padding}")),
+    ] {
+        let response = call(&app, &token, &Method::POST, path, &json!({ "file": file })).await;
+        assert_eq!(response.status, 200, "{path}: {response:?}");
+    }
+}
+
+#[tokio::test]
 async fn upload_and_api_refuse_a_file_that_is_not_utf_8_and_list_what_an_import_did() {
     const ANSI: &[u8] = b"email;name\r\njuergen@example.org;J\xfcrgen";
     const PEOPLE: &str = "email,groups,status,office\nnew@example.org,staff,active,1\nold@example.org,,suspended,2";

@@ -3,7 +3,6 @@
 use std::net::SocketAddr;
 
 use postern_core::port::{Key, LoadedRecord};
-use postern_web::ui::path::UPLOADS;
 use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
@@ -13,6 +12,15 @@ use testkit::{on_each_store, wait};
 pub const TOTPS: &str = "/api/v1/vault/totps";
 pub const HASH: &str = "2NEpo7TZRRrLZSi2U0vQ8k";
 pub const BLOB: &str = "8rBiAZ5WvqVUtaDQnN9mJn";
+
+/// The routes that are expected to take a file.
+const UPLOADS: [&str; 5] = [
+    "/forms/admin/invitations/preview",
+    "/forms/admin/invitations/import",
+    "/forms/admin/hardware-tokens/import",
+    "/api/v1/admin/invitations/import",
+    "/api/v1/admin/hardware-tokens/import",
+];
 
 /// Adds `X-User-Hash` if the path requires it.
 pub fn with_user_hash(request: RequestBuilder, path: &str) -> RequestBuilder {

@@ -6,7 +6,6 @@ use leptos::prelude::*;
 use super::icon::{Icon, IconName};
 use super::note::REFUSAL_ID;
 use super::text::with_addresses;
-use crate::ui::path::UPLOADS;
 use crate::ui::return_address::with_return_address;
 
 /// Name of the hidden field that holds a form's idempotency token.
@@ -86,9 +85,12 @@ pub fn PostForm(
     /// Whether the response opens in a new tab, because this page cannot be shown again.
     #[prop(optional)]
     new_tab: bool,
+    /// Whether the form posts a file. Its route has to be added with `Routes::upload_form`.
+    #[prop(optional)]
+    multipart: bool,
     children: Children,
 ) -> impl IntoView {
-    let enctype = UPLOADS.contains(&&*action).then_some("multipart/form-data");
+    let enctype = multipart.then_some("multipart/form-data");
     let action = with_return_address(&action);
     view! {
         <form method="post" action=action class=class enctype=enctype novalidate=true target=new_tab.then_some("_blank")>
@@ -114,12 +116,15 @@ pub fn ButtonForm(
     /// Whether to include an idempotency token to prevent double submission.
     #[prop(optional)]
     once: bool,
+    /// Whether a hidden field holds a file.
+    #[prop(optional)]
+    multipart: bool,
     #[prop(optional)] icon: Option<IconName>,
 ) -> impl IntoView {
     let hidden =
         hidden.into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value /> }).collect_view();
     view! {
-        <PostForm action=action class="one-button" once=once>
+        <PostForm action=action class="one-button" once=once multipart=multipart>
             {hidden}
             <button type="submit" class=kind.class() aria-label=described>{with_icon(icon, label)}</button>
         </PostForm>
