@@ -26,7 +26,10 @@ const VAULT_CSP: HeaderValue = HeaderValue::from_static(
                       frame-ancestors 'none'; base-uri 'none'",
 );
 
-/// Paths served with [`FETCH_CSP`].
+/// Paths served with [`FETCH_CSP`]. A page that only posts forms needs no entry.
+///
+/// The list is central on purpose: each entry lets scripts call the API with the visitor's session, so all of them are
+/// reviewed in one place, beside the policy that they relax.
 const FETCH_PATHS: [&str; 11] = [
     Page::SECURITY_KEYS.path(),
     Page::SECURITY.path(),

@@ -11,7 +11,11 @@ pub const MAX_URL_LEN: usize = 8_000;
 /// The query parameter with the encrypted return address.
 pub const RETURN_PARAMETER: &str = "return";
 
-/// The query parameters that pages read.
+/// A language switch keeps a query that starts with one of these parameters. Pages may read any others, but such a query
+/// is not repeated: it may hold something that works only once, such as an authorization code.
+///
+/// The list is central because features share these names, and because the switch is also on the error pages of
+/// requests that reach no route. A new page names its object with `id`, and needs no entry.
 pub const QUERY_PARAMETERS: [&str; 7] = ["with", "form", "factor", "client", "ticket", "id", RETURN_PARAMETER];
 
 /// The reference documentation of the API.
