@@ -20,6 +20,7 @@ use postern_identity::backend::MAX_CONCURRENT_WRITES;
 use postern_identity::users::tables;
 
 use super::backup::{BackupSealer, MAX_CHECKPOINTS, checkpoints, is_backed_up, new_checkpoint};
+use super::damage::placeholders;
 use super::migrations::{Migration, SealedRecords};
 use super::open::{StoreState, check_identity};
 use super::tables::clock;
@@ -107,8 +108,14 @@ impl<'a> Upgrade<'a> {
         let bounds = self.time_bounds().await;
         let scan = self.store.scan(Scope::Everything, bounds.earliest).await?;
         let position = scan.position();
-        let pages = stream::try_unfold(scan, move |mut scan| async move {
-            let Some(mut values) = scan.next().await? else { return self.check_stamp().await.map(|()| None) };
+        let pages = stream::try_unfold(Some(scan), move |scan| async move {
+            let Some(mut scan) = scan else { return self.check_stamp().await.map(|()| None) };
+
+            let page = scan.next().await?;
+            let (mut values, scan) = match page {
+                Some(values) => (values, Some(scan)),
+                None => (placeholders(&*scan), None),
+            };
             values.retain(|value| is_backed_up(value, bounds));
             Ok(Some((values, scan)))
         });

@@ -112,6 +112,20 @@ async fn slow_damaged_account_is_repaired_from_the_last_intact_backup_or_removed
 }
 
 #[tokio::test]
+async fn slow_backup_before_an_upgrade_does_not_hide_a_damaged_account() {
+    let (postern, dir) = with_directory(Postern::redis()).await;
+    let key = damage_account(&postern).await;
+    let store = postern.process.store().await;
+    store.put(postern_backup::version_key(), "7".into(), None, SystemClock.now()).await.expect("a store");
+
+    let (status, output) = postern.run(&["upgrade"], &[], &[]);
+    assert_eq!(status, 0, "{output}");
+
+    let (status, output) = restore(&postern, &dir.path().join("before-upgrade"), &["--check"]);
+    assert!(status == 1 && output.contains(&key.to_string()), "{output}");
+}
+
+#[tokio::test]
 async fn slow_damaged_newest_backup_is_passed_over_only_if_the_journal_replaces_it() {
     for (postern, expected) in [(Postern::embedded().await, 0), (Postern::redis(), 1)] {
         let (mut postern, dir) = with_directory(postern).await;
