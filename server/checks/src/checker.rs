@@ -4,10 +4,11 @@
 //! include its last result.
 
 use std::fmt::Debug;
+use std::io::ErrorKind;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use anyhow::{Context as _, Result, anyhow};
+use anyhow::{Context as _, Result, anyhow, bail};
 use futures::FutureExt as _;
 use futures::future::{BoxFuture, join_all};
 use postern_admin::checks::Severity::{Advice, Good, Problem};
@@ -203,8 +204,12 @@ impl Sources {
     async fn check_backups(&self) -> Result<Vec<Finding>> {
         let Some(settings) = &self.backups else { return Ok(vec![backups::unscheduled()]) };
         let dir = settings.dir.clone();
-        // The schedule reports a directory that it cannot use.
-        let catalog = spawn_blocking(move || Catalog::read(&dir).unwrap_or_default()).await?;
+        let catalog = match spawn_blocking(move || Catalog::read(&dir)).await? {
+            Ok(catalog) => catalog,
+            // The schedule creates the directory, and a running one reports why it cannot use it.
+            Err(error) if error.kind() == ErrorKind::NotFound || self.serving.is_some() => Catalog::default(),
+            Err(error) => bail!("{} cannot be read: {error}", settings.dir.display()),
+        };
 
         let mut findings =
             backups::judge_files(settings, catalog, self.maintenance.store_identity(), self.backend.now());

@@ -339,6 +339,9 @@ async fn backup_cannot_be_written(check: Check) {
     postern.process.wait_for_line("backup failed");
 
     assert!(expect(&postern, check, Problem).await.contains("the last attempt failed"));
+
+    postern.process.stop();
+    assert!(expect(&postern, check, Problem).await.contains("/dev/null/backups cannot be read"));
 }
 
 async fn backups_are_of_another_portal(check: Check) {
