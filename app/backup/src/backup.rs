@@ -137,8 +137,7 @@ impl Maintenance {
     /// Appends a checkpoint that distinguishes the store from earlier copies. A failure is only logged, so that a full
     /// store can still be opened and backed up.
     pub async fn add_checkpoint(&self, last_commit: Option<u64>) {
-        let value = new_checkpoint(&*self.backend.entropy, last_commit);
-        let checkpoint = LogEntry { log: checkpoints(), value, capacity: MAX_CHECKPOINTS, expires_at: None };
+        let checkpoint = checkpoint_entry(&*self.backend.entropy, last_commit);
         metrics::best_effort("backup checkpoint", self.backend.store.append(checkpoint, self.backend.now()).await);
     }
 
@@ -163,6 +162,12 @@ pub(super) fn new_checkpoint(entropy: &dyn Entropy, position: Option<u64>) -> Ve
     entropy.fill(&mut checkpoint);
     checkpoint.extend(position.into_iter().flat_map(u64::to_be_bytes));
     checkpoint
+}
+
+/// Returns the entry that adds a new checkpoint to their log.
+pub(super) fn checkpoint_entry(entropy: &dyn Entropy, position: Option<u64>) -> LogEntry {
+    let value = new_checkpoint(entropy, position);
+    LogEntry { log: checkpoints(), value, capacity: MAX_CHECKPOINTS, expires_at: None }
 }
 
 pub(super) fn position_before(checkpoint: &[u8]) -> Option<u64> {

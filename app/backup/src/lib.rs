@@ -34,4 +34,4 @@ pub use rotation::RotationCounts;
 pub use service::{Maintenance, NotReady};
 pub use tables::{AcmeAccount, IssuedCertificate};
 pub use upgrade::Upgrade;
-pub use version::{OpenError, current_stamp, is_outdated, is_unconverted, version_key};
+pub use version::{OpenError, STORE_VERSION_OF_0_1_0, current_stamp, is_outdated, is_unconverted, version_key};

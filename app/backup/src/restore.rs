@@ -25,11 +25,11 @@ use postern_identity::users::{FactorMethod, address_of};
 use super::backup::{BackupSealer, MAX_CHECKPOINTS, checkpoints, new_checkpoint, position_before};
 use super::damage::{is_damaged, placeholders};
 use super::master_keys;
-use super::migrations::{Migration, STORE_VERSION};
+use super::migrations::Migration;
 use super::open::restored_key;
 use super::service::Maintenance;
 use super::tables::demo_marker;
-use super::version::{STORE_VERSION_OF_0_1_0, Stamp, State, write_version};
+use super::version::{Stamp, State, write_version};
 
 /// Commit numbers further apart than this belong to different stores, since each store starts at a random number.
 pub const MAX_COMMIT_DISTANCE: u64 = 1 << 40;
@@ -152,12 +152,6 @@ pub struct Restorer {
 }
 
 impl Restorer {
-    /// The version of the stored data that can be restored.
-    pub const STORE_VERSION: u32 = STORE_VERSION;
-
-    /// The version in the backups of Postern 0.1.0, which must be restored with Postern 0.2.0.
-    pub const STORE_VERSION_OF_0_1_0: u32 = STORE_VERSION_OF_0_1_0;
-
     /// Returns `None` if there is no master key.
     pub fn new(
         masters: &[MasterBytes],

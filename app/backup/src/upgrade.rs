@@ -11,7 +11,7 @@ use futures::stream::{self, Stream, StreamExt as _, TryStreamExt as _};
 use postern_core::engine::{InternalError, records};
 use postern_core::model::{TimeBounds, Timestamp};
 use postern_core::port::{
-    Commit, Entropy, Expect, LogEntry, Operation, RecordChange, Revision, Scope, Store, StoreError, StoredValue, Write,
+    Commit, Entropy, Expect, Operation, RecordChange, Revision, Scope, Store, StoreError, StoredValue, Write,
     WriteOutcome,
 };
 use postern_core::rules::settling::Settling;
@@ -19,7 +19,7 @@ use postern_core::seal::{MasterBytes, Sealer};
 use postern_identity::backend::MAX_CONCURRENT_WRITES;
 use postern_identity::users::tables;
 
-use super::backup::{BackupSealer, MAX_CHECKPOINTS, checkpoints, is_backed_up, new_checkpoint};
+use super::backup::{BackupSealer, checkpoint_entry, is_backed_up};
 use super::damage::placeholders;
 use super::migrations::{Migration, SealedRecords};
 use super::open::{StoreState, check_identity};
@@ -101,8 +101,7 @@ impl<'a> Upgrade<'a> {
         &self,
     ) -> Result<(Option<u64>, impl Stream<Item = Result<Vec<StoredValue>, StoreError>>), StoreError> {
         let last_commit = self.store.scan(Scope::Everything, self.now).await?.position();
-        let value = new_checkpoint(&*self.entropy, last_commit);
-        let checkpoint = LogEntry { log: checkpoints(), value, capacity: MAX_CHECKPOINTS, expires_at: None };
+        let checkpoint = checkpoint_entry(&*self.entropy, last_commit);
         self.store.append(checkpoint, self.now).await?;
 
         let bounds = self.time_bounds().await;

@@ -10,7 +10,7 @@ use super::migrations::{STORE_VERSION, pending_migrations};
 const STORE_VERSION_OF_0_2_0: u32 = 7;
 
 /// The version that Postern 0.1.0 wrote, and that only Postern 0.2.0 converts.
-pub(super) const STORE_VERSION_OF_0_1_0: u32 = 5;
+pub const STORE_VERSION_OF_0_1_0: u32 = 5;
 
 /// Error returned when the portal cannot be opened.
 #[derive(Debug, thiserror::Error)]

@@ -10,7 +10,7 @@ use postern_backup::Upgrade;
 use postern_core::model::Timestamp;
 
 use super::catalog::highest_number;
-use super::files::{BackupFile, create_private_dir, parent_dir};
+use super::files::{BackupFile, create_private_dir, list_partial_files, parent_dir};
 use super::format::{Encoder, Header};
 
 /// Writes a backup to `dir`, reads it back, and returns its path.
@@ -20,7 +20,9 @@ use super::format::{Encoder, Header};
 /// Fails if the store is unavailable, or the file cannot be written or reads back differently.
 pub async fn back_up_before(upgrade: &Upgrade<'_>, dir: &Path, now: Timestamp) -> io::Result<PathBuf> {
     create_dir_for_service(dir)?;
-    remove_partial_files(dir)?;
+    // Attempts that are killed again and again must not fill the disk.
+    list_partial_files(dir)?.into_iter().try_for_each(fs::remove_file)?;
+
     let mut file = BackupFile::create(dir, now)?;
     if is_root() {
         file.chown_if_in(dir)?;
@@ -64,17 +66,6 @@ fn create_dir_for_service(dir: &Path) -> io::Result<()> {
     if is_root() {
         let owner = parent.metadata()?;
         lchown(dir, Some(owner.uid()), Some(owner.gid()))?;
-    }
-    Ok(())
-}
-
-/// Removes what killed attempts have left.
-fn remove_partial_files(dir: &Path) -> io::Result<()> {
-    for entry in fs::read_dir(dir)? {
-        let path = entry?.path();
-        if path.to_string_lossy().ends_with(".backup.part") {
-            fs::remove_file(path)?;
-        }
     }
     Ok(())
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use futures::stream::{BoxStream, StreamExt as _, TryStreamExt as _};
-use postern_backup::{BackupSealer, Maintenance, Restorer};
+use postern_backup::{BackupSealer, Maintenance, STORE_VERSION};
 use postern_core::engine::{InternalError, Result};
 use postern_core::port::{Clock as _, StoredValue};
 use postern_platform::SystemClock;
@@ -63,7 +63,7 @@ impl Export {
         let (position, pages) = source.maintenance.backup().await?;
         let (encoder, header) = Encoder::begin(&Header {
             version: env!("CARGO_PKG_VERSION").to_owned(),
-            store_version: Restorer::STORE_VERSION,
+            store_version: STORE_VERSION,
             created: now.rfc3339(),
             created_at: now,
             identity: source.maintenance.store_identity().to_owned(),

@@ -158,16 +158,22 @@ fn age(path: &Path) -> Option<Duration> {
     std::fs::metadata(path).ok()?.modified().ok()?.elapsed().ok()
 }
 
-/// Removes the unfinished backups that a crash has left.
-pub(super) fn remove_partial_files(dir: &Path) -> io::Result<()> {
+/// Returns the unfinished backups in a directory, including those that an operator has named.
+pub(super) fn list_partial_files(dir: &Path) -> io::Result<Vec<PathBuf>> {
+    let mut paths = Vec::new();
     for entry in std::fs::read_dir(dir)? {
         let path = entry?.path();
-        let is_partial = path.to_str().is_some_and(|path| path.ends_with(".backup.part"));
-        if is_partial && age(&path).is_some_and(|age| age > PARTIAL_FILE_TTL) {
-            std::fs::remove_file(path)?;
+        if path.to_string_lossy().ends_with(".backup.part") {
+            paths.push(path);
         }
     }
-    Ok(())
+    Ok(paths)
+}
+
+/// Removes the unfinished backups that are too old to be still in progress.
+pub(super) fn remove_abandoned_files(dir: &Path) -> io::Result<()> {
+    let paths = list_partial_files(dir)?.into_iter();
+    paths.filter(|path| age(path).is_some_and(|age| age > PARTIAL_FILE_TTL)).try_for_each(std::fs::remove_file)
 }
 
 /// Returns the backup files in a directory, sorted by name. [`Catalog`](crate::Catalog) knows their order.
@@ -286,7 +292,7 @@ mod tests {
         let [abandoned, current] = [b"a", b"b"].map(|bytes| write(dir.path(), bytes));
         abandoned.file.set_modified(std::time::UNIX_EPOCH).expect("a time");
 
-        remove_partial_files(dir.path()).expect("a directory");
+        remove_abandoned_files(dir.path()).expect("a directory");
         assert_eq!((abandoned.partial_path.exists(), current.partial_path.exists()), (false, true));
     }
 }

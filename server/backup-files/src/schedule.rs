@@ -19,7 +19,7 @@ use url::Url;
 use super::bucket::Bucket;
 use super::catalog::{Backup, Catalog, highest_number, newest_backup};
 use super::export::{BackupSource, write_file};
-use super::files::{BackupFile, create_private_dir, remove_partial_files};
+use super::files::{BackupFile, create_private_dir, remove_abandoned_files};
 use super::health::BackupHealth;
 use super::journal::{Journal, JournalCoverage};
 use super::retention::prune;
@@ -141,7 +141,7 @@ impl BackupSchedule {
         }
 
         let BackupSettings { dir, retention, .. } = settings.clone();
-        remove_partial_files(&dir)?;
+        remove_abandoned_files(&dir)?;
         let backups = Catalog::read(&dir)?.into_backups_of(self.source.maintenance.store_identity());
         let sealer = self.source.maintenance.backup_sealer();
         spawn_blocking(move || prune(&dir, &backups, retention, |backup| verify(backup, &sealer))).await??;

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Result, anyhow, bail, ensure};
-use postern_backup::{BackupSealer, Restorer, Snapshot, pending_migrations};
+use postern_backup::{BackupSealer, Restorer, STORE_VERSION_OF_0_1_0, Snapshot, pending_migrations};
 use postern_backup_files::{Backup, Catalog, Header, Replay, ReplayError, parent_dir, read_header};
 use postern_core::model::Timestamp;
 
@@ -173,7 +173,7 @@ impl<'a> Source<'a> {
     fn load(&self, backup: &Backup, at: Option<Timestamp>) -> Result<Loaded> {
         let header = &backup.header;
         ensure!(
-            header.store_version != Restorer::STORE_VERSION_OF_0_1_0,
+            header.store_version != STORE_VERSION_OF_0_1_0,
             "it is from Postern 0.1.0: restore it with Postern 0.2.0, and then install this version again"
         );
         let Some(pending) = pending_migrations(header.store_version) else {
