@@ -467,6 +467,7 @@ pub(crate) async fn open_services_on_store(
     keys: &[MasterBytes],
 ) -> Result<Arc<Services>> {
     let services = open_services(config, store, &Platform::default(), keys, Arc::default()).await?;
+    // A command goes by the settled time, but does not advance it.
     Timekeeper::load(services.backend.clone(), &services.audit).await;
 
     // A command can bring real accounts into a store that the portal has not served yet.

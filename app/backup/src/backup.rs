@@ -129,7 +129,7 @@ impl Maintenance {
     }
 
     /// Returns the store's settled time, if it disagrees with a clock that shows `now`.
-    pub fn settled_time_unless(&self, now: Timestamp) -> Option<Timestamp> {
+    pub fn differing_settled_time(&self, now: Timestamp) -> Option<Timestamp> {
         let bounds = self.backend.store.time_bounds(now);
         [bounds.earliest, bounds.latest].into_iter().find(|time| *time != now)
     }

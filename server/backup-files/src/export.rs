@@ -70,7 +70,7 @@ impl Export {
             position,
             is_move,
             number,
-            settled_at: source.maintenance.settled_time_unless(now),
+            settled_at: source.maintenance.differing_settled_time(now),
         });
         let vaults = position.is_none().then(|| Arc::clone(&source.vaults));
         let by_master_key = sealer.master_keys().into_iter().map(|id| (id, 0)).collect();

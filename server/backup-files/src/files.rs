@@ -141,9 +141,9 @@ pub(super) fn create_private_dir(dir: &Path) -> io::Result<()> {
     DirBuilder::new().recursive(true).mode(0o700).create(dir)
 }
 
-/// Creates a journal file that starts at commit `number`, and follows the backup with the number `backup`.
-pub(super) fn new_journal(dir: &Path, now: Timestamp, backup: u64, number: u64) -> io::Result<(PathBuf, File)> {
-    let path = dir.join(format!("{}-n{backup}-{number:016x}{JOURNAL_SUFFIX}", timestamp_prefix(now)));
+/// Creates a journal file that starts at commit `first`, and follows the backup with the number `backup`.
+pub(super) fn new_journal(dir: &Path, now: Timestamp, backup: u64, first: u64) -> io::Result<(PathBuf, File)> {
+    let path = dir.join(format!("{}-n{backup}-{first:016x}{JOURNAL_SUFFIX}", timestamp_prefix(now)));
     let file = OpenOptions::new().append(true).create_new(true).mode(0o600).open(&path)?;
     Ok((path, file))
 }

@@ -79,12 +79,12 @@ impl Checker {
         Box::pin(async move {
             let sources = &self.sources;
             let results = join_all([
-                limit(Check::Store, sources.check_store().boxed()),
-                limit(Check::DataLoss, sources.check_loss().boxed()),
-                limit(Check::DirectoryRuns, sources.check_directory().boxed()),
-                limit(Check::Applications, sources.check_applications().boxed()),
-                limit(Check::Backup, sources.check_backups().boxed()),
-                limit(Check::AuditLog, sources.check_audit_log().boxed()),
+                with_timeout(Check::Store, sources.check_store().boxed()),
+                with_timeout(Check::DataLoss, sources.check_loss().boxed()),
+                with_timeout(Check::DirectoryRuns, sources.check_directory().boxed()),
+                with_timeout(Check::Applications, sources.check_applications().boxed()),
+                with_timeout(Check::Backup, sources.check_backups().boxed()),
+                with_timeout(Check::AuditLog, sources.check_audit_log().boxed()),
             ])
             .await;
 
@@ -239,7 +239,7 @@ pub fn failure(check: Check, error: &anyhow::Error) -> Finding {
 }
 
 /// Turns an error or a timeout into a problem of `check`.
-async fn limit(check: Check, findings: BoxFuture<'_, Result<Vec<Finding>>>) -> Result<Vec<Finding>, Finding> {
+async fn with_timeout(check: Check, findings: BoxFuture<'_, Result<Vec<Finding>>>) -> Result<Vec<Finding>, Finding> {
     let result = timeout(TIMEOUT, findings).await.context("the check timed out").flatten();
     result.map_err(|error| failure(check, &error))
 }

@@ -55,6 +55,7 @@ pub const fn hold_text(hold: Hold) -> &'static str {
         Hold::MassChange => "More than a tenth of the people would lose access. Check that this is intended.",
     }
 }
+
 fn leaver_text(EntryProblem { kind, person }: &EntryProblem) -> String {
     format!("{}: {}", person.address.as_ref().unwrap_or(&person.dn).escape_debug(), kind.message())
 }

@@ -104,9 +104,8 @@ impl<'a> Transaction<'a> {
         self.commit.entries.push(entry);
     }
 
-    /// Empties a log, by an entry that has already expired: the newest entry sets the expiry of the whole log.
+    /// Empties a log, by an entry that has expired by any clock: the newest entry sets the expiry of the whole log.
     pub fn clear_log(&mut self, log: Key) {
-        // The entry that replaces all others has expired by any clock.
         self.append(LogEntry { log, value: Vec::new(), capacity: 1, expires_at: Some(Timestamp::from_secs(0)) });
     }
 
