@@ -4,6 +4,8 @@
 #   docker compose up --detach --wait
 # Unless a release migrates the store (docs/tasks/upgrade.md), upgrade by restarting the instances one at a time:
 #   for i in 1 2; do docker compose up --detach --no-deps --wait postern-$i; done
+# If it does:
+#   docker compose stop postern-1 postern-2 && docker compose run --rm postern-1 upgrade && docker compose up --detach --wait
 # Caddy needs no rate limits: Postern limits attempts, emails, CPU-intensive work and connections itself.
 name: postern-staging
 
