@@ -235,7 +235,7 @@ impl Restorer {
             }
             merged.insert((key, kind), content);
         }
-        // A vault that lacks a page could be neither opened nor backed up.
+        // A vault that lacks a page could not be opened.
         merged.retain(|(key, _), _| vault_of(key).is_none_or(|vault| !damaged_vaults.contains(&vault)));
 
         merged.insert(

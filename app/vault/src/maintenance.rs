@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction, records};
 use postern_core::model::{TimeBounds, Timestamp};
-use postern_core::port::{Content, Expect, Key, LoadedRecord, Scope, StoredValue};
+use postern_core::port::{Content, Expect, Key, LoadedRecord, Revision, Scope, StoredValue};
 use postern_core::seal::Sealer;
 
 use super::error::UseCaseError;
@@ -127,7 +127,8 @@ impl Vaults {
         Some(vault.pages.iter().map(|number| keys.page(*number).untyped()).collect())
     }
 
-    /// Reloads each scanned vault's storage pages to get a consistent snapshot, since scans are not atomic.
+    /// Reloads each scanned vault's storage pages to get a consistent snapshot, since scans are not atomic. A lost page
+    /// becomes an empty record, which a backup counts as damaged.
     ///
     /// # Errors
     ///
@@ -159,18 +160,21 @@ impl Vaults {
             let vault = InternalError::skip_unreadable(records.open(&keys.vault(), &record.value).map(Some))?;
             let pages = vault.map_or_else(Vec::new, |vault| vault.pages);
             let page_keys: Vec<_> = pages.iter().map(|number| keys.page(*number).untyped()).collect();
-            let found: Option<Vec<_>> = records.store.load_each(&page_keys, now).await?.into_iter().collect();
-            if let Some(found) = found {
-                let all = std::iter::once((keys.vault().untyped(), record)).chain(page_keys.into_iter().zip(found));
-                return Ok(all
-                    .map(|(key, record)| StoredValue { key, content: Content::Record(record, None) })
-                    .collect());
+            let found = records.store.load_each(&page_keys, now).await?;
+
+            // A write that replaces a page also changes the root record. If that is unchanged, the page is lost.
+            if found.iter().any(Option::is_none) {
+                let Some(current) = records.store.load(&keys.vault(), now).await? else { return Ok(Vec::new()) };
+                if current != record {
+                    record = current;
+                    continue;
+                }
             }
-            // A concurrent write replaced a storage page. Reload the vault record and retry.
-            match records.store.load(&keys.vault(), now).await? {
-                Some(changed) => record = changed,
-                None => return Ok(Vec::new()),
-            }
+
+            let placeholder = || LoadedRecord { value: Vec::new(), revision: Revision(0) };
+            let found = found.into_iter().map(|page| page.unwrap_or_else(placeholder));
+            let all = std::iter::once((keys.vault().untyped(), record)).chain(page_keys.into_iter().zip(found));
+            return Ok(all.map(|(key, record)| StoredValue { key, content: Content::Record(record, None) }).collect());
         }
         Err(InternalError::Contended)
     }

@@ -70,8 +70,13 @@ pub(crate) fn judge_attempts(settings: &BackupSettings, failures: BackupFailures
 /// Reads the whole file, which blocks. Returns a finding if it cannot be restored completely.
 pub(crate) fn verify(backup: &Backup, maintenance: &Maintenance) -> Option<Finding> {
     let fault = match backup.verify(&maintenance.backup_sealer()) {
-        Ok(damaged) if damaged.is_empty() => return None,
-        Ok(damaged) => format!("has damaged records ({}), which must be repaired in the store first", damaged.len()),
+        Ok(damaged) => {
+            let example = damaged.first()?;
+            format!(
+                "has damaged records ({}), such as {example}, which must be repaired in the store first",
+                damaged.len()
+            )
+        }
         Err(error) => format!("cannot be restored: {error}"),
     };
 

@@ -1,5 +1,6 @@
 //! Vaults of client-side encrypted entries.
 
+mod backups;
 mod dump;
 mod growth;
 mod limits;
