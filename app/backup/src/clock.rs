@@ -3,8 +3,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use postern_core::engine::records;
+use postern_core::model::Timestamp;
+use postern_core::port::{Content, StoredValue};
 use postern_core::rules::settling::Settling;
-use postern_identity::audit::AuditLog;
+use postern_core::seal::Sealer;
+use postern_identity::audit::{AuditLog, last_event_in};
 use postern_identity::backend::Backend;
 
 use super::tables;
@@ -14,6 +18,9 @@ const SAVE_INTERVAL: Duration = Duration::from_mins(10);
 
 /// How long after its start a process first saves it.
 const FIRST_SAVE_DELAY: Duration = Duration::from_mins(1);
+
+/// A clock that is further than this ahead of the [`ReachedTime`] is not believed.
+const MAX_DOWNTIME: Duration = Duration::from_hours(30 * 24);
 
 /// Advances the settled time. Each instance judges its own clock, and reads the stored time only at its start.
 pub struct Timekeeper {
@@ -65,5 +72,32 @@ impl Timekeeper {
                 tracing::debug!(%error, "the settled time could not be saved");
             }
         }
+    }
+}
+
+/// The time that a closed store or a backup has reached, from the same sources as in [`Timekeeper::load`].
+#[derive(Default)]
+pub(super) struct ReachedTime {
+    settled: Option<Timestamp>,
+    last_event: Option<Timestamp>,
+}
+
+impl ReachedTime {
+    /// Looks for the time among `values`.
+    pub fn observe(&mut self, values: &[StoredValue], sealer: &Sealer) {
+        let key = tables::clock().untyped();
+        for value in values {
+            match &value.content {
+                Content::Record(record, _) if value.key == key => {
+                    self.settled = records::open(sealer, &key, &record.value).ok().map(Settling::time);
+                }
+                _ => self.last_event = self.last_event.or_else(|| last_event_in(value, sealer)),
+            }
+        }
+    }
+
+    /// Returns `now`, or the reached time if `now` is before it or implausibly long after it.
+    pub fn correct(&self, now: Timestamp) -> Timestamp {
+        self.settled.or(self.last_event).filter(|reached| !now.is_within(*reached, MAX_DOWNTIME)).unwrap_or(now)
     }
 }

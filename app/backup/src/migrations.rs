@@ -74,7 +74,8 @@ pub struct Dataset<'a> {
     records: SealedRecords,
     sealer: &'a Sealer,
     entropy: &'a dyn Entropy,
-    /// The time of the upgrade or the restore.
+    /// The time of the upgrade or the restore. If the clock is behind the data or over 30 days ahead of it, this is the
+    /// time that the data has reached instead, so a deadline that is counted from it may have passed.
     pub now: Timestamp,
 }
 

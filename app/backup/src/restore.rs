@@ -23,6 +23,7 @@ use postern_identity::users::tables::{self, DELETIONS_LIMITS, USER};
 use postern_identity::users::{FactorMethod, address_of};
 
 use super::backup::{BackupSealer, MAX_CHECKPOINTS, checkpoints, new_checkpoint, position_before};
+use super::clock::ReachedTime;
 use super::damage::{is_damaged, placeholders};
 use super::master_keys;
 use super::migrations::Migration;
@@ -175,8 +176,12 @@ impl Restorer {
     /// Fails if a step of a migration fails.
     pub fn migrate(&self, values: &mut Vec<StoredValue>, pending: &[Migration]) -> Result<(), InternalError> {
         for migration in pending {
+            let mut reached = ReachedTime::default();
+            reached.observe(values, &self.sealer);
+            let now = reached.correct(self.now);
+
             let records = migration.take_records(values);
-            for (key, (record, expires_at)) in migration.apply(records, &self.sealer, &*self.entropy, self.now)? {
+            for (key, (record, expires_at)) in migration.apply(records, &self.sealer, &*self.entropy, now)? {
                 values.push(StoredValue { key, content: Content::Record(record, expires_at) });
             }
         }

@@ -20,6 +20,7 @@ use postern_identity::backend::MAX_CONCURRENT_WRITES;
 use postern_identity::users::tables;
 
 use super::backup::{BackupSealer, checkpoint_entry, is_backed_up};
+use super::clock::ReachedTime;
 use super::damage::placeholders;
 use super::migrations::{Migration, SealedRecords};
 use super::open::{StoreState, check_identity};
@@ -137,8 +138,8 @@ impl<'a> Upgrade<'a> {
     /// Fails if the store is unavailable or full, another process writes to it, or a step fails.
     pub async fn finish(mut self) -> Result<(), InternalError> {
         for (index, migration) in self.pending.iter().enumerate() {
-            let before = self.load(migration).await?;
-            let after = migration.apply(before.clone(), &self.sealer, &*self.entropy, self.now)?;
+            let (before, reached) = self.load(migration).await?;
+            let after = migration.apply(before.clone(), &self.sealer, &*self.entropy, reached.correct(self.now))?;
             self.save(before, after).await?;
 
             let state = if index + 1 == self.pending.len() { State::Open } else { State::Upgrading };
@@ -158,15 +159,17 @@ impl<'a> Upgrade<'a> {
     }
 
     /// Loads the records that a migration uses. Includes expired ones, because the clock may be wrong at boot.
-    async fn load(&self, migration: &Migration) -> Result<SealedRecords, StoreError> {
+    async fn load(&self, migration: &Migration) -> Result<(SealedRecords, ReachedTime), StoreError> {
+        let mut reached = ReachedTime::default();
         let mut records = SealedRecords::new();
         let mut scan = self.store.scan(Scope::Everything, Timestamp::from_millis(0)).await?;
         while let Some(mut values) = scan.next().await? {
+            reached.observe(&values, &self.sealer);
             records.extend(migration.take_records(&mut values));
         }
 
         self.check_stamp().await?;
-        Ok(records)
+        Ok((records, reached))
     }
 
     /// Writes the records that differ, and then deletes those that are gone.

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, records};
+use postern_core::model::Timestamp;
 use postern_core::port::{Content, Entropy, Key, LoadedRecord, Order, StoredValue};
 use postern_core::seal::Sealer;
 
@@ -141,6 +142,15 @@ pub fn merge_after_restore<'a>(
     }
     segments.push(value);
     segments
+}
+
+/// Like [`AuditLog::last_event_at`](super::AuditLog::last_event_at), for a scanned value. Returns `None` unless it is
+/// the readable head of the log.
+pub fn last_event_in(StoredValue { key, content }: &StoredValue, sealer: &Sealer) -> Option<Timestamp> {
+    if *key != *tables::head() {
+        return None;
+    }
+    open::<Head>(sealer, key, content)?.last_event_at()
 }
 
 fn open<T: serde::de::DeserializeOwned>(sealer: &Sealer, key: &Key, content: &Content) -> Option<T> {

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use strum::{EnumIter, IntoStaticStr};
 
-use super::event::{Action, ActorKind, AuditEvent, first_id_at};
+use super::event::{Action, ActorKind, AuditEvent, first_id_at, time_of_id};
 use super::packed::PackedEvent;
 
 /// The maximum number of chains of one class.
@@ -223,6 +223,12 @@ pub(super) struct Head {
 }
 
 impl Head {
+    /// Returns the time of the newest event. Chains that a wrong clock has left far ahead do not count.
+    pub fn last_event_at(&self) -> Option<Timestamp> {
+        let ends = self.chains.iter().filter_map(|chain| time_of_id(&chain.end.last_id));
+        ends.filter(|at| self.days.contains_key(&epoch_day(*at))).max()
+    }
+
     pub fn chain(&self, name: &str) -> Option<&Chain> {
         self.chains.iter().find(|chain| chain.name == name)
     }

@@ -11,8 +11,8 @@ use postern_core::port::{Expect, Order, Revision};
 use strum::IntoEnumIterator as _;
 use tokio::sync::Notify;
 
-use super::chain::{Class, Head, Position, Segment, epoch_day};
-use super::event::{Action, Actor, AuditEvent, current_request_id, first_id_at, time_of_id};
+use super::chain::{Class, Head, Position, Segment};
+use super::event::{Action, Actor, AuditEvent, current_request_id, first_id_at};
 use super::failures::Failures;
 use super::packed::PackedEvent;
 use super::tables;
@@ -150,14 +150,12 @@ impl AuditLog {
         self.shared.wake.notified().await;
     }
 
-    /// Returns the time of the newest event in a chain. Chains that a wrong clock has left far ahead do not count.
+    /// Returns the time of the newest event in a chain.
     ///
     /// # Errors
     /// Fails if the store is unavailable, or the head of the log is unreadable.
     pub async fn last_event_at(&self) -> Result<Option<Timestamp>, InternalError> {
-        let head = self.stored_head().await?.unwrap_or_default();
-        let ends = head.chains.iter().filter_map(|chain| time_of_id(&chain.end.last_id));
-        Ok(ends.filter(|at| head.days.contains_key(&epoch_day(*at))).max())
+        Ok(self.stored_head().await?.as_ref().and_then(Head::last_event_at))
     }
 
     /// Returns a text that sorts before the ids within `audit.retention`, and after all others.

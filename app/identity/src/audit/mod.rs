@@ -28,7 +28,7 @@ mod sample;
 mod tables;
 mod verify;
 
-pub use backup::{AuditSnapshot, merge_after_restore};
+pub use backup::{AuditSnapshot, last_event_in, merge_after_restore};
 pub use chain::DailyCounts;
 pub use chain::epoch_day;
 pub use event::{

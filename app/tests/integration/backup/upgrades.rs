@@ -15,6 +15,7 @@ use postern_identity::users::{address_of, tables};
 use postern_testing::{MemoryStore, SeededEntropy};
 use postern_vault::Vaults;
 
+use crate::harness::accounts::{DECADE, HOUR};
 use crate::harness::{ADA, TestApp, masters};
 
 /// Rules name an address, and then an account's slot. They also move to another key.
@@ -26,6 +27,10 @@ const EXAMPLE: &[Migration] = &[Migration {
         Step { uses: is_rule, apply: move_old_rule },
     ],
 }];
+
+/// Stores the day of the migration.
+const DATING: &[Migration] =
+    &[Migration { from: STORE_VERSION - 1, release: "0.0.0", steps: &[Step { uses: is_rule, apply: store_day }] }];
 
 const EXPIRES_AT: Timestamp = Timestamp::from_secs(4_000_000_000);
 
@@ -61,6 +66,11 @@ fn move_old_rule(data: &mut Dataset<'_>) -> Result<(), InternalError> {
         data.remove(&key);
     }
     Ok(())
+}
+
+fn store_day(data: &mut Dataset<'_>) -> Result<(), InternalError> {
+    let day = data.now.iso_day();
+    data.put(&rule("day"), &day)
 }
 
 /// The rules by slot. A damaged one is `None`.
@@ -181,6 +191,49 @@ async fn backup_is_migrated_like_a_store() {
     let restored = MemoryStore::default();
     restored.import(values, app.now()).await.expect("a store");
     assert_eq!(rules(&restored), expected);
+}
+
+/// Checks the day that a migration stores, in the store and in its backup, if the data has reached the time `reached`.
+async fn assert_migrations_are_dated_from(app: &TestApp, reached: Timestamp) {
+    let snapshot = app.store.snapshot();
+    let keys = masters(&[1]);
+    let soon = reached + HOUR * 48;
+
+    for (clock, expected) in [(Timestamp::from_secs(4), reached), (reached + DECADE, reached), (soon, soon)] {
+        app.store.restore_snapshot(&snapshot);
+        let found = Upgrade::find(&*app.store, DATING, &keys, None, Arc::new(SeededEntropy::new(9)), clock).await;
+        let mut upgrade = found.expect("a store").expect("an outdated store");
+        let mut values = upgrade.backup().await.expect("a store").1.try_concat().await.expect("a backup");
+
+        upgrade.begin().await.expect("a store");
+        upgrade.finish().await.expect("an upgrade");
+        assert_eq!(rules(&app.store)["day"], Some(expected.iso_day()), "upgrade at {clock}");
+
+        let restorer = Restorer::new(&keys, Arc::new(SeededEntropy::new(9)), &[], Vaults::page_keys, clock);
+        restorer.expect("a master key").migrate(&mut values, DATING).expect("a migration");
+        let target = MemoryStore::default();
+        target.import(values, reached).await.expect("a store");
+        assert_eq!(rules(&target)["day"], Some(expected.iso_day()), "restore at {clock}");
+    }
+}
+
+#[tokio::test]
+async fn migration_under_a_wrong_clock_is_dated_by_the_settled_time() {
+    let (app, _) = Box::pin(outdated()).await;
+    let settled = app.now() + HOUR * 24;
+    let clock = RecordKey::new(PORTAL_SLOT, "clock", KIB);
+    app.portal.audit.chain_pending().await.expect("a store");
+    app.portal.backend.records.put(&clock, &Settling::at(settled), None, app.now()).await.expect("a store");
+
+    Box::pin(assert_migrations_are_dated_from(&app, settled)).await;
+}
+
+#[tokio::test]
+async fn migration_without_a_settled_time_is_dated_by_the_audit_log() {
+    let (app, _) = Box::pin(outdated()).await;
+    app.portal.audit.chain_pending().await.expect("a store");
+
+    Box::pin(assert_migrations_are_dated_from(&app, app.now())).await;
 }
 
 #[tokio::test]
