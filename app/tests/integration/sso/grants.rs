@@ -1,11 +1,12 @@
-//! What many OpenID Connect grants cost an account, and which of them go at its limit.
+//! What many OpenID Connect grants cost an account, and which of them go at its limit or in a sweep.
 
+use futures::FutureExt as _;
 use postern_core::port::Store as _;
 use postern_identity::users::tables;
 use postern_sso::oidc::TokenResponse;
 
 use crate::harness::accounts::{HOUR, MINUTE, email_account};
-use crate::harness::oidc::{Client, register};
+use crate::harness::oidc::{Client, has_access, register};
 use crate::harness::{ADA, TestApp, Visitor};
 
 fn clients() -> [Client; 5] {
@@ -53,4 +54,29 @@ async fn grant_beyond_300_of_an_account_evicts_the_least_recently_used() {
     assert!(works(0).await);
     open(clients()[0], &email_account(&app).await).await;
     assert_eq!([works(0).await, works(1).await, works(2).await], [true, false, true]);
+}
+
+#[tokio::test]
+async fn grant_that_is_refreshed_at_its_last_moment_survives_a_sweep_in_progress() {
+    let [wiki, ..] = clients();
+
+    // The store yields before each call, so the sweep is suspended at each of them in turn.
+    for polls in 1..100 {
+        let app = TestApp::open().await;
+        register(&app, &[wiki]).await;
+        let tokens = open(wiki, &email_account(&app).await).await;
+        app.advance_to_just_before(wiki.registration(&app).connection.refresh_lifetime);
+
+        let mut sweep = Box::pin(app.portal.oidc.end_invalid_grants());
+        if (0..polls).any(|_| sweep.as_mut().now_or_never().is_some()) {
+            assert!(polls > 1, "the sweep was never suspended");
+            return;
+        }
+        let tokens = wiki.refresh(&app, &tokens).await.expect("tokens");
+        app.advance(MINUTE);
+        sweep.await.expect("a store");
+
+        assert!(has_access(&app, &tokens).await, "after {polls} polls");
+    }
+    panic!("the sweep does not end");
 }
