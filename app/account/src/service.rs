@@ -207,7 +207,8 @@ impl Accounts {
                     self.users.authorize(address_action(user, Some(&address)), context, user, effects.now)?;
                 effects.notify(user, context, &AccountChange::AddressReplaced(address.masked()))?;
                 let previous = user.find_by_kind(&EMAIL).filter(|record| record.id != new_id).cloned();
-                let factor = set_address(user, &address, Some(handle), new_id, effects.now)?;
+                let time = self.backend.store.time_bounds(effects.now);
+                let factor = set_address(user, &address, Some(handle), new_id, time.latest)?;
                 // Also end passkey-only sessions, which are not tied to the old email address.
                 user.sessions.retain(|session| session.handle == handle);
                 user.record_proof(handle, Proof::new(factor, STRENGTH, effects.now));
@@ -215,7 +216,7 @@ impl Accounts {
                 if let Some((previous, account)) = previous.filter(|it| it.id != factor).zip(user.account.as_mut()) {
                     account.trusted_browsers.clear();
                     account.end_sign_ins();
-                    account.remember_address(previous, strength, self.backend.store.time_bounds(effects.now));
+                    account.remember_address(previous, strength, time);
                 }
                 Ok(())
             })

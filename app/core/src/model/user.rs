@@ -163,6 +163,15 @@ impl User {
         !self.is_invited() && self.find_by_kind(&FactorKind::EMAIL).is_some_and(|email| email.last_used_at.is_some())
     }
 
+    /// Dates an email code that was verified on a clock that was ahead back to `now`. Returns whether there was one.
+    pub fn correct_email_code_time(&mut self, now: Timestamp) -> bool {
+        let verified_at = self.find_by_kind_mut(&FactorKind::EMAIL).and_then(|email| email.last_used_at.as_mut());
+        let Some(verified_at) = verified_at.filter(|at| at.is_ahead_of(now)) else { return false };
+
+        *verified_at = now;
+        true
+    }
+
     /// Returns the factor with this id.
     pub fn factor(&self, id: FactorId) -> Option<&FactorRecord> {
         self.factors.iter().find(|factor| factor.id == id)

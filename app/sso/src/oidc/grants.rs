@@ -209,6 +209,8 @@ impl Grants {
 
             // A grant that has expired only since it was read may have been refreshed meanwhile.
             let time = TimeBounds { earliest: tx.time_bounds().earliest, ..self.backend.time_bounds() };
+            // Rules that admit a domain would otherwise take the code for an old one, and end their grants.
+            let mut has_user_changes = user.correct_email_code_time(time.latest);
             let mut has_changes = false;
             let mut valid = Vec::new();
             let mut ended = Vec::new();
@@ -238,6 +240,9 @@ impl Grants {
             }
             if let Some(owner) = user.account.as_mut().filter(|owner| !owner.signed_out_devices.is_empty()) {
                 owner.signed_out_devices.clear();
+                has_user_changes = true;
+            }
+            if has_user_changes {
                 tx.expect(&users::tables::user(account), user_revision);
                 self.users.save_without_refusal(&mut tx, self.users.edit_of(account, user, now)).await?;
                 has_changes = true;

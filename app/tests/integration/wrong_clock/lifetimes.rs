@@ -2,7 +2,7 @@
 
 use postern_sso::oidc::TokenResponse;
 
-use crate::harness::accounts::{DECADE, HOUR, email_account, ticket, with_totp};
+use crate::harness::accounts::{DECADE, HOUR, MINUTE, email_account, ticket, with_totp};
 use crate::harness::oidc::{Client, deliver_logouts, handle_in, has_access, register};
 use crate::harness::{ADA, ResultExt, TestApp};
 
@@ -37,6 +37,26 @@ async fn grant_is_refused_under_a_wrong_clock_and_works_afterwards() {
     // The account still lists the grant, so the sweep finds it when it ends.
     app.portal.admin.accounts().disable(&ADA).await.done();
     assert!(deliver_logouts(&app).await.contains(&("wiki".to_owned(), handle_in(&tokens.id_token))));
+}
+
+#[tokio::test]
+async fn email_code_under_a_wrong_clock_ends_no_grant_that_a_domain_admits() {
+    for is_ahead in [false, true] {
+        let app = TestApp::open().await;
+        register(&app, &[Client { who: Some("@example.org"), ..WIKI }]).await;
+        let tokens = open_wiki(&app).await;
+
+        let wrong = if is_ahead { app.now() + DECADE } else { app.now() - DECADE };
+        let visit = async {
+            let ada = email_account(&app).await;
+            app.advance(MINUTE);
+            ada.verify_address(ADA).await;
+        };
+        app.with_wrong_clock(wrong, Box::pin(visit)).await;
+        sweep(&app).await;
+
+        assert!(WIKI.refresh(&app, &tokens).await.is_some(), "{wrong}");
+    }
 }
 
 #[tokio::test]

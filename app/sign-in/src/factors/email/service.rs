@@ -270,7 +270,8 @@ impl EmailCodes {
                 if user.account.is_some() && !has_address(user, &address)? {
                     return Err(Refusal::AddressOfAccount.into());
                 }
-                let factor = set_address(user, &address, Some(handle), new_id, effects.now)?;
+                let time = self.backend.store.time_bounds(effects.now);
+                let factor = set_address(user, &address, Some(handle), new_id, time.latest)?;
                 user.record_proof(handle, Proof::new(factor, STRENGTH, effects.now));
                 let after = Privileges::for_session(user, handle, effects.now);
                 let confirmed_now = factor == new_id;
