@@ -74,7 +74,7 @@ impl Accounts {
     /// Fails if the store is unavailable.
     pub async fn applications(&self, state: &SessionState) -> Result<Vec<ApplicationVerdict>> {
         let catalog = self.registry.current().await?;
-        let principal = Principal::of(state.user(), catalog.groups(), &self.backend.settings)?;
+        let principal = Principal::of(state.session.user, state.user(), catalog.groups(), &self.backend.settings)?;
         let verdicts = principal.iter().flat_map(|principal| catalog.verdicts(principal, state.now));
         Ok(verdicts.filter(|verdict| verdict.access.is_entitled()).collect())
     }

@@ -89,7 +89,7 @@ impl Accounts {
     /// Fails if the store is unavailable.
     pub async fn upcoming_levels(&self, state: &SessionState) -> Result<Vec<(String, UpcomingLevel)>> {
         let catalog = self.registry.current().await?;
-        let principal = Principal::of(state.user(), catalog.groups(), &self.backend.settings)?;
+        let principal = Principal::of(state.session.user, state.user(), catalog.groups(), &self.backend.settings)?;
         let levels = principal.iter().flat_map(|principal| catalog.upcoming_levels(principal, state.now));
         Ok(levels.map(|(application, upcoming)| (application.name.clone(), upcoming)).collect())
     }

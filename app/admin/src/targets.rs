@@ -63,8 +63,9 @@ impl Targets {
         cursor.filter(|text| !text.is_empty()).map(open).transpose()
     }
 
-    pub(crate) fn principal(&self, user: &User, catalog: &Catalog) -> Result<Principal> {
-        Ok(Principal::of(user, catalog.groups(), &self.backend.settings)?.ok_or(RequestRefusal::NoAccount)?)
+    pub(crate) fn principal(&self, found: &FoundAccount, catalog: &Catalog) -> Result<Principal> {
+        let principal = Principal::of(found.id, &found.user, catalog.groups(), &self.backend.settings)?;
+        Ok(principal.ok_or(RequestRefusal::NoAccount)?)
     }
 
     /// Returns the id that `account` names. The account may have been deleted.

@@ -46,6 +46,7 @@ pub struct PendingSignInState {
 
 /// What the link in an invitation offers.
 pub struct InvitationOffer {
+    pub id: UserId,
     pub address: EmailAddress,
     pub display_name: Option<String>,
     /// The inviter's address. `None` for the command line.
@@ -444,6 +445,7 @@ impl SignIn {
         let mut tx = self.backend.begin();
         let invitation = check_invitation_link(&mut tx, &ticket, &user).await?;
         Ok(InvitationOffer {
+            id: ticket.user,
             address: address_of(&user)?.ok_or(Refusal::LinkExpired)?,
             display_name: user.account.as_ref().and_then(|account| account.display_name.clone()),
             inviter: inviter_address(&mut tx, invitation).await?,

@@ -2,7 +2,7 @@
 //! links.
 
 use postern_core::engine::{InternalError, UseCaseError};
-use postern_core::model::{Refusal, User};
+use postern_core::model::Refusal;
 use postern_identity::applications::Principal;
 use postern_identity::i18n::{self, time};
 use postern_sign_in::{InvitationOffer, SignIn};
@@ -40,7 +40,7 @@ async fn load_page() -> UiResult {
         Err(UseCaseError::Refused(refusal)) => return Ok(void_link(&refusal)),
         offer => offer?,
     };
-    let applications = application_names(&expect_context(), &offer.user).await?;
+    let applications = application_names(&expect_context(), &offer).await?;
     let signed_in_as = if request.context.is_signed_in() { request.state().await?.address()? } else { None };
     let signed_in_as = signed_in_as.map(|address| address.to_string());
     let page = view! { <InvitationPage offer applications signed_in_as ticket portal=site().name() /> };
@@ -48,9 +48,9 @@ async fn load_page() -> UiResult {
 }
 
 /// Returns the names of the applications that an account is meant to open, even if it needs a factor first.
-async fn application_names(accounts: &Accounts, user: &User) -> Result<Vec<String>, InternalError> {
+async fn application_names(accounts: &Accounts, offer: &InvitationOffer) -> Result<Vec<String>, InternalError> {
     let catalog = accounts.registry.current().await?;
-    let principal = Principal::of(user, catalog.groups(), &accounts.backend.settings)?;
+    let principal = Principal::of(offer.id, &offer.user, catalog.groups(), &accounts.backend.settings)?;
     let verdicts = principal.map(|principal| catalog.verdicts(&principal, accounts.backend.now())).unwrap_or_default();
     Ok(verdicts.into_iter().filter(|verdict| verdict.access.is_entitled()).map(|verdict| verdict.name).collect())
 }
@@ -159,11 +159,12 @@ fn ExpiredLinkPage(support: Option<String>) -> impl IntoView {
 #[cfg(debug_assertions)]
 pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
     let offer = |display_name: Option<&str>, inviter: Option<&str>| InvitationOffer {
+        id: [1; 16].into(),
         address: "zoe@example.org".parse().expect("an address"),
         display_name: display_name.map(str::to_owned),
         inviter: inviter.map(str::to_owned),
         expires_at: postern_web::ui::samples::at(),
-        user: User::default(),
+        user: postern_core::model::User::default(),
     };
     let few = ["Wiki", "Chat", "Files", "Expenses"].map(str::to_owned).to_vec();
     let many = (1..=11).map(|number| format!("Application {number}")).collect();

@@ -55,10 +55,10 @@ impl ApplicationService {
 
         let now = self.backend.now();
         let mut coverage = LevelCoverage::default();
-        let count = |_, row: &PersonRow| {
+        let count = |id, row: &PersonRow| {
             if row.standing.state != AccountState::Disabled
-                && let Some(principal) = Principal::of_row(row, catalog.groups(), &self.backend.settings, now)
-                && requirement.for_account(&principal.address, &principal.groups).is_some()
+                && let Some(principal) = Principal::of_row(id, row, catalog.groups(), &self.backend.settings, now)
+                && requirement.for_account(principal.candidate()).is_some()
             {
                 if row.standing.state == AccountState::Invited {
                     coverage.invited += 1;
@@ -98,7 +98,7 @@ impl ApplicationService {
         let now = self.backend.now();
         let add = |id, row: &PersonRow| {
             if row.standing.state != AccountState::Disabled
-                && let Some(principal) = Principal::of_row(row, groups, &self.backend.settings, now)
+                && let Some(principal) = Principal::of_row(id, row, groups, &self.backend.settings, now)
             {
                 impact.add_restrictions(id, row, &principal, &differences, now);
                 impact.add_relaxations(id, row, &principal, differences.iter().chain(&immediate), now);
@@ -222,7 +222,7 @@ impl Difference {
 
 /// Returns the highest level and the shortest freshness that apply to an account.
 fn strictest(requirements: &[Requirement], principal: &Principal) -> (u8, Duration) {
-    let rules = requirements.iter().filter_map(|it| it.for_account(&principal.address, &principal.groups));
+    let rules = requirements.iter().filter_map(|it| it.for_account(principal.candidate()));
     rules.fold((0, Duration::MAX), |(level, age), rule| {
         (level.max(rule.level), age.min(rule.max_age.unwrap_or(Duration::MAX)))
     })

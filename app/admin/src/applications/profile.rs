@@ -5,7 +5,7 @@ use std::net::{Ipv4Addr, SocketAddr};
 
 use postern_core::engine::InternalError;
 use postern_core::model::Permission::ReadAccounts;
-use postern_core::model::Timestamp;
+use postern_core::model::{Timestamp, UserId};
 use postern_identity::applications::{AccessVerdict, Application, Catalog, Principal, RemoteUser};
 use postern_identity::settings::Settings;
 use postern_identity::users::records::PersonRow;
@@ -139,7 +139,7 @@ impl ApplicationService {
         let stored = catalog.find(&application.id).ok_or(ApplicationRefusal::NotFound)?;
         let now = self.backend.now();
         let mut admitted = 0;
-        self.people.for_each(|_, row| admitted += usize::from(self.admits(&catalog, stored, row, now))).await?;
+        self.people.for_each(|id, row| admitted += usize::from(self.admits(&catalog, stored, id, row, now))).await?;
         Ok(ApplicationProfile { start_url: stored.start_page(), application, refusals, admitted })
     }
 
@@ -159,12 +159,12 @@ impl ApplicationService {
         let application = catalog.find(application).ok_or(ApplicationRefusal::NotFound)?;
         let now = self.backend.now();
         let filter = AccountFilter { search, ..AccountFilter::default() };
-        let is_admitted = |row: &PersonRow| self.admits(&catalog, application, row, now);
+        let is_admitted = |id, row: &PersonRow| self.admits(&catalog, application, id, row, now);
         let after = self.targets.open_cursor(cursor)?;
         let page = self.people.page_where(&filter, is_admitted, AccountOrder::Name.into(), after, PAGE_SIZE).await?;
         let mut items = Vec::new();
         for found in self.repository.load_accounts(&page.ids).await? {
-            let principal = Principal::of(&found.user, catalog.groups(), &self.backend.settings);
+            let principal = Principal::of(found.id, &found.user, catalog.groups(), &self.backend.settings);
             let principal = InternalError::skip_unreadable(principal)?;
             items.extend(NamedPerson::of(&found).zip(principal).map(|(person, principal)| AdmittedPerson {
                 person,
@@ -177,8 +177,15 @@ impl ApplicationService {
         Ok(AdmittedPeople { items, next: page.next, total: page.total, offset: page.offset })
     }
 
-    fn admits(&self, catalog: &Catalog, application: &Application, row: &PersonRow, now: Timestamp) -> bool {
-        let principal = Principal::of_row(row, catalog.groups(), &self.backend.settings, now);
+    fn admits(
+        &self,
+        catalog: &Catalog,
+        application: &Application,
+        id: UserId,
+        row: &PersonRow,
+        now: Timestamp,
+    ) -> bool {
+        let principal = Principal::of_row(id, row, catalog.groups(), &self.backend.settings, now);
         principal.is_some_and(|principal| principal.explain(&application.requirement, now).is_entitled())
     }
 

@@ -92,8 +92,7 @@ impl ApplicationService {
         let catalog = self.registry.refresh().await?;
         let application = catalog.find(application).ok_or(ApplicationRefusal::NotFound)?;
         let found = self.targets.find_account(account).await?;
-        let verdict =
-            self.targets.principal(&found.user, &catalog)?.explain_application(application, self.backend.now());
+        let verdict = self.targets.principal(&found, &catalog)?.explain_application(application, self.backend.now());
         let claims = match application.connection {
             Connection::OpenId(_) => Provider::preview_claims(found.id, &found.user, catalog.groups())?,
             Connection::ReverseProxy(_) | Connection::Radius(_) => Claims::default(),

@@ -72,7 +72,7 @@ impl DiagnosisService {
         Ok(Person {
             account,
             sign_in: self.examine_account(&found, &circumstances).await?,
-            applications: catalog.explain_applications(&self.targets.principal(user, &catalog)?, now),
+            applications: catalog.explain_applications(&self.targets.principal(&found, &catalog)?, now),
             devices: devices.unwrap_or_default(),
             activity,
             groups,

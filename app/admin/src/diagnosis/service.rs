@@ -116,11 +116,7 @@ impl DiagnosisService {
                     findings.reasons.insert(0, Reason::AddressReserved);
                 }
                 let catalog = self.registry.refresh().await?;
-                (
-                    address,
-                    findings,
-                    catalog.verdicts(&self.targets.principal(&found.user, &catalog)?, self.backend.now()),
-                )
+                (address, findings, catalog.verdicts(&self.targets.principal(&found, &catalog)?, self.backend.now()))
             }
             Err(AdminError::Refused(RequestRefusal::NoAccount)) => {
                 let address = given.ok_or(RequestRefusal::NoAccount)?;
@@ -365,7 +361,7 @@ impl DiagnosisService {
         let path = format!("/{}", path.split('#').next().unwrap_or_default().strip_prefix('/').unwrap_or(path));
         let target = Target::new(scheme, host, &path).map_err(|_| RequestRefusal::invalid("url"))?;
         let catalog = self.registry.refresh().await?;
-        let principal = self.targets.principal(&self.targets.find_account(account).await?.user, &catalog)?;
+        let principal = self.targets.principal(&self.targets.find_account(account).await?, &catalog)?;
         Ok(catalog.explain_url(&principal, &target, self.backend.now()))
     }
 }

@@ -550,6 +550,7 @@ console-person-factor = Hinzugefügt am { $time }
 console-person-applications = Kann { $allowed } von { $total } öffnen
     .none = Noch keine Anwendungen
 console-person-allowed = Erlaubt
+    .account = Einzeln erlaubt
     .public = Öffentlich
     .everyone = Für alle mit Konto erlaubt
     .through = Erlaubt über { $group }

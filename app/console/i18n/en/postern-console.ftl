@@ -552,6 +552,7 @@ console-person-factor = Added on { $time }
 console-person-applications = Can open { $allowed } of { $total }
     .none = No applications yet
 console-person-allowed = Allowed
+    .account = Allowed individually
     .public = Public
     .everyone = Allowed for everyone with an account
     .through = Allowed through { $group }

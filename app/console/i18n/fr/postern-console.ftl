@@ -551,6 +551,7 @@ console-person-factor = Ajout le { $time }
 console-person-applications = Peut en ouvrir { $allowed } sur { $total }
     .none = Aucune application pour le moment
 console-person-allowed = Autorisé
+    .account = Autorisé individuellement
     .public = Accès public
     .everyone = Autorisé pour tous les comptes
     .through = Autorisé via { $group }

@@ -23,6 +23,7 @@ pub fn describe_verdict(verdict: &AccessVerdict, admitted_as: Option<&Member>) -
         AccessVerdict::Allowed { .. } => allowed(match admitted_as {
             None => t!("console-person-allowed"),
             Some(Member::Everyone) => t!("console-person-allowed", "everyone"),
+            Some(Member::Account(_)) => t!("console-person-allowed", "account"),
             Some(Member::Group(group)) => t!("console-person-allowed", "through", group = group.as_str()),
             Some(Member::Listed(AllowListEntry::Address(_))) => t!("console-person-allowed", "address"),
             Some(Member::Listed(AllowListEntry::Domain(domain))) => {

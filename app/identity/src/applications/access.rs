@@ -4,8 +4,8 @@
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, hotp, totp};
-use postern_core::model::{EmailAddress, FactorKind, FactorStrength, GroupName, Proof, Timestamp, User};
-use postern_core::rules::gate::{Member, Method, Requirement, SessionProofs, Shortfall, Target};
+use postern_core::model::{EmailAddress, FactorKind, FactorStrength, GroupName, Proof, Timestamp, User, UserId};
+use postern_core::rules::gate::{Candidate, Member, Method, Requirement, SessionProofs, Shortfall, Target};
 use postern_core::rules::level::Level;
 use serde::{Deserialize, Serialize};
 
@@ -20,6 +20,7 @@ use crate::users::{AccountState, address_of};
 #[derive(Clone, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct Principal {
+    id: UserId,
     pub address: EmailAddress,
     /// Sorted.
     pub groups: Vec<GroupName>,
@@ -43,13 +44,14 @@ impl Principal {
     ///
     /// # Errors
     /// Fails if its address or one of its groups is unreadable.
-    pub fn of(user: &User, groups: &Groups, settings: &Settings) -> Result<Option<Self>, InternalError> {
+    pub fn of(id: UserId, user: &User, groups: &Groups, settings: &Settings) -> Result<Option<Self>, InternalError> {
         let (Some(account), Some(address)) = (&user.account, address_of(user)?) else { return Ok(None) };
         groups.check_readable(&account.groups)?;
         let email = user.find_by_kind(&email_code::KIND).filter(|_| user.has_proved_address());
         let usable = user.factors.iter().filter(|factor| factor.confirmed_at.is_some());
         let has_second_factor = assurance::requires_second_factor(user);
         Ok(Some(Self {
+            id,
             address,
             groups: groups.names(&account.groups),
             is_disabled: user.is_disabled(),
@@ -64,10 +66,11 @@ impl Principal {
     }
 
     /// Returns the account of a row in the list of people, as if it had just proved its address. For previews only.
-    pub fn of_row(row: &PersonRow, groups: &Groups, settings: &Settings, now: Timestamp) -> Option<Self> {
+    pub fn of_row(id: UserId, row: &PersonRow, groups: &Groups, settings: &Settings, now: Timestamp) -> Option<Self> {
         let strongest = row.standing.strongest;
         let has_second_factor = strongest > FactorStrength::Mail;
         Some(Self {
+            id,
             address: row.addresses.first()?.parse().ok()?,
             groups: groups.names(&row.groups),
             is_disabled: row.standing.state == AccountState::Disabled,
@@ -79,6 +82,11 @@ impl Principal {
             minimum_level: minimum_level(has_second_factor, settings),
             reachable_level: strongest.level(),
         })
+    }
+
+    /// Returns what a rule can admit the account by.
+    pub fn candidate(&self) -> Candidate<'_> {
+        Candidate { id: self.id, address: &self.address, groups: &self.groups }
     }
 
     /// Returns the account as if its last email code were long ago.
@@ -102,8 +110,7 @@ impl Principal {
             return Err(Shortfall::Account);
         }
         let session = SessionProofs {
-            address: &self.address,
-            groups: &self.groups,
+            account: self.candidate(),
             mailbox_verified_at: self.mailbox_verified_at,
             has_second_factor: self.has_second_factor,
             level,
@@ -117,7 +124,7 @@ impl Principal {
         if self.is_disabled {
             return AccessVerdict::Disabled;
         }
-        let Some(rule) = requirement.for_account(&self.address, &self.groups) else {
+        let Some(rule) = requirement.for_account(self.candidate()) else {
             return AccessVerdict::NotListed { groups: requirement.groups().map(ToString::to_string).collect() };
         };
         // Whoever reaches the level can also verify a factor again, so freshness is no obstacle.
@@ -309,12 +316,12 @@ impl Catalog {
         };
         let at_target = target.and_then(|it| self.requirements(&it, &Method::get()).ok()??.0.first().copied());
         let requirement = at_target.unwrap_or(&application.requirement);
-        let rule = requirement.for_account(&principal.address, &principal.groups).unwrap_or(requirement);
+        let rule = requirement.for_account(principal.candidate()).unwrap_or(requirement);
         ApplicationAccess {
             id: application.id.clone(),
             name: application.name.clone(),
             level: rule.level,
-            admitted_as: rule.matches(&principal.address, &principal.groups).next().cloned(),
+            admitted_as: rule.matches(principal.candidate()).next().cloned(),
             upcoming_level: unreachable_upcoming_level(application, principal).filter(|_| verdict.is_allowed()),
             verdict,
         }

@@ -276,7 +276,7 @@ impl People {
         after: Option<PeopleCursor>,
         limit: usize,
     ) -> Result<PeoplePage, InternalError> {
-        self.page_where(filter, |_| true, sort, after, limit).await
+        self.page_where(filter, |_, _| true, sort, after, limit).await
     }
 
     /// Like [`Self::page`], with a further condition.
@@ -286,7 +286,7 @@ impl People {
     pub async fn page_where(
         &self,
         filter: &AccountFilter,
-        condition: impl Fn(&PersonRow) -> bool,
+        condition: impl Fn(UserId, &PersonRow) -> bool,
         sort: AccountSort,
         after: Option<PeopleCursor>,
         limit: usize,
@@ -299,7 +299,7 @@ impl People {
                 && filter.group.as_ref().is_none_or(|group| row.groups.contains(group))
                 && (row.has_invitation || !filter.has_invitation)
                 && search.matches(*id, entry)
-                && condition(row)
+                && condition(*id, row)
         });
 
         let mut counts = StatusCounts::default();

@@ -11,7 +11,7 @@ use postern_core::model::{
     SessionContext, SessionHandle, SessionKind, User,
 };
 use postern_core::port::{Count, Expect, Revision};
-use postern_core::rules::gate::{HostPattern, Requirement, Rules};
+use postern_core::rules::gate::{Candidate, HostPattern, Requirement, Rules};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits;
 use postern_identity::applications::{Catalog, Groups, Principal};
@@ -74,8 +74,7 @@ impl Gate {
 
         for rule in catalog.all_rules().iter().flat_map(Rules::iter) {
             let first = rule.requirement();
-            let Some(requirement) = first.and_then(|first| first.for_account(&principal.address, &principal.groups))
-            else {
+            let Some(requirement) = first.and_then(|first| first.for_account(principal.candidate())) else {
                 continue;
             };
             if requirement.max_age.is_some()
@@ -230,8 +229,8 @@ impl Gate {
         // The owner has not chosen the hosts that a later group or address brings within reach of a wildcard.
         if let (HostPattern::Wildcard(_), Some(creator)) = (&pattern, &password.created_by) {
             let admits = |address: &EmailAddress, ids: &[GroupId]| {
-                let names = groups.names(ids);
-                let mut rules = requirements.iter().map(|requirement| requirement.for_account(address, &names));
+                let candidate = Candidate { id: value.user, address, groups: &groups.names(ids) };
+                let mut rules = requirements.iter().map(|requirement| requirement.for_account(candidate));
                 rules.all(|rule| rule.is_some_and(|rule| rule.level <= level && rule.max_age.is_none()))
             };
             if !admits(&creator.address, &creator.groups)

@@ -188,8 +188,8 @@ impl Gate {
     pub(super) fn refused_user(&self, target: &Target, method: &Method, state: &SessionState) -> Option<RefusedUser> {
         let catalog = self.registry.last_known();
         let (requirements, _) = catalog.requirements(target, method).ok()??;
-        let Principal { address, groups, .. } = principal_of(state, &catalog, &self.backend.settings).ok()?;
-        RefusedUser::new(state, requirements.into_iter().find(|it| it.for_account(&address, &groups).is_none()))
+        let principal = principal_of(state, &catalog, &self.backend.settings).ok()?;
+        RefusedUser::new(state, requirements.into_iter().find(|it| it.for_account(principal.candidate()).is_none()))
     }
 
     /// Issues a gate cookie if the session may access `target`. Returns `None` if `target` is public.
@@ -258,7 +258,8 @@ pub(super) fn identity(catalog: &Catalog, state: &SessionState, level: Level, pr
 
 /// Returns the account of a session. Fails with [`GateRefusal::SignIn`] for a visitor.
 pub(crate) fn principal_of(state: &SessionState, catalog: &Catalog, settings: &Settings) -> Result<Principal> {
-    Ok(Principal::of(state.user(), catalog.groups(), settings)?.ok_or(GateRefusal::SignIn(PassState::Invalid))?)
+    Ok(Principal::of(state.session.user, state.user(), catalog.groups(), settings)?
+        .ok_or(GateRefusal::SignIn(PassState::Invalid))?)
 }
 
 /// Checks a session of `principal` against an access requirement. Verifications after `until` are ignored.

@@ -100,7 +100,7 @@ impl Provider {
         for grant in grants {
             let Some(application) = known_client(&catalog, &grant.client_id) else { continue };
             let has_left = grant.is_program && !grant.can_refresh(&application, now);
-            if has_left || !grant.is_valid(user, &catalog, settings, now)? {
+            if has_left || !grant.is_valid(id, user, &catalog, settings, now)? {
                 continue;
             }
             let name = application.name.clone();

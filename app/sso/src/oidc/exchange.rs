@@ -176,7 +176,7 @@ impl Provider {
             let loaded = self.grants.load(token.user, token.grant).await?.ok_or_else(invalid)?;
             let LoadedGrant { user, user_revision, grant: stored, revision } = loaded;
             let is_valid = stored.client_id == application.id
-                && stored.is_valid(&user, &catalog, &self.backend.settings, now)?
+                && stored.is_valid(token.user, &user, &catalog, &self.backend.settings, now)?
                 && (stored.is_redeemed() || stored.has_session(&user));
             if !is_valid {
                 return Err(invalid().into());
@@ -313,7 +313,7 @@ impl Provider {
         let hash = token.hash();
         let stored = grant.access_tokens.iter().find(|it| it.hash == hash && it.is_live(now)).ok_or_else(invalid)?;
         let catalog = self.registry.current().await?;
-        if !grant.is_valid(&user, &catalog, &self.backend.settings, now)? {
+        if !grant.is_valid(token.user, &user, &catalog, &self.backend.settings, now)? {
             return Err(invalid().into());
         }
         self.monitor.note_request(&grant.client_id);

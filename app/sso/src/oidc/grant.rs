@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::model::{BrowserName, DeviceHandle, FactorId, GrantId, SessionHandle, Timestamp, User};
+use postern_core::model::{BrowserName, DeviceHandle, FactorId, GrantId, SessionHandle, Timestamp, User, UserId};
 use postern_core::rules::gate::Requirement;
 use postern_identity::applications::{Catalog, OpenIdApplication, Principal, Scopes};
 use postern_identity::backend::Settings;
@@ -182,13 +182,14 @@ impl Grant {
     /// Returns whether the grant still gives access: the account upholds it, and its application admits that.
     pub fn is_valid(
         &self,
+        account: UserId,
         user: &User,
         catalog: &Catalog,
         settings: &Settings,
         now: Timestamp,
     ) -> Result<bool, InternalError> {
         let Some(application) = catalog.client(&self.client_id)? else { return Ok(false) };
-        let Some(principal) = Principal::of(user, catalog.groups(), settings)? else { return Ok(false) };
+        let Some(principal) = Principal::of(account, user, catalog.groups(), settings)? else { return Ok(false) };
         let level = application.requirement.level.max(principal.minimum_level);
         let requirement = Requirement { level, max_age: None, ..application.requirement.clone() };
         Ok(now < self.expires_at

@@ -219,7 +219,7 @@ impl Grants {
                 let is_extended = grant.add_factors(new_proofs.iter().filter(|it| it.0 == session).map(|it| it.1));
                 let is_corrected = time.now == time.latest
                     && known_client(&catalog, &grant.client_id).is_some_and(|it| grant.correct_times(&it, time.now));
-                let is_valid = self.may_be_valid(&grant, &user, &catalog, time)?;
+                let is_valid = self.may_be_valid(&grant, account, &user, &catalog, time)?;
                 if is_valid && (is_extended || is_corrected) && now < grant.expires_at {
                     Self::put(&mut tx, account, &grant, Expect::Revision(revision))?;
                     has_changes = true;
@@ -258,6 +258,7 @@ impl Grants {
     fn may_be_valid(
         &self,
         grant: &Grant,
+        account: UserId,
         user: &User,
         catalog: &Catalog,
         time: TimeBounds,
@@ -268,7 +269,7 @@ impl Grants {
             return Ok(grant.is_upheld(user));
         }
 
-        let is_valid_at = |at| grant.is_valid(user, catalog, &self.backend.settings, at);
+        let is_valid_at = |at| grant.is_valid(account, user, catalog, &self.backend.settings, at);
         Ok(is_valid_at(time.earliest)? || is_valid_at(time.latest)?)
     }
 

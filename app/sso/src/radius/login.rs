@@ -222,7 +222,7 @@ impl Verification<'_> {
 
     fn check_access(&self, user: &User, now: Timestamp) -> Result<(), UseCaseError<Refused>> {
         let Login { catalog, application, .. } = self.login;
-        let principal = Principal::of(user, catalog.groups(), &self.radius.backend.settings)?;
+        let principal = Principal::of(self.id, user, catalog.groups(), &self.radius.backend.settings)?;
         let refusal = match principal.map(|principal| principal.explain_application(application, now)) {
             Some(AccessVerdict::Allowed { .. }) => return Ok(()),
             Some(AccessVerdict::Disabled) => RadiusRefusal::Disabled,

@@ -256,8 +256,7 @@ fn requirement_checks_membership_then_level_then_proof_age() {
         let level = Level::for_account(&proofs, true, false);
         let mailbox_verified_at = Some(now);
         let session = SessionProofs {
-            address: &ada,
-            groups,
+            account: Candidate { id: [1; 16].into(), address: &ada, groups },
             mailbox_verified_at,
             has_second_factor: true,
             level,
@@ -298,8 +297,7 @@ fn unproved_address_meets_no_requirement() {
     let ada: EmailAddress = "ada@example.org".parse().expect("an address");
     let proofs = [Proof::new(FactorId::from([1; 16]), FactorStrength::Code, now)];
     let unproved = SessionProofs {
-        address: &ada,
-        groups: &["staff".parse().expect("a name")],
+        account: Candidate { id: [1; 16].into(), address: &ada, groups: &["staff".parse().expect("a name")] },
         mailbox_verified_at: None,
         has_second_factor: false,
         level: Level::capped(2),

@@ -9,7 +9,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 pub use path::{InvalidPrefix, PathPrefix};
-pub use requirement::{InvalidMember, MAX_MAILBOX_PROOF_AGE, Member, Requirement, SessionProofs, Shortfall};
+pub use requirement::{Candidate, InvalidMember, MAX_MAILBOX_PROOF_AGE, Member, Requirement, SessionProofs, Shortfall};
 pub use target::{InvalidTarget, Target};
 
 use path::CanonicalPath;

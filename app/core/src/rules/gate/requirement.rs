@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::model::{EmailAddress, FactorStrength, GroupName, Proof, Timestamp};
+use crate::model::{EmailAddress, FactorStrength, GroupName, Proof, Timestamp, UserId};
 use crate::rules::level::Level;
 use crate::rules::sign_up::AllowListEntry;
 use crate::rules::step_up;
@@ -33,15 +33,28 @@ pub struct Requirement<G = GroupName> {
 pub enum Member<G = GroupName> {
     /// Every account.
     Everyone,
-    /// An email address or a whole email domain.
+    /// A whole email domain, or whoever has an email address. Only files have the latter.
     Listed(AllowListEntry),
     /// All accounts of a group.
     Group(G),
+    /// One account, whatever its address becomes.
+    Account(UserId),
+}
+
+/// What a [`Member`] can admit an account by.
+#[derive(Clone, Copy, Debug)]
+pub struct Candidate<'a> {
+    /// The id of the account.
+    pub id: UserId,
+    /// Its address.
+    pub address: &'a EmailAddress,
+    /// Its groups.
+    pub groups: &'a [GroupName],
 }
 
 /// Error returned when parsing a [`Member`] fails.
 #[derive(Clone, Copy, Debug, thiserror::Error)]
-#[error("expected an email address, @domain, group:name or everyone")]
+#[error("expected an email address, @domain, group:name, account:id or everyone")]
 pub struct InvalidMember;
 
 impl FromStr for Member {
@@ -52,7 +65,7 @@ impl FromStr for Member {
             Some(name) => name.parse().ok().map(Self::Group),
             None if text == "everyone" => Some(Self::Everyone),
             None if text.contains('@') => AllowListEntry::parse(text).ok().map(Self::Listed),
-            None => None,
+            None => text.strip_prefix("account:").and_then(|id| id.parse().ok()).map(Self::Account),
         };
         member.ok_or(InvalidMember)
     }
@@ -65,6 +78,7 @@ impl fmt::Display for Member {
             Self::Listed(AllowListEntry::Address(address)) => f.write_str(address),
             Self::Listed(AllowListEntry::Domain(domain)) => write!(f, "@{domain}"),
             Self::Group(name) => write!(f, "group:{name}"),
+            Self::Account(id) => write!(f, "account:{id}"),
         }
     }
 }
@@ -81,28 +95,17 @@ impl<G> Member<G> {
             Self::Everyone => Some(Member::Everyone),
             Self::Listed(entry) => Some(Member::Listed(entry.clone())),
             Self::Group(group) => convert(group).map(Member::Group),
+            Self::Account(id) => Some(Member::Account(*id)),
         };
         members.iter().filter_map(map).collect()
-    }
-}
-
-impl Member {
-    fn includes(&self, address: &str, groups: &[GroupName]) -> bool {
-        match self {
-            Self::Everyone => true,
-            Self::Listed(entry) => entry.matches(address),
-            Self::Group(name) => groups.contains(name),
-        }
     }
 }
 
 /// The identity and authentication state of a session.
 #[derive(Clone, Copy, Debug)]
 pub struct SessionProofs<'a> {
-    /// The account's address.
-    pub address: &'a EmailAddress,
-    /// The groups of the account.
-    pub groups: &'a [GroupName],
+    /// The account.
+    pub account: Candidate<'a>,
     /// When the account last verified an email code for its address. `None` if the address has not been proved.
     pub mailbox_verified_at: Option<Timestamp>,
     /// Whether the account has a second factor.
@@ -166,15 +169,20 @@ impl Requirement {
     }
 
     /// Returns the first of the [`alternatives`](Self::alternatives) that lists the account.
-    pub fn for_account(&self, address: &EmailAddress, groups: &[GroupName]) -> Option<&Self> {
-        self.alternatives().find(|it| it.matches(address, groups).next().is_some())
+    pub fn for_account(&self, account: Candidate<'_>) -> Option<&Self> {
+        self.alternatives().find(|it| it.matches(account).next().is_some())
     }
 
     /// Returns the entries of [`members`](Self::members) that admit the account.
-    pub fn matches(&self, address: &EmailAddress, groups: &[GroupName]) -> impl Iterator<Item = &Member> {
+    pub fn matches(&self, account: Candidate<'_>) -> impl Iterator<Item = &Member> {
         let is_listed = |member: &Member| matches!(member, Member::Listed(_));
-        let address = if self.members.iter().any(is_listed) { address.normalized() } else { String::new() };
-        self.members.iter().filter(move |member| member.includes(&address, groups))
+        let address = if self.members.iter().any(is_listed) { account.address.normalized() } else { String::new() };
+        self.members.iter().filter(move |member| match member {
+            Member::Everyone => true,
+            Member::Listed(entry) => entry.matches(&address),
+            Member::Group(name) => account.groups.contains(name),
+            Member::Account(id) => *id == account.id,
+        })
     }
 
     /// Checks that a session meets the requirement at `now`.
@@ -182,16 +190,14 @@ impl Requirement {
     /// # Errors
     /// Returns the first unmet condition.
     pub fn check(&self, session: &SessionProofs<'_>, now: Timestamp) -> Result<(), Shortfall> {
-        let rule = self.for_account(session.address, session.groups).ok_or(Shortfall::Account)?;
+        let rule = self.for_account(session.account).ok_or(Shortfall::Account)?;
         if session.level.number() < rule.level {
             return Err(Shortfall::Level(rule.level));
         }
         let is_domain = |member: &Member| matches!(member, Member::Listed(AllowListEntry::Domain(_)));
         // Applications trust the address, whatever the rule admits the account by.
         let mailbox_verified_at = session.mailbox_verified_at.ok_or(Shortfall::Mailbox)?;
-        if now.abs_diff(mailbox_verified_at) > MAX_MAILBOX_PROOF_AGE
-            && rule.matches(session.address, session.groups).all(is_domain)
-        {
+        if now.abs_diff(mailbox_verified_at) > MAX_MAILBOX_PROOF_AGE && rule.matches(session.account).all(is_domain) {
             return Err(Shortfall::Mailbox);
         }
         // If the account has a second factor, an email code never satisfies `max_age`, even in a trusted browser.
