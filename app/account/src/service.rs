@@ -129,7 +129,7 @@ impl Accounts {
                     account.end_sign_ins();
                     account.revoke_admin_tokens();
                 }
-                user.sessions.retain(|session| session.handle == current);
+                user.end_other_sessions(current);
                 if ends_others {
                     return effects.record(user, context, &EMAIL, &AccountChange::SessionsEnded);
                 }
@@ -139,11 +139,7 @@ impl Accounts {
                     .extend(has_grants.then(|| self.users.session_event(Action::SessionsEnded, user, context)));
                 Ok(())
             })
-            .await?;
-
-        // A new session id also locks out whoever has a copy of this session's cookie.
-        context.rotation.request();
-        Ok(())
+            .await
     }
 
     /// Returns the address that the directory has for the account, if the owner can change to it.
@@ -210,7 +206,7 @@ impl Accounts {
                 let time = self.backend.store.time_bounds(effects.now);
                 let factor = set_address(user, &address, Some(handle), new_id, time.latest)?;
                 // Also end passkey-only sessions, which are not tied to the old email address.
-                user.sessions.retain(|session| session.handle == handle);
+                user.end_other_sessions(handle);
                 user.record_proof(handle, Proof::new(factor, STRENGTH, effects.now));
                 effects.record(user, context, &EMAIL, &AccountChange::AddressChanged(address.masked()))?;
                 if let Some((previous, account)) = previous.filter(|it| it.id != factor).zip(user.account.as_mut()) {

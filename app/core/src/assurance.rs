@@ -297,7 +297,10 @@ fn credential_id(factor: &FactorRecord) -> Option<Vec<u8>> {
 /// Revokes all sessions except `actor`, their pending enrolments, and all pending sign-ins, trusted browsers, app
 /// passwords, OpenID Connect grants and admin tokens.
 pub fn revoke_access(user: &mut User, actor: Option<SessionHandle>) {
-    user.sessions.retain(|session| Some(session.handle) == actor);
+    match actor {
+        Some(actor) => user.end_other_sessions(actor),
+        None => user.sessions.clear(),
+    }
     user.factors
         .retain(|factor| factor.confirmed_at.is_some() || actor.is_some_and(|actor| factor.is_visible_to(actor)));
     if let Some(account) = &mut user.account {

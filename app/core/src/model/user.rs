@@ -69,6 +69,10 @@ pub struct SessionOrigin {
     /// so a copy of the cookie gains nothing in the moment between that write and the rotation of the id.
     #[serde(default)]
     pub generation: u32,
+    /// The generation of the sign-in, or of the last time that the session ended all others. Gate cookies of earlier
+    /// generations are invalid.
+    #[serde(default)]
+    pub first_generation: u32,
     /// What the session has done within the last hour.
     #[serde(default, skip_serializing_if = "ActionCounts::is_empty")]
     pub actions: ActionCounts,
@@ -227,12 +231,26 @@ impl User {
         self.sessions.iter_mut().find(|session| session.handle == handle)?.origin.as_mut()
     }
 
-    /// Invalidates the ids that were issued for a session, and returns its new [generation](SessionOrigin::generation).
-    /// Returns 0 if the session is not signed in.
-    pub fn advance_generation(&mut self, handle: SessionHandle) -> u32 {
-        let Some(origin) = self.session_origin_mut(handle) else { return 0 };
-        origin.generation += 1;
-        origin.generation
+    /// Returns a session's [generation](SessionOrigin::generation), or 0 if it is not signed in.
+    pub fn generation(&self, handle: SessionHandle) -> u32 {
+        self.session_origin(handle).map_or(0, |origin| origin.generation)
+    }
+
+    /// Invalidates the ids that were issued for a signed-in session.
+    pub fn advance_generation(&mut self, handle: SessionHandle) {
+        if let Some(origin) = self.session_origin_mut(handle) {
+            origin.generation += 1;
+        }
+    }
+
+    /// Ends all sessions except `actor`. Also ends the copies of its own cookie, and the gate cookies that they may have
+    /// fetched, so `actor` needs an id of its new [generation](SessionOrigin::generation).
+    pub fn end_other_sessions(&mut self, actor: SessionHandle) {
+        self.sessions.retain(|session| session.handle == actor);
+        if let Some(origin) = self.session_origin_mut(actor) {
+            origin.generation += 1;
+            origin.first_generation = origin.generation;
+        }
     }
 
     /// Returns when the session last verified a factor.

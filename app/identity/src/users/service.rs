@@ -257,10 +257,14 @@ impl Users {
             let before = Privileges::for_session(&edit.user, handle, tx.now);
             let outcome = change(&mut edit.user, &mut edit.effects)?;
             let is_elevated = Privileges::for_session(&edit.user, handle, tx.now).exceed(before);
-            let new_generation = is_elevated.then(|| edit.user.advance_generation(handle));
+            if is_elevated {
+                edit.user.advance_generation(handle);
+            }
+            let generation = edit.user.generation(handle);
+
             self.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
-                if let Some(generation) = new_generation {
+                if is_elevated || generation > context.generation() {
                     context.rotation.request_for_generation(generation);
                 }
                 return Ok(outcome);

@@ -279,11 +279,23 @@ impl Users {
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn touch_session(&self, context: &SessionContext) -> Result<Option<SessionState>> {
+        self.touch_session_as_of(context, context.generation()).await
+    }
+
+    /// Like [`Self::touch_session`], for a credential that was issued in this generation of the session.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSession`] if the session has ended, or has [revoked](SessionOrigin::first_generation) the credential.
+    pub async fn touch_session_as_of(&self, context: &SessionContext, generation: u32) -> Result<Option<SessionState>> {
         if !context.is_signed_in() {
             return Ok(None);
         }
         let now = self.backend.now();
         let (mut user, revision) = self.load(context, now).await?.ok_or(Refusal::NoSession)?;
+        if user.session_origin(context.session.handle).is_some_and(|origin| generation < origin.first_generation) {
+            return Err(Refusal::NoSession.into());
+        }
+
         let mut sessions = user.sessions.iter_mut().filter(|session| session.handle == context.session.handle);
         if let Some(origin) = sessions.next().and_then(|session| session.origin.as_mut())
             && origin.seen_at + limits::LAST_SEEN_PRECISION <= now
@@ -538,6 +550,7 @@ pub fn session_origin(signed_in_context: &SessionContext, device: DeviceHandle) 
         opened: OpenedApplications::default(),
         device,
         generation: signed_in_context.session.generation,
+        first_generation: signed_in_context.session.generation,
         actions: ActionCounts::default(),
     }
 }

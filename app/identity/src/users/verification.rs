@@ -190,11 +190,11 @@ impl Users {
     ) -> Result<Passed> {
         let attempt = counted.attempt();
         match engine::verify(&self.verification(request), kind, submission, counted, now).await {
-            Ok(Accepted { passed, new_generation }) => {
+            Ok(Accepted { passed, generation }) => {
                 if passed.elevated {
                     request.context.rotation.request();
                 }
-                if let Some(generation) = new_generation {
+                if generation > request.context.generation() {
                     request.context.rotation.request_for_generation(generation);
                 }
                 Ok(passed)
@@ -272,8 +272,8 @@ impl Users {
 /// What the write of a successful verification leaves to do.
 pub struct Accepted {
     passed: Passed,
-    /// Set if the write invalidated the id of an existing session.
-    new_generation: Option<u32>,
+    /// The session's generation after the write.
+    generation: u32,
 }
 
 /// Verification context for portal users, as opposed to API clients' users.
@@ -451,9 +451,13 @@ impl VerificationContext for UserVerification<'_> {
         let after = Privileges::for_session(user, handle, now);
         let passed =
             Passed { factor: *id, confirmed_now: *confirmed_now, level: after.level, elevated: after.exceed(before) };
-        let new_generation = (passed.elevated && opens.is_none()).then(|| user.advance_generation(handle));
+        if passed.elevated && opens.is_none() {
+            user.advance_generation(handle);
+        }
+        let generation = user.generation(handle);
+
         users.save(tx, edit).await?;
-        Ok(Accepted { passed, new_generation })
+        Ok(Accepted { passed, generation })
     }
 }
 

@@ -170,7 +170,7 @@ impl Gate {
     async fn load_session(&self, domain: &str, request: GateRequest<'_>) -> Result<(Pass, SessionState)> {
         let pass = self.tokens.read_pass(domain, request.passes).map_err(GateRefusal::SignIn)?;
         let session_ended = GateRefusal::SignIn(PassState::Invalid);
-        let admitted = self.users.touch_session(&pass.context(request.network)).await;
+        let admitted = self.users.touch_session_as_of(&pass.context(request.network), pass.generation).await;
         let state = admitted.map_err(|error| error.map_refusal(|_| session_ended))?.ok_or(session_ended)?;
         Ok((pass, state))
     }

@@ -35,7 +35,8 @@ impl Tokens {
 
     pub fn issue_pass(&self, domain: &str, state: &SessionState) -> Result<PassCookie, InternalError> {
         let Session { handle, user, started_at, expires_at, .. } = state.session;
-        let pass = Pass { user, handle, started_at, expires_at, level: state.level, issued_at: state.now };
+        let generation = state.user().generation(handle);
+        let pass = Pass { user, handle, started_at, expires_at, level: state.level, issued_at: state.now, generation };
         let value = self.encrypt(&tables::pass(domain), &pass)?;
         Ok(PassCookie { value, domain: domain.to_owned(), max_age_secs: state.now.secs_until(expires_at) })
     }
@@ -49,7 +50,7 @@ impl Tokens {
         };
         let mut passes: Vec<Pass> = values.iter().filter_map(open).collect();
         // Keep only the newest cookie for each session.
-        passes.sort_by_key(|pass| (pass.handle, Reverse(pass.issued_at)));
+        passes.sort_by_key(|pass| (pass.handle, Reverse((pass.generation, pass.issued_at))));
         passes.dedup_by_key(|pass| pass.handle);
         match (passes.pop(), passes.is_empty(), values.is_empty()) {
             (Some(pass), true, _) => Ok(pass),

@@ -37,6 +37,9 @@ pub struct Pass {
     /// The session's assurance level when the cookie was issued.
     pub level: Level,
     pub issued_at: Timestamp,
+    /// The session's generation when the cookie was issued.
+    #[serde(default)]
+    pub generation: u32,
 }
 
 /// The gate cookie's encrypted value and attributes.

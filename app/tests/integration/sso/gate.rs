@@ -11,6 +11,7 @@ use postern_identity::applications::{AccessVerdict, GateSettings, RemoteUser};
 use postern_identity::backend::Settings;
 use postern_mfa_api::ClientRefusal;
 use postern_sso::gate::{Gate, GateRefusal, GateRequest, Identity, PassState, Result, UseCaseError};
+use postern_testing::Authenticator;
 
 use crate::harness::accounts::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, email_account, with_key, with_totp};
 use crate::harness::oidc::{Client, declare};
@@ -127,15 +128,18 @@ async fn forward_auth_reads_once_per_request_and_writes_once_per_minute() {
 async fn gate_cookie_keeps_the_assurance_level_it_was_issued_with() {
     let app = TestApp::open().await;
     let gate = gate(&app);
-    let ada = email_account(&app).await;
+    let (ada, _) = with_totp(&app).await;
     let stolen = pass(&gate, &ada, WIKI).await;
-    assert_eq!(refusal(&gate, CODE_HOST_URL, &[&stolen]).await, GateRefusal::Session(Shortfall::Level(2)));
-    ada.enrol_totp().await;
-    assert_eq!(refusal(&gate, CODE_HOST_URL, &[&stolen]).await, GateRefusal::Session(Shortfall::Level(2)));
-    let newer = pass(&gate, &ada, CODE_HOST_URL).await;
+
+    let mut key = Authenticator::new(1);
+    ada.register(&mut key).await;
+    ada.step_up_with(&mut key).await;
+    assert_eq!(check(&gate, WIKI, &[&stolen]).await.expect("a step-up ends no cookie").level, 2);
+
+    let newer = pass(&gate, &ada, WIKI).await;
     // If a request has several cookies for the same session, the newest is used.
-    let identity = check(&gate, CODE_HOST_URL, &[&stolen, &newer, &stolen]).await.expect("allowed");
-    assert_eq!((identity.level, identity.name.as_str()), (2, "Ada.Byron@example.org"), "the domain has no capitals");
+    let identity = check(&gate, WIKI, &[&stolen, &newer, &stolen]).await.expect("allowed");
+    assert_eq!((identity.level, identity.name.as_str()), (3, "Ada.Byron@example.org"), "the domain has no capitals");
     assert_eq!(identity.email, ADA.to_lowercase(), "the address is normalised");
     assert_eq!(identity.user, ada.context.session.user.to_string());
 }
@@ -163,6 +167,33 @@ async fn tampered_conflicting_and_revoked_gate_cookies_are_rejected() {
     let other_session = app.visitor().await.sign_in_with_totp(&phone).await;
     app.portal.accounts.end_other_sessions(&other_session.context).await.done();
     assert_eq!(refusal(&gate, CODE_HOST_URL, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
+}
+
+#[tokio::test]
+async fn ending_the_other_sessions_ends_the_gate_cookies_of_this_one() {
+    let app = TestApp::open().await;
+    let gate = gate(&app);
+    let ada = email_account(&app).await;
+    let stolen = pass(&gate, &ada, WIKI).await;
+
+    app.portal.accounts.end_other_sessions(&ada.context).await.done();
+    assert!(check(&gate, WIKI, &[&pass(&gate, &ada, WIKI).await]).await.is_ok());
+
+    app.advance(MINUTE * 59);
+    assert_eq!(refusal(&gate, WIKI, &[&stolen]).await, GateRefusal::SignIn(PassState::Invalid));
+    app.advance(MINUTE * 2);
+    assert!(!ada.has_valid_session().await, "a revoked cookie does not keep the session active");
+}
+
+#[tokio::test]
+async fn first_second_factor_ends_the_earlier_gate_cookies() {
+    let app = TestApp::open().await;
+    let gate = gate(&app);
+    let ada = email_account(&app).await;
+    let stolen = pass(&gate, &ada, WIKI).await;
+
+    ada.enrol_totp().await;
+    assert_eq!(refusal(&gate, WIKI, &[&stolen]).await, GateRefusal::SignIn(PassState::Invalid));
 }
 
 #[tokio::test]
