@@ -14,20 +14,19 @@ pub const PORTAL_HOST: &str = "mfa.example.org";
 pub const PROTECTED_HOST: &str = "wiki.example.org";
 
 const PATH: &str = "/api/v1/forward-auth";
-const COOKIE_NAME: &str = "__Secure-postern-gate";
+const COOKIE_NAME: &str = "__Host-postern-gate";
 const RULES: &str = "[[rule]]\nhosts = \"*.example.org\"\nlevel = 1\n";
-const HEADERS: [(&str, &str); 5] = [
+const PAGE: &str = "/page?a=b";
+const HEADERS: [(&str, &str); 4] = [
     ("x-forwarded-method", "GET"),
     ("x-forwarded-proto", "https"),
     ("x-forwarded-host", PROTECTED_HOST),
-    ("x-forwarded-uri", "/page?a=b"),
     ("accept", "text/html"),
 ];
 
 /// Applies the settings that the gate needs, without protecting a host.
 pub fn configure(postern: &mut Process) {
     postern.set("POSTERN_PUBLIC_ORIGIN", ORIGIN);
-    postern.set("POSTERN_GATE_COOKIE_DOMAINS", "example.org");
 }
 
 /// Like [`configure`], with a rules file that protects [`PROTECTED_HOST`].
@@ -50,17 +49,30 @@ pub async fn sign_in(postern: &Process, mail: &SmtpServer, address: &str) -> Bro
 
 /// Sends the forward-auth request for a browser that has no cookies.
 pub async fn check_without_cookie(postern: &Process) -> TestResponse {
-    let mut proxy = Browser::api_client(postern.address, &format!("https://{PROTECTED_HOST}"));
-    let request = proxy.request(Method::GET, PATH);
+    check(&mut new_proxy(postern), PAGE).await
+}
+
+/// Returns a client that keeps the cookies of [`PROTECTED_HOST`].
+fn new_proxy(postern: &Process) -> Browser {
+    Browser::api_client(postern.address, &format!("https://{PROTECTED_HOST}"))
+}
+
+async fn check(proxy: &mut Browser, uri: &str) -> TestResponse {
+    let request = proxy.request(Method::GET, PATH).header("x-forwarded-uri", uri);
     proxy.send(HEADERS.into_iter().fold(request, |request, (name, value)| request.header(name, value))).await
 }
 
 /// Gets the gate's cookie for a signed-in browser, and returns the forward-auth request that carries it.
 pub async fn forward_auth_request(postern: &Process, browser: &mut Browser) -> Request<Bytes> {
-    let redirect = check_without_cookie(postern).await.location().expect("a location");
-    browser.open(redirect.strip_prefix(ORIGIN).expect("the portal")).await;
-    let cookie = format!("{COOKIE_NAME}={}", browser.cookies[COOKIE_NAME]);
-    let request = Request::get(PATH).header(HOST, PROTECTED_HOST).header("cookie", cookie);
+    let mut proxy = new_proxy(postern);
+    let redirect = check(&mut proxy, PAGE).await.location().expect("a location");
+    let page = browser.open(redirect.strip_prefix(ORIGIN).expect("the portal")).await;
+    let link = page.attribute("main a", "href").expect("a link");
+    check(&mut proxy, link.split_once(PROTECTED_HOST).expect("the application").1).await;
+
+    let cookie = format!("{COOKIE_NAME}={}", proxy.cookies[COOKIE_NAME]);
+    let request =
+        Request::get(PATH).header(HOST, PROTECTED_HOST).header("x-forwarded-uri", PAGE).header("cookie", cookie);
     let request = HEADERS.into_iter().fold(request, |request, (name, value)| request.header(name, value));
     let request = request.body(Bytes::new()).expect("a request");
     assert_eq!(Connection::open(postern.address).await.send(request.clone()).await.status(), 200);

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use postern_core::rules::gate::{
-    Access, HostPattern, InvalidPrefix, Member, Method, PathPrefix, Requirement, Rule, Rules, is_within,
+    Access, HostPattern, InvalidPrefix, Member, Method, PathPrefix, Requirement, Rule, Rules,
 };
 use postern_identity::applications::{GateSettings, RemoteUser};
 use postern_identity::settings;
@@ -19,7 +19,7 @@ settings! {
     struct GateSection {
         /// TOML file with access rules for forward auth, besides the stored applications. The gate denies all other hosts.
         file: Option<TomlFile> = optional("gate.rules_file", |path| TomlFile::read(&parse::file(path)?)),
-        /// Domains of the protected applications, such as `example.org`. All their hosts receive the gate's cookie.
+        /// Domains whose hosts share one gate cookie below level 3. Each of them can then open the others as its visitors.
         cookie_domains: Vec<String> = list("gate.cookie_domains", parse::host_name),
         /// Value of the `Remote-User` header: `id` (the account id, which never changes) or `email`.
         remote_user: RemoteUser =
@@ -39,21 +39,14 @@ pub(super) fn section() -> Field<GateSettings> {
     })
 }
 
-/// Checks that browsers will send the cookie to every application that needs it.
+/// Checks that browsers will accept the gate's cookies.
 fn validate_cookie_scope(GateSettings { rules, cookie_domains, .. }: &GateSettings, reader: &mut Reader) {
-    let restricted = rules.iter().filter(|rule| matches!(rule.access, Access::Restricted(_)));
-    let mut hosts: Vec<&str> = restricted.flat_map(|rule| rule.hosts.iter().map(HostPattern::name)).collect();
-    if !hosts.is_empty() && public_origin(reader).is_some_and(|origin| !origin.is_https()) {
+    let needs_cookie = rules.iter().any(|rule| matches!(rule.access, Access::Restricted(_)));
+    if needs_cookie && public_origin(reader).is_some_and(|origin| !origin.is_https()) {
         reader.error("public_origin", "must be https for the gate's cookie; for development, see `postern dev-cert`");
     }
     for domain in cookie_domains.iter().filter(|domain| !domain.contains('.')) {
         reader.error("gate.cookie_domains", format!("{domain:?} is a top-level domain; browsers reject its cookies"));
-    }
-    hosts.retain(|host| !cookie_domains.iter().any(|domain| is_within(host, domain)));
-    hosts.sort_unstable();
-    hosts.dedup();
-    if !hosts.is_empty() {
-        reader.error("gate.cookie_domains", format!("does not cover {}, which the rules restrict", hosts.join(", ")));
     }
 }
 

@@ -58,7 +58,6 @@ pub struct ConnectionSettings {
     pub issuer: String,
     pub address: PortalAddress,
     pub has_trusted_proxies: bool,
-    pub cookie_domains: Vec<String>,
     pub remote_user: RemoteUser,
     pub radius: RadiusServer,
 }
@@ -216,7 +215,6 @@ impl ApplicationService {
             issuer: self.provider.issuer().to_owned(),
             address: PortalAddress::of(&self.backend.settings),
             has_trusted_proxies: self.backend.settings.has_trusted_proxies,
-            cookie_domains: catalog.gate().cookie_domains.clone(),
             remote_user: catalog.gate().remote_user,
             radius: RadiusServer::of(&self.backend.settings),
         })

@@ -209,10 +209,10 @@ pub fn choice_view(frame: Frame) -> AnyView {
 }
 
 pub fn proxy_view(frame: Frame, groups: Vec<GroupView>, settings: &ConnectionSettings) -> AnyView {
-    let content = if settings.issuer.starts_with("https:") && !settings.cookie_domains.is_empty() {
+    let content = if settings.issuer.starts_with("https:") {
         let empty = ApplicationFields::default();
         let fields = Fields::new(&empty, &frame.flash);
-        let hosts = fields.hosts(t!("console-app-hosts-within", domains = settings.cookie_domains.join(", ")));
+        let hosts = fields.hosts(t!("console-app-hosts", "new-hint"));
         form(AddProxy::PATH, (fields.name(), hosts, initial_fields(groups, &frame.flash)).into_any())
     } else {
         view! { <Banner tone=Tone::Warning>{t!("console-app-proxy", "not-ready")}</Banner> }.into_any()

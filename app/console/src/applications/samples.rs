@@ -116,7 +116,6 @@ fn portal() -> ConnectionSettings {
         issuer: "https://mfa.example.org".into(),
         address: PortalAddress::Http(([127, 0, 0, 1], 3000).into()),
         has_trusted_proxies: true,
-        cookie_domains: vec!["example.org".into()],
         remote_user: RemoteUser::Id,
         radius: RadiusServer { host: "mfa.example.org".into(), port: 1812 },
     }

@@ -311,7 +311,6 @@ application-expects-public = Das lässt sich nicht ändern. Fügen Sie stattdess
 application-expects-scopes = Erlaubt sind profile, email, groups und offline_access.
 application-expects-refresh-lifetime = Erlaubt ist eine Dauer von 1h bis 365d, zum Beispiel 90d.
 application-expects-other-connection = Das gehört zu einer anderen Art der Anbindung. Eine Anwendung hat entweder Hosts, Weiterleitungs-URIs oder RADIUS-Clients.
-application-host-outside-cookie-domains = Der Host { $host } liegt außerhalb von gate.cookie_domains. Ergänzen Sie dort seine Domain.
 application-host-of-portal = { $host } ist der Host von Postern selbst.
 application-host-in-rules-file = Der Host { $host } wird von gate.rules_file abgedeckt. Ein Host steht entweder in dieser Datei oder in einer gespeicherten Anwendung.
 application-radius-client-taken = Die Quelladresse { $client } gehört zur Anwendung { $name }.

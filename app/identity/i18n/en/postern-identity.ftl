@@ -318,7 +318,6 @@ application-expects-public = It cannot be changed. Add another application inste
 application-expects-scopes = It takes profile, email, groups and offline_access.
 application-expects-refresh-lifetime = It takes a duration from 1h to 365d, such as 90d.
 application-expects-other-connection = It belongs to another kind of connection. An application has either hosts, redirect URIs or RADIUS clients.
-application-host-outside-cookie-domains = The host { $host } is outside gate.cookie_domains. Add its domain to that setting.
 application-host-of-portal = The host { $host } is that of Postern itself.
 application-host-in-rules-file = The host { $host } is covered by gate.rules_file. A host is either in that file or in a stored application.
 application-radius-client-taken = The source address { $client } belongs to the application { $name }.

@@ -323,7 +323,6 @@ application-expects-public = Ce champ ne peut pas être modifié. Ajoutez plutô
 application-expects-scopes = Ce champ accepte profile, email, groups et offline_access.
 application-expects-refresh-lifetime = Ce champ accepte une durée de 1h à 365d, par exemple 90d.
 application-expects-other-connection = Ce champ relève d’un autre type d’intégration. Une application a soit des hôtes, soit des URI de redirection, soit des clients RADIUS.
-application-host-outside-cookie-domains = L’hôte { $host } n’est pas couvert par gate.cookie_domains. Ajoutez son domaine à ce paramètre.
 application-host-of-portal = L’hôte { $host } est celui de Postern lui-même.
 application-host-in-rules-file = L’hôte { $host } est couvert par gate.rules_file. Un hôte figure soit dans ce fichier, soit dans une application enregistrée.
 application-radius-client-taken = L’adresse source { $client } appartient à l’application { $name }.

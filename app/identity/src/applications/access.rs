@@ -268,7 +268,7 @@ impl Catalog {
     /// Evaluates the rules for a `GET` request through the gate.
     pub fn explain_url(&self, principal: &Principal, target: &Target, now: Timestamp) -> AccessVerdict {
         match self.requirements(target, &Method::get()) {
-            Ok(Some((requirements, _))) => principal.explain_all(requirements, now),
+            Ok(Some(requirements)) => principal.explain_all(requirements, now),
             Ok(None) => AccessVerdict::Public,
             Err(_) => AccessVerdict::NoRule,
         }
@@ -314,7 +314,7 @@ impl Catalog {
             Some(target) => self.explain_url(principal, target, now),
             None => principal.explain_application(application, now),
         };
-        let at_target = target.and_then(|it| self.requirements(&it, &Method::get()).ok()??.0.first().copied());
+        let at_target = target.and_then(|it| self.requirements(&it, &Method::get()).ok()??.first().copied());
         let requirement = at_target.unwrap_or(&application.requirement);
         let rule = requirement.for_account(principal.candidate()).unwrap_or(requirement);
         ApplicationAccess {

@@ -56,7 +56,6 @@ struct StoredHost {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum HostProblem {
-    OutsideCookieDomains,
     /// If the portal were behind its own gate, nobody could sign in.
     OfPortal,
     InRulesFile,
@@ -68,7 +67,6 @@ impl HostProblem {
     /// Explains the problem in the current language.
     pub fn describe(&self, host: &str) -> String {
         match self {
-            Self::OutsideCookieDomains => t!("application-host-outside-cookie-domains", host = host),
             Self::OfPortal => t!("application-host-of-portal", host = host),
             Self::InRulesFile => t!("application-host-in-rules-file", host = host),
             Self::Taken(name) => t!("application-host-taken", host = host, name = name),
@@ -202,34 +200,30 @@ impl Catalog {
         std::iter::once(self.gate().rules.clone()).chain(stored).collect()
     }
 
-    /// Returns what a request through the gate must meet, the highest level first, and the domain of the gate cookie.
-    /// Returns `None` if the request is public.
+    /// Returns what a request through the gate must meet, the highest level first, or `None` if it is public.
     ///
     /// # Errors
-    /// Fails if no rule or no cookie domain covers the request, or its path is ambiguous.
-    pub fn requirements(
-        &self,
-        target: &Target,
-        method: &Method,
-    ) -> Result<Option<(Vec<&Requirement>, &str)>, Unmatched> {
+    /// Fails if no rule covers the request, its path is ambiguous, or it is for the portal.
+    pub fn requirements(&self, target: &Target, method: &Method) -> Result<Option<Vec<&Requirement>>, Unmatched> {
         let host = target.host();
         let rules = self.stored_hosts.get(host).map_or(&self.gate().rules, |stored| &stored.rules);
         let mut requirements = rules.requirements(target, method)?;
         if requirements.is_empty() {
             return Ok(None);
         }
+        if host == self.portal_host {
+            return Err(Unmatched::NoRule);
+        }
+
         // One step-up then satisfies all requirements.
         requirements.sort_by_key(|requirement| std::cmp::Reverse(requirement.level));
-        let domain = self.gate().cookie_domain(host).filter(|_| host != self.portal_host);
-        Ok(Some((requirements, domain.ok_or(Unmatched::NoRule)?)))
+        Ok(Some(requirements))
     }
 
     /// Returns why the configuration lets no stored application have a host, given in lower case.
     pub fn configuration_problem(&self, host: &str) -> Option<HostProblem> {
         if host == self.portal_host {
             Some(HostProblem::OfPortal)
-        } else if self.gate().cookie_domain(host).is_none() {
-            Some(HostProblem::OutsideCookieDomains)
         } else {
             self.gate().rules.covers(host).then_some(HostProblem::InRulesFile)
         }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use postern_core::rules::gate::{HostPattern, PathPrefix, Requirement, Rule, Rules, is_within};
+use postern_core::rules::level;
 
 use super::application::{Application, Connection, Source};
 use super::proxy::{PathAccess, PathRule, ProxyConnection};
@@ -18,7 +19,7 @@ pub struct Declarations {
 pub struct GateSettings {
     /// The rules of `gate.rules_file`.
     pub rules: Rules,
-    /// Lower-case domains for which the gate cookie is set.
+    /// Lower-case domains whose hosts share a gate cookie below level 3.
     pub cookie_domains: Vec<String>,
     pub remote_user: RemoteUser,
 }
@@ -34,8 +35,13 @@ pub enum RemoteUser {
 }
 
 impl GateSettings {
-    /// Returns the most specific configured cookie domain that covers `host`.
-    pub fn cookie_domain(&self, host: &str) -> Option<&str> {
+    /// Returns the most specific domain whose shared cookie can meet these requirements at `host`. Returns `None` if
+    /// only the host's own cookie can.
+    pub fn shared_domain(&self, host: &str, requirements: &[&Requirement]) -> Option<&str> {
+        if requirements.iter().flat_map(|it| it.alternatives()).any(|it| it.level == level::PASSKEY) {
+            return None;
+        }
+
         let domains = self.cookie_domains.iter().map(String::as_str);
         domains.filter(|domain| is_within(host, domain)).max_by_key(|domain| domain.len())
     }

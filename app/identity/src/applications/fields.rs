@@ -58,7 +58,7 @@ pub struct ApplicationFields {
     pub level_from: Option<String>,
     /// Within how many seconds a factor must have been verified. Default: 0, which sets no limit.
     pub fresh: Option<u64>,
-    /// Reverse proxy: the hosts, without wildcards and within `gate.cookie_domains`.
+    /// Reverse proxy: the hosts, without wildcards.
     pub hosts: Option<Vec<String>>,
     /// Reverse proxy: the paths that differ from the rest. The first rule that matches applies.
     pub paths: Option<Vec<PathRuleFields>>,

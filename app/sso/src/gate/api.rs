@@ -20,7 +20,7 @@ use super::error::{AppPasswordRefusal, GateRefusal, PassState, UseCaseError};
 use super::page;
 use super::problems::{self, AppPasswordRateLimit, GateRoute};
 use super::service::{Gate, GateRequest, Identity, RefusedUser};
-use super::tokens::{CODE_PATH, COOKIE, nonce_cookie, without_pass};
+use super::tokens::{CODE_PATH, HOST_COOKIE, SHARED_COOKIE, nonce_cookie, without_pass};
 
 pub const FORWARD_AUTH: &str = "/api/v1/forward-auth";
 pub const AUTH_REQUEST: &str = "/api/v1/auth-request";
@@ -187,8 +187,10 @@ impl ForwardAuth {
             return Err(Denial::CodeExchange(target));
         }
 
-        let passes: Vec<&str> = cookies::values(headers, COOKIE).collect();
-        let request = GateRequest { target: &target, method: &method, passes: &passes, network };
+        let passes: Vec<&str> = cookies::values(headers, HOST_COOKIE).collect();
+        let shared_passes: Vec<&str> = cookies::values(headers, SHARED_COOKIE).collect();
+        let request =
+            GateRequest { target: &target, method: &method, passes: &passes, shared_passes: &shared_passes, network };
         match app_password(headers) {
             Some(password) => {
                 self.gate.check_app_password(request, password.expose()).await.map_err(|error| match error {
@@ -237,8 +239,7 @@ impl ForwardAuth {
             return Ok(page::no_rule(site, *unmatched, host).into_response());
         }
 
-        let needs_code = gate.cookie_domain(host).is_some_and(|domain| !gate.is_own_domain(&domain));
-        let nonce = needs_code.then(|| gate.tokens.nonce(headers));
+        let nonce = gate.needs_code(target, method).then(|| gate.tokens.nonce(headers));
         let cookie = nonce.clone().and_then(nonce_cookie);
 
         let (url, form_action) = if method.is_get() {
@@ -300,7 +301,7 @@ impl ForwardAuth {
     async fn exchange_code(&self, family: ProxyFamily, target: &Target, headers: &HeaderMap) -> ApiResult<Response> {
         let code = target.path().strip_prefix(CODE_PATH).unwrap_or_default();
         Ok(match self.gate.tokens.redeem_code(code).await? {
-            Some(grant) if self.gate.cookie_domain(target.host()).as_ref() == Some(&grant.pass.domain) => {
+            Some(grant) if grant.is_at(target.host()) => {
                 // Tabs that open at once overwrite each other's nonce. Those that lose still keep their URL.
                 let cookie = if grant.is_for(headers) { grant.pass.header() } else { None };
                 family.redirect(grant.return_to, cookie)

@@ -159,7 +159,7 @@ impl Gate {
     ) -> Result<Identity, UseCaseError<AppPasswordRefusal>> {
         let catalog = self.catalog_for(request.target).await?;
         let received = self.receive(&catalog, request).await.map_err(AppPasswordRefusal::Gate);
-        let Some((requirements, _)) = received.map_err(UseCaseError::Refused)? else {
+        let Some(requirements) = received.map_err(UseCaseError::Refused)? else {
             return Ok(Identity::default());
         };
 

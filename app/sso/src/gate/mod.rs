@@ -21,7 +21,7 @@ pub(crate) use level_prompt::claim_level_prompt;
 pub(crate) use page::{RefusalPage, expired_link};
 pub use service::{Gate, GateRequest, Identity};
 pub(crate) use service::{RefusedUser, check_session, principal_of};
-pub use tokens::{COOKIE, PassCookie};
+pub use tokens::PassCookie;
 
 use postern_web::ui::Routes;
 

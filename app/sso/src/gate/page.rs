@@ -23,7 +23,7 @@ use postern_web::ui::{
 use super::error::{GateRefusal, PassState, UseCaseError};
 use super::level_prompt::claim_level_prompt;
 use super::service::{Gate, RefusedUser};
-use super::tokens::{COOKIE, PassCookie};
+use super::tokens::{PassCookie, SHARED_COOKIE};
 
 const PAGE: Page = Page::GATE;
 
@@ -78,18 +78,20 @@ async fn load_page() -> UiResult {
     if let Some(failed_pass) = failed_pass
         && count_return(&gate, &request.context, &return_to).await? > MAX_RETURNS
     {
-        let has_cookie = cookies::values(&expect_context::<Parts>().headers, COOKIE).next().is_some();
-        return Ok(redirect_loop(&return_to, failed_pass, has_cookie).reply(&site));
+        let is_shared = pass.is_some_and(|pass| pass.domain.is_some());
+        return Ok(redirect_loop(&return_to, failed_pass, is_shared).reply(&site));
     }
-    // One gate cookie opens all applications behind the proxy, so this is the only chance to ask for the others.
+    // A shared cookie opens other applications too, so this may be the only chance to ask for them.
     let is_behind_proxy = |application: &Application| application.proxy().is_some();
     if claim_level_prompt(&gate.backend, &gate.registry.last_known(), &state, is_behind_proxy).await {
         return Ok(Reply::redirect(Page::UPCOMING_LEVEL));
     }
 
     let (href, cookie) = match pass {
-        Some(pass) if !gate.is_own_domain(&pass.domain) => {
-            (gate.tokens.issue_code(&return_to, pass, nonce.unwrap_or_default()).await?, None)
+        Some(pass) if !gate.can_set_cookie(pass.domain.as_deref()) => {
+            let url = gate.tokens.issue_code(state.session.user, &return_to, pass, nonce.unwrap_or_default()).await?;
+            let Some(url) = url else { return Ok(too_many_codes(&site, &return_to)) };
+            (url, None)
         }
         pass => (return_to.to_string(), pass.and_then(PassCookie::header)),
     };
@@ -102,6 +104,11 @@ async fn load_page() -> UiResult {
 pub fn expired_link(site: &Site) -> Reply {
     let home = format!("{}{}", site.origin, Page::OVERVIEW);
     Notice::new(t!("gate-expired"), t!("gate-expired-text"), t!("gate-home"), home).reply(site).status(StatusCode::GONE)
+}
+
+fn too_many_codes(site: &Site, url: &Target) -> Reply {
+    let notice = Notice::new(t!("gate-too-many"), t!("gate-too-many", "text"), t!("gate-try-again"), url.to_string());
+    notice.reply(site).status(StatusCode::TOO_MANY_REQUESTS)
 }
 
 /// A parsed [`ApplicationRequest`].
@@ -237,10 +244,12 @@ pub fn no_rule(site: &Site, unmatched: Unmatched, host: &str) -> Reply {
 }
 
 /// Builds the redirect loop error page, with the likely reason why the gate cookie is not arriving.
-fn redirect_loop(target: &Target, state: PassState, has_cookie: bool) -> Notice {
+fn redirect_loop(target: &Target, state: PassState, is_shared: bool) -> Notice {
+    let has_cookie = cookies::contains(&expect_context::<Parts>().headers, SHARED_COOKIE);
     let host = target.host();
     let text = match state {
         _ if !target.is_https() => t!("gate-without-https", host = host),
+        _ if !is_shared => t!("gate-host-cookie-lost", host = host),
         PassState::Several | PassState::Invalid => t!("gate-other-cookie"),
         _ if has_cookie => t!("gate-cookie-not-verified-on", host = host),
         _ => t!("gate-cookie-refused"),

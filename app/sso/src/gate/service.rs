@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use postern_core::engine::InternalError;
-use postern_core::model::{GroupName, Network, Timestamp, User};
+use postern_core::model::{FactorStrength, GroupName, Network, Timestamp, User};
 use postern_core::rules::gate::{Method, Requirement, Target, Unmatched, is_within};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits::CLOCK_SKEW;
@@ -14,7 +14,7 @@ use postern_identity::users::{ApplicationAccess, SessionState, UserRepository, U
 
 use super::error::{GateRefusal, PassState, Result, UseCaseError};
 use super::token_service::Tokens;
-use super::tokens::{Pass, PassCookie};
+use super::tokens::{Pass, PassCookie, Scope};
 
 /// The forward auth service.
 #[derive(Clone)]
@@ -32,8 +32,10 @@ pub struct Gate {
 pub struct GateRequest<'a> {
     pub target: &'a Target,
     pub method: &'a Method,
-    /// The values of all cookies with the name [`COOKIE`](super::COOKIE).
+    /// The values of the host's own gate cookie.
     pub passes: &'a [&'a str],
+    /// The values of the gate cookie that a domain shares.
+    pub shared_passes: &'a [&'a str],
     /// The client's IP network.
     pub network: Network,
 }
@@ -99,7 +101,7 @@ impl Gate {
         &self,
         catalog: &'c Catalog,
         request: GateRequest<'_>,
-    ) -> Result<Option<(Vec<&'c Requirement>, &'c str)>, GateRefusal> {
+    ) -> Result<Option<Vec<&'c Requirement>>, GateRefusal> {
         let requirements = catalog.requirements(request.target, request.method).map_err(GateRefusal::Unmatched);
         if let Some(application) = catalog.application_at(request.target.host()) {
             self.monitor.note_request(&application.id);
@@ -117,9 +119,11 @@ impl Gate {
     /// The [`GateRefusal`] of the rule that the request does not meet.
     pub async fn check(&self, request: GateRequest<'_>) -> Result<Identity> {
         let catalog = self.catalog_for(request.target).await?;
-        let Some((requirements, domain)) = self.receive(&catalog, request).await? else {
+        let Some(requirements) = self.receive(&catalog, request).await? else {
             return Ok(Identity::default());
         };
+
+        let domain = catalog.gate().shared_domain(request.target.host(), &requirements);
         let (pass, mut state) = self.load_session(domain, request).await?;
         // A stolen gate cookie must not gain privileges from a later step-up.
         let level = state.level.min(pass.level);
@@ -167,8 +171,28 @@ impl Gate {
         Box::pin(self.monitor.record_refusal(&application.id, refusal, request.network)).await;
     }
 
-    async fn load_session(&self, domain: &str, request: GateRequest<'_>) -> Result<(Pass, SessionState)> {
-        let pass = self.tokens.read_pass(domain, request.passes).map_err(GateRefusal::SignIn)?;
+    /// Returns the host's own pass, or the one that `domain` shares.
+    fn choose_pass(&self, domain: Option<&str>, request: GateRequest<'_>) -> Result<Pass, PassState> {
+        let own = self.tokens.read_pass(Scope::Host(request.target.host()), request.passes);
+        let Some(domain) = domain else { return own };
+
+        // Every host of the domain can copy this one, so it is not phishing-resistant.
+        let shared = self.tokens.read_pass(Scope::Domain(domain), request.shared_passes);
+        let shared = shared.map(|pass| Pass { level: pass.level.limited_to(FactorStrength::Code), ..pass });
+
+        // Either may be left from an earlier session. A refusal renews the shared one, which must then win.
+        let is_newer = |own: &Pass, shared: &Pass| {
+            shared.issued_at < own.issued_at && own.issued_at <= self.backend.now() + CLOCK_SKEW
+        };
+        match (own, shared) {
+            (Ok(own), Ok(shared)) if is_newer(&own, &shared) => Ok(own),
+            (Ok(own), Err(_)) => Ok(own),
+            (_, shared) => shared,
+        }
+    }
+
+    async fn load_session(&self, domain: Option<&str>, request: GateRequest<'_>) -> Result<(Pass, SessionState)> {
+        let pass = self.choose_pass(domain, request).map_err(GateRefusal::SignIn)?;
         let session_ended = GateRefusal::SignIn(PassState::Invalid);
         let admitted = self.users.touch_session_as_of(&pass.context(request.network), pass.generation).await;
         let state = admitted.map_err(|error| error.map_refusal(|_| session_ended))?.ok_or(session_ended)?;
@@ -179,7 +203,8 @@ impl Gate {
     /// no rule matches, or the account cannot be read.
     pub(super) async fn find_refused_user(&self, request: GateRequest<'_>) -> Option<RefusedUser> {
         let catalog = self.registry.last_known();
-        let (_, domain) = catalog.requirements(request.target, request.method).ok()??;
+        let requirements = catalog.requirements(request.target, request.method).ok()??;
+        let domain = catalog.gate().shared_domain(request.target.host(), &requirements);
         let (_, state) = self.load_session(domain, request).await.ok()?;
         self.refused_user(request.target, request.method, &state)
     }
@@ -187,7 +212,7 @@ impl Gate {
     /// Like [`find_refused_user`](Self::find_refused_user), for a session that is already loaded.
     pub(super) fn refused_user(&self, target: &Target, method: &Method, state: &SessionState) -> Option<RefusedUser> {
         let catalog = self.registry.last_known();
-        let (requirements, _) = catalog.requirements(target, method).ok()??;
+        let requirements = catalog.requirements(target, method).ok()??;
         let principal = principal_of(state, &catalog, &self.backend.settings).ok()?;
         RefusedUser::new(state, requirements.into_iter().find(|it| it.for_account(principal.candidate()).is_none()))
     }
@@ -205,12 +230,15 @@ impl Gate {
         network: Network,
     ) -> Result<Option<PassCookie>> {
         let catalog = self.catalog_for(target).await?;
-        let Some((requirements, domain)) = catalog.requirements(target, method).map_err(GateRefusal::Unmatched)? else {
+        let Some(requirements) = catalog.requirements(target, method).map_err(GateRefusal::Unmatched)? else {
             return Ok(None);
         };
-        let request = GateRequest { target, method, passes: &[], network };
+        let request = GateRequest { target, method, passes: &[], shared_passes: &[], network };
         self.admit(&catalog, request, &requirements, state, state.level, state.now).await?;
-        Ok(Some(self.tokens.issue_pass(domain, state)?))
+
+        let host = target.host();
+        let scope = catalog.gate().shared_domain(host, &requirements).map_or(Scope::Host(host), Scope::Domain);
+        Ok(Some(self.tokens.issue_pass(scope, state)?))
     }
 
     /// Returns the name of the stored application at a host. Those of the rules file have only hosts.
@@ -220,14 +248,16 @@ impl Gate {
         Some(application.name.clone())
     }
 
-    /// Returns the domain of the gate cookie for a host.
-    pub(super) fn cookie_domain(&self, host: &str) -> Option<String> {
-        self.registry.last_known().gate().cookie_domain(host).map(str::to_owned)
+    /// Returns whether the gate cookie for a request has to be fetched with a one-time code.
+    pub(super) fn needs_code(&self, target: &Target, method: &Method) -> bool {
+        let catalog = self.registry.last_known();
+        let requirements = catalog.requirements(target, method).ok().flatten().unwrap_or_default();
+        !self.can_set_cookie(catalog.gate().shared_domain(target.host(), &requirements))
     }
 
-    /// Returns whether the portal can set cookies for a domain.
-    pub(super) fn is_own_domain(&self, domain: &str) -> bool {
-        is_within(self.registry.last_known().portal_host(), domain)
+    /// Returns whether the portal itself can set a gate cookie with this [domain](PassCookie::domain).
+    pub(super) fn can_set_cookie(&self, domain: Option<&str>) -> bool {
+        domain.is_some_and(|domain| is_within(self.registry.last_known().portal_host(), domain))
     }
 
     /// Returns whether a `Host` header names the portal itself.

@@ -5,7 +5,7 @@ use postern_core::model::UserId;
 use postern_core::port::Key;
 use postern_core::seal::LookupKey;
 
-use super::tokens::{Grant, Pass, Ticket};
+use super::tokens::{Grant, Pass, Scope, Ticket};
 
 const GATE: &str = "gate";
 
@@ -14,14 +14,25 @@ pub(super) fn code(lookup: &LookupKey, code: &str) -> RecordKey<Grant> {
     RecordKey::new(lookup.name("gate code", code), "gate-code", 6 * KIB)
 }
 
-/// The associated data of the gate cookie for a domain.
-pub(super) fn pass(domain: &str) -> RecordKey<Pass> {
-    RecordKey::new(GATE, format_args!("gate-pass/{domain}"), KIB)
+/// Counts the one-time codes of an account.
+pub(super) fn issued_codes(account: UserId) -> Key {
+    Key::new(account, "gate-codes")
+}
+
+/// The associated data of a gate cookie.
+pub(super) fn pass(scope: Scope<'_>) -> RecordKey<Pass> {
+    match scope {
+        Scope::Host(host) => RecordKey::new(GATE, format_args!("gate-host-pass/{host}"), KIB),
+        Scope::Domain(domain) => RecordKey::new(GATE, format_args!("gate-pass/{domain}"), KIB),
+    }
 }
 
 /// Identifies the value of a gate cookie in the cache of decrypted ones. It is never stored.
-pub(super) fn cached_pass(domain: &str, value: &str) -> Key {
-    Key::new(value, domain)
+pub(super) fn cached_pass(scope: Scope<'_>, value: &str) -> Key {
+    match scope {
+        Scope::Host(host) => Key::new(value, host),
+        Scope::Domain(domain) => Key::new(value, format_args!("*.{domain}")),
+    }
 }
 
 /// Counts how often an account was asked for the factor that an application will soon require.

@@ -7,7 +7,8 @@ use std::time::Duration;
 use data_encoding::BASE64URL_NOPAD;
 use http::HeaderMap;
 use postern_core::engine::{InternalError, RecordKey};
-use postern_core::model::Session;
+use postern_core::model::{Session, UserId};
+use postern_core::port::{Count, Window};
 use postern_core::rules::gate::Target;
 use postern_identity::backend::Backend;
 use postern_identity::users::{RecordCache, SessionState};
@@ -18,9 +19,12 @@ use serde::de::DeserializeOwned;
 
 use super::error::PassState;
 use super::tables;
-use super::tokens::{CODE_PATH, Grant, NONCE_COOKIE, Pass, PassCookie, Ticket};
+use super::tokens::{CODE_PATH, Grant, NONCE_COOKIE, Pass, PassCookie, Scope, Ticket};
 
 const CODE_TTL: Duration = Duration::from_mins(2);
+
+/// Bounds the records that an account can create.
+const CODES_PER_ACCOUNT: Window = Window::new(120, Duration::from_mins(1)).deferred();
 
 /// Issues and validates gate cookies, return URL tokens and one-time codes.
 pub struct Tokens {
@@ -33,20 +37,25 @@ impl Tokens {
         Self { backend, passes: RecordCache::default() }
     }
 
-    pub fn issue_pass(&self, domain: &str, state: &SessionState) -> Result<PassCookie, InternalError> {
+    pub fn issue_pass(&self, scope: Scope<'_>, state: &SessionState) -> Result<PassCookie, InternalError> {
         let Session { handle, user, started_at, expires_at, .. } = state.session;
         let generation = state.user().generation(handle);
         let pass = Pass { user, handle, started_at, expires_at, level: state.level, issued_at: state.now, generation };
-        let value = self.encrypt(&tables::pass(domain), &pass)?;
-        Ok(PassCookie { value, domain: domain.to_owned(), max_age_secs: state.now.secs_until(expires_at) })
+        let value = self.encrypt(&tables::pass(scope), &pass)?;
+
+        let domain = match scope {
+            Scope::Host(_) => None,
+            Scope::Domain(domain) => Some(domain.to_owned()),
+        };
+        Ok(PassCookie { value, domain, max_age_secs: state.now.secs_until(expires_at) })
     }
 
-    /// Decrypts the gate cookie. Any subdomain can set a cookie with the same name, so all values are checked and the
+    /// Decrypts the gate cookie. Any subdomain can set another shared one, so all values are checked and the
     /// request is rejected if they belong to different sessions.
-    pub(crate) fn read_pass(&self, domain: &str, values: &[&str]) -> Result<Pass, PassState> {
+    pub(crate) fn read_pass(&self, scope: Scope<'_>, values: &[&str]) -> Result<Pass, PassState> {
         let open = |value: &&str| {
-            let key = tables::cached_pass(domain, value);
-            self.passes.get_or_open(&key, Vec::new(), |_| self.decrypt(&tables::pass(domain), value)).ok()
+            let key = tables::cached_pass(scope, value);
+            self.passes.get_or_open(&key, Vec::new(), |_| self.decrypt(&tables::pass(scope), value)).ok()
         };
         let mut passes: Vec<Pass> = values.iter().filter_map(open).collect();
         // Keep only the newest cookie for each session.
@@ -76,19 +85,28 @@ impl Tokens {
 
     /// Issues a one-time code for the gate cookie and returns its redemption URL. The URL is always HTTPS, since an
     /// attacker who chose the nonce could otherwise intercept and redeem the code.
+    ///
+    /// Returns `None` if the account has exceeded [`CODES_PER_ACCOUNT`].
     pub(crate) async fn issue_code(
         &self,
+        account: UserId,
         target: &Target,
         pass: PassCookie,
         nonce: String,
-    ) -> Result<String, InternalError> {
-        let code = self.random();
+    ) -> Result<Option<String>, InternalError> {
         let now = self.backend.now();
-        let records = &self.backend.records;
+        if let Count::Over(_) =
+            self.backend.store.count(&tables::issued_codes(account), &CODES_PER_ACCOUNT, now).await?
+        {
+            return Ok(None);
+        }
+
+        let code = self.random();
         let key = tables::code(&self.backend.lookup, &code);
         let grant = Grant { nonce, pass, return_to: target.to_string() };
-        records.create(&key, &grant, Some(now + CODE_TTL), now).await?;
-        Ok(target.clone().with_path(&format!("{CODE_PATH}{code}")).with_https().to_string())
+        // If a crash loses the code, the browser fetches another.
+        self.backend.records.put_deferred(&key, &grant, now + CODE_TTL, now).await?;
+        Ok(Some(target.clone().with_path(&format!("{CODE_PATH}{code}")).with_https().to_string()))
     }
 
     /// Consumes a code. Only a browser that passes [`Grant::is_for`] may receive the cookie.

@@ -1,14 +1,15 @@
 //! Tokens that the gate issues to browsers.
 //!
-//! - A *pass* is an encrypted cookie for all hosts of a domain. It identifies a session, to the gate only.
+//! - A *pass* is an encrypted cookie that identifies a session, to the gate only. It is sealed with its [`Scope`].
 //! - A *ticket* carries the return address to the portal, encrypted, so that anonymous requests cause no writes. It
 //!   grants nothing, so it does not expire.
-//! - A one-time *code* is exchanged for the pass on domains for which the portal cannot set cookies.
+//! - A one-time *code* is exchanged for the pass at the application's host, for which the portal cannot set cookies.
 
 use std::time::Duration;
 
 use http::{HeaderMap, HeaderValue};
 use postern_core::model::{Browser, Network, Session, SessionContext, SessionHandle, SessionKind, Timestamp, UserId};
+use postern_core::rules::gate::Target;
 use postern_core::rules::level::Level;
 use postern_web::session::cookies;
 use postern_web::ui::ApplicationRequest;
@@ -16,17 +17,27 @@ use serde::{Deserialize, Serialize};
 
 use super::error::PassState;
 
-/// Name of the gate cookie. The `__Secure-` prefix restricts it to HTTPS (RFC 6265bis §4.1.3.1).
-pub const COOKIE: &str = "__Secure-postern-gate";
+/// Name of a host's gate cookie. The `__Host-` prefix stops other hosts from setting it (RFC 6265bis §4.1.3.2).
+pub const HOST_COOKIE: &str = "__Host-postern-gate";
 
-/// Name of the cookie that binds a one-time code to the browser, preventing login CSRF. The `__Host-` prefix stops
-/// sibling subdomains from setting it (RFC 6265bis §4.1.3.2).
+/// Name of a domain's gate cookie. The `__Secure-` prefix restricts it to HTTPS (RFC 6265bis §4.1.3.1).
+pub const SHARED_COOKIE: &str = "__Secure-postern-gate";
+
+/// Name of the cookie that binds a one-time code to the browser, preventing login CSRF.
 pub const NONCE_COOKIE: &str = "__Host-postern-gate-start";
 
 /// Path prefix on protected hosts where a one-time code is exchanged for the gate cookie.
 pub const CODE_PATH: &str = "/postern-gate/pass/";
 
 const NONCE_TTL: Duration = Duration::from_hours(1);
+
+/// Where a pass is valid.
+#[derive(Clone, Copy, Debug)]
+pub enum Scope<'a> {
+    Host(&'a str),
+    /// All hosts of one of the `gate.cookie_domains`.
+    Domain(&'a str),
+}
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Pass {
@@ -46,7 +57,8 @@ pub struct Pass {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PassCookie {
     pub value: String,
-    pub domain: String,
+    /// The domain that shares the cookie, or `None` if it belongs to one host.
+    pub domain: Option<String>,
     /// The maximum remaining lifetime of the session.
     pub max_age_secs: u64,
 }
@@ -69,8 +81,11 @@ impl Pass {
 
 impl PassCookie {
     pub(super) fn header(self) -> Option<HeaderValue> {
-        let mut cookie = cookies::build(COOKIE, self.value, Duration::from_secs(self.max_age_secs), true);
-        cookie.set_domain(self.domain);
+        let name = if self.domain.is_some() { SHARED_COOKIE } else { HOST_COOKIE };
+        let mut cookie = cookies::build(name, self.value, Duration::from_secs(self.max_age_secs), true);
+        if let Some(domain) = self.domain {
+            cookie.set_domain(domain);
+        }
         cookie.to_string().try_into().ok()
     }
 }
@@ -81,7 +96,7 @@ pub fn nonce_cookie(nonce: String) -> Option<HeaderValue> {
 
 /// Returns the `Cookie` header to forward upstream, with the gate's own cookies removed.
 pub fn without_pass(headers: &HeaderMap) -> HeaderValue {
-    cookies::without(headers, &[COOKIE, NONCE_COOKIE])
+    cookies::without(headers, &[HOST_COOKIE, SHARED_COOKIE, NONCE_COOKIE])
 }
 
 #[derive(Serialize, Deserialize)]
@@ -99,6 +114,11 @@ pub struct Grant {
 }
 
 impl Grant {
+    /// Returns whether the code was issued for this host.
+    pub fn is_at(&self, host: &str) -> bool {
+        self.return_to.parse::<Target>().is_ok_and(|url| url.host() == host)
+    }
+
     /// Returns whether the code was issued for the browser that sent these headers.
     pub fn is_for(&self, headers: &HeaderMap) -> bool {
         cookies::values(headers, NONCE_COOKIE).any(|nonce| nonce == self.nonce)
@@ -115,7 +135,7 @@ mod tests {
     fn only_gate_cookie_is_stripped() {
         let mut headers = HeaderMap::new();
         for line in
-            [b"a=\xeb; __Secure-postern-gate=1;b".as_slice(), b" __Secure-postern-gate = 2; c=__Secure-postern-gate"]
+            [b"a=\xeb; __Secure-postern-gate=1;b".as_slice(), b" __Host-postern-gate = 2; c=__Secure-postern-gate"]
         {
             headers.append(header::COOKIE, HeaderValue::from_bytes(line).expect("valid header"));
         }

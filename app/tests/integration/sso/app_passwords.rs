@@ -8,7 +8,7 @@ use postern_core::model::{AppPasswordId, FactorStrength, Network, Refusal};
 use postern_core::rules::gate::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
 };
-use postern_identity::applications::{GateSettings, RemoteUser};
+use postern_identity::applications::GateSettings;
 use postern_identity::backend::Settings;
 use postern_sso::gate::{
     AppPasswordRefusal, AppPasswordRequest, Gate, GateRefusal, GateRequest, Identity, UseCaseError,
@@ -44,8 +44,7 @@ fn settings() -> GateSettings {
         rule("*.lab.apps.example.org", None, 1, None, "group:research"),
         rule("*.apps.example.org", None, 1, None, "everyone"),
     ]);
-    let cookie_domains = vec!["example.org".to_owned()];
-    GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id }
+    GateSettings { rules, ..GateSettings::default() }
 }
 
 fn gate(app: &TestApp) -> Gate {
@@ -77,7 +76,8 @@ impl Visitor {
 pub async fn send(app: &TestApp, address: &str, password: &str) -> Result<Identity, AppPasswordRefusal> {
     let target = address.parse::<Target>().expect(address);
     let method = Method::get();
-    let request = GateRequest { target: &target, method: &method, passes: &[], network: Network::LOCAL };
+    let request =
+        GateRequest { target: &target, method: &method, passes: &[], shared_passes: &[], network: Network::LOCAL };
     match gate(app).check_app_password(request, password).await {
         Ok(identity) => Ok(identity),
         Err(UseCaseError::Refused(refusal)) => Err(refusal),

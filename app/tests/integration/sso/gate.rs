@@ -7,7 +7,7 @@ use postern_core::rules::gate::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
 };
 use postern_core::rules::session_timeouts::SessionTimeouts;
-use postern_identity::applications::{AccessVerdict, GateSettings, RemoteUser};
+use postern_identity::applications::{AccessVerdict, GateSettings};
 use postern_identity::backend::Settings;
 use postern_mfa_api::ClientRefusal;
 use postern_sso::gate::{Gate, GateRefusal, GateRequest, Identity, PassState, Result, UseCaseError};
@@ -33,8 +33,7 @@ fn settings() -> GateSettings {
         }),
     };
     let rules = Rules::new(vec![rule("wiki.example.org", 1), rule("code.example.org", 2), rule("root.example.org", 3)]);
-    let cookie_domains = vec!["example.org".to_owned()];
-    GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id }
+    GateSettings { rules, ..GateSettings::default() }
 }
 
 fn gate(app: &TestApp) -> Gate {
@@ -56,9 +55,13 @@ pub async fn pass(gate: &Gate, session: &Visitor, url: &str) -> String {
 }
 
 pub async fn check(gate: &Gate, url: &str, passes: &[&str]) -> Result<Identity> {
+    check_with_shared(gate, url, passes, &[]).await
+}
+
+async fn check_with_shared(gate: &Gate, url: &str, passes: &[&str], shared_passes: &[&str]) -> Result<Identity> {
     let target = target(url);
     let method = Method::get();
-    gate.check(GateRequest { target: &target, method: &method, passes, network: Network::LOCAL }).await
+    gate.check(GateRequest { target: &target, method: &method, passes, shared_passes, network: Network::LOCAL }).await
 }
 
 async fn refusal(gate: &Gate, url: &str, passes: &[&str]) -> GateRefusal {
@@ -66,6 +69,69 @@ async fn refusal(gate: &Gate, url: &str, passes: &[&str]) -> GateRefusal {
         Err(UseCaseError::Refused(refusal)) => refusal,
         other => panic!("not refused: {other:?}"),
     }
+}
+
+/// Returns a gate whose hosts share a cookie. The domain is a host too, where `/admin` needs level 3.
+fn sharing_gate(app: &TestApp) -> Gate {
+    let rule = |path: &str, level| Rule {
+        hosts: ["example.org", "*.example.org"].map(|host| HostPattern::parse(host).expect(host)).into(),
+        paths: vec![PathPrefix::parse(path).expect(path)],
+        methods: Vec::new(),
+        access: Access::Restricted(Requirement::level(level)),
+    };
+    let rules = Rules::new(vec![rule("/admin", 3), rule("/", 1)]);
+    app.declare_rules(GateSettings {
+        rules,
+        cookie_domains: vec!["example.org".to_owned()],
+        ..GateSettings::default()
+    });
+    app.portal.gate.clone()
+}
+
+#[tokio::test]
+async fn gate_cookie_opens_only_its_own_host() {
+    let app = TestApp::open().await;
+    let gate = gate(&app);
+    let (ada, _) = with_key(&app).await;
+    let pass = pass(&gate, &ada, WIKI).await;
+
+    assert!(check(&gate, WIKI, &[&pass]).await.is_ok());
+    assert_eq!(refusal(&gate, CODE_HOST_URL, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
+    assert!(check_with_shared(&gate, WIKI, &[], &[&pass]).await.is_err(), "another host could have planted it");
+}
+
+#[tokio::test]
+async fn shared_cookie_opens_its_domain_but_never_gives_level_3() {
+    let app = TestApp::open().await;
+    let gate = sharing_gate(&app);
+    let (ada, _) = with_key(&app).await;
+    let shared = pass(&gate, &ada, WIKI).await;
+
+    assert_eq!(check_with_shared(&gate, "https://example.org/", &[], &[&shared]).await.done().level, 2);
+    for url in ["https://example.org/admin", "https://wiki.example.org/admin"] {
+        assert!(check_with_shared(&gate, url, &[&shared], &[&shared]).await.is_err(), "{url}");
+
+        let own = pass(&gate, &ada, url).await;
+        assert_eq!(check_with_shared(&gate, url, &[&own], &[&shared]).await.done().level, 3);
+        assert!(check_with_shared(&gate, CODE_HOST_URL, &[&own], &[&own]).await.is_err(), "{url}");
+    }
+}
+
+#[tokio::test]
+async fn revoked_cookie_of_one_scope_does_not_hide_a_valid_one_of_the_other() {
+    let app = TestApp::open().await;
+    let gate = sharing_gate(&app);
+    let (ada, _) = with_key(&app).await;
+    let issue = async || (pass(&gate, &ada, "https://wiki.example.org/admin").await, pass(&gate, &ada, WIKI).await);
+    let (revoked_own, revoked_shared) = issue().await;
+
+    app.portal.accounts.end_other_sessions(&ada.context).await.done();
+    app.advance(MINUTE);
+    let (own, shared) = issue().await;
+
+    assert!(check_with_shared(&gate, WIKI, &[&revoked_own], &[&revoked_shared]).await.is_err());
+    assert!(check_with_shared(&gate, WIKI, &[&own], &[&revoked_shared]).await.is_ok());
+    assert!(check_with_shared(&gate, WIKI, &[&revoked_own], &[&shared]).await.is_ok());
 }
 
 #[tokio::test]
@@ -91,8 +157,7 @@ async fn non_canonical_path_must_satisfy_all_rules_for_its_host() {
     ] {
         rules.insert(rules.len() - 1, added);
         let rules = Rules::new(rules.clone());
-        let cookie_domains = vec!["example.org".to_owned()];
-        app.declare_rules(GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id });
+        app.declare_rules(GateSettings { rules, ..GateSettings::default() });
         assert_eq!(refusal(&gate, url, &[&pass]).await.name(), reason);
         assert!(check(&gate, WIKI, &[&pass]).await.is_ok());
     }
@@ -162,7 +227,8 @@ async fn tampered_conflicting_and_revoked_gate_cookies_are_rejected() {
     }
     let bob = app.visitor().await.sign_in(BOB).await;
     let bob_pass = self::pass(&gate, &bob, WIKI).await;
-    assert_eq!(refusal(&gate, WIKI, &[&pass, &bob_pass]).await, GateRefusal::SignIn(PassState::Several));
+    let ada_pass = self::pass(&gate, &ada, WIKI).await;
+    assert_eq!(refusal(&gate, WIKI, &[&ada_pass, &bob_pass]).await, GateRefusal::SignIn(PassState::Several));
     app.advance(Duration::from_secs(phone.setting.period));
     let other_session = app.visitor().await.sign_in_with_totp(&phone).await;
     app.portal.accounts.end_other_sessions(&other_session.context).await.done();
@@ -214,7 +280,9 @@ async fn recent_totp_verification_does_not_satisfy_level_3_max_age_rule() {
     let phone = ada.enrol_totp().await;
     app.advance(STEP_UP_WINDOW);
     ada.submit_current_totp(&phone).await.done();
-    let rejected = refusal(&gate, "https://root.example.org/", &[&pass(&gate, &ada, CODE_HOST_URL).await]).await;
+    let state = app.portal.users.load_session_state(&ada.context).await.done();
+    let rejected =
+        gate.issue_pass(&target("https://root.example.org/"), &Method::get(), &state, Network::LOCAL).await.refusal();
     assert_eq!(rejected, GateRefusal::Session(Shortfall::Fresh(FactorStrength::Key)));
 }
 

@@ -98,7 +98,7 @@ pub struct AppSettings {
     /// Where people open it, if not at its root
     #[arg(long)]
     url: Option<String>,
-    /// A host within gate.cookie_domains (repeatable)
+    /// A host behind the reverse proxy (repeatable)
     #[arg(long = "host", value_name = "HOST", help_heading = "Reverse proxy")]
     hosts: Vec<String>,
     /// Such as '/assets public' or '/admin level=3' (repeatable)

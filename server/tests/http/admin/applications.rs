@@ -169,7 +169,6 @@ async fn application_that_conflicts_with_a_file_or_another_one_is_refused_with_t
     let api = Api::open().await;
     api.post("/applications", notes()).await.expect(201);
     for (settings, reason) in [
-        (json!({ "hosts": ["notes.example.com"] }), "gate.cookie_domains"),
         (json!({ "hosts": ["wiki.example.org"] }), "gate.rules_file"),
         (json!({ "who": ["group:staf"] }), "no group staf"),
     ] {

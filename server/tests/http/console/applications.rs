@@ -142,8 +142,8 @@ async fn application_behind_the_proxy_is_added_with_the_tested_configuration() {
     let (app, _rules) = flow::open(Backend::Embedded, &[]).await;
     let mut browser = operator(&app, Some(Role::Administrator)).await;
     let form = browser.open(NEW_PROXY).await;
-    let form = browser.submit(&form, ADD_PROXY, &[("name", "Notes"), ("hosts", "notes.example.com")]).await;
-    assert_shows(&form, "outside gate.cookie_domains");
+    let form = browser.submit(&form, ADD_PROXY, &[("name", "Notes"), ("hosts", "wiki.example.org")]).await;
+    assert_shows(&form, "gate.rules_file");
     assert_eq!(form.attributes("[aria-invalid='true']", "name"), ["hosts"]);
     let page = browser.submit(&form, ADD_PROXY, &[("hosts", "notes.example.org\r\nnotes.example.net")]).await;
     assert_shows(&page, "Notes was added.");
@@ -169,10 +169,10 @@ async fn connection_tab_warns_only_while_no_proxy_is_trusted() {
 }
 
 #[tokio::test]
-async fn portal_without_a_cookie_domain_says_what_a_proxy_needs_instead_of_a_form() {
+async fn portal_without_https_says_what_a_proxy_needs_instead_of_a_form() {
     let (_app, mut browser) = console().await;
     let page = browser.open(NEW_PROXY).await;
-    assert_shows(&page, "gate.cookie_domains");
+    assert_shows(&page, "public_origin with https");
     assert!(!page.has_form(ADD_PROXY));
 }
 

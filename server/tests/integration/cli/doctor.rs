@@ -69,7 +69,6 @@ async fn doctor_names_level_3_without_groups_where_sign_up_is_self_service() {
             ("POSTERN_PUBLIC_ORIGIN", "https://door.example.org"),
             ("POSTERN_SMTP_URL", "smtp://127.0.0.1:1"),
             ("POSTERN_MAIL_FROM", "mfa@example.org"),
-            ("POSTERN_GATE_COOKIE_DOMAINS", "example.org"),
             ("POSTERN_GATE_RULES_FILE", rules.to_str().expect("a path")),
         ];
         postern.run(&["doctor"], &settings, &[]).1

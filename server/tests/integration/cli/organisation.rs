@@ -14,7 +14,6 @@ async fn exercise(mut postern: Postern, is_running: bool) {
     let rules = "[[rule]]\nhosts = 'wiki.example.org'\nlevel = 3\nwho = 'group:admins'\n\n\
                  [[rule]]\nhosts = 'wiki.example.org'\nlevel = 2\nwho = 'group:staff'\n";
     postern.process.set("POSTERN_GATE_RULES_FILE", &file("gate.toml", rules));
-    postern.process.set("POSTERN_GATE_COOKIE_DOMAINS", "example.org");
     postern.process.set("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org");
     postern.process.set("POSTERN_TRUSTED_PROXIES", "127.0.0.1");
     postern.process.set("POSTERN_SMTP_URL", &mail.url());

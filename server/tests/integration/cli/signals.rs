@@ -79,7 +79,6 @@ async fn sighup_reloads_gate_rules_only_if_valid() {
         ("POSTERN_SMTP_URL", &mail.url()),
         ("POSTERN_MAIL_FROM", "mfa@example.org"),
         ("POSTERN_TRUSTED_PROXIES", "127.0.0.1"),
-        ("POSTERN_GATE_COOKIE_DOMAINS", "example.org"),
         ("POSTERN_GATE_RULES_FILE", &file.path().to_string_lossy()),
     ]);
     let proxy = Browser::api_client(process.address, "http://postern.internal");

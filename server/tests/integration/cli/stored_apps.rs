@@ -9,7 +9,6 @@ pub async fn portal() -> Postern {
         ("POSTERN_PUBLIC_ORIGIN", "https://door.example.org"),
         ("POSTERN_SMTP_URL", "smtp://127.0.0.1:1"),
         ("POSTERN_MAIL_FROM", "mfa@example.org"),
-        ("POSTERN_GATE_COOKIE_DOMAINS", "example.org"),
     ] {
         postern.process.set(name, value);
     }
@@ -57,7 +56,7 @@ async fn application_with_path_rules_is_added_to_a_running_portal() {
 #[tokio::test]
 async fn mistake_in_a_new_application_is_refused_with_the_reason() {
     let postern = portal().await;
-    expect(&postern, "apps add Wiki --host wiki.example.net", 1, &["gate.cookie_domains"]);
+    expect(&postern, "apps add Wiki --host door.example.org", 1, &["door.example.org"]);
     expect(&postern, "apps add Wiki --host wiki.example.org --group staf", 1, &["There is no group staf"]);
     expect(&postern, "apps add Wiki --host wiki.example.org --path '/admin levle=3'", 2, &["levle=3"]);
     expect(&postern, "apps add Wiki --host wiki.example.org --path '/admin level=3 level=1'", 2, &["twice"]);
@@ -117,6 +116,6 @@ async fn scopes_lifetime_and_secrets_of_a_client_are_set_and_shown() {
 async fn doctor_names_a_stored_host_that_the_next_start_would_close() {
     let postern = portal().await.running();
     expect(&postern, "apps add Wiki --host wiki.example.org", 0, &[]);
-    let (_, report) = postern.run(&["doctor"], &[("POSTERN_GATE_COOKIE_DOMAINS", "door.example.org")], &[]);
+    let (_, report) = postern.run(&["doctor"], &[("POSTERN_PUBLIC_ORIGIN", "https://wiki.example.org")], &[]);
     assert!(report.lines().any(|line| line.starts_with("PROBLEM") && line.contains("wiki.example.org")), "{report}");
 }

@@ -20,13 +20,12 @@ who = ["ada@example.org", "@example.net", "group:staff"]
 "#;
 
 /// Returns forward auth settings that load rules from `file`.
-fn settings(file: &str) -> [(&'static str, &str); 6] {
+fn settings(file: &str) -> [(&'static str, &str); 5] {
     [
         ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),
         ("POSTERN_MASTER_KEY", KEY),
         ("POSTERN_SMTP_URL", "smtps://mail.example.org"),
         ("POSTERN_MAIL_FROM", "mfa@example.org"),
-        ("POSTERN_GATE_COOKIE_DOMAINS", "example.org"),
         ("POSTERN_GATE_RULES_FILE", file),
     ]
 }
@@ -104,7 +103,7 @@ fn unreachable_rule_is_rejected() {
 }
 
 #[test]
-fn invalid_gate_settings_and_hosts_outside_cookie_domains_are_rejected() {
+fn invalid_gate_settings_are_rejected() {
     let dir = TestDir::new();
     let rules = "[[rule]]\nhosts = [\"a.example.net\", \"b.example.org\"]\nlevel = 1\n\
                  [[rule]]\nhosts = \"c.example.com\"\nallow = \"public\"\n";
@@ -118,9 +117,7 @@ fn invalid_gate_settings_and_hosts_outside_cookie_domains_are_rejected() {
         load_errors(&sources)
     };
     let message = errors_with("POSTERN_GATE_REMOTE_USER", "name");
-    assert!(message.len() == 2 && message[0].contains("expected id or email"), "{message:#?}");
-    let message = errors_with("POSTERN_GATE_COOKIE_DOMAINS", "example.org");
-    assert!(message.len() == 1 && message[0].contains("does not cover a.example.net, which"), "{message:#?}");
+    assert!(message.len() == 1 && message[0].contains("expected id or email"), "{message:#?}");
     let message = errors_with("POSTERN_GATE_COOKIE_DOMAINS", "example.net, org");
     assert!(message.len() == 1 && message[0].contains("\"org\" is a top-level domain"), "{message:#?}");
     let message = errors_with("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000");

@@ -17,13 +17,12 @@ use crate::interop::{ChildGuard, tool};
 
 pub const ADA: &str = "ada@example.org";
 pub const DEBIAN_NGINX: &str = "/usr/sbin/nginx";
-pub const GATE_COOKIE: &str = "__Secure-postern-gate";
 const HOSTS: [&str; 3] = ["wiki.example.org", "public.example.org", "shop.example.net"];
 const SETTINGS: [(&str, &str); 4] = [
     ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),
     ("POSTERN_MASTER_KEY", MASTER_KEY),
     ("POSTERN_TRUSTED_PROXIES", "127.0.0.1"),
-    ("POSTERN_GATE_COOKIE_DOMAINS", "example.org, example.net"),
+    ("POSTERN_GATE_COOKIE_DOMAINS", "example.net"),
 ];
 
 const RULES: &str = r#"
@@ -300,7 +299,7 @@ const SPOOFED_FORWARDING: [&str; 10] = [
 
 /// Signs in. Returns the browser and a `Cookie` header with its gate cookie.
 pub async fn sign_in(app: &TestApp, proxy: &Proxy) -> (Browser, String) {
-    let (location, _) = proxy.send("GET /page?a=b", &[ACCEPT_HTML], "").await.redirect_and_cookie();
+    let (location, nonce) = proxy.send("GET /page?a=b", &[ACCEPT_HTML], "").await.redirect_and_cookie();
     let gate_path = location.strip_prefix("https://mfa.example.org").expect("the portal").to_owned();
     let mut browser = app.browser();
     let page = browser.open(&gate_path).await;
@@ -309,11 +308,10 @@ pub async fn sign_in(app: &TestApp, proxy: &Proxy) -> (Browser, String) {
     let code = inbox.next_code().await;
     browser.submit(&page, "/forms/sign-in/check", &[("code", &code)]).await;
     let page = browser.open(&gate_path).await;
-    let address = page.attribute("main a", "href").expect("a link");
+    let (address, gate_cookie) = proxy.redeem_code(&page, &nonce).await.redirect_and_cookie();
     assert_eq!(address, format!("http://wiki.example.org:{}/page?a=b", proxy.address.port()));
-    let gate_cookie = browser.cookies.get(GATE_COOKIE).expect("the gate cookie");
-    let gate_cookie = format!("Cookie: {GATE_COOKIE}={gate_cookie}");
-    (browser, gate_cookie)
+    assert!(gate_cookie.starts_with("__Host-postern-gate="), "{gate_cookie}");
+    (browser, format!("Cookie: {gate_cookie}"))
 }
 
 /// Checks that a refused request leads back to a long URL.
@@ -325,13 +323,15 @@ async fn check_return_address(proxy: &Proxy, browser: &mut Browser) {
         .await;
     assert!(form.status == 401 && form.raw_text.contains("reload this page"), "{form:?}");
     let link = form.raw_text.split("href=\"https://mfa.example.org").nth(1).and_then(|rest| rest.split('"').next());
-    assert_eq!(browser.open(link.expect("a link")).await.attribute("main a", "href").as_ref(), Some(&page));
+    let returned = browser.open(link.expect("a link")).await;
+    let (address, gate_cookie) = proxy.redeem_code(&returned, &form.cookie()).await.redirect_and_cookie();
+    assert!(address == page && !gate_cookie.is_empty(), "{address}: {form:?}");
     let script = proxy.send("GET /data", &[ACCEPT_HTML, "Sec-Fetch-Mode: cors"], "").await;
     assert!(script.status == 401 && script.raw_text.contains("urn:postern:sign-in-needed"), "{script:?}");
     let path = &page[page.find("/edit").expect("a path")..];
-    let (location, _) = proxy.send(&format!("GET {path}"), &[ACCEPT_HTML], "").await.redirect_and_cookie();
+    let (location, nonce) = proxy.send(&format!("GET {path}"), &[ACCEPT_HTML], "").await.redirect_and_cookie();
     let returned = browser.open(location.strip_prefix("https://mfa.example.org").expect("the portal")).await;
-    assert_eq!(returned.attribute("main a", "href"), Some(page));
+    assert_eq!(proxy.redeem_code(&returned, &nonce).await.redirect_and_cookie().0, page);
 }
 
 /// Checks legitimate and malicious requests, with and without a session.

@@ -1,7 +1,7 @@
 //! Applications of the configuration files, beside stored ones.
 
 use postern_admin::{ApplicationRefusal, ConnectionKind};
-use postern_identity::applications::{Declarations, HostProblem, ReloadError, Source, Warning};
+use postern_identity::applications::{HostProblem, ReloadError, Source, Warning};
 use serde_json::json;
 
 use super::setup::{ADMITTED, CAROL, SECOND, WIKI, add, audited, fields, file, member, open, portal, with_file};
@@ -37,8 +37,7 @@ async fn reload_that_would_close_a_stored_host_is_rejected_as_a_whole() {
     let carol = member(&app, CAROL, &[]).await;
     add(&other, json!({})).await.done();
     let covering = |host: &str| file(&[("notes.example.org", "everyone"), (host, "everyone")]);
-    let without_cookie_domain = Declarations::default();
-    for declarations in [covering("wiki.example.org"), covering("*.example.org"), without_cookie_domain] {
+    for declarations in [covering("wiki.example.org"), covering("*.example.org")] {
         let result = app.portal.applications.reload(declarations).await;
         assert!(matches!(&result, Err(ReloadError { application, .. }) if application == "Wiki"), "{result:?}");
     }

@@ -123,16 +123,6 @@ async fn path_rule_that_would_never_apply_is_refused() {
 }
 
 #[tokio::test]
-async fn host_outside_the_cookie_domains_is_refused_with_the_name_of_that_setting() {
-    let app = portal().await;
-    for host in ["wiki.example.net", "notexample.org"] {
-        let message = add(&app, json!({ "hosts": ["wiki.example.org", host] })).await.refusal().message();
-        assert!(message.contains(host) && message.contains("gate.cookie_domains"), "{message}");
-    }
-    assert!(app.portal.admin.applications().list().await.done().is_empty());
-}
-
-#[tokio::test]
 async fn host_with_a_wildcard_is_refused() {
     let app = portal().await;
     let refusal = add(&app, json!({ "hosts": ["*.example.org"] })).await.refusal();

@@ -24,7 +24,7 @@ pub const ADMITTED: Outcome = Ok(());
 pub const NOT_LISTED: Outcome = Err(GateRefusal::Session(Shortfall::Account));
 pub const NEEDS_LEVEL_2: Outcome = Err(GateRefusal::Session(Shortfall::Level(2)));
 
-/// Returns a portal with the cookie domain `example.org`, and no rules.
+/// Returns a portal without rules.
 pub async fn portal() -> TestApp {
     with_file(TestApp::open().await, &[])
 }
@@ -35,7 +35,7 @@ pub fn with_file(app: TestApp, rules: &[(&str, &str)]) -> TestApp {
     app
 }
 
-/// Returns a configuration with the cookie domain `example.org`. Each rule is a host, and whom it admits at level 1.
+/// Returns a configuration with a rules file. Each rule is a host, and whom it admits at level 1.
 pub fn file(rules: &[(&str, &str)]) -> Declarations {
     let rule = |(host, who): &(&str, &str)| Rule {
         hosts: vec![HostPattern::parse(host).expect(host)],
@@ -43,11 +43,7 @@ pub fn file(rules: &[(&str, &str)]) -> Declarations {
         methods: Vec::new(),
         access: Access::Restricted(Requirement { members: vec![who.parse().expect(who)], ..Requirement::level(1) }),
     };
-    let gate = GateSettings {
-        rules: Rules::new(rules.iter().map(rule).collect()),
-        cookie_domains: vec!["example.org".to_owned()],
-        ..GateSettings::default()
-    };
+    let gate = GateSettings { rules: Rules::new(rules.iter().map(rule).collect()), ..GateSettings::default() };
     Declarations { gate, applications: Vec::new() }
 }
 
@@ -104,7 +100,10 @@ pub async fn pass(browser: &Visitor, url: &str) -> gate::Result<String> {
 pub async fn check(app: &TestApp, method: &str, url: &str, passes: &[&str]) -> gate::Result<Identity> {
     let target: Target = url.parse().expect(url);
     let method = Method::parse(method).expect(method);
-    app.portal.gate.check(GateRequest { target: &target, method: &method, passes, network: Network::LOCAL }).await
+    app.portal
+        .gate
+        .check(GateRequest { target: &target, method: &method, passes, shared_passes: &[], network: Network::LOCAL })
+        .await
 }
 
 pub fn outcome<T>(result: gate::Result<T>) -> Outcome {

@@ -1,16 +1,22 @@
-//! Cross-domain forward auth, where the portal cannot set a cookie for the application's domain.
+//! The exchange of a one-time code for the gate cookie, where the portal cannot set that itself.
 
+use postern_testing::Authenticator;
 use testkit::account::{ADA, signed_in};
+use testkit::app::Backend;
 use testkit::on_each_store;
 
-use crate::sso::gate::flow::{FAMILIES, GATE_COOKIE, assert_allowed, auth_request, open, send};
+use crate::sign_in::step_up::add_key;
+use crate::sso::gate::flow::{FAMILIES, ProxyFamily, assert_allowed, auth_request, navigate, open, portal_path, send};
+
+const WIKI: &str = "https://wiki.example.org/";
+const NO_SHARING: [(&str, &str); 1] = [("POSTERN_GATE_COOKIE_DOMAINS", "")];
 
 on_each_store! {
-    async fn cross_domain_sign_in_uses_single_use_browser_bound_code(backend: Backend) {
-        let (app, _rules) = open(backend, &[]).await;
+    async fn host_gets_its_cookie_for_a_single_use_browser_bound_code(backend: Backend) {
+        let (app, _rules) = open(backend, &NO_SHARING).await;
         let mut browser = signed_in(&app, ADA).await;
-        let address = "https://shop.example.net/a?b=c";
-        let start_page = "https://shop.example.net/";
+        let address = "https://intranet.example.org/a?b=c";
+        let start_page = "https://intranet.example.org/";
         for family in FAMILIES {
             app.advance(121);
             let check_auth = async |address: &str, cookie: &str| {
@@ -33,17 +39,17 @@ on_each_store! {
             };
 
             let first = code().await;
-            assert!(first.starts_with("https://shop.example.net/postern-gate/pass/"), "{first}");
+            assert!(first.starts_with("https://intranet.example.org/postern-gate/pass/"), "{first}");
             let (location, gate_cookie, _) = check_auth(&first, start).await;
             assert_eq!(location, address);
-            assert!(gate_cookie.starts_with(GATE_COOKIE) && gate_cookie.contains("; Domain=example.net;"), "{gate_cookie}");
+            assert!(gate_cookie.starts_with("__Host-postern-gate=") && !gate_cookie.contains("Domain"), "{gate_cookie}");
             let gate_cookie = gate_cookie.split(';').next().expect("a cookie");
             assert_allowed(&check_auth(address, &format!("{start}; {gate_cookie}; a=1")).await.2, ADA, "1");
-            assert_ne!(check_auth("https://wiki.example.org/", gate_cookie).await.2.status, 200, "it is for one domain");
+            assert_ne!(check_auth("https://wiki.example.org/", gate_cookie).await.2.status, 200, "it is for one host");
 
             let expired = code().await;
             app.advance(121);
-            let wrong_host = code().await.replace("shop.example.net", "wiki.example.org");
+            let wrong_host = code().await.replace("intranet.example.org", "wiki.example.org");
             for (code, cookie, next) in [
                 (first, start, start_page),
                 (expired, start, start_page),
@@ -56,10 +62,59 @@ on_each_store! {
 
             // The exchange code is sent over HTTPS even if the original URL was plain HTTP.
             app.advance(121);
-            let (portal_url, _, _) = check_auth("http://shop.example.net:81/a", start).await;
+            let (portal_url, _, _) = check_auth("http://intranet.example.org:81/a", start).await;
             let page = browser.open(portal_url.strip_prefix("https://door.example.org").expect("the portal")).await;
             let code = page.attribute("main a", "href").expect("a link");
-            assert!(code.starts_with("https://shop.example.net:81/postern-gate/pass/"), "{code}");
+            assert!(code.starts_with("https://intranet.example.org:81/postern-gate/pass/"), "{code}");
         }
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn host_cookie_that_never_arrives_shows_error_instead_of_redirect_loop() {
+    let (app, _rules) = open(Backend::Embedded, &NO_SHARING).await;
+    let mut browser = signed_in(&app, ADA).await;
+    let path = portal_path(&navigate(&app, &browser, WIKI).await);
+    for _ in 0..5 {
+        browser.open(&path).await.page(200, "You are signed in");
+    }
+
+    let page = browser.open(&path).await;
+    page.page(200, "wiki.example.org does not recognise you");
+    assert!(page.text().contains("Cookie and Set-Cookie headers"), "{}", page.text());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn slow_account_gets_120_codes_a_minute() {
+    let (app, _rules) = open(Backend::Embedded, &NO_SHARING).await;
+    let mut browser = signed_in(&app, ADA).await;
+    // Unlike a ticket, a return address is not counted as part of a redirect loop.
+    let ticket = portal_path(&navigate(&app, &browser, WIKI).await);
+    let path = app.browser().get(&ticket).await.location().expect("the sign-in").replace("/sign-in", "/gate");
+
+    for _ in 0..120 {
+        browser.open(&path).await.page(200, "You are signed in");
+    }
+    browser.open(&path).await.page(429, "Too many sign-ins to applications");
+
+    app.advance(60);
+    browser.open(&path).await.page(200, "You are signed in");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn level_3_gets_a_host_cookie_within_a_domain_that_shares_one() {
+    let (app, _rules) = open(Backend::Embedded, &[]).await;
+    let address = "https://root.example.org/";
+    let mut ada = signed_in(&app, ADA).await;
+    add_key(&mut ada, &mut Authenticator::new(1)).await;
+    ada.open(&portal_path(&navigate(&app, &ada, WIKI).await)).await;
+
+    let redirect = navigate(&app, &ada, address).await;
+    let code = ada.open(&portal_path(&redirect)).await.attribute("main a", "href").expect("a link");
+    let follow = |url: &str, set_cookie: &str| {
+        let cookie = set_cookie.split(';').next().expect("a cookie");
+        send(auth_request(&app, &ada, ProxyFamily::Forwarded, "GET", url).header("cookie", cookie))
+    };
+    let redeemed = follow(&code, &redirect.cookies()[0]).await;
+    assert_allowed(&follow(address, &redeemed.cookies()[0]).await, ADA, "3");
 }

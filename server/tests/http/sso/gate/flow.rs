@@ -127,7 +127,11 @@ pub async fn navigate(app: &TestApp, browser: &Browser, address: &str) -> TestRe
     let response =
         send(auth_request(app, browser, ProxyFamily::Forwarded, "GET", address).header("accept", "text/html,*/*"))
             .await;
-    assert!(response.cookies().is_empty() && response.header("cache-control") == Some("no-store"), "{response:?}");
+    let is_nonce = |cookie: &String| response.status != 200 && cookie.starts_with("__Host-postern-gate-start=");
+    assert!(
+        response.cookies().iter().all(is_nonce) && response.header("cache-control") == Some("no-store"),
+        "{response:?}"
+    );
     response
 }
 
@@ -171,7 +175,7 @@ async fn access_by_domain_asks_a_passkey_user_for_an_email_code_after_90_days() 
     let page = browser.submit(&page, forms::STEP_UP_SEND, &[]).await;
     let code = wait_for_code(&app, ADA, codes).await;
     assert_returns_to(&browser.submit(&page, forms::STEP_UP_CHECK, &[("code", &code)]).await, address);
-    assert_allowed(&navigate(&app, &browser, address).await, ADA, "3");
+    assert_allowed(&navigate(&app, &browser, address).await, ADA, "2");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -193,7 +197,7 @@ async fn address_set_by_an_operator_needs_an_email_code_for_applications_and_api
     let page = browser.submit(&page, forms::STEP_UP_SEND, &[]).await;
     let code = wait_for_code(&app, GRACE, codes).await;
     assert_returns_to(&browser.submit(&page, forms::STEP_UP_CHECK, &[("code", &code)]).await, address);
-    assert_allowed(&navigate(&app, &browser, address).await, GRACE, "3");
+    assert_allowed(&navigate(&app, &browser, address).await, GRACE, "2");
     browser.open("/clients").await.page(200, "API keys");
 }
 

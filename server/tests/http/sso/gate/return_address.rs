@@ -227,7 +227,7 @@ async fn refusal_names_the_account_and_what_is_missing() {
     for (url, on_page, in_problem) in [
         ("https://books.example.org/", "not on the access list", "not on the access list"),
         ("https://hr.example.org/", "members of the group payroll", "these groups: payroll"),
-        ("https://root.example.org/", "you need a passkey", "needs level 3"),
+        ("https://code.example.org/", "To open code.example.org", "needs level 2"),
     ] {
         let at_portal = open_tab(&app, &mut before_pass.clone(), url).await.text();
         let problem = send(auth_request(&app, &ada, ProxyFamily::Original, "GET", url)).await.body;
