@@ -48,7 +48,7 @@ pub struct InitArgs {
     /// The organisation's name, shown on pages and in emails
     #[arg(long)]
     name: Option<String>,
-    /// The domain of its email addresses and applications
+    /// The domain of its email addresses
     #[arg(long)]
     domain: Option<String>,
     /// What terminates TLS [default without a terminal: proxy]

@@ -2,7 +2,6 @@
 
 use anyhow::{Context as _, Result, bail, ensure};
 use postern_config::PublicOrigin;
-use postern_core::rules::gate::is_within;
 use postern_core::rules::sign_up::AllowListEntry;
 use url::Host;
 
@@ -15,16 +14,15 @@ pub(super) fn set_name(draft: &mut Draft, flag: Option<&str>) -> Result<()> {
     draft.try_set("portal.name", name).context("--name")
 }
 
-/// Uses the domain for email addresses and for the gate, unless these have their own settings. Returns it in Punycode.
+/// Uses the domain for email addresses, unless `accounts.domains` is set. Returns it in Punycode.
 pub(super) fn set_domain(draft: &mut Draft, flag: Option<&str>) -> Result<String> {
     let domain = if let Some(text) = flag {
         parse_domain(text.trim()).context("--domain")?
     } else {
-        eprintln!("Which domain are your email addresses and applications in?");
+        eprintln!("Which domain are your email addresses in?");
         prompt::ask("Domain, such as example.org", None, parse_domain)?
     };
     draft.set_default("accounts.domains", &domain);
-    draft.set_default("gate.cookie_domains", &domain);
     Ok(domain)
 }
 
@@ -46,14 +44,6 @@ pub(super) fn set_origin(draft: &mut Draft, domain: &str) -> Result<PublicOrigin
 
 fn try_set_origin(draft: &mut Draft, text: &str) -> Result<PublicOrigin> {
     let origin = PublicOrigin::parse(text).map_err(anyhow::Error::msg)?;
-    let host = origin.host();
-    let domains = draft.get("gate.cookie_domains").unwrap_or_default();
-    let is_in_domain = domains.split(',').any(|domain| is_within(host, &domain.trim().to_ascii_lowercase()));
-    ensure!(
-        is_in_domain || origin.is_loopback(),
-        "{host} is not in {domains}; choose a host in it, or if Postern and your applications are in another domain \
-         than your email addresses, start again with --gate-cookie-domains"
-    );
     draft.try_set("public_origin", origin.as_str())?;
     Ok(origin)
 }

@@ -10,7 +10,7 @@ const HEADER: &str = "\
 # Add settings as dotted keys, such as `session.idle_timeout = \"8h\"`, without [section] headers.";
 
 /// The paragraphs of the file: a comment, and the beginnings of the names below it. The first match counts.
-const PARAGRAPHS: [(&str, &[&str]); 9] = [
+const PARAGRAPHS: [(&str, &[&str]); 8] = [
     ("Shown on pages, in emails and in authenticator apps.", &["portal."]),
     ("Passkeys and security keys are bound to this host, and stop working if it changes.", &["public_origin"]),
     ("Where Postern listens, and what terminates TLS.", &["address", "trusted_proxies", "tls."]),
@@ -19,7 +19,6 @@ const PARAGRAPHS: [(&str, &[&str]); 9] = [
         "Who can have an account, and what it can use. With \"closed\", people need an invitation.",
         &["sign_up", "require_second_factor", "accounts.", "features."],
     ),
-    ("The gate can protect applications in these domains.", &["gate."]),
     ("Encrypts the store and its backups. Keep a copy, separately from the backups.", &["master_key"]),
     ("The store and its backups. Copy the backups to another machine.", &["data_dir", "redis.", "backup."]),
     ("Other settings.", &[""]),

@@ -41,8 +41,7 @@ async fn bad_answers_are_explained_and_asked_again() {
     terminal.answer("Domain, such as example.org: ", "org");
     assert!(terminal.answer("Domain, such as example.org: ", "example.org").contains("top-level domain"));
     terminal.answer("Public address [", "https://example.org/auth");
-    assert!(terminal.answer("Public address [", "https://mfa.example.net").contains("needs a host of its own"));
-    assert!(terminal.answer("Public address [", "").contains("is not in example.org"));
+    assert!(terminal.answer("Public address [", "").contains("needs a host of its own"));
 
     terminal.answer("Mail server [", &server);
     terminal.answer("User name (empty for none): ", USER);

@@ -113,7 +113,6 @@ async fn invalid_flag_is_named_and_nothing_is_written() {
         ("--domain", "org", "top-level domain"),
         ("--public-origin", "https://example.org/auth", "Postern needs a host of its own"),
         ("--public-origin", "http://mfa.example.org", "expected https://mfa.example.org"),
-        ("--public-origin", "https://mfa.notexample.org", "is not in example.org"),
         ("--smtp-url", "smtp://mail.example.org", "unencrypted"),
         ("--smtp-url", &wrong_password, "535"),
         ("--mail-from", "Example", "expected name@example.org"),
