@@ -40,6 +40,9 @@ pub enum Check {
     #[serde(rename = "ldap.allow_plaintext")]
     #[strum(serialize = "ldap.allow_plaintext")]
     PlaintextLdap,
+    #[serde(rename = "gate.cookie_domains")]
+    #[strum(serialize = "gate.cookie_domains")]
+    SharedGateCookie,
     Files,
     Version,
 }
@@ -58,6 +61,7 @@ impl Check {
                 | Self::MasterKey
                 | Self::Strangers
                 | Self::PlaintextLdap
+                | Self::SharedGateCookie
                 | Self::Files
                 | Self::Version
         )

@@ -45,6 +45,17 @@ impl GateSettings {
         let domains = self.cookie_domains.iter().map(String::as_str);
         domains.filter(|domain| is_within(host, domain)).max_by_key(|domain| domain.len())
     }
+
+    /// Tells the operator, in English, what a shared cookie allows. Returns `None` if there is none.
+    pub fn sharing_warning(&self) -> Option<String> {
+        let domains = self.cookie_domains.join(", ");
+        (!domains.is_empty()).then(|| {
+            format!(
+                "every host in {domains} receives a cookie that opens the domain's applications below level 3; remove \
+                 gate.cookie_domains to give each host its own"
+            )
+        })
+    }
 }
 
 impl Declarations {

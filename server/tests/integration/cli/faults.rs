@@ -59,6 +59,7 @@ faults! {
     Strangers: closed_portal_offers_vaults;
     Level3: anybody_can_reach_level_3;
     PlaintextLdap: plaintext_is_allowed;
+    SharedGateCookie: domain_shares_the_gate_cookie;
     Files: key_file_is_readable_by_others;
 }
 
@@ -413,6 +414,10 @@ async fn older_key_is_still_set(check: Check) {
 
 async fn closed_portal_offers_vaults(check: Check) {
     expect_advice_for(check, "POSTERN_FEATURES_VAULT", "everyone").await;
+}
+
+async fn domain_shares_the_gate_cookie(check: Check) {
+    expect_advice_for(check, "POSTERN_GATE_COOKIE_DOMAINS", "example.org").await;
 }
 
 async fn anybody_can_reach_level_3(check: Check) {
