@@ -4,6 +4,17 @@
 # them all, add `http: { aliasHeadersStrategy: delete }` to the entry points (static configuration, Traefik 3.7.12).
 
 http:
+  # Here a browser gets its gate cookie for a host, whichever of its routers are protected.
+  routers:
+    postern-pass: &pass
+      rule: PathPrefix(`/postern-gate/pass/`)
+      priority: 100000
+      middlewares: [postern-auth]
+      service: noop@internal
+    # A router serves either plain HTTP or TLS.
+    postern-pass-tls:
+      <<: *pass
+      tls: {}
   middlewares:
     postern-gate:
       chain:

@@ -157,6 +157,12 @@ struct CaddySite<'a> {
     gate: String,
 }
 
+/// Returns the body of the first snippet, which protects a whole site.
+fn caddy_directives() -> &'static str {
+    let rest = without_instructions(CADDYFILE).trim_start_matches("(postern-gate) {");
+    rest.split_once("\n}").map_or(rest, |(body, _)| body).trim()
+}
+
 /// `hosts` must not be empty.
 fn caddy_site(portal: &PortalAddress, hosts: &[&str]) -> ProxyFile {
     let forward_auth = match portal {
@@ -170,8 +176,7 @@ fn caddy_site(portal: &PortalAddress, hosts: &[&str]) -> ProxyFile {
              \t\t}}"
         ),
     };
-    let snippet = without_instructions(CADDYFILE).trim_start_matches("(postern-gate) {").trim_end_matches('}').trim();
-    let gate = snippet.replace(&format!("{EXAMPLE_ADDRESS} {{"), &forward_auth);
+    let gate = caddy_directives().replace(&format!("{EXAMPLE_ADDRESS} {{"), &forward_auth);
     let site = CaddySite { name: hosts[0], hosts: hosts.join(", "), gate };
     ProxyFile::new("/etc/caddy/Caddyfile", site.to_string())
 }
@@ -210,7 +215,7 @@ mod tests {
             (Proxy::Nginx, NGINX_HTTP),
             (Proxy::Nginx, NGINX_SERVER),
             (Proxy::Nginx, NGINX_LOCATION),
-            (Proxy::Caddy, CADDYFILE),
+            (Proxy::Caddy, CADDYFILE.split_once("(postern-gate-pass)").expect("a second snippet").0),
         ] {
             for portal in [behind_proxy(), with_tls()] {
                 let block = text(proxy, &portal, &["notes.example.org"]);

@@ -18,6 +18,8 @@ use crate::interop::{ChildGuard, tool};
 pub const ADA: &str = "ada@example.org";
 pub const DEBIAN_NGINX: &str = "/usr/sbin/nginx";
 const HOSTS: [&str; 3] = ["wiki.example.org", "public.example.org", "shop.example.net"];
+/// A host on which the proxies ask the gate only about `/private`.
+pub const PARTLY_PROTECTED_HOST: &str = "blog.example.org";
 const SETTINGS: [(&str, &str); 4] = [
     ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),
     ("POSTERN_MASTER_KEY", MASTER_KEY),
@@ -45,12 +47,12 @@ hosts = "public.example.org"
 allow = "public"
 
 [[rule]]
-hosts = "shop.example.net"
+hosts = ["shop.example.net", "blog.example.org"]
 level = 1
 "#;
 
 /// Returns the applications that say what [`RULES`] say.
-fn stored_applications() -> [Value; 3] {
+fn stored_applications() -> [Value; 4] {
     let public = |path: &str| json!({ "path": path, "public": true });
     let admin = json!({ "path": "/admin", "level": 3 });
     let application = |host: &str, paths: Value| {
@@ -61,6 +63,7 @@ fn stored_applications() -> [Value; 3] {
         application("wiki.example.org", json!([public("/public"), admin])),
         application("public.example.org", json!([admin, public("/")])),
         application("shop.example.net", json!([])),
+        application(PARTLY_PROTECTED_HOST, json!([])),
     ]
 }
 
@@ -162,7 +165,12 @@ impl Proxy {
                  proxy_pass http://{application}; }} }}\n"
             )
         };
-        let main = nginx_config(&format!("include http.conf;\n{}", HOSTS.map(server).concat()));
+        let partly_protected = format!(
+            "server {{ listen {address}; server_name {PARTLY_PROTECTED_HOST}; include server.conf;\n\
+             location /private {{ include location.conf; proxy_pass http://{application}; }}\n\
+             location / {{ proxy_pass http://{application}; }} }}\n"
+        );
+        let main = nginx_config(&format!("include http.conf;\n{}{partly_protected}", HOSTS.map(server).concat()));
         let files = [
             ("nginx.conf", main),
             ("http.conf", deploy_file("nginx-http.conf", portal)),
@@ -179,8 +187,14 @@ impl Proxy {
             let routes = format!("handle /x {{\nreverse_proxy {application}\n}}\nreverse_proxy {application}");
             format!("http://{host}:{} {{\n{routes}\nimport postern-gate\n}}\n", address.port())
         };
+        let partly_protected = format!(
+            "http://{PARTLY_PROTECTED_HOST}:{} {{\nimport postern-gate-pass\n\
+             handle /private* {{\nimport postern-gate\nreverse_proxy {application}\n}}\n\
+             handle {{\nreverse_proxy {application}\n}}\n}}\n",
+            address.port()
+        );
         let main = format!(
-            "{{\n\tadmin off\n\tauto_https off\n\tlog {{\n\t\tlevel ERROR\n\t}}\n}}\nimport gate\n{}",
+            "{{\n\tadmin off\n\tauto_https off\n\tlog {{\n\t\tlevel ERROR\n\t}}\n}}\nimport gate\n{}{partly_protected}",
             HOSTS.map(site).concat()
         );
         Self::start(&[("Caddyfile", main), ("gate", deploy_file("Caddyfile", portal))], address, |dir| {
@@ -198,8 +212,9 @@ impl Proxy {
              log: {{ level: ERROR }}\nglobal: {{ checkNewVersion: false, sendAnonymousUsage: false }}\n"
         );
         let router = "{ rule: \"PathPrefix(`/`)\", entryPoints: [web], middlewares: [postern-gate], service: app }";
+        let open = format!("{{ rule: \"Host(`{PARTLY_PROTECTED_HOST}`) && !PathPrefix(`/private`)\", service: app }}");
         let service = format!("{{ loadBalancer: {{ servers: [ {{ url: \"http://{application}\" }} ] }} }}");
-        let routes = format!("http:\n  routers: {{ app: {router} }}\n  services: {{ app: {service} }}\n");
+        let routes = format!("http:\n  routers: {{ app: {router}, open: {open} }}\n  services: {{ app: {service} }}\n");
         let gate = deploy_file("traefik.yml", portal);
         let proxy = Self::start(&[("traefik.yml", main)], address, |dir| {
             std::fs::create_dir(dir.join("dynamic")).expect("a directory");
@@ -220,7 +235,11 @@ impl Proxy {
         let main = deploy_file("haproxy.cfg", portal).replace("/etc/haproxy/", "");
         let main = main.replace("127.0.0.1:8443", &address.to_string());
         let main = main.replace("127.0.0.1:8080", &application.to_string());
-        let main = main.replace("-i wiki.example.org", &format!("-i {}", HOSTS.join(" ")));
+        let main = main.replace("-i wiki.example.org", &format!("-i {} {PARTLY_PROTECTED_HOST}", HOSTS.join(" ")));
+        // `allow` skips the rules after it.
+        let open = format!("{{ req.fhdr(host),host_only -i {PARTLY_PROTECTED_HOST} }} !{{ path_beg /private }}");
+        let gate = "http-request lua.postern-gate\n";
+        let main = main.replace(gate, &format!("http-request allow if {open}\n{gate}"));
         let files = [("haproxy.cfg", main), ("haproxy.lua", deploy_file("haproxy.lua", portal))];
         let proxy = Self::start(&files, address, |dir| {
             let mut command = Command::new("/usr/sbin/haproxy");
@@ -427,6 +446,7 @@ async fn check_proxy(app: &TestApp, proxy: &Proxy) {
 
     crate::interop::gate_smuggling::check_smuggling(proxy, &gate_cookie).await;
     crate::interop::gate_domains::check_other_domain(proxy, &mut browser).await;
+    crate::interop::gate_domains::check_partly_protected_host(proxy, &mut browser, &gate_cookie).await;
     crate::interop::gate_app_passwords::check_app_password(proxy, &mut browser, &gate_cookie).await;
     // Signing out invalidates the gate cookie.
     browser.open("/account").await;

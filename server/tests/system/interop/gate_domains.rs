@@ -2,7 +2,7 @@
 
 use testkit::browser::{Browser, TestResponse};
 
-use crate::interop::gate::{ACCEPT_HTML, ADA, Proxy, Response};
+use crate::interop::gate::{ACCEPT_HTML, ADA, PARTLY_PROTECTED_HOST, Proxy, Response};
 
 impl Response {
     /// Returns the redirect target and the [cookie](Self::cookie).
@@ -48,4 +48,19 @@ pub async fn check_other_domain(proxy: &Proxy, browser: &mut Browser) {
         (response.status, response.header("remote-email"), response.header("cookie").len()),
         (200, vec![ADA], 0)
     );
+}
+
+/// Checks that a host with one protected location refuses the cookie of its neighbour, and hands out its own.
+pub async fn check_partly_protected_host(proxy: &Proxy, browser: &mut Browser, wiki_cookie: &str) {
+    let host = format!("Host: {PARTLY_PROTECTED_HOST}:{}", proxy.address.port());
+    assert_eq!(proxy.send("GET /", &[&host], "").await.status, 200);
+
+    let (location, nonce) =
+        proxy.send("GET /private", &[ACCEPT_HTML, &host, wiki_cookie], "").await.redirect_and_cookie();
+    let page = browser.open(location.strip_prefix("https://mfa.example.org").expect("the portal")).await;
+    let (location, cookie) = proxy.redeem_code(&page, &nonce).await.redirect_and_cookie();
+    assert!(location.ends_with("/private"), "{location}");
+
+    let response = proxy.send("GET /private", &[&host, &format!("Cookie: {nonce}; {cookie}")], "").await;
+    assert_eq!((response.header("remote-email"), response.header("cookie")), (vec![ADA], vec![]), "{response:?}");
 }
