@@ -325,4 +325,4 @@ application-warning-level-3 = Wer ein Postfach hat, das sign_up erlaubt, kann ei
 application-warning-http = Weiterleitungs-URIs dürfen http in einem privaten Netzwerk verwenden, wo Codes unverschlüsselt übertragen werden (allow_http).
 application-warning-unknown-group = Die Gruppe { $group } gibt es nicht, über sie hat also niemand Zugang.
 application-warning-previous-secret = Das bisherige Secret funktioniert noch. Entfernen Sie es, sobald die Anwendung das neue verwendet.
-application-warning-opened-path = Eine frühere Regel macht { $path } für einige Methoden öffentlich. Nennen Sie speziellere Pfade zuerst.
+application-warning-opened-path = Eine frühere Regel lässt Personen zu, die die Regel für { $path } abweist. Nennen Sie speziellere Regeln zuerst.

@@ -332,4 +332,4 @@ application-warning-level-3 = Anyone whose mailbox sign_up allows can create an 
 application-warning-http = Redirect URIs may use http on a private network, where codes travel unencrypted (allow_http).
 application-warning-unknown-group = The group { $group } does not exist, so it allows nobody.
 application-warning-previous-secret = The previous secret still works. Remove it once the application uses the new one.
-application-warning-opened-path = An earlier rule makes { $path } public for some methods. Put specific paths first.
+application-warning-opened-path = An earlier rule admits people whom the rule for { $path } refuses. Put specific rules first.

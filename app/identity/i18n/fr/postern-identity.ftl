@@ -337,4 +337,4 @@ application-warning-level-3 = Toute personne dont sign_up autorise l’adresse p
 application-warning-http = Les URI de redirection peuvent utiliser http sur un réseau privé, où les codes circulent en clair (allow_http).
 application-warning-unknown-group = Le groupe { $group } n’existe pas, et n’autorise donc personne.
 application-warning-previous-secret = L’ancien secret fonctionne encore. Supprimez-le dès que l’application utilise le nouveau.
-application-warning-opened-path = Une règle précédente rend { $path } public pour certaines méthodes. Placez les chemins précis en premier.
+application-warning-opened-path = Une règle précédente admet des personnes que la règle pour { $path } refuse. Placez les règles précises en premier.

@@ -1,5 +1,7 @@
 //! An application: something that Postern protects.
 
+use std::collections::BTreeSet;
+
 use postern_core::model::{FactorStrength, GroupName, Timestamp};
 use postern_core::rules::gate::{Member, Requirement, Rules};
 use serde::{Deserialize, Serialize};
@@ -154,6 +156,19 @@ impl Application {
     /// Returns the rules for the gate, unless the application has another connection.
     pub fn rules(&self) -> Option<Rules> {
         Some(self.proxy()?.rules(&self.requirement))
+    }
+
+    /// Returns the [paths that a wider rule opens](Rules::opened_paths), now or once the upcoming level has started.
+    pub(super) fn opened_paths(&self) -> BTreeSet<String> {
+        let Some(proxy) = self.proxy() else { return BTreeSet::new() };
+        // All hosts have the same rules.
+        let Some(host) = proxy.hosts.first() else { return BTreeSet::new() };
+
+        let mut opened = proxy.rules(&self.requirement).opened_paths(host);
+        if let Some(UpcomingLevel { level, .. }) = self.upcoming_level {
+            opened.extend(proxy.rules(&Requirement { level, ..self.requirement.clone() }).opened_paths(host));
+        }
+        opened
     }
 
     /// Returns what the path rules require, followed by what the application requires otherwise.

@@ -120,7 +120,7 @@ pub enum InvalidField {
     Paths,
     /// The rule for this path is invalid.
     PathRule(String),
-    /// An earlier rule covers all of the rule for this path, or makes a part of it public.
+    /// An earlier rule covers all of the rule for this path, or opens a part of it to more people.
     ShadowedPath(String),
     /// A rule for `/` leaves the settings of the application itself without effect.
     RuleForAllPaths,
@@ -216,7 +216,10 @@ impl ApplicationFields {
         } else {
             Connection::OpenId(self.openid(secret.map(SecretHash::of), None)?)
         };
-        self.application(id, source, connection)
+
+        let application = self.application(id, source, connection)?;
+        check_order(&application, None)?;
+        Ok(application)
     }
 
     /// Returns `current` with the settings that these fields give.
@@ -234,7 +237,11 @@ impl ApplicationFields {
                 Connection::Radius(fields.radius(radius.secret.clone(), radius.previous_secret.clone())?)
             }
         };
-        Ok(Application { upcoming_level, ..fields.application(current.id.clone(), current.source, connection)? })
+
+        let changed =
+            Application { upcoming_level, ..fields.application(current.id.clone(), current.source, connection)? };
+        check_order(&changed, Some(current))?;
+        Ok(changed)
     }
 
     /// Returns the level that applies right after a change, and the one that follows it.
@@ -301,9 +308,6 @@ impl ApplicationFields {
         };
 
         check_reachable(&application.rules().unwrap_or_default())?;
-        if let Some(path) = application.proxy().and_then(ProxyConnection::opened_path) {
-            return Err(InvalidField::ShadowedPath(path.to_string()));
-        }
         Ok(application)
     }
 
@@ -494,6 +498,14 @@ fn check_reachable(rules: &Rules) -> Result<(), InvalidField> {
         }
     }
     Ok(())
+}
+
+/// Refuses a path that an earlier, wider rule opens. One that is open in `current` already has a warning instead, so
+/// that it never stands in the way of taking somebody's access away.
+fn check_order(application: &Application, current: Option<&Application>) -> Result<(), InvalidField> {
+    let known = current.map(Application::opened_paths).unwrap_or_default();
+    let opened = application.opened_paths().into_iter().find(|path| !known.contains(path));
+    opened.map_or(Ok(()), |path| Err(InvalidField::ShadowedPath(path)))
 }
 
 fn web_url(text: &str) -> Option<String> {

@@ -73,21 +73,6 @@ impl ProxyConnection {
         Rules::new(rules)
     }
 
-    /// Returns a restricted path that an earlier rule for a wider one makes public for some methods. `OPTIONS` is exempt,
-    /// because a CORS preflight never has cookies.
-    pub(super) fn opened_path(&self) -> Option<&PathPrefix> {
-        let opens = |earlier: &PathRule, later: &PathRule| {
-            let is_wider = earlier.path != later.path && earlier.path.covers_all_of(&later.path);
-            let is_preflight = matches!(&earlier.methods[..], [method] if method.to_string() == "OPTIONS");
-            earlier.access == PathAccess::Public && is_wider && !is_preflight
-        };
-        let restricted = |rule: &PathRule| rule.access != PathAccess::Public && rule.methods.is_empty();
-        let mut rules = self.paths.iter().enumerate().filter(|(_, rule)| restricted(rule));
-        let (_, opened) =
-            rules.find(|(index, rule)| self.paths[..*index].iter().any(|earlier| opens(earlier, rule)))?;
-        Some(&opened.path)
-    }
-
     /// Returns the URL of the root and of each path rule, for every host without a wildcard.
     pub fn urls(&self) -> Vec<Target> {
         let prefixes = self.paths.iter().map(|rule| utf8_percent_encode(&rule.path.to_string(), PATH).to_string());

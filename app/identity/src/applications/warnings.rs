@@ -1,13 +1,15 @@
 //! Settings of an application that are valid, but may not do what the operator means.
 
+use std::collections::BTreeSet;
+
 use postern_core::model::GroupName;
 use postern_core::rules::gate::{Member, Requirement};
 use postern_core::rules::sign_up::SignUp;
 use serde::{Deserialize, Serialize};
 
-use super::application::Application;
+use super::application::{Application, Source};
 use super::catalog::{Catalog, HostProblem};
-use super::proxy::{PathAccess, ProxyConnection};
+use super::proxy::PathAccess;
 use crate::backend::Settings;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -23,7 +25,7 @@ pub enum Warning {
     UnknownGroup {
         group: GroupName,
     },
-    /// In a rules file, an earlier rule makes this restricted path public for some methods.
+    /// An earlier, wider rule admits somebody whom the rule for this path refuses.
     OpenedPath {
         path: String,
     },
@@ -87,12 +89,21 @@ impl Catalog {
         warnings.extend(openid.and_then(|it| it.previous_secret).map(|_| Warning::PreviousSecret));
         let unknown = application.groups().into_iter().filter(|name| self.groups().find(name).is_none());
         warnings.extend(unknown.map(|group| Warning::UnknownGroup { group }));
-        let opened = application.proxy().and_then(ProxyConnection::opened_path);
-        warnings.extend(opened.map(|path| Warning::OpenedPath { path: path.to_string() }));
+        warnings.extend(self.opened_paths(application).into_iter().map(|path| Warning::OpenedPath { path }));
         let hosts = self.host_problems(application).into_iter();
         warnings.extend(hosts.map(|(host, problem)| Warning::Host { host, problem }));
         warnings.extend(self.radius_warnings(application, settings));
         warnings
+    }
+
+    fn opened_paths(&self, application: &Application) -> BTreeSet<String> {
+        if application.source != Source::RulesFile {
+            return application.opened_paths();
+        }
+
+        // The application only summarises the file, and does not say which rules came by a wildcard.
+        let hosts = application.proxy().into_iter().flat_map(|proxy| &proxy.hosts);
+        hosts.flat_map(|host| self.gate().rules.opened_paths(host)).collect()
     }
 
     fn radius_warnings(&self, application: &Application, settings: &Settings) -> Vec<Warning> {

@@ -227,6 +227,58 @@ fn public_rule_shadows_restricted_rule_on_partial_overlap() {
     assert!(!is_shadowed(&["/api/health"], &["/api"]));
 }
 
+const WIKI: &[&str] = &["wiki.example.org"];
+
+fn opens_a_path(rules: &[&Rule]) -> bool {
+    let rules = Rules::new(rules.iter().copied().cloned().collect());
+    !rules.opened_paths(&HostPattern::parse(WIKI[0]).expect("a host")).is_empty()
+}
+
+#[test]
+fn wider_rule_opens_a_path_if_it_asks_for_less_in_any_respect() {
+    let access = |who: &str, level, minutes: Option<u64>| {
+        let members = who.split(',').map(|member| member.parse().expect(member)).collect();
+        let max_age = minutes.map(Duration::from_mins);
+        Access::Restricted(Requirement { members, max_age, ..Requirement::level(level) })
+    };
+    let admin = rule(WIKI, &["/admin"], &[], access("group:it,group:ops", 2, Some(10)));
+
+    for (earlier, expected) in [
+        (Access::Public, true),
+        (access("group:it,group:staff", 2, Some(10)), true),
+        (access("everyone", 2, Some(10)), true),
+        (access("group:it", 1, Some(10)), true),
+        (access("group:it", 2, Some(11)), true),
+        (access("group:it", 2, None), true),
+        (access("group:it", 2, Some(10)), false),
+        (access("group:ops,group:it", 3, Some(5)), false),
+    ] {
+        let earlier = rule(WIKI, &["/"], &["GET"], earlier);
+        assert_eq!(opens_a_path(&[&earlier, &admin]), expected, "{earlier:?}");
+    }
+}
+
+#[test]
+fn only_a_wider_rule_that_gets_the_requests_opens_a_path() {
+    let admin = rule(WIKI, &["/admin"], &["GET", "POST", "OPTIONS"], restricted(3));
+
+    for (earlier, expected) in [
+        (rule(WIKI, &["/"], &["HEAD"], restricted(1)), true),
+        (rule(WIKI, &["/"], &["OPTIONS", "GET"], restricted(1)), true),
+        (rule(WIKI, &["/admin"], &["GET", "PUT"], restricted(1)), true),
+        (rule(&["*.example.org"], &["/admin"], &["GET"], restricted(1)), true),
+        (rule(WIKI, &["/"], &["OPTIONS", "PUT"], restricted(1)), false),
+        (rule(WIKI, &["/admin"], &["GET"], restricted(1)), false),
+        (rule(WIKI, &["/admin/help"], &[], restricted(1)), false),
+        (rule(&["git.example.org"], &[], &[], restricted(1)), false),
+    ] {
+        assert_eq!(opens_a_path(&[&earlier, &admin]), expected, "{earlier:?}");
+
+        let reading = rule(WIKI, &["/admin"], &["GET"], restricted(3));
+        assert!(!opens_a_path(&[&reading, &earlier, &admin]), "{earlier:?}");
+    }
+}
+
 #[test]
 fn shadowed_rule_is_reported_as_unreachable() {
     let all = || rule(&["*.example.org"], &[], &[], restricted(1));

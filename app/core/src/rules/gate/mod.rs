@@ -1,5 +1,6 @@
 //! Access rules of the gate (forward auth).
 
+mod order;
 mod path;
 mod requirement;
 mod target;

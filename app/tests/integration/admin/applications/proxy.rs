@@ -162,3 +162,15 @@ async fn restricted_path_cannot_follow_a_wider_one_that_is_public_for_some_metho
     let paths = json!([public("/", "OPTIONS"), { "path": "/admin" }, public("/api", "GET"), { "path": "/api" }]);
     add(&app, json!({ "paths": paths })).await.done();
 }
+
+#[tokio::test]
+async fn change_cannot_make_a_path_stricter_than_a_wider_rule_before_it() {
+    let app = portal().await;
+    let reading = json!({ "path": "/", "methods": ["GET"], "who": ["@example.org"], "level": 1 });
+    add(&app, json!({ "paths": [reading, { "path": "/admin" }] })).await.done();
+
+    for change in [json!({ "who": [] }), json!({ "level": 2 }), json!({ "level": 2, "level_from": "2099-01-01" })] {
+        let expected = ApplicationRefusal::Invalid(InvalidField::ShadowedPath("/admin".to_owned()));
+        assert_eq!(change_wiki(&app, change).await.refusal(), expected);
+    }
+}

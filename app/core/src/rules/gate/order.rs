@@ -1,0 +1,80 @@
+//! Finds restrictions that the order of the rules defeats. The first match wins, so a general rule that comes too early
+//! takes requests from a specific one.
+
+use std::collections::BTreeSet;
+use std::slice;
+
+use super::{HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules};
+
+impl Rules {
+    /// Returns the restricted paths of a host for which an earlier, wider rule admits somebody whom their own rule
+    /// refuses. `OPTIONS` is exempt, because a CORS preflight never has cookies.
+    pub fn opened_paths(&self, host: &HostPattern) -> BTreeSet<String> {
+        let rules: Vec<&Rule> = self.iter().filter(|rule| rule.covers_host(host)).collect();
+        let named_methods = rules.iter().flat_map(|rule| &rule.methods).filter(|method| method.0 != "OPTIONS");
+        let methods: Vec<Option<&Method>> = named_methods.map(Some).chain([None]).collect();
+        let root = PathPrefix::ROOT;
+
+        let mut opened = BTreeSet::new();
+        for (index, later) in rules.iter().enumerate() {
+            let paths = if later.paths.is_empty() { slice::from_ref(&root) } else { &later.paths };
+            for path in paths {
+                let mut winners = methods.iter().filter(|method| later.covers_method(**method)).filter_map(|method| {
+                    rules[..index].iter().find(|earlier| earlier.covers_path(path) && earlier.covers_method(*method))
+                });
+                if winners.any(|earlier| earlier.is_wider(later, host, path) && earlier.admits_more(later)) {
+                    opened.insert(path.to_string());
+                }
+            }
+        }
+        opened
+    }
+}
+
+impl Rule {
+    fn covers_host(&self, host: &HostPattern) -> bool {
+        self.hosts.iter().any(|pattern| pattern.covers_all_of(host))
+    }
+
+    fn covers_path(&self, path: &PathPrefix) -> bool {
+        self.paths.is_empty() || self.paths.iter().any(|prefix| prefix.covers_all_of(path))
+    }
+
+    /// `None` stands for the methods that no rule names.
+    fn covers_method(&self, method: Option<&Method>) -> bool {
+        self.methods.is_empty() || method.is_some_and(|method| self.methods.iter().any(|own| own.covers(method)))
+    }
+
+    /// Returns whether `other` is more specific about this host, this path or the methods. If it is not, this rule is a
+    /// deliberate exception to it.
+    fn is_wider(&self, other: &Self, host: &HostPattern, path: &PathPrefix) -> bool {
+        let has_wider_host = other.hosts.contains(host) && !self.hosts.contains(host);
+        let has_wider_path = !path.is_root() && !self.paths.contains(path);
+        let has_other_methods = self.methods.iter().any(|method| !other.covers_method(Some(method)));
+        has_wider_host || has_wider_path || has_other_methods
+    }
+
+    /// Returns whether a request can pass this rule and fail `other`.
+    fn admits_more(&self, other: &Self) -> bool {
+        let Some(required) = other.requirement() else { return false };
+        let Some(own) = self.requirement() else { return true };
+
+        let is_implied = |met: &Requirement| met.members.iter().all(|member| always_admits(required, member, met));
+        own != required && !own.alternatives().all(is_implied)
+    }
+}
+
+/// Returns whether `required` admits every session of `member` that has the level and the freshness of `met`. Groups
+/// change, so any account may also belong to any other entry.
+fn always_admits(required: &Requirement, member: &Member, met: &Requirement) -> bool {
+    for alternative in required.alternatives() {
+        let is_fresh = alternative.max_age.is_none_or(|limit| met.max_age.is_some_and(|age| age <= limit));
+        if met.level < alternative.level || !is_fresh {
+            return false;
+        }
+        if alternative.members.contains(member) || alternative.members.contains(&Member::Everyone) {
+            return true;
+        }
+    }
+    false
+}
