@@ -34,7 +34,9 @@ pub fn explain(refusal: &AdminRefusal) -> String {
         InvalidField::Hosts => t!("console-app-hosts"),
         InvalidField::RedirectUris => t!("console-app-redirect-uris"),
         InvalidField::PostLogoutRedirectUris => t!("console-app-post-logout-uris"),
-        InvalidField::BackchannelLogoutUri => t!("console-app-backchannel-uri"),
+        InvalidField::BackchannelLogoutUri | InvalidField::LocalBackchannelLogoutUri => {
+            t!("console-app-backchannel-uri")
+        }
         InvalidField::Algorithm => t!("console-app-algorithm"),
         InvalidField::RadiusClients => t!("console-radius-clients"),
         InvalidField::RadiusLevel => return t!("console-radius-level"),

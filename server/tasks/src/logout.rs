@@ -1,6 +1,7 @@
 //! Delivers back-channel logouts (OpenID Connect Back-Channel Logout 1.0 §2.5).
 
 use std::collections::HashMap;
+use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -8,9 +9,13 @@ use futures::{StreamExt as _, stream};
 use http::StatusCode;
 use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
+use postern_core::rules::gate::is_within;
+use postern_identity::applications::is_local_address;
 use postern_sso::oidc::{DeliveryFailure, Logout, LogoutQueue, Provider};
 use reqwest::Client;
+use reqwest::dns::{Addrs, Name, Resolve, Resolving};
 use reqwest::redirect::Policy;
+use tokio::net::lookup_host;
 use tokio::sync::{OnceCell, OwnedSemaphorePermit, Semaphore};
 use tokio::time::{sleep, timeout};
 
@@ -126,11 +131,34 @@ impl HttpClients {
     async fn send(&self, uri: &str, token: &str) -> reqwest::Result<StatusCode> {
         let builder = || Client::builder().no_proxy().redirect(Policy::none()).timeout(REQUEST_TIMEOUT);
         let client = if uri.starts_with("http:") {
-            self.http.get_or_try_init(async || builder().tls_certs_only([]).build()).await?
+            self.http
+                .get_or_try_init(async || builder().tls_certs_only([]).dns_resolver(GuardedResolver).build())
+                .await?
         } else {
             self.https.get_or_try_init(async || builder().build()).await?
         };
 
         Ok(client.post(uri).form(&[("logout_token", token)]).send().await?.status())
+    }
+}
+
+/// Lets no name but `localhost` lead to a local address, because whoever registers a URI may also control its DNS
+/// records. HTTPS needs no such guard: a local service has no certificate for a stranger's name.
+pub struct GuardedResolver;
+
+impl Resolve for GuardedResolver {
+    fn resolve(&self, name: Name) -> Resolving {
+        Box::pin(async move {
+            let mut addresses: Vec<SocketAddr> = lookup_host((name.as_str(), 0)).await?.collect();
+            if !is_within(name.as_str(), "localhost") {
+                addresses.retain(|address| !is_local_address(address.ip()));
+            }
+            if addresses.is_empty() {
+                return Err("the host resolves only to loopback or link-local addresses".into());
+            }
+
+            let addresses: Addrs = Box::new(addresses.into_iter());
+            Ok(addresses)
+        })
     }
 }

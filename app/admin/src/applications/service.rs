@@ -7,7 +7,8 @@ use postern_core::engine::Transaction;
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
 use postern_core::model::{GroupId, GroupName, Secret, Timestamp};
 use postern_identity::applications::{
-    AccessVerdict, Application, ApplicationFields, Catalog, Connection, Monitor, Registry, SecretHash, Source,
+    AccessVerdict, Application, ApplicationFields, Catalog, Connection, InvalidField, Monitor, Registry, SecretHash,
+    Source, is_local_url,
 };
 use postern_identity::audit::{Action, AuditEvent, AuditLog, detail};
 use postern_identity::backend::Backend;
@@ -335,6 +336,11 @@ impl ApplicationService {
         if current.is_none() && application.proxy().is_some() && !self.backend.settings.origin.starts_with("https:") {
             return Err(ApplicationRefusal::GateNeedsHttps);
         }
+        // Otherwise an operator could make the portal post to a service that trusts this machine.
+        let new_uri = logout_uri(application).filter(|uri| Some(*uri) != current.and_then(logout_uri));
+        if new_uri.is_some_and(is_local_url) && !self.operator.is_command_line() {
+            return Err(ApplicationRefusal::Invalid(InvalidField::LocalBackchannelLogoutUri));
+        }
         Ok(with_group_ids(catalog, application)?)
     }
 
@@ -418,6 +424,10 @@ impl ApplicationService {
             warnings: catalog.warnings(application, &self.backend.settings),
         }
     }
+}
+
+fn logout_uri(application: &Application) -> Option<&str> {
+    application.openid()?.backchannel_logout_uri.as_deref()
 }
 
 fn find_stored<'c>(catalog: &'c Catalog, text: &str) -> Result<&'c Application, ApplicationRefusal> {

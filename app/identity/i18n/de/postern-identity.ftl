@@ -293,6 +293,7 @@ import-serial-rounded = Eine Tabellenkalkulation hat die Seriennummer auf „{ $
 application-expects-name = Erlaubt sind bis zu 40 Zeichen.
 application-expects-redirect-uris = Erlaubt sind bis zu 10 vollständige URIs ohne Platzhalter oder Fragment: https, http auf localhost oder das Schema einer nativen App. Für http in einem privaten Netzwerk setzen Sie allow_http (--allow-http).
 application-expects-url = Erlaubt ist eine vollständige URL mit http oder https.
+application-expects-remote-url = Eine Loopback- oder Link-Local-Adresse wie localhost lässt sich nur auf der Kommandozeile oder in der Konfigurationsdatei festlegen.
 application-expects-level = Erlaubt ist 1, 2 oder 3.
 application-expects-fresh = Erlaubt ist eine Dauer von 30s bis 30d, zum Beispiel 10m.
 application-expects-who = Erlaubt sind bis zu 50 Einträge, jeweils eine E-Mail-Adresse, @domain, group:name oder everyone.

@@ -300,6 +300,7 @@ import-serial-rounded = A spreadsheet has rounded the serial number to “{ $ser
 application-expects-name = It takes up to 40 characters.
 application-expects-redirect-uris = It takes up to 10 full URIs without wildcard or fragment: https, http on localhost, or the scheme of a native app. For http on a private network, set allow_http (--allow-http).
 application-expects-url = It takes a full http or https URL.
+application-expects-remote-url = A loopback or link-local address, such as localhost, can only be set on the command line or in the configuration file.
 application-expects-level = It takes 1, 2 or 3.
 application-expects-fresh = It takes a duration from 30s to 30d, such as 10m.
 application-expects-who = It takes up to 50 entries, each an email address, @domain, group:name or everyone.

@@ -305,6 +305,7 @@ import-serial-rounded = Un tableur a arrondi le numéro de série à « { $seri
 application-expects-name = Ce champ accepte jusqu’à 40 caractères.
 application-expects-redirect-uris = Ce champ accepte jusqu’à 10 URI complètes, sans caractère générique ni fragment : https, http sur localhost ou le schéma d’une application native. Pour http sur un réseau privé, activez allow_http (--allow-http).
 application-expects-url = Ce champ accepte une URL http ou https complète.
+application-expects-remote-url = Une adresse de bouclage ou de lien local, comme localhost, ne peut être définie qu’en ligne de commande ou dans le fichier de configuration.
 application-expects-level = Ce champ accepte 1, 2 ou 3.
 application-expects-fresh = Ce champ accepte une durée de 30s à 30d, par exemple 10m.
 application-expects-who = Ce champ accepte jusqu’à 50 entrées, chacune étant une adresse e-mail, @domain, group:name ou everyone.

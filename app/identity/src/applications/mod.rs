@@ -40,7 +40,7 @@ pub use fields::{DEFAULT_LEVEL, MAX_MEMBERS, checked_description};
 pub use groups::Groups;
 pub use monitor::Monitor;
 pub use openid::OpenIdConnection;
-pub use openid::SecretHash;
+pub use openid::{SecretHash, is_local_address, is_local_url};
 pub use proxy::{PathAccess, PathRule, ProxyConnection};
 pub use radius::{RADIUS_LEVEL, RadiusConnection};
 pub use registry::{Registry, ReloadError};

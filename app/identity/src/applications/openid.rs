@@ -1,6 +1,6 @@
 //! The connection of an application that signs people in with OpenID Connect, and the rules for its URIs.
 
-use std::net::{Ipv4Addr, Ipv6Addr};
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use std::time::Duration;
 
 use postern_core::rules::gate::is_within;
@@ -130,6 +130,25 @@ pub(super) fn is_redirect_uri(text: &str, allows_http: bool) -> bool {
     })
 }
 
+/// Returns whether a URL names this machine or a link-local address, whatever the DNS says.
+pub fn is_local_url(text: &str) -> bool {
+    Url::parse(text).is_ok_and(|url| match url.host() {
+        Some(Host::Domain(name)) => is_within(name.trim_end_matches('.'), "localhost"),
+        Some(Host::Ipv4(address)) => is_local_address(address.into()),
+        Some(Host::Ipv6(address)) => is_local_address(address.into()),
+        None => false,
+    })
+}
+
+/// Returns whether an address is loopback or link-local, where services often trust whoever reaches them. Connecting to
+/// the unspecified address also reaches loopback.
+pub fn is_local_address(address: IpAddr) -> bool {
+    match address.to_canonical() {
+        IpAddr::V4(address) => address.is_loopback() || address.is_unspecified() || address.is_link_local(),
+        IpAddr::V6(address) => address.is_loopback() || address.is_unspecified() || address.is_unicast_link_local(),
+    }
+}
+
 fn is_loopback(host: &Host<&str>) -> bool {
     match host {
         Host::Domain(name) => is_within(name, "localhost"),
@@ -176,6 +195,20 @@ mod tests {
         }
         for host in ["192.0.2.7", "172.32.0.1", "100.128.0.1", "[2001:db8::1]", "photos.example.org", "local.example"] {
             assert!(!is_redirect_uri(&format!("http://{host}/auth/login"), true), "{host}");
+        }
+    }
+
+    #[test]
+    fn local_url_is_recognised_in_every_spelling() {
+        let names = ["LocalHost", "localhost.", "a.localhost", "%6cocalhost"];
+        let ipv4 = ["127.1", "2130706433", "0x7f.0.0.2", "0", "169.254.169.254"];
+        let ipv6 = ["[::1]", "[::]", "[::ffff:127.0.0.1]", "[fe80::1]"];
+        for host in names.into_iter().chain(ipv4).chain(ipv6) {
+            assert!(is_local_url(&format!("http://{host}:2019/stop")), "{host}");
+        }
+
+        for host in ["localhost.example.org", "wiki", "10.0.0.1", "[fd12::1]"] {
+            assert!(!is_local_url(&format!("http://{host}/logout")), "{host}");
         }
     }
 

@@ -1,7 +1,8 @@
 //! Changes to stored applications: who may make them, their audit events, and how they reach other instances.
 
-use postern_admin::{AdminRefusal, AuditQuery, RequestRefusal};
+use postern_admin::{AdminRefusal, ApplicationRefusal, AuditQuery, RequestRefusal};
 use postern_core::model::Role;
+use postern_identity::applications::InvalidField;
 use postern_sso::gate::UseCaseError;
 use serde_json::json;
 
@@ -45,6 +46,24 @@ async fn every_role_reads_and_previews_and_only_administrators_change() {
             assert_eq!(refusal, expected, "{role:?}, change {index}");
         }
     }
+}
+
+#[tokio::test]
+async fn only_the_command_line_names_a_local_logout_uri() {
+    let app = portal().await;
+    let admin = operator(&app, ADA, Role::Administrator).await.0.as_operator().await.expect("an operator");
+    let forge = |uri: &str| {
+        fields(json!({ "name": "Forge", "redirect_uris": ["https://example.org/"], "backchannel_logout_uri": uri }))
+    };
+    let local = forge("http://localhost:3000/logout");
+    let refused = ApplicationRefusal::Invalid(InvalidField::LocalBackchannelLogoutUri);
+
+    assert_eq!(admin.applications().register(&local).await.refusal(), refused);
+    app.portal.admin.applications().register(&local).await.done();
+
+    assert_eq!(admin.applications().change("Forge", &forge("http://localhost:2019/stop")).await.refusal(), refused);
+    admin.applications().change("Forge", &fields(json!({ "level": 1 }))).await.done();
+    admin.applications().change("Forge", &forge("http://10.0.0.7/logout")).await.done();
 }
 
 #[tokio::test]
