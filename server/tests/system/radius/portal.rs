@@ -20,14 +20,15 @@ pub struct Portal {
 }
 
 impl Portal {
-    /// Registers the application with the command in the guide.
+    /// Registers the application with the commands in the guide, and makes its exception for Debian 12.
     pub async fn for_pam_radius() -> Self {
-        let command = substitute(&block(SSH_GUIDE, "sudo postern-admin apps add"), "10.0.0.20", "127.0.0.1");
-        Self::start(&substitute(&command, "sudo postern-admin", "")).await
+        let commands = substitute(&block(SSH_GUIDE, "sudo postern-admin groups create"), "10.0.0.20", "127.0.0.1");
+        let exception = block(SSH_GUIDE, "sudo postern-admin apps update");
+        Self::start(&substitute(&(commands + &exception), "sudo postern-admin", "")).await
     }
 
-    /// Registers the application with `command`, which is a line of arguments.
-    pub async fn start(command: &str) -> Self {
+    /// Registers the application with `commands`, each of which is a line of arguments.
+    pub async fn start(commands: &str) -> Self {
         let (mut postern, phone) = Postern::embedded().await.with_authenticator().await;
         postern.process.set("POSTERN_RADIUS_ADDRESS", "127.0.0.1:0");
         postern.process.set("POSTERN_SMTP_URL", "smtp://127.0.0.1:1");
@@ -35,11 +36,17 @@ impl Portal {
         // The enrolment has used the current code.
         let now = SystemClock.now().unix_secs() + 60;
         postern.process.set_clock(now);
-        let output = postern.process.command(&[]).args(command.split_whitespace()).arg("--json").output();
-        let output = output.expect("the binary is built");
-        assert!(output.status.success(), "{output:?}");
-        let credentials: Value = serde_json::from_slice(&output.stdout).expect("JSON");
-        let secret = credentials["secret"].as_str().expect("a secret").to_owned();
+
+        let mut secret = None;
+        for command in commands.lines() {
+            let output = postern.process.command(&[]).args(command.split_whitespace()).arg("--json").output();
+            let output = output.expect("the binary is built");
+            assert!(output.status.success(), "{output:?}");
+            let result: Value = serde_json::from_slice(&output.stdout).expect("JSON");
+            secret = result["secret"].as_str().map(str::to_owned).or(secret);
+        }
+
+        let secret = secret.expect("a secret");
         let postern = postern.running();
         Self { address: postern.process.radius(), secret, postern, phone, now }
     }
