@@ -42,6 +42,12 @@ impl ExportFormat {
     }
 }
 
+/// The last column. CSV has no lists, so the values are JSON.
+#[derive(Serialize)]
+struct ValuesColumn {
+    values: Option<String>,
+}
+
 fn to_csv(records: Vec<AuditRecord>, has_header: bool) -> String {
     let mut writer = csv::WriterBuilder::new().has_headers(has_header).from_writer(Vec::new());
     for mut record in records {
@@ -50,8 +56,11 @@ fn to_csv(records: Vec<AuditRecord>, has_header: bool) -> String {
         for text in [actor, actor_token, subject, application, application_id, address, detail].into_iter().flatten() {
             *text = escape_formulas(text);
         }
-        // Writing a flat struct to memory cannot fail.
-        let _ = writer.serialize(record);
+
+        let values = std::mem::take(&mut record.values);
+        let values = (!values.is_empty()).then(|| escape_formulas(&serde_json::json!(values).to_string()));
+        // Writing flat structs to memory cannot fail.
+        let _ = writer.serialize((record, ValuesColumn { values }));
     }
     writer.into_inner().ok().and_then(|bytes| String::from_utf8(bytes).ok()).unwrap_or_default()
 }

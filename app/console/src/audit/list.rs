@@ -2,7 +2,7 @@
 
 use postern_admin::AuditEntry;
 use postern_core::model::Timestamp;
-use postern_identity::audit::epoch_day;
+use postern_identity::audit::{AuditValue, epoch_day};
 use postern_identity::i18n::{self, time};
 use postern_web::ui::prelude::*;
 
@@ -90,9 +90,20 @@ fn details(entry: &AuditEntry) -> AnyView {
     let href = url(paths::AUDIT, &[("action", action)]);
     view! {
         <dl>
+            {event.values.iter().map(value).collect_view()}
             {facts.collect_view()}
             <div><dt>{t!("console-audit-event")}</dt><dd><a href=href><code>{action}</code></a></dd></div>
         </dl>
     }
     .into_any()
+}
+
+/// Shows a value under the name that it has in an export.
+fn value(value: &AuditValue) -> AnyView {
+    let AuditValue { name, old, new } = value.clone();
+    let label = if new.is_some() { t!("console-audit-old-value") } else { t!("console-audit-removed-value") };
+    let new = new.map(|text| view! { <dd><bdi>{text}</bdi></dd> });
+    let old = old.map(|text| view! { <dd>{label}" "<del><bdi>{text}</bdi></del></dd> });
+
+    view! { <div><dt><code>{name}</code></dt>{new}{old}</div> }.into_any()
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 use postern_admin::{AuditChoices, AuditEntry, NamedApplication, NamedPerson};
 use postern_core::engine::Paged;
 use postern_core::factor::totp;
-use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, Subject};
+use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, AuditValue, Subject};
 use postern_web::ui::samples::{Samples, at};
 
 use super::filters::AuditFilters;
@@ -27,8 +27,10 @@ pub fn samples(samples: &mut Samples, frame: &Frame) {
 pub fn sample_entries() -> Vec<AuditEntry> {
     let mut failures = entry(Action::SignInFailed, 50, "");
     failures.event.count = 3;
+    let mut changed = entry(Action::ApplicationChanged, 1, "level 3");
+    changed.event.values = vec![AuditValue::change("level", Some("2"), Some("3"))];
     let deleted = AuditEntry { subject: None, ..entry(Action::AccountDeleted, 25, "") };
-    vec![entry(Action::ApplicationOpened, 0, ""), entry(Action::ApplicationChanged, 1, "level 3"), deleted, failures]
+    vec![entry(Action::ApplicationOpened, 0, ""), changed, deleted, failures]
 }
 
 /// Returns an event of Ada's about Bruno and the wiki, in which every member is set.
@@ -48,6 +50,7 @@ pub(super) fn entry(action: Action, hours_ago: u64, detail: &str) -> AuditEntry 
         address: Some("bruno@example.org".parse().expect("an address")),
         detail: Some(detail.to_owned()),
         count: 1,
+        values: Vec::new(),
     };
     AuditEntry { event, actor: Some(ada()), subject: Some(bruno()), application: Some(wiki()) }
 }

@@ -5,6 +5,8 @@ use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 use utoipa::ToSchema;
 
+use super::value::AuditValue;
+
 tokio::task_local! {
     static REQUEST_ID: u64;
 }
@@ -290,6 +292,9 @@ pub struct AuditEvent {
     pub detail: Option<String>,
     /// How many equal events this one stands for.
     pub count: u32,
+    /// What was set or asked for. It may have names and addresses, so the process log leaves it out. Never a secret.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub values: Vec<AuditValue>,
 }
 
 impl AuditEvent {
@@ -311,6 +316,15 @@ impl AuditEvent {
     #[must_use]
     pub fn address(self, address: &EmailAddress) -> Self {
         Self { address: Some(address.clone()), ..self }
+    }
+
+    /// Adds the old and the new value of something, if they differ.
+    #[must_use]
+    pub fn change(mut self, name: &str, old: Option<&str>, new: Option<&str>) -> Self {
+        if old != new {
+            self.values.push(AuditValue::change(name, old, new));
+        }
+        self
     }
 
     pub fn subject_id(&self) -> Option<UserId> {
@@ -336,6 +350,7 @@ impl AuditEvent {
             address: None,
             detail: None,
             count: 1,
+            values: Vec::new(),
         }
     }
 }
@@ -382,6 +397,9 @@ pub struct AuditRecord {
     pub count: u32,
     /// The id of the application, which stays the same when it is renamed.
     pub application_id: Option<String>,
+    /// What a change has set, or what a refused request has asked for. Left out if there is nothing.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub values: Vec<AuditValue>,
 }
 
 impl From<AuditEvent> for AuditRecord {
@@ -406,6 +424,7 @@ impl From<AuditEvent> for AuditRecord {
             detail: event.detail,
             count: event.count,
             application_id: event.application_id,
+            values: event.values,
         }
     }
 }

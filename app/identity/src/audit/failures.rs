@@ -86,11 +86,12 @@ fn is_alike(a: &AuditEvent, b: &AuditEvent) -> bool {
         && a.factor == b.factor
         && a.application == b.application
         && a.detail == b.detail
+        && a.values == b.values
 }
 
 /// Removes everything that a stranger can vary.
 fn without_details(event: AuditEvent) -> AuditEvent {
-    let event = AuditEvent { application: None, application_id: None, ..event };
+    let event = AuditEvent { application: None, application_id: None, values: Vec::new(), ..event };
     let actor = if event.actor.id.is_some() { event.actor } else { Actor { name: None, ..event.actor } };
     AuditEvent { actor, factor: None, network: None, request_id: None, detail: None, ..event }
 }

@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use postern_core::model::{Timestamp, UserId};
 
 use super::event::{Action, AuditEvent, AuditedApplication};
+use super::value::AuditValue;
 
 /// Selects events. All conditions must hold.
 #[derive(Clone, Debug, Default)]
@@ -74,5 +75,6 @@ impl TextSearch {
             || event.action.name() == text
             || lower_case.into_iter().flatten().any(|field| field.contains(text))
             || mixed_case.into_iter().flatten().any(|field| field.to_lowercase().contains(text))
+            || event.values.iter().flat_map(AuditValue::texts).any(|value| value.to_lowercase().contains(text))
     }
 }

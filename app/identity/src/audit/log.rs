@@ -16,6 +16,7 @@ use super::event::{Action, Actor, AuditEvent, current_request_id, first_id_at};
 use super::failures::Failures;
 use super::packed::PackedEvent;
 use super::tables;
+use super::value::AuditValue;
 use crate::backend::Backend;
 
 /// The maximum number of events in one commit.
@@ -77,10 +78,8 @@ impl AuditLog {
     /// follow a clock that has jumped back.
     pub fn event(&self, action: Action, actor: Actor, network: Option<Network>) -> AuditEvent {
         let time = self.backend.time_bounds();
-        let sequence = self.shared.sequence.fetch_add(1, Ordering::Relaxed);
-        let random: [u8; 16] = self.backend.entropy.id();
         AuditEvent {
-            id: format!("{}{sequence:08x}{}", first_id_at(time.latest), HEXLOWER.encode(&random[..6])),
+            id: self.new_id(time.latest),
             at: time.now,
             action,
             actor,
@@ -94,16 +93,36 @@ impl AuditLog {
             address: None,
             detail: None,
             count: 1,
+            values: Vec::new(),
         }
+    }
+
+    fn new_id(&self, at: Timestamp) -> String {
+        let sequence = self.shared.sequence.fetch_add(1, Ordering::Relaxed);
+        let random: [u8; 16] = self.backend.entropy.id();
+        format!("{}{sequence:08x}{}", first_id_at(at), HEXLOWER.encode(&random[..6]))
     }
 
     /// Adds an event to a transaction on identity data. Events with the same id count as one.
     ///
+    /// Values that do not fit continue in further events, so that padding a change hides no part of it.
+    ///
     /// # Errors
     /// Fails if the event is too large.
-    pub fn stage(&self, tx: &mut Transaction<'_>, event: AuditEvent) -> Result<(), InternalError> {
-        let key = tables::pending(&event.id);
-        tx.put(&key, &PackedEvent::new(event)?, None)?;
+    pub fn stage(&self, tx: &mut Transaction<'_>, mut event: AuditEvent) -> Result<(), InternalError> {
+        loop {
+            let values = event.values.split_off(AuditValue::count_fitting(&event.values));
+            let continuation = (!values.is_empty()).then(|| AuditEvent {
+                id: self.new_id(self.backend.time_bounds().latest),
+                values,
+                ..event.clone()
+            });
+            tx.put(&tables::pending(&event.id), &PackedEvent::new(event)?, None)?;
+
+            let Some(continuation) = continuation else { break };
+            event = continuation;
+        }
+
         let shared = Arc::clone(&self.shared);
         tx.after_commit(async move { shared.wake.notify_one() });
         Ok(())

@@ -5,7 +5,7 @@
 //!
 //! | Module | Contents |
 //! |---|---|
-//! | `event`, `packed`, `detail` | events, their exported form and their stored form |
+//! | `event`, `value`, `packed`, `detail` | events, their exported form and their stored form |
 //! | `chain`, `tables` | the records and their keys |
 //! | `log`, `failures` | recording events, and summarising failures |
 //! | `append`, `retention` | the background steps: chaining new events, and dropping old ones |
@@ -26,6 +26,7 @@ mod query;
 mod retention;
 mod sample;
 mod tables;
+mod value;
 mod verify;
 
 pub use backup::{AuditSnapshot, last_event_in, merge_after_restore};
@@ -40,4 +41,5 @@ pub use log::AuditLog;
 pub use retention::{Limit, Usage};
 pub use sample::pending_event;
 pub use tables::{initial_key, is_audit_key};
+pub use value::AuditValue;
 pub use verify::{ChainHead, Verification};

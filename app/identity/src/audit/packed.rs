@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use serde_bytes::{ByteArray, ByteBuf};
 
 use super::event::{Action, Actor, ActorKind, ActorToken, AuditEvent, Subject};
+use super::value::AuditValue;
 
 /// An encoded event. It is stored as it was hashed, even if the format grows.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -37,6 +38,8 @@ struct Fields {
     count: u32,
     #[serde(default)]
     application_id: Option<ApplicationId>,
+    #[serde(default)]
+    values: Vec<AuditValue>,
 }
 
 /// The id of an application. Those that Postern chooses are hexadecimal, and take half the space as bytes.
@@ -92,6 +95,7 @@ impl PackedEvent {
             detail: event.detail,
             count: event.count,
             application_id: event.application_id.map(ApplicationId::from),
+            values: event.values,
         };
         rmp_serde::to_vec(&fields).map(|bytes| Self(bytes.into())).map_err(|_| unsupported_format())
     }
@@ -126,6 +130,7 @@ impl PackedEvent {
             address: fields.address,
             detail: fields.detail,
             count: fields.count,
+            values: fields.values,
         })
     }
 
@@ -173,6 +178,7 @@ mod tests {
             address: Some("Bob@example.org".parse().expect("an address")),
             detail: Some("staff".to_owned()),
             count: 7,
+            values: vec![AuditValue::change("level", Some("2"), Some("3"))],
             ..bare.clone()
         };
         let subject = Some(Subject { id: [1; 16].into(), user_name: "ada".to_owned() });
