@@ -266,9 +266,10 @@ impl Accounts {
                 if account.has_name_from_directory() {
                     return Err(Refusal::OperatorOnly.into());
                 }
-                account.display_name.clone_from(&name);
+                let old_name = std::mem::replace(&mut account.display_name, name.clone());
                 self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
-                effects.audit.push(self.users.session_event(Action::AccountRenamed, user, context));
+                let event = self.users.session_event(Action::AccountRenamed, user, context);
+                effects.audit.push(event.change("name", old_name.as_deref(), name.as_deref()));
                 Ok(())
             })
             .await

@@ -348,8 +348,9 @@ impl AccountService {
                 if account.has_name_from_directory() {
                     return Err(AccountRefusal::NameFromDirectory.into());
                 }
-                account.display_name.clone_from(&name);
-                Ok(self.operator.event(Action::AccountRenamed).into())
+                let old_name = std::mem::replace(&mut account.display_name, name.clone());
+                let event = self.operator.event(Action::AccountRenamed);
+                Ok(event.change("name", old_name.as_deref(), name.as_deref()).into())
             })
             .await
     }

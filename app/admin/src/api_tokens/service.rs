@@ -7,7 +7,7 @@ use postern_core::factor::email_code;
 use postern_core::model::{
     AdminToken, AdminTokenValue, AppPasswordId, AppPasswordValue, FactorId, Permission, Secret, SessionContext,
 };
-use postern_identity::audit::Action;
+use postern_identity::audit::{Action, AuditValue};
 use postern_identity::backend::Backend;
 use postern_identity::email::AccountChange;
 use postern_identity::users::{Users, checked_name};
@@ -101,6 +101,11 @@ impl ApiTokenService {
             tokens.push(AdminToken::new(&value, name.clone(), scopes.clone(), key, tx.now..expires_at));
             let change = AccountChange::AdminTokenCreated(name.clone());
             edit.effects.record(&edit.user, context, &email_code::KIND, &change)?;
+            edit.effects.add_values(scopes.iter().map(|scope| AuditValue::new("scopes", scope.scope())));
+            edit.effects.add_values([
+                AuditValue::new("expires_at", &expires_at.rfc3339()),
+                AuditValue::new("id", &value.0.id.to_string()),
+            ]);
             self.users.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 return Ok(value.to_text());

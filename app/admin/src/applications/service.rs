@@ -8,7 +8,7 @@ use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
 use postern_core::model::{GroupId, GroupName, Secret, Timestamp};
 use postern_identity::applications::{
     AccessVerdict, Application, ApplicationFields, Catalog, Connection, InvalidField, Monitor, Registry, SecretHash,
-    Source, is_local_url,
+    Source, changed_values, is_local_url,
 };
 use postern_identity::audit::{Action, AuditEvent, AuditLog, detail};
 use postern_identity::backend::Backend;
@@ -124,7 +124,8 @@ impl ApplicationService {
                 return Err(ApplicationRefusal::TooMany.into());
             }
             let stored = self.check_application(&catalog, &application, None)?;
-            let event = self.application_event(Action::ApplicationRegistered, &application);
+            let mut event = self.application_event(Action::ApplicationRegistered, &application);
+            event.values = changed_values(None, Some(&application));
             self.stage_application(&mut tx, &stored, event).await?;
             if tx.commit().await?.is_done() {
                 return Ok(self.credentials(&catalog, &application, secret));
@@ -207,7 +208,8 @@ impl ApplicationService {
             if changed == *current {
                 return Ok(change);
             }
-            let event = self.application_event(Action::ApplicationChanged, &changed);
+            let mut event = self.application_event(Action::ApplicationChanged, &changed);
+            event.values = changed_values(Some(current), Some(&changed));
             self.stage_application(&mut tx, &stored, event.detail(changed_settings(current, &changed))).await?;
             if tx.commit().await?.is_done() {
                 return Ok(change);
@@ -291,7 +293,9 @@ impl ApplicationService {
             let catalog = self.registry.read(&mut tx).await?;
             let application = find_stored(&catalog, application)?;
             self.registry.delete_application(&mut tx, &application.id)?;
-            self.audit.stage(&mut tx, self.application_event(Action::ApplicationRemoved, application))?;
+            let mut event = self.application_event(Action::ApplicationRemoved, application);
+            event.values = changed_values(Some(application), None);
+            self.audit.stage(&mut tx, event)?;
             if tx.commit().await?.is_done() {
                 return Ok(());
             }
@@ -443,7 +447,7 @@ fn with_group_ids(catalog: &Catalog, application: &Application) -> Result<Applic
     }
 }
 
-/// Names the settings that differ, for the audit log. Only the level comes with its value, because others hold addresses.
+/// Names the settings that differ, for the process log. Only the level comes with its value, because others hold addresses.
 fn changed_settings(before: &Application, after: &Application) -> String {
     let before = json!(ApplicationFields::from(before));
     let settings = ApplicationFields::from(after);

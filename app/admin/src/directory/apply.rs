@@ -203,9 +203,10 @@ impl Applier {
         }
 
         if entry.display_name.is_some() && entry.display_name != account.display_name {
-            account.display_name.clone_from(&entry.display_name);
+            let old_name = std::mem::replace(&mut account.display_name, entry.display_name.clone());
             if change.kind() != ChangeKind::Create {
-                events.push(self.operator.event(Action::AccountRenamed));
+                let event = self.operator.event(Action::AccountRenamed);
+                events.push(event.change("name", old_name.as_deref(), entry.display_name.as_deref()));
             }
         }
         if let Some(proposed) = entry.proposed_address(&address.normalized())

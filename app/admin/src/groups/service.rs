@@ -134,7 +134,13 @@ impl GroupService {
             let changed = Group { id: current.id, name, description: fields.description(current.description.clone())? };
             let before = self.group_view(&catalog, current).await?;
             self.registry.put_group(&mut tx, &changed)?;
-            self.audit.stage(&mut tx, self.operator.event(Action::GroupChanged).detail(detail))?;
+            let event = self
+                .operator
+                .event(Action::GroupChanged)
+                .detail(detail)
+                .change("name", Some(current.name.as_str()), Some(changed.name.as_str()))
+                .change("description", current.description.as_deref(), changed.description.as_deref());
+            self.audit.stage(&mut tx, event)?;
             if tx.commit().await?.is_done() {
                 return Ok(GroupView { name: changed.name.into(), description: changed.description, ..before });
             }

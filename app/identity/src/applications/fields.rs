@@ -17,6 +17,7 @@ use super::openid::{DEFAULT_REFRESH_LIFETIME, OpenIdConnection, SecretHash, is_r
 use super::proxy::{PathAccess, PathRule, ProxyConnection};
 use super::radius::{RADIUS_LEVEL, RadiusConnection, parse_client};
 use super::scope::Scope;
+use crate::audit::AuditValue;
 use crate::import::{non_blank, quoted};
 use crate::users::checked_name;
 
@@ -435,6 +436,12 @@ impl PathRuleFields {
             access,
         })
     }
+}
+
+/// Returns how the settings of an application differ, for the audit log. They include no secret.
+pub fn changed_values(before: Option<&Application>, after: Option<&Application>) -> Vec<AuditValue> {
+    let [before, after] = [before, after].map(|it| serde_json::json!(it.map(ApplicationFields::from)));
+    AuditValue::differences(&before, &after)
 }
 
 impl From<&Application> for ApplicationFields {

@@ -36,7 +36,7 @@ pub use application::{Application, Connection, OpenIdApplication, Source, Upcomi
 pub use catalog::{Catalog, HostProblem};
 pub use declarations::{Declarations, GateSettings, RemoteUser};
 pub use fields::{ApplicationFields, InvalidField, PathRuleFields};
-pub use fields::{DEFAULT_LEVEL, MAX_MEMBERS, checked_description};
+pub use fields::{DEFAULT_LEVEL, MAX_MEMBERS, changed_values, checked_description};
 pub use groups::Groups;
 pub use monitor::Monitor;
 pub use openid::OpenIdConnection;

@@ -15,6 +15,7 @@ use postern_core::port::{Expect, Revision};
 use super::application::{Application, OpenIdApplication, Source};
 use super::catalog::{Catalog, StoredRecords};
 use super::declarations::Declarations;
+use super::fields::changed_values;
 use super::groups::Groups;
 use super::tables::{self, DeclaredApplication, DeclaredApplications};
 use crate::audit::{Action, Actor, AuditLog, AuditedApplication};
@@ -27,7 +28,7 @@ const MAX_AGE: Duration = Duration::from_secs(2);
 /// For how long a restore knows that a group was deleted. It is the same for accounts.
 const TOMBSTONE_RETENTION: Duration = DELETIONS_LIMITS.0;
 
-/// How many changes to the configuration files are audited in one commit.
+/// From this number of audit events on, further changes to the configuration files go into the next commit.
 const EVENTS_PER_COMMIT: usize = 200;
 
 /// Hands out the catalog. Clones share it.
@@ -189,14 +190,23 @@ impl Registry {
             if changed.is_empty() {
                 return Ok(());
             }
-            for id in changed.into_iter().take(EVENTS_PER_COMMIT) {
+
+            let mut events = 0;
+            for id in changed {
+                if events >= EVENTS_PER_COMMIT {
+                    break;
+                }
                 let (action, name) = match (audited.remove(&id), declared.get(&id)) {
                     (None, Some(new)) => (Action::ApplicationRegistered, new.name.clone()),
                     (Some(_), Some(new)) => (Action::ApplicationChanged, new.name.clone()),
                     (old, None) => (Action::ApplicationRemoved, old.map(|old| old.name).unwrap_or_default()),
                 };
                 audited.extend(declared.get(&id).map(|new| (id.clone(), new.clone())));
-                let event = self.audit.event(action, Actor::SYSTEM, None).detail("configuration file");
+                let mut event = self.audit.event(action, Actor::SYSTEM, None).detail("configuration file");
+                // Of the former settings there is only a hash, so each event has all the new ones.
+                event.values = changed_values(None, catalog.applications().find(|it| it.id == id));
+                // At worst, each value takes an event of its own.
+                events += event.values.len().max(1);
                 self.audit.stage(&mut tx, event.application(AuditedApplication { id: Some(id), name }))?;
             }
             tx.put(&key, &audited, None)?;

@@ -13,7 +13,7 @@ use postern_core::port::{Key, LogEntry};
 
 use super::activity::ActivityLog;
 use super::state::{address_of, former_addresses};
-use crate::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
+use crate::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog, AuditValue};
 use crate::backend::Backend;
 use crate::email::{AccountChange, ChangeOrigin, EmailQueue, Notification, report_link};
 use crate::i18n;
@@ -164,6 +164,13 @@ impl<'a> Effects<'a> {
     ) -> Result<()> {
         self.log(user, context, factor, change.kind())?;
         Ok(self.notify(user, context, change)?)
+    }
+
+    /// Adds values to the audit event of the change that was just recorded. A visitor's change has no such event.
+    pub fn add_values(&mut self, values: impl IntoIterator<Item = AuditValue>) {
+        if let Some(event) = self.audit.last_mut() {
+            event.values.extend(values);
+        }
     }
 
     /// Drops the notification about a new browser, for a sign-in that is announced in another way.

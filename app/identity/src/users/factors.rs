@@ -9,6 +9,7 @@ use postern_core::model::{EventKind, FactorId, FactorKind, FactorRecord, FactorS
 use super::activity::{AuthEvent, log};
 use super::service::Users;
 use super::tables;
+use crate::audit::AuditValue;
 use crate::email::AccountChange;
 
 /// The request field reported when a factor name is invalid.
@@ -83,9 +84,10 @@ impl Users {
             if !self.is_renamable(&factor.kind) {
                 return Err(Refusal::FixedName.into());
             }
-            factor.name.clone_from(&name);
+            let old_name = std::mem::replace(&mut factor.name, name.clone());
             let kind = factor.kind.clone();
             effects.record(user, context, &kind, &AccountChange::FactorRenamed(name.clone()))?;
+            effects.add_values([AuditValue::change("name", Some(&old_name), Some(&name))]);
             Ok(name.clone())
         })
         .await

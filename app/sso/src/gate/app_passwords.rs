@@ -15,6 +15,7 @@ use postern_core::rules::gate::{Candidate, HostPattern, Requirement, Rules};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits;
 use postern_identity::applications::{Catalog, Groups, Principal};
+use postern_identity::audit::AuditValue;
 use postern_identity::audit::{ActorKind, epoch_day};
 use postern_identity::email::AccountChange;
 use postern_identity::users::{ApplicationAccess, AuthEvent, SessionState, address_of, checked_name, log, tables};
@@ -138,7 +139,9 @@ impl Gate {
                 password.created_by = Some(Membership { address, groups: account.groups.clone() });
                 password.expires_at = access.ttl.map(|ttl| effects.now + ttl);
                 passwords.push(password);
-                effects.record(user, context, &EMAIL, &AccountChange::AppPasswordCreated(name.clone()))
+                effects.record(user, context, &EMAIL, &AccountChange::AppPasswordCreated(name.clone()))?;
+                effects.add_values(levels.keys().map(|host| AuditValue::new("hosts", host)));
+                Ok(())
             })
             .await?;
 

@@ -2,6 +2,7 @@
 
 mod assurance;
 mod audit_log;
+mod audit_values;
 mod commits;
 mod digest;
 mod dump;
