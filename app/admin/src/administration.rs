@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use http::request::Parts;
 use postern_directory::DirectorySync;
 use postern_identity::applications::{Monitor, Registry};
 use postern_identity::audit::{ActorKind, AuditLog};
@@ -12,6 +13,7 @@ use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::users::{ActivityLog, ApiKeys, People, UserRepository, Users};
 use postern_sso::oidc::Provider;
 
+use super::attempt::Attempt;
 use super::operator::{Identity, Operator};
 use crate::upkeep::Upkeep;
 
@@ -57,6 +59,23 @@ impl Administration {
     #[must_use]
     pub fn for_sample_company(&self) -> Self {
         self.acting_as(Identity::unrestricted(ActorKind::Demo, None))
+    }
+
+    /// Names the request that the audit log records if the operator is refused.
+    #[must_use]
+    pub fn for_request(mut self, request: &Parts) -> Self {
+        self.operator.attempt = Arc::new(Attempt::of(request));
+        self
+    }
+
+    /// Adds parameters of the [request](Self::for_request). Only those that name an action or a target are kept.
+    #[must_use]
+    pub fn with_parameters(mut self, parameters: impl IntoIterator<Item = (impl AsRef<str>, impl AsRef<str>)>) -> Self {
+        let attempt = Arc::make_mut(&mut self.operator.attempt);
+        for (name, value) in parameters {
+            attempt.add(name.as_ref(), value.as_ref());
+        }
+        self
     }
 
     pub const fn operator(&self) -> &Operator {

@@ -36,6 +36,7 @@ mod administration;
 mod api;
 mod api_tokens;
 mod applications;
+mod attempt;
 mod audit;
 pub mod checks;
 mod diagnosis;

@@ -22,8 +22,9 @@ pub(crate) fn routes() -> ApiRouter<Authorizer> {
 /// `delete` need `accounts:manage`, and the role actions `roles:manage`. Changing an account that has a role needs
 /// `roles:manage` as well. An admin token cannot `grant-role`, nor `approve-key` or `enable` for an account with a
 /// role.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema, strum::IntoStaticStr)]
 #[serde(rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
 pub enum OperationKind {
     Unblock,
     EndSessions,
@@ -56,6 +57,22 @@ pub struct AccountOperation {
     /// For `grant-role`: the fingerprint of the key to confirm for the role.
     #[schema(example = "1A2B-3C4D-5E6F-7A8B-9C0D")]
     pub fingerprint: Option<String>,
+}
+
+impl AccountOperation {
+    /// Returns the action and its value, named as in the console's forms.
+    fn parameters(&self) -> [(&str, &str); 2] {
+        let name = match self.action {
+            OperationKind::AssignToken => "serial",
+            OperationKind::SetName => "name",
+            OperationKind::SetAddress => "address",
+            OperationKind::AddGroup | OperationKind::RemoveGroup => "group",
+            OperationKind::GrantRole => "role",
+            _ => "item",
+        };
+        let action: &'static str = self.action.into();
+        [("action", action), (name, self.value.as_deref().unwrap_or_default())]
+    }
 }
 
 impl Administration {
@@ -118,6 +135,7 @@ async fn change_account(
     Path(path): Path<AccountPath>,
     Json(operation): Json<AccountOperation>,
 ) -> ApiResult<Response> {
+    let admin = admin.with_parameters(operation.parameters());
     let link = admin.apply(&path.account, &operation).await?;
     Ok(link.map_or_else(|| StatusCode::NO_CONTENT.into_response(), |link| Json(link).into_response()))
 }

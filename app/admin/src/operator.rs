@@ -11,6 +11,7 @@ use postern_identity::backend::Backend;
 use postern_identity::users::{Users, tables};
 use strum::VariantArray as _;
 
+use super::attempt::Attempt;
 use super::error::{RequestRefusal, Result};
 
 /// Who is calling the use cases, and what they may do.
@@ -44,6 +45,7 @@ impl Identity {
 #[derive(Clone)]
 pub struct Operator {
     pub(crate) identity: Arc<Identity>,
+    pub(crate) attempt: Arc<Attempt>,
     backend: Arc<Backend>,
     users: Users,
     audit: AuditLog,
@@ -51,7 +53,7 @@ pub struct Operator {
 
 impl Operator {
     pub(crate) fn new(identity: Identity, backend: Arc<Backend>, users: Users, audit: AuditLog) -> Self {
-        Self { identity: Arc::new(identity), backend, users, audit }
+        Self { identity: Arc::new(identity), attempt: Arc::default(), backend, users, audit }
     }
 
     pub fn actor(&self) -> &Actor {
@@ -96,7 +98,8 @@ impl Operator {
 
     /// Records that the operator has tried something that they may not do. `missing` says what they lack.
     pub(crate) fn refuse<R>(&self, refusal: R, missing: &str) -> R {
-        self.audit.count_failure(self.event(Action::OperatorRefused).detail(missing));
+        let event = self.event(Action::OperatorRefused).detail(missing);
+        self.audit.count_failure(AuditEvent { values: self.attempt.values(), ..event });
         refusal
     }
 

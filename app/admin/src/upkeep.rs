@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use postern_core::engine::{InternalError, Result};
 use postern_core::metrics;
-use postern_core::model::{ChangeNumber, TimeBounds, Timestamp, UserId};
+use postern_core::model::{ChangeNumber, EmailAddress, TimeBounds, Timestamp, UserId};
 use postern_core::port::Lane;
 use postern_identity::applications::Monitor;
 use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog, Subject};
@@ -14,6 +14,8 @@ use postern_identity::deletion::{AccountDeletion, DeletionReason};
 use postern_identity::users::records::FollowUp;
 use postern_identity::users::{ApiKeys, People, Suspension, UserRepository, Users, address_of, last_written, tables};
 use postern_sso::oidc::Provider;
+
+use crate::attempt::named_account;
 
 /// How long a follow-up is hidden from other workers. It can be repeated, so a slow one may run twice.
 const LEASE: Duration = Duration::from_secs(30);
@@ -123,6 +125,9 @@ impl Upkeep {
                 // It may be anybody's address.
                 event.address = None;
             }
+            for event in events.iter_mut().filter(|event| event.action == Action::OperatorRefused) {
+                event.subject = InternalError::skip_unreadable(self.target_of(event).await)?;
+            }
             self.audit.record_all(events.clone()).await
         };
         let recorded = recorded.await;
@@ -147,6 +152,22 @@ impl Upkeep {
             }
             (None, None) => None,
         })
+    }
+
+    /// Returns the account that a refused operator has named by its address, user name or id.
+    async fn target_of(&self, event: &AuditEvent) -> Result<Option<Subject>, InternalError> {
+        let Some(text) = named_account(&event.values) else { return Ok(None) };
+        let now = self.backend.now();
+        let id = if let Ok(address) = text.parse::<EmailAddress>() {
+            self.repository.find_by_address(&address, now).await?.map(|found| found.id)
+        } else if let Ok(name) = text.parse() {
+            self.repository.find_by_name(&name).await?
+        } else {
+            text.parse().ok()
+        };
+
+        let Some(id) = id else { return Ok(None) };
+        Ok(Subject::new(id, &self.repository.load_or_default(id, now).await?))
     }
 
     /// Deletes the accounts that nobody has used for `unused_days`, except those that are invited, are disabled, have a

@@ -23,7 +23,7 @@ pub async fn download<F: Future<Output = Result<Response>>>(
         Err(NoSession::Failed(error)) => return error_reply(&error, site, path).into_response(),
     };
     let response = match authorize_session(authorizer, &session.context, session.state.as_deref()).await {
-        Ok(admin) => file(admin).await,
+        Ok(admin) => file(admin.for_request(request)).await,
         Err(error) => Err(error),
     };
     match response {

@@ -46,7 +46,7 @@ use postern_core::model::{Permission, Refusal, Role, SessionContext, Timestamp};
 use postern_identity::users::SessionState;
 use postern_web::ui::path::OPEN_DEMO_CONSOLE;
 use postern_web::ui::prelude::*;
-use postern_web::ui::{RefusedForm, handle_refusal, sign_in_first};
+use postern_web::ui::{FormBody, RefusedForm, handle_refusal, sign_in_first};
 use strum::VariantArray as _;
 
 #[cfg(debug_assertions)]
@@ -161,7 +161,15 @@ async fn authorize_session(
 async fn authorize() -> Result<Administration> {
     let (request, authorizer) = context::<Authorizer>()?;
     let state = if request.context.is_signed_in() { Some(request.state().await?) } else { None };
-    authorize_session(&authorizer, &request.context, state.as_deref()).await
+    let mut admin = authorize_session(&authorizer, &request.context, state.as_deref()).await?;
+
+    if let Some(parts) = with_context(Parts::clone) {
+        admin = admin.for_request(&parts);
+    }
+    if let Some(FormBody(body)) = with_context(FormBody::clone) {
+        admin = admin.with_parameters(url::form_urlencoded::parse(&body));
+    }
+    Ok(admin)
 }
 
 /// Loads a page for an operator. Anybody else is asked to sign in or to verify a key, or is told what is missing.

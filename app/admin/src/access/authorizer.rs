@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use axum::extract::FromRequestParts;
+use axum::extract::{FromRequestParts, RawPathParams};
 use axum::response::{IntoResponse, Response};
 use http::header;
 use http::request::Parts;
@@ -137,6 +137,11 @@ impl FromRequestParts<Authorizer> for Administration {
             Some(token) => authorizer.for_token(token, network).await,
             None => Err(AccessRefusal::InvalidToken.into()),
         };
-        admin.map_err(|error| ([(header::WWW_AUTHENTICATE, "Bearer")], error.to_problem()).into_response())
+        let admin =
+            admin.map_err(|error| ([(header::WWW_AUTHENTICATE, "Bearer")], error.to_problem()).into_response())?;
+
+        // The handler's own extractor reports a malformed path.
+        let parameters = RawPathParams::from_request_parts(request, authorizer).await;
+        Ok(admin.for_request(request).with_parameters(parameters.iter().flatten()))
     }
 }

@@ -78,6 +78,7 @@ async fn register_application(
     _: Query<NoParameters>,
     Json(fields): Json<ApplicationFields>,
 ) -> ApiResult<(StatusCode, Json<ApplicationCredentials>)> {
+    let admin = admin.with_parameters(fields.name.iter().map(|name| ("name", name)));
     Ok((StatusCode::CREATED, Json(admin.applications().register(&fields).await?)))
 }
 

@@ -65,6 +65,7 @@ async fn create_group(
     _: Query<NoParameters>,
     Json(fields): Json<GroupFields>,
 ) -> ApiResult<(StatusCode, Json<GroupView>)> {
+    let admin = admin.with_parameters(fields.name.iter().map(|name| ("name", name)));
     Ok((StatusCode::CREATED, Json(admin.groups().create(&fields).await?)))
 }
 

@@ -65,6 +65,7 @@ async fn list_invitations(admin: Administration, Query(query): Query<Cursor>) ->
     ),
 )]
 async fn invite(admin: Administration, Json(fields): Json<InviteeFields>) -> ApiResult<Json<Invitation>> {
+    let admin = admin.with_parameters([("address", &fields.address)]);
     Ok(Json(admin.invitations().invite(fields.parse(&[], Language::English)?).await?))
 }
 

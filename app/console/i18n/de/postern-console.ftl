@@ -1505,6 +1505,7 @@ console-event-invitation-revoked = { $actor } hat die Einladung von { $subject }
 console-event-invitation-sent = { $actor } hat { $subject } eingeladen.
 console-event-log-level-changed = { $actor } hat das Log-Level auf { $name } gesetzt.
 console-event-operator-refused = { $actor } hat ohne Berechtigung eine Verwaltungsaktion versucht.
+console-event-operator-refused-for = { $actor } hat ohne Berechtigung eine Aktion am Konto von { $subject } versucht.
 console-event-quorum-code-shown = Ein Code des Quorums { $name } wurde angezeigt.
 console-event-quorum-dealt = Die Anteile des Quorums { $name } wurden erstellt.
 console-event-quorum-redealt = Die Anteile des Quorums { $name } wurden ersetzt.

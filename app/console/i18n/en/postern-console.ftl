@@ -1507,6 +1507,7 @@ console-event-invitation-revoked = { $actor } revoked the invitation of { $subje
 console-event-invitation-sent = { $actor } invited { $subject }.
 console-event-log-level-changed = { $actor } set the log level to { $name }.
 console-event-operator-refused = { $actor } tried an administrative action without permission.
+console-event-operator-refused-for = { $actor } tried an action on the account of { $subject } without permission.
 console-event-quorum-code-shown = A code of the quorum { $name } was shown.
 console-event-quorum-dealt = The shares of the quorum { $name } were created.
 console-event-quorum-redealt = The shares of the quorum { $name } were replaced.

@@ -1506,6 +1506,7 @@ console-event-invitation-revoked = { $actor } a révoqué l’invitation de { $s
 console-event-invitation-sent = { $actor } a invité { $subject }.
 console-event-log-level-changed = { $actor } a réglé le niveau de journalisation sur { $name }.
 console-event-operator-refused = { $actor } a tenté une action d’administration sans autorisation.
+console-event-operator-refused-for = { $actor } a tenté une action sur le compte de { $subject } sans autorisation.
 console-event-quorum-code-shown = Un code du quorum { $name } a été affiché.
 console-event-quorum-dealt = Les parts du quorum { $name } ont été créées.
 console-event-quorum-redealt = Les parts du quorum { $name } ont été remplacées.

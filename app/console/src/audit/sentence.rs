@@ -120,6 +120,9 @@ fn template(event: &AuditEvent) -> String {
         Action::InvitationRevoked => with_slots!("console-event-invitation-revoked", actor, subject),
         Action::InvitationSent => with_slots!("console-event-invitation-sent", actor, subject),
         Action::LogLevelChanged => with_slots!("console-event-log-level-changed", actor, name),
+        Action::OperatorRefused if event.subject.is_some() => {
+            with_slots!("console-event-operator-refused-for", actor, subject)
+        }
         Action::OperatorRefused => with_slots!("console-event-operator-refused", actor),
         Action::QuorumCodeShown => with_slots!("console-event-quorum-code-shown", name),
         Action::QuorumDealt => with_slots!("console-event-quorum-dealt", name),

@@ -4,6 +4,7 @@ use std::fmt::Display;
 use std::future::ready;
 use std::str::FromStr;
 
+use axum::body::Bytes;
 use http::Method;
 use leptos::server_fn::client::Client;
 use leptos::server_fn::server::Server;
@@ -15,6 +16,10 @@ use serde::{Deserialize, Serialize};
 
 use super::components::TOKEN_FIELD;
 use super::reply::{Reply, UiError, UiResult};
+
+/// The URL-encoded body of the form that is being submitted, as Leptos context.
+#[derive(Clone)]
+pub struct FormBody(pub Bytes);
 
 /// The protocol of a `#[server]` function that is called only through [`Routes`](super::Routes). Leptos links its own
 /// handler for every server function into the binary; with this protocol, that handler is empty and rejects all calls.

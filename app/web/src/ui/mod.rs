@@ -51,7 +51,7 @@ pub use document::render_document;
 pub use document::tools;
 pub use error_page::{ErrorPage, error_reply};
 pub use flash::FlashRefusal;
-pub use form::{HtmlForm, Input, action};
+pub use form::{FormBody, HtmlForm, Input, action};
 pub use multipart::decode_text;
 pub use notice::{Follow, Notice, SignedInAs, other_host};
 pub use pending_step_up::{PendingStepUp, handle_refusal};

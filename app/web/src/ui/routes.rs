@@ -34,7 +34,7 @@ use super::destination::Destination;
 use super::document::to_html;
 use super::error_page::{ErrorPage, error_reply};
 use super::flash::FormRefusal;
-use super::form::{HtmlForm, action, decode};
+use super::form::{FormBody, HtmlForm, action, decode};
 use super::multipart;
 use super::path::{self, Page};
 use super::pending_step_up::{PendingStepUp, handle_refusal};
@@ -525,6 +525,7 @@ impl Endpoint<FormHandler> {
                 Ok(session) => {
                     let run = with_isolated_owner(async {
                         provide_context(parts.clone());
+                        provide_context(FormBody(body.clone()));
                         self.provide_context(&site, session);
                         finish(self.run(body.clone()).await, &site, &parts.uri).await.into_response()
                     });

@@ -1,13 +1,16 @@
 //! The audit log's page: its sentences, filters and export.
 
+use postern_admin::AuditQuery;
 use postern_core::model::Role;
 use postern_identity::applications::ApplicationFields;
-use postern_identity::audit::{Action, Actor, AuditEvent};
+use postern_identity::audit::{Action, Actor, AuditEvent, AuditValue};
+use reqwest::Method;
+use serde_json::json;
 use testkit::account::{GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 
-use crate::admin::roles::{operator, register_application};
+use crate::admin::roles::{call, create_token, may_submit, operator, register_application};
 
 /// Returns a portal with Grace's account, and the browser of an auditor.
 async fn portal() -> (TestApp, Browser) {
@@ -41,6 +44,33 @@ async fn sentence_links_to_a_person_until_the_account_is_deleted() {
     assert_eq!(sentences(&page), ["root (command line) disabled the account of grace.hopper."]);
     assert!(page.attributes(".event > p a", "href").is_empty());
     assert_eq!(page.attribute("[name=account] [selected]", "value"), Some(id));
+}
+
+#[tokio::test]
+async fn refused_attempts_name_their_action_and_target_but_no_secret() {
+    let (app, mut browser) = portal().await;
+    let admin = &app.services().admin;
+    let id = admin.inspection().account(&GRACE).await.expect("an account").id;
+    let token = create_token(&mut browser, Role::Auditor).await;
+
+    let fields = [("id", id.as_str()), ("role", "auditor"), ("fingerprint", "1A2B-3C4D")];
+    assert!(!may_submit(&mut browser, "person/role", &fields).await);
+    for action in ["disable", "delete"] {
+        call(&app, &token, &Method::POST, "/accounts/grace.hopper/actions", &json!({ "action": action })).await;
+    }
+
+    let query = AuditQuery { action: Some("operator.refused".to_owned()), ..AuditQuery::default() };
+    let mut events = admin.audit().events(&query, None).await.expect("events").items;
+    events.retain(|event| event.subject_id.as_ref() == Some(&id));
+    let request = "POST /accounts/grace.hopper/actions";
+    for expected in [
+        [("request", "POST /forms/admin/person/role"), ("id", id.as_str()), ("role", "auditor")],
+        [("request", request), ("account", "grace.hopper"), ("action", "disable")],
+        [("request", request), ("account", "grace.hopper"), ("action", "delete")],
+    ] {
+        let expected = expected.map(|(name, value)| AuditValue::new(name, value));
+        assert!(events.iter().any(|event| event.values == expected), "{expected:?} in {events:?}");
+    }
 }
 
 #[tokio::test]

@@ -1,0 +1,48 @@
+//! What an operator has asked for, as the audit log records it if they are refused.
+//!
+//! It is taken from the request, because a permission is checked before anything is parsed or looked up.
+
+use http::request::Parts;
+use postern_identity::audit::AuditValue;
+
+/// The parameters that can name an account.
+const ACCOUNT_PARAMETERS: [&str; 4] = ["account", "id", "person", "address"];
+
+/// The other parameters that name an action or its target. The rest may be secret.
+const OTHER_PARAMETERS: [&str; 7] = ["action", "application", "group", "name", "role", "serial", "to"];
+
+/// The method, the path and the telling parameters of a request. It always fits into one audit event.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Attempt(Vec<AuditValue>);
+
+impl Attempt {
+    pub fn of(request: &Parts) -> Self {
+        let mut attempt = Self(vec![AuditValue::new("request", &format!("{} {}", request.method, request.uri.path()))]);
+        // Only a page takes its target from the query. Elsewhere, that could be a decoy.
+        if request.method.is_safe() {
+            for (name, value) in url::form_urlencoded::parse(request.uri.query().unwrap_or_default().as_bytes()) {
+                attempt.add(&name, &value);
+            }
+        }
+        attempt
+    }
+
+    /// Adds a parameter if it names an action or a target, and there is room for it.
+    pub fn add(&mut self, name: &str, value: &str) {
+        let value = value.trim();
+        if !value.is_empty() && (ACCOUNT_PARAMETERS.contains(&name) || OTHER_PARAMETERS.contains(&name)) {
+            self.0.push(AuditValue::new(name, value));
+            self.0.truncate(AuditValue::count_fitting(&self.0));
+        }
+    }
+
+    pub fn values(&self) -> Vec<AuditValue> {
+        self.0.clone()
+    }
+}
+
+/// Returns the text among the values of an attempt that names an account, if any does.
+pub(crate) fn named_account(values: &[AuditValue]) -> Option<&str> {
+    let named = ACCOUNT_PARAMETERS.iter().find_map(|name| values.iter().find(|value| value.name == *name))?;
+    named.new.as_deref()
+}
