@@ -1524,6 +1524,7 @@ console-event-sign-in-failed = Ein Versuch, sich als { $subject } mit { $method 
 console-event-sign-in-failed-at = Ein Versuch, sich als { $subject } bei { $application } anzumelden, ist fehlgeschlagen.
 console-event-sign-in-failed-somehow = Ein Versuch, sich als { $subject } anzumelden, ist fehlgeschlagen.
 console-event-sign-in-failed-unknown = Ein Anmeldeversuch ohne bekanntes Konto ist fehlgeschlagen.
+console-event-sign-in-failed-deleted = Ein Anmeldeversuch für ein gelöschtes Konto ist fehlgeschlagen.
 console-event-signed-in = { $subject } hat sich mit { $method } angemeldet.
 console-event-signed-out = { $subject } hat sich abgemeldet.
 console-event-signed-out-by-application = { $subject } hat sich über { $application } abgemeldet.

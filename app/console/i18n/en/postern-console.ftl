@@ -1526,6 +1526,7 @@ console-event-sign-in-failed = An attempt to sign in as { $subject } with { $met
 console-event-sign-in-failed-at = An attempt to sign in to { $application } as { $subject } failed.
 console-event-sign-in-failed-somehow = An attempt to sign in as { $subject } failed.
 console-event-sign-in-failed-unknown = An attempt to sign in failed, for no known account.
+console-event-sign-in-failed-deleted = An attempt to sign in to a deleted account failed.
 console-event-signed-in = { $subject } signed in with { $method }.
 console-event-signed-out = { $subject } signed out.
 console-event-signed-out-by-application = { $subject } signed out from { $application }.

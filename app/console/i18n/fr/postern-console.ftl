@@ -1525,6 +1525,7 @@ console-event-sign-in-failed = Une tentative de connexion au compte de { $subjec
 console-event-sign-in-failed-at = Une tentative de connexion à { $application } avec le compte de { $subject } a échoué.
 console-event-sign-in-failed-somehow = Une tentative de connexion au compte de { $subject } a échoué.
 console-event-sign-in-failed-unknown = Une tentative de connexion a échoué, sans compte connu.
+console-event-sign-in-failed-deleted = Une tentative de connexion à un compte supprimé a échoué.
 console-event-signed-in = { $subject } a ouvert une session avec { $method }.
 console-event-signed-out = { $subject } a fermé sa session.
 console-event-signed-out-by-application = { $subject } a fermé sa session depuis { $application }.

@@ -141,6 +141,9 @@ fn template(event: &AuditEvent) -> String {
         Action::SetupLinkIssued => with_slots!("console-event-setup-link-issued", actor),
         Action::SetupLinkRedeemed => with_slots!("console-event-setup-link-redeemed", subject),
         Action::SignInFailed if event.subject.is_none() => t!("console-event-sign-in-failed-unknown"),
+        Action::SignInFailed if event.subject.as_ref().is_some_and(|subject| subject.user_name.is_empty()) => {
+            t!("console-event-sign-in-failed-deleted")
+        }
         Action::SignInFailed if event.factor.is_none() && event.application.is_some() => {
             with_slots!("console-event-sign-in-failed-at", subject, application)
         }

@@ -229,6 +229,15 @@ impl UserRepository {
         Ok(entry.is_some_and(|(entry, _)| entry.is_removed))
     }
 
+    /// Returns the account that has a credential, or had it until a removal that the store remembers.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable, or the credential's index entry is unreadable.
+    pub async fn last_holder(&self, credential: &[u8], now: Timestamp) -> Result<Option<UserId>, InternalError> {
+        let entry = self.backend.records.load(&tables::credential(&self.backend.lookup, credential), now).await?;
+        Ok(entry.map(|(entry, _)| entry.user))
+    }
+
     /// Returns the first id from the device cookie that is known to the account with this address.
     ///
     /// # Errors

@@ -150,30 +150,40 @@ impl Users {
     /// Returns the error of `outcome` unchanged.
     pub fn log_verification<T>(&self, context: &SessionContext, kind: &FactorKind, outcome: Result<T>) -> Result<T> {
         if context.is_signed_in() {
-            self.audit_failure(context, kind, &outcome);
+            self.audit_failure(context, Some(context.session.user), kind, &outcome);
         }
         log_result(context, kind, AuthEvent::Verified, outcome)
     }
 
     /// Counts a failed attempt to sign in. Failures are aggregated, because anybody can cause them.
-    pub fn audit_failure<T>(&self, context: &SessionContext, kind: &FactorKind, outcome: &Result<T>) {
-        use Refusal::{AccountDisabled, BadAssertion, Cloned, Replayed, Wrong};
+    pub fn audit_failure<T>(
+        &self,
+        context: &SessionContext,
+        account: Option<UserId>,
+        kind: &FactorKind,
+        outcome: &Result<T>,
+    ) {
+        use Refusal::{AccountDisabled, BadAssertion, Cloned, Replayed, Suspended, Wrong};
         if let Err(UseCaseError::Refused(
-            Wrong { .. } | Replayed { .. } | BadAssertion(_) | Cloned { .. } | AccountDisabled,
+            Wrong { .. } | Replayed { .. } | BadAssertion(_) | Cloned { .. } | AccountDisabled | Suspended,
         )) = outcome
         {
-            self.count_failure(context, kind, None);
+            self.recorders.audit.count_failure(self.failure_event(context, account, kind));
         }
     }
 
     /// Counts a failure for the account that has `address`, or else for that of a signed-in session. The address is
     /// looked up later, so that a wrong code takes no further round trip and as long for everybody.
     pub fn count_failure(&self, context: &SessionContext, kind: &FactorKind, address: Option<&EmailAddress>) {
-        let audit = &self.recorders.audit;
-        let event = audit.event(Action::SignInFailed, Actor::ANONYMOUS, Some(context.network));
-        let subject = Subject { id: context.session.user, user_name: String::new() };
-        let subject = Some(subject).filter(|_| context.is_signed_in() && address.is_none());
-        audit.count_failure(AuditEvent { subject, address: address.cloned(), factor: Some(kind.clone()), ..event });
+        let account = (context.is_signed_in() && address.is_none()).then_some(context.session.user);
+        let event = self.failure_event(context, account, kind);
+        self.recorders.audit.count_failure(AuditEvent { address: address.cloned(), ..event });
+    }
+
+    fn failure_event(&self, context: &SessionContext, account: Option<UserId>, kind: &FactorKind) -> AuditEvent {
+        let event = self.recorders.audit.event(Action::SignInFailed, Actor::ANONYMOUS, Some(context.network));
+        let subject = account.map(|id| Subject { id, user_name: String::new() });
+        AuditEvent { subject, factor: Some(kind.clone()), ..event }
     }
 
     /// Verifies an attempt that was already counted.

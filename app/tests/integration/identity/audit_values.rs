@@ -8,6 +8,7 @@ use postern_testing::Authenticator;
 use serde_json::{Value, json};
 
 use crate::admin::roles::operator;
+use crate::harness::accounts::with_key;
 use crate::harness::{ADA, ResultExt, TestApp};
 
 /// Returns the events with an action, oldest first.
@@ -78,4 +79,24 @@ async fn renamed_key_has_its_old_name() {
     }
 
     assert_eq!(values(&app, "factor.renamed").await[1], AuditValue::change("name", Some("Blue"), Some("Red")));
+}
+
+#[tokio::test]
+async fn refused_passkey_of_a_leaver_names_the_account() {
+    for end in ["disable", "reset", "delete"] {
+        let app = TestApp::open().await;
+        let (ada, mut key) = with_key(&app).await;
+        let accounts = app.portal.admin.accounts();
+        match end {
+            "disable" => accounts.disable(&ADA).await.done(),
+            "reset" => accounts.reset_factors(&ADA).await.done(),
+            _ => accounts.delete(&ADA).await.done(),
+        }
+
+        let browser = app.visitor().await;
+        assert!(browser.submit_passkey(&browser.passkey_assertion(&mut key, |_| {}).await).await.is_err());
+
+        let subjects: Vec<_> = events(&app, "session.failed").await.into_iter().map(|event| event.subject_id).collect();
+        assert_eq!(subjects, [Some(ada.context.session.user.to_string())], "{end}");
+    }
 }

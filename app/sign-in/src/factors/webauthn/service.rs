@@ -249,7 +249,11 @@ impl SecurityKeys {
         response: &AuthenticationResponse,
     ) -> Result<(FactorId, SignedIn)> {
         let outcome = self.verify_passkey(context, response).await;
-        self.users.audit_failure(context, &KIND, &outcome);
+        if matches!(outcome, Err(UseCaseError::Refused(_))) {
+            let holder = self.users.repository().last_holder(response.credential_id(), self.backend.now()).await?;
+            self.users.audit_failure(context, holder, &KIND, &outcome);
+        }
+
         match outcome {
             Ok((account_context, factor, signed_in)) => {
                 log_result(&account_context, &KIND, AuthEvent::Verified, Ok((factor, signed_in)))
