@@ -51,7 +51,7 @@ fn empty() -> Report {
         not_enrolled: Vec::new(),
         administrators: Administrators { with_key: 0, without_key: None },
         passkey_applications: 0,
-        audit_usage: Usage { bytes: 0, change_bytes: 0, max_bytes: 1_000 },
+        audit_usage: Usage { max_bytes: 1_000, ..Usage::default() },
         is_checklist_hidden: false,
         last_sample_day: None,
     };
@@ -73,7 +73,7 @@ fn troubled() -> Report {
         not_enrolled: vec!["Chloé Martin".into(), "Felix Brandt".into(), "hugo".into()],
         administrators: Administrators { with_key: 1, without_key: None },
         passkey_applications: 1,
-        audit_usage: Usage { bytes: 900, change_bytes: 100, max_bytes: 1_000 },
+        audit_usage: Usage { bytes: 790, change_bytes: 100, max_bytes: 1_000, ..Usage::default() },
         is_checklist_hidden: false,
         last_sample_day: None,
     };

@@ -9,8 +9,9 @@ use std::time::Duration;
 use postern_core::model::Timestamp;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
-use strum::{EnumIter, IntoStaticStr};
+use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 
+use super::detail::parse_dropped_class;
 use super::event::{Action, ActorKind, AuditEvent, first_id_at, time_of_id};
 use super::packed::PackedEvent;
 
@@ -36,27 +37,58 @@ pub(super) const COUNTED_DAYS: i64 = 30;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, EnumIter)]
 #[strum(serialize_all = "snake_case")]
 pub(super) enum Class {
-    /// Changes to accounts, and what operators do.
+    /// What operators and the directory change. Up to version 0.2.0, it also got the events of [`Self::SelfService`].
     Changes,
-    /// What everyday use, reading and strangers add.
+    /// Everyday use, and whatever else an account can repeat without a limit.
     Activity,
+    /// What people change in their own accounts.
+    SelfService,
+    /// What anybody can cause without an account.
+    Anonymous,
 }
 
 impl Class {
+    /// Classifies an event by who can cause it, so that a flood displaces nothing of those who are trusted more.
     pub fn of(event: &AuditEvent) -> Self {
+        let is_anonymous = event.actor.kind == ActorKind::Anonymous;
+        // An owner who follows an emailed link is anonymous.
+        let is_by_owner = is_anonymous || event.actor.id.is_some_and(|id| event.subject_id() == Some(id));
+
         match event.action {
+            // Whoever fills a class also causes its drops.
+            Action::EventsDropped => {
+                let name = event.detail.as_deref().and_then(parse_dropped_class);
+                Self::iter().find(|class| Some(class.name()) == name).unwrap_or(Self::Changes)
+            }
+
+            Action::ApplicationLocked | Action::SignInFailed => Self::Anonymous,
+            action if is_anonymous && matches!(action.category(), "api_key" | "operator" | "quorum") => Self::Anonymous,
+
             Action::ApplicationOpened
             | Action::AuditExported
             | Action::FactorAnomaly
+            | Action::FactorCloned
             | Action::FactorThrottled
             | Action::FactorVerified
             | Action::OperatorRefused
             | Action::RefreshTokenReused
-            | Action::SignInFailed
             | Action::SignedIn
             | Action::SignedOut => Self::Activity,
-            action if action.category() == "quorum" => Self::Activity,
-            action if action.category() == "api_key" && event.actor.kind == ActorKind::Anonymous => Self::Activity,
+            Action::SessionsEnded | Action::TrustRevoked if is_by_owner => Self::Activity,
+
+            // An owner can leave an account unused, and can often edit their entry in the directory.
+            Action::AccountDeleted if event.actor.kind == ActorKind::System => Self::SelfService,
+            Action::AccountRenamed | Action::AddressProposed | Action::DirectoryNameDropped
+                if event.actor.kind == ActorKind::Directory =>
+            {
+                Self::SelfService
+            }
+            action if is_by_owner && is_self_service(action) => Self::SelfService,
+            // These name the owner of the key by address, and have no subject.
+            Action::ApiKeyDisabled | Action::ApiKeyResumed if event.actor.kind == ActorKind::Session => {
+                Self::SelfService
+            }
+
             _ => Self::Changes,
         }
     }
@@ -68,6 +100,19 @@ impl Class {
     /// Returns the names that the chains of this class can have, in the order in which they are used.
     pub fn chain_names(self) -> impl Iterator<Item = String> {
         (0..MAX_CHAINS).map(move |number| format!("{}-{number}", self.name()))
+    }
+}
+
+/// Returns whether an account needs no role to do this to itself.
+fn is_self_service(action: Action) -> bool {
+    match action {
+        Action::AccountDisabled
+        | Action::AccountEnabled
+        | Action::EnrolmentWindowOpened
+        | Action::FactorsReset
+        | Action::RecoveryLinkIssued => false,
+        Action::ApplicationUnlocked => true,
+        _ => matches!(action.category(), "account" | "address" | "app_password" | "factor" | "recovery"),
     }
 }
 
@@ -303,6 +348,8 @@ pub const fn epoch_day(at: Timestamp) -> i64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::audit::detail::dropped_events;
+    use crate::audit::event::{Actor, Subject};
 
     /// Adds an event of this second, and returns the index of its chain and its id.
     fn add(head: &mut Head, action: Action, secs: i64) -> (usize, String) {
@@ -327,6 +374,29 @@ mod tests {
         let mut head = Head::default();
         let (index, _) = add(&mut head, Action::AuditExported, 10);
         assert_eq!(head.chains[index].class, Class::Activity);
+    }
+
+    #[test]
+    fn change_is_self_service_only_if_it_is_the_owners_and_needs_no_role() {
+        let class = |action, subject: u8| {
+            let actor = Actor { kind: ActorKind::Session, id: Some([1; 16].into()), ..Actor::ANONYMOUS };
+            let subject = Some(Subject { id: [subject; 16].into(), user_name: String::new() });
+            Class::of(&AuditEvent { actor, subject, ..AuditEvent::sample(action, 1) })
+        };
+
+        assert_eq!(class(Action::FactorRemoved, 1), Class::SelfService);
+        assert_eq!(class(Action::FactorRemoved, 2), Class::Changes);
+        assert_eq!(class(Action::GroupJoined, 1), Class::Changes);
+        assert_eq!(class(Action::SessionsEnded, 1), Class::Activity);
+        assert_eq!(class(Action::SessionsEnded, 2), Class::Changes);
+    }
+
+    #[test]
+    fn drop_is_recorded_in_the_class_that_has_lost_events() {
+        for class in Class::iter() {
+            let event = AuditEvent::sample(Action::EventsDropped, 1).detail(dropped_events(5, class.name(), false));
+            assert_eq!(Class::of(&event), class);
+        }
     }
 
     #[test]

@@ -36,6 +36,12 @@ pub(super) fn dropped_events(count: u64, class: &str, is_expiry: bool) -> String
     format!("{count} events of {class}: {reason}")
 }
 
+/// Returns the name of the class whose events were dropped.
+pub(super) fn parse_dropped_class(detail: &str) -> Option<&str> {
+    let (events, _reason) = detail.split_once(':')?;
+    events.rsplit(' ').next()
+}
+
 /// Returns whether events were dropped for their age.
 pub fn is_expiry(detail: &str) -> bool {
     detail.ends_with(EXPIRED)

@@ -5,6 +5,7 @@ use std::time::Duration;
 use postern_core::engine::{InternalError, RecordKey, Transaction};
 use postern_core::port::{Expect, Order, StoreMemory};
 use serde::{Deserialize, Serialize};
+use strum::IntoEnumIterator as _;
 
 use super::chain::{Class, Head, Segment};
 use super::detail::dropped_events;
@@ -37,12 +38,16 @@ const MEMORY_RESERVED_PERCENT: u64 = 25;
 const MEMORY_FULL_PERCENT: u64 = 95;
 
 /// The size of the log, in bytes.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 pub struct Usage {
     /// All events.
     pub bytes: u64,
-    /// The changes to accounts and the actions of operators.
+    /// The actions of operators.
     pub change_bytes: u64,
+    /// What people have changed in their own accounts.
+    pub self_service_bytes: u64,
+    /// Failed attempts, and the other events that need no account.
+    pub anonymous_bytes: u64,
     /// The setting `audit.max_bytes`.
     pub max_bytes: u64,
 }
@@ -69,11 +74,9 @@ impl Usage {
 
     /// Returns a sentence for operators if events are dropped for lack of space, or soon will be.
     pub fn warning(&self, memory: Option<StoreMemory>) -> Option<String> {
-        let allowed = self.allowed_bytes(memory);
         let setting = if self.is_limited_by_store(memory) { "the maxmemory of Redis" } else { "audit.max_bytes" };
-        let sizes = [("events", self.bytes, allowed), ("account and operator changes", self.change_bytes, allowed / 2)];
         let (what, bytes, limit) =
-            sizes.into_iter().find(|(_, bytes, max)| *bytes >= percent(*max, WARNING_PERCENT))?;
+            self.parts(memory).into_iter().find(|(_, bytes, max)| *bytes >= percent(*max, WARNING_PERCENT))?;
         Some(format!(
             "{what} take {bytes} of the {limit} bytes at which the oldest are dropped; export them, or raise {setting}"
         ))
@@ -81,14 +84,24 @@ impl Usage {
 
     /// Returns how close the log is to dropping events for lack of space, from 0 to 100.
     pub fn percent_used(&self, memory: Option<StoreMemory>) -> u64 {
-        // Changes may take half of the space.
-        let bytes = self.bytes.max(2 * self.change_bytes);
-        (100 * bytes / self.allowed_bytes(memory).max(1)).min(100)
+        let percentages = self.parts(memory).map(|(_, bytes, limit)| 100 * bytes / limit.max(1));
+        percentages.into_iter().fold(0, u64::max).min(100)
     }
 
     /// Returns whether the memory of the store leaves the log less space than `audit.max_bytes` does.
     pub fn is_limited_by_store(&self, memory: Option<StoreMemory>) -> bool {
         self.allowed_bytes(memory) < self.max_bytes
+    }
+
+    /// Returns the name, the size and the limit of each part of the log that can fill up.
+    fn parts(&self, memory: Option<StoreMemory>) -> [(&'static str, u64, u64); 4] {
+        let shares = Shares::of(self.allowed_bytes(memory));
+        [
+            ("events", self.bytes.saturating_sub(self.anonymous_bytes), shares.authenticated),
+            ("the actions of operators", self.change_bytes, shares.changes),
+            ("people's changes to their own accounts", self.self_service_bytes, shares.self_service),
+            ("failed attempts and other anonymous events", self.anonymous_bytes, shares.anonymous),
+        ]
     }
 
     fn allowed_bytes(&self, memory: Option<StoreMemory>) -> u64 {
@@ -104,12 +117,36 @@ impl Limit {
         self.is_store_full
     }
 
-    /// Changes may take half of the space, whatever the activity. Activity gets all that they leave.
+    /// Returns how many bytes a class may take.
     fn share(&self, class: Class, head: &Head) -> u64 {
+        let shares = Shares::of(self.bytes);
         match class {
-            Class::Changes => self.bytes / 2,
-            Class::Activity => self.bytes - head.bytes(Class::Changes).min(self.bytes / 2),
+            Class::Changes => shares.changes,
+            Class::SelfService => shares.self_service,
+            Class::Anonymous => shares.anonymous,
+            Class::Activity => {
+                let changes = head.bytes(Class::Changes).min(shares.changes);
+                let self_service = head.bytes(Class::SelfService).min(shares.self_service);
+                shares.authenticated - changes - self_service
+            }
         }
+    }
+}
+
+/// How the space is divided, in bytes.
+struct Shares {
+    /// Never lent to another class, whose events strangers could then push out by claiming it.
+    anonymous: u64,
+    /// All other classes together. Activity gets what the next two leave of it.
+    authenticated: u64,
+    changes: u64,
+    self_service: u64,
+}
+
+impl Shares {
+    const fn of(bytes: u64) -> Self {
+        let anonymous = bytes / 8;
+        Self { anonymous, authenticated: bytes - anonymous, changes: bytes / 2, self_service: bytes / 4 }
     }
 }
 
@@ -135,9 +172,13 @@ impl AuditLog {
     /// Fails if the store is unavailable, or the head of the log is unreadable.
     pub async fn usage(&self) -> Result<Usage, InternalError> {
         let head = self.stored_head().await?.unwrap_or_default();
-        let change_bytes = head.bytes(Class::Changes);
-        let bytes = change_bytes + head.bytes(Class::Activity);
-        Ok(Usage { bytes, change_bytes, max_bytes: self.backend.settings.audit_max_bytes })
+        Ok(Usage {
+            bytes: Class::iter().map(|class| head.bytes(class)).sum(),
+            change_bytes: head.bytes(Class::Changes),
+            self_service_bytes: head.bytes(Class::SelfService),
+            anonymous_bytes: head.bytes(Class::Anonymous),
+            max_bytes: self.backend.settings.audit_max_bytes,
+        })
     }
 
     /// Drops the segments that have expired or exceed the limit, oldest first, and records that as events.
@@ -145,10 +186,13 @@ impl AuditLog {
     /// # Errors
     /// Fails if the store is unavailable. It must then be called again soon, because a drop may not be recorded yet.
     pub async fn prune(&self, limit: Limit) -> Result<(), InternalError> {
-        let changes = self.prune_class(Class::Changes, limit).await;
-        // In a full store, the first drop may only be recordable once the second has made room.
-        let activity = self.prune_class(Class::Activity, limit).await;
-        changes.and(activity)
+        let mut result = Ok(());
+        for class in Class::iter() {
+            // In a full store, one drop may only be recordable once a later one has made room.
+            let pruned = self.prune_class(class, limit).await;
+            result = result.and(pruned);
+        }
+        result
     }
 
     async fn prune_class(&self, class: Class, limit: Limit) -> Result<(), InternalError> {
@@ -293,7 +337,7 @@ mod tests {
     use super::*;
 
     const fn usage(bytes: u64, change_bytes: u64) -> Usage {
-        Usage { bytes, change_bytes, max_bytes: 10_000 }
+        Usage { bytes, change_bytes, self_service_bytes: 0, anonymous_bytes: 0, max_bytes: 10_000 }
     }
 
     #[test]
@@ -308,17 +352,19 @@ mod tests {
 
     #[test]
     fn percentage_is_that_of_the_nearest_limit() {
-        assert_eq!(usage(3_000, 1_000).percent_used(None), 30);
+        assert_eq!(usage(3_500, 1_000).percent_used(None), 40);
         assert_eq!(usage(4_000, 4_000).percent_used(None), 80);
-        assert_eq!(usage(350, 0).percent_used(Some(StoreMemory { used: 450, max: 1_000 })), 50);
+        assert_eq!(usage(350, 0).percent_used(Some(StoreMemory { used: 450, max: 1_000 })), 57);
+        assert_eq!(Usage { self_service_bytes: 1_000, ..usage(1_000, 0) }.percent_used(None), 40);
+        assert_eq!(Usage { anonymous_bytes: 1_000, ..usage(1_000, 0) }.percent_used(None), 80);
         assert_eq!(usage(12_000, 0).percent_used(None), 100);
     }
 
     #[test]
     fn warning_comes_before_any_drop_and_names_the_setting() {
-        assert_eq!(usage(7_900, 3_900).warning(None), None);
-        assert!(usage(8_000, 0).warning(None).is_some_and(|text| text.ends_with("raise audit.max_bytes")));
-        assert!(usage(4_000, 4_000).warning(None).is_some_and(|text| text.starts_with("account and operator")));
+        assert_eq!(usage(6_900, 3_900).warning(None), None);
+        assert!(usage(7_000, 0).warning(None).is_some_and(|text| text.ends_with("raise audit.max_bytes")));
+        assert!(usage(4_000, 4_000).warning(None).is_some_and(|text| text.starts_with("the actions of operators")));
         let memory = Some(StoreMemory { used: 700, max: 1_000 });
         assert!(usage(600, 0).warning(memory).is_some_and(|text| text.contains("maxmemory")));
     }

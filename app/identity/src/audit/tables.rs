@@ -27,8 +27,8 @@ pub fn initial_key() -> Key {
 
 /// Where each chain begins and ends.
 pub(super) fn head() -> RecordKey<Head> {
-    // Room for the ends of 33 hash chains, and the sign-ins of 92 days.
-    RecordKey::new(slot(), "audit-chains", 32 * KIB)
+    // Room for the ends of 65 hash chains, and the sign-ins of 92 days.
+    RecordKey::new(slot(), "audit-chains", 64 * KIB)
 }
 
 /// An event that is not in a chain yet.

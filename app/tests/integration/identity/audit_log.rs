@@ -296,6 +296,42 @@ async fn sign_ins_beyond_the_size_limit_push_out_no_change() {
 }
 
 #[tokio::test]
+async fn strangers_push_out_nothing_of_members_even_from_a_full_log() {
+    let app = TestApp::with(small_log()).await;
+    add(&app, Action::ApplicationOpened, 600).await;
+    prune(&app).await;
+    let opened = actions(&app, &action("application.opened")).await.len();
+    assert!((1..600).contains(&opened), "{opened}");
+
+    for flood in [Action::SignInFailed, Action::OperatorRefused, Action::QuorumRequested, Action::ApiKeyActivated] {
+        add(&app, flood, 200).await;
+        prune(&app).await;
+    }
+
+    assert_eq!(actions(&app, &action("application.opened")).await.len(), opened);
+    assert!(actions(&app, &action("session.failed")).await.is_empty());
+    assert_eq!(problems(&app).await, [""; 0]);
+}
+
+#[tokio::test]
+async fn members_push_out_nothing_of_operators() {
+    let app = TestApp::with(small_log()).await;
+    add(&app, Action::RoleGranted, 1).await;
+
+    for number in 0..3 {
+        let member = app.visitor().await.sign_in(&format!("member{number}@example.org")).await;
+        for number in 0..80 {
+            app.portal.accounts.set_display_name(&member.context, &format!("Name {number}")).await.done();
+        }
+    }
+    chain(&app).await;
+    prune(&app).await;
+
+    assert!(actions(&app, &action("account.renamed")).await.len() < 240);
+    assert_eq!(actions(&app, &action("role.granted")).await.len(), 1);
+}
+
+#[tokio::test]
 async fn dropping_does_not_cover_up_removed_segments() {
     let app = TestApp::with(small_log()).await;
     add(&app, Action::SignedIn, 600).await;

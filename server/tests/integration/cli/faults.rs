@@ -370,7 +370,7 @@ async fn audit_log_fills_up(check: Check) {
     let (services, _store) = postern.services().await;
     expect(&postern, check, Good).await;
 
-    while services.audit.usage().await.expect("a store").bytes < 55_000 {
+    while services.audit.usage().await.expect("a store").bytes < 50_000 {
         let events = (0..10).map(|_| services.admin.operator().event(Action::SignedIn)).collect();
         services.audit.record_all(events).await.expect("a store");
         services.audit.chain_pending().await.expect("a store");
