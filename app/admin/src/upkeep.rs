@@ -8,7 +8,7 @@ use postern_core::metrics;
 use postern_core::model::{ChangeNumber, EmailAddress, TimeBounds, Timestamp, UserId};
 use postern_core::port::Lane;
 use postern_identity::applications::Monitor;
-use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog, Subject};
+use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog, Subject, merge_failures};
 use postern_identity::backend::Backend;
 use postern_identity::deletion::{AccountDeletion, DeletionReason};
 use postern_identity::users::records::FollowUp;
@@ -128,7 +128,7 @@ impl Upkeep {
             for event in events.iter_mut().filter(|event| event.action == Action::OperatorRefused) {
                 event.subject = InternalError::skip_unreadable(self.target_of(event).await)?;
             }
-            self.audit.record_all(events.clone()).await
+            self.audit.record_all(merge_failures(events.clone())).await
         };
         let recorded = recorded.await;
         recorded.inspect_err(|_| events.into_iter().for_each(|event| self.audit.count_failure(event)))

@@ -15,7 +15,7 @@ const MAX_DETAILED_PER_TARGET: usize = 20;
 const MAX_DETAILED: usize = 1_000;
 
 /// How many addresses are kept apart. Accounts need no such limit, because nobody can invent one. A code can only be
-/// wrong after an email was sent, and the default limit on emails allows about a tenth of this number in 10 minutes.
+/// wrong after it was requested, and the default limit on emails allows about a tenth of this number in 10 minutes.
 const MAX_ADDRESSES: usize = 20_000;
 
 /// Whom a failure concerns.
@@ -75,6 +75,15 @@ impl Failures {
         events.sort_by(|a, b| a.id.cmp(&b.id));
         events
     }
+}
+
+/// Merges summaries that have become alike, such as those of addresses that turned out to have no account.
+pub fn merge_failures(summaries: Vec<AuditEvent>) -> Vec<AuditEvent> {
+    let mut failures = Failures::default();
+    for summary in summaries {
+        failures.count(summary);
+    }
+    failures.take()
 }
 
 /// Compares two failures of the same target.

@@ -36,6 +36,7 @@ pub use event::{
     Action, Actor, ActorKind, ActorToken, AuditEvent, AuditRecord, AuditedApplication, Subject, time_of_id,
     with_request_id,
 };
+pub use failures::merge_failures;
 pub use filter::{ApplicationFilter, AuditFilter, TextSearch};
 pub use log::AuditLog;
 pub use retention::{Limit, Usage};

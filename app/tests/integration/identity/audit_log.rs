@@ -181,6 +181,19 @@ async fn failures_are_summarised_and_successes_are_not() {
 }
 
 #[tokio::test]
+async fn guesses_for_invented_addresses_are_one_event() {
+    let app = TestApp::open().await;
+    for number in 0..10 {
+        let stranger = app.visitor_from([192, 0, 2, 7].into()).await;
+        stranger.request_sign_in(&format!("nobody{number}@example.org")).await.done();
+        stranger.submit_sign_in_code(&stranger.wrong_emailed_code().await).await.refusal();
+    }
+
+    let failures = events(&app, &action("session.failed")).await;
+    assert_eq!(failures.iter().map(|event| event.count).collect::<Vec<_>>(), [10]);
+}
+
+#[tokio::test]
 async fn late_and_pending_events_are_read_once_and_in_order_while_they_are_chained() {
     let app = TestApp::open().await;
     let audit = &app.portal.audit;
