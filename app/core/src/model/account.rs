@@ -6,9 +6,9 @@ use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
 use super::{
-    AppPassword, ChangeHistory, ChangeNumber, DeviceHandle, DeviceId, DirectoryLink, EmailAddress, FactorId,
-    FactorRecord, FactorState, FactorStrength, GroupId, Issuer, Language, RadiusFailures, RoleGrant, SourceEntry,
-    TimeBounds, Timestamp, TrustedBrowsers, UserName, secret,
+    ActionCounts, AppPassword, ChangeHistory, ChangeNumber, DeviceHandle, DeviceId, DirectoryLink, EmailAddress,
+    FactorId, FactorRecord, FactorState, FactorStrength, GroupId, Issuer, Language, RadiusFailures, RoleGrant,
+    SourceEntry, TimeBounds, Timestamp, TrustedBrowsers, UserName, secret,
 };
 
 /// The maximum number of known browsers per account. The least recently seen is evicted first.
@@ -91,6 +91,9 @@ pub struct Account {
     pub changes: ChangeHistory,
     /// The groups that operators or the directory have put the account into, sorted. Some may have been deleted since.
     pub groups: Vec<GroupId>,
+    /// What the account's sessions have changed within the last hour.
+    #[serde(default, skip_serializing_if = "ActionCounts::is_empty")]
+    pub actions: ActionCounts,
     /// Replaced addresses, oldest first.
     former_addresses: Vec<FormerAddress>,
     /// Browsers that signed in before, the least recently seen first.
@@ -227,6 +230,7 @@ impl Account {
             signed_out_devices: Vec::new(),
             changes: ChangeHistory::default(),
             groups: Vec::new(),
+            actions: ActionCounts::default(),
             former_addresses: Vec::new(),
             devices: Vec::new(),
             trusted_browsers: TrustedBrowsers::new(),

@@ -1,4 +1,4 @@
-//! Limits how often a session repeats an action, so that it cannot flood the audit log.
+//! Limits how often an action is repeated, so that nobody floods the audit log with it.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -7,12 +7,12 @@ use serde::{Deserialize, Serialize};
 
 use super::{Refusal, Timestamp};
 
-/// How often a session may repeat one action within a period.
+/// How often one action may be repeated within a period.
 pub const MAX_REPETITIONS: u32 = 100;
 
 const PERIOD: Duration = Duration::from_hours(1);
 
-/// A fixed-window rate limit for each action of a session. It is part of the user record, so that counting takes no
+/// A fixed-window rate limit for each action. It is part of the user record, so that counting takes no
 /// round trip of its own.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ActionCounts {

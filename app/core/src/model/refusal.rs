@@ -84,7 +84,7 @@ pub enum Refusal {
         /// When the recovery codes can be regenerated.
         until: Timestamp,
     },
-    /// The session has repeated an action too often.
+    /// The account or its session has repeated an action too often.
     TooManyChanges {
         /// When it may repeat it again.
         until: Timestamp,

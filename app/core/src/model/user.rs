@@ -73,7 +73,7 @@ pub struct SessionOrigin {
     /// generations are invalid.
     #[serde(default)]
     pub first_generation: u32,
-    /// What the session has done within the last hour.
+    /// The session's verifications within the last hour. Other actions count for the account.
     #[serde(default, skip_serializing_if = "ActionCounts::is_empty")]
     pub actions: ActionCounts,
 }

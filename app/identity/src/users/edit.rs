@@ -74,12 +74,22 @@ impl Derived {
 }
 
 impl UserEdit<'_> {
-    /// Counts the audited actions against the session's rate limit.
+    /// Counts a session's audited actions against the rate limit of its account, which a new session does not reset.
     pub(super) fn count_actions(&mut self) -> Result<(), Refusal> {
-        let origin = self.session.and_then(|(handle, _)| self.user.session_origin_mut(handle));
-        let Some(origin) = origin else { return Ok(()) };
-        let mut actions = self.effects.audit.iter().map(|event| event.action).filter(|action| is_limited(*action));
-        actions.try_for_each(|action| origin.actions.count(action.name(), self.effects.now))
+        let Some((handle, _)) = self.session else { return Ok(()) };
+
+        for event in self.effects.audit.iter().filter(|event| is_limited(event.action)) {
+            // Revoking access can need a step-up, which another session must not be able to use up.
+            let counts = if event.action == Action::FactorVerified {
+                self.user.session_origin_mut(handle).map(|origin| &mut origin.actions)
+            } else {
+                self.user.account.as_mut().map(|account| &mut account.actions)
+            };
+            if let Some(counts) = counts {
+                counts.count(event.action.name(), self.effects.now)?;
+            }
+        }
+        Ok(())
     }
 
     /// Reverts a change of address as unauthorised, and notifies the address that is removed. Links that were sent to
@@ -106,8 +116,8 @@ impl UserEdit<'_> {
     }
 }
 
-/// Returns whether a session can repeat an action too often. Taking access away is never refused, and signing in and
-/// opening an application happen once for each session.
+/// Returns whether an action can be repeated too often. Taking access away, signing in and opening an application are
+/// never refused, because a thief could otherwise keep the owner from them.
 const fn is_limited(action: Action) -> bool {
     !matches!(
         action,
@@ -119,5 +129,8 @@ const fn is_limited(action: Action) -> bool {
             | Action::FactorRemoved
             | Action::AppPasswordRemoved
             | Action::ApiKeyDisabled
+            | Action::AddressRestored
+            | Action::AdminTokenRevoked
+            | Action::FactorAnomaly
     )
 }

@@ -126,7 +126,7 @@ impl Users {
     /// Drops the sessions that have timed out.
     ///
     /// # Errors
-    /// Refuses an address or a security key of another account, and an action that the session repeats too often.
+    /// Refuses an address or a security key of another account, and an action that is repeated too often.
     pub async fn save(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>) -> Result<()> {
         edit.count_actions()?;
         let UserEdit { id, mut user, effects, session, before, restored_since } = edit;

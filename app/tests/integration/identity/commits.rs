@@ -171,7 +171,7 @@ async fn token_assignment_is_atomic() {
 }
 
 #[tokio::test]
-async fn session_that_repeats_an_action_is_refused_but_can_still_take_access_away() {
+async fn account_that_repeats_an_action_is_refused_in_new_sessions_too_but_can_still_take_access_away() {
     let app = TestApp::open().await;
     let accounts = &app.portal.accounts;
     let thief = email_account(&app).await;
@@ -185,6 +185,6 @@ async fn session_that_repeats_an_action_is_refused_but_can_still_take_access_awa
     assert!(events.len() == 50 && events.iter().all(|event| event.count == 1), "none is summarised");
 
     let ada = email_account(&app).await;
-    accounts.set_display_name(&ada.context, "Ada").await.done();
-    accounts.end_other_sessions(&thief.context).await.done();
+    assert_eq!(accounts.set_display_name(&ada.context, "Ada").await.refusal(), refusal);
+    accounts.end_other_sessions(&ada.context).await.done();
 }

@@ -315,7 +315,7 @@ impl ToProblem for Refusal {
                 wait(kind::TOO_MANY_REQUESTS, until, "Recovery codes were replaced too often.")
             }
             Self::TooManyChanges { until } => {
-                wait(kind::TOO_MANY_REQUESTS, until, "This session has repeated the action too often.")
+                wait(kind::TOO_MANY_REQUESTS, until, "The action was repeated too often.")
             }
             Self::TooManySessions { until } => {
                 wait(kind::TOO_MANY_SESSIONS, until, "Too many sessions were started from this network.")
