@@ -324,9 +324,9 @@ impl EmailQueue {
         Some((tables::all_sends(), Window::new(limit, HOUR)))
     }
 
-    /// Returns the global rate limit that applies when the emails of a lane are delivered. Urgent emails are limited at
-    /// request time instead. Mass emails wait while half of the limit is used, because an import could otherwise use up
-    /// everybody's codes and notifications.
+    /// Returns the global rate limit against which the emails of a lane count when they are delivered. Urgent emails
+    /// count at request time instead. Mass emails get half of it, because an import could otherwise use up everybody's
+    /// codes.
     fn delivery_limit(&self, lane: Lane) -> Option<(Key, Window)> {
         let (key, window) = self.global_limit()?;
         match lane {
@@ -360,12 +360,13 @@ impl EmailQueue {
     }
 
     /// Returns when the global rate limit next allows the delivery of an email of this lane, or `None` if it does now.
+    /// Only mass emails wait. Strangers can use the limit up, and must not be able to hold back a notification.
     ///
     /// # Errors
     ///
     /// Fails if the store is unavailable.
     pub async fn next_delivery_at(&self, lane: Lane) -> Result<Option<Timestamp>, InternalError> {
-        let Some((key, window)) = self.delivery_limit(lane) else { return Ok(None) };
+        let Some((key, window)) = self.delivery_limit(lane).filter(|_| lane == Lane::Mass) else { return Ok(None) };
         Ok(self.backend.store.full_until(&key, &window, self.backend.now()).await?)
     }
 

@@ -140,9 +140,8 @@ async fn network_and_global_email_limits_are_configurable() {
     assert_eq!(emails_from(&app, network(3), |n| format!("third{n}@example.org"), 3).await, 1);
     let rejected = app.visitor_from(network(4)).await.request_code("other@example.org").await.refusal();
     assert_eq!(rejected, Refusal::TooManySends { until: app.now() + HOUR, limit: SendLimit::Portal });
-    assert_eq!(app.portal.emails.next_delivery_at(Lane::Bulk).await.expect("a store"), Some(app.now() + HOUR));
+    assert_eq!(app.portal.emails.next_delivery_at(Lane::Bulk).await.expect("a store"), None, "notifications go on");
     app.advance(HOUR);
-    assert_eq!(app.portal.emails.next_delivery_at(Lane::Bulk).await.expect("a store"), None);
     app.visitor_from(network(4)).await.request_code("other@example.org").await.done();
 }
 
