@@ -14,7 +14,6 @@ use postern_identity::users::SignedIn;
 use postern_web::session::address_cookie;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;
-use postern_web::ui::refusals::sign_up_closed;
 use postern_web::ui::{Destination, ReturnAddress, ReturnApplication, return_application};
 
 use super::api::KEY_OPTIONS;
@@ -90,9 +89,6 @@ async fn load_later_step(
         return Ok(Some(second_factor_step(&pending.address.to_string(), &challenge)));
     }
     let address = flash.echoed(field!(SendCode.address));
-    if let (Some(Refusal::SignUpClosed), Some(address)) = (flash.refusal(), address) {
-        return Ok(Some(no_account(address, support)));
-    }
     let code = sign_in.email_codes.pending(&request.context, Purpose::SignIn).await?.filter(|_| address.is_none());
     Ok(code.map(|code| code_step(SentCodeView::new(&code, Some(flash), request.app.now()))))
 }
@@ -174,19 +170,14 @@ async fn cancel() -> UiResult {
 async fn verify_code(code: Input) -> UiResult {
     let (request, sign_in) = context::<SignIn>()?;
     let code = code.code()?;
-    let sent = sign_in.email_codes.pending(&request.context, Purpose::SignIn).await?;
-    match (sign_in.verify_email_code(&request.context, &code).await, sent) {
-        (Ok(SignInOutcome::SecondFactorRequired(session)), _) => {
+    match sign_in.verify_email_code(&request.context, &code).await? {
+        SignInOutcome::SecondFactorRequired(session) => {
             request.session.update(&session).await?;
             Ok(Reply::redirect(PAGE))
         }
-        (Ok(SignInOutcome::SignedIn(signed_in)), _) => {
+        SignInOutcome::SignedIn(signed_in) => {
             complete_sign_in(&request, signed_in.is_new.then_some(Outcome::AccountCreated), signed_in).await
         }
-        (Err(UseCaseError::Refused(Refusal::SignUpClosed)), Some(sent)) => {
-            Ok(Reply::flash(Refusal::SignUpClosed, PAGE).with(field!(SendCode.address), sent.to.to_string()))
-        }
-        (Err(error), _) => Err(error.into()),
     }
 }
 
@@ -343,15 +334,6 @@ pub fn second_factor_step(address: &str, challenge: &Challenge<'_>) -> AnyView {
 
 fn not_you() -> AnyView {
     view! { <ButtonForm action=Cancel::PATH label=t!("sign-in-not-you") kind=Kind::Quiet /> }.into_any()
-}
-
-/// The email code was correct, but the address has no account and sign-up is closed.
-pub fn no_account(address: &str, support: Option<&str>) -> AnyView {
-    view! {
-        <Heading title=t!("sign-in-no-account-heading") lede=t!("sign-in-no-account-intro", address = address) />
-        <SignInBlocked text=sign_up_closed(support).text />
-    }
-    .into_any()
 }
 
 #[component]

@@ -13,7 +13,7 @@ use postern_web::ui::{RefusedForm, ReturnApplication, SignOutPage};
 use super::challenge::{Challenge, Flow};
 use super::enter_code::OtherBrowserPage;
 use super::help::HelpPage;
-use super::page::{self, FirstStep, SignInPage, code_step, no_account, second_factor_step};
+use super::page::{self, FirstStep, SignInPage, code_step, second_factor_step};
 use super::step_up::{self, StepUpPage, challenge_step, confirmed_step};
 use crate::factors::email::EmailCode;
 use crate::factors::email::cards::SentCodeView;
@@ -78,8 +78,6 @@ fn first_steps(samples: &mut Samples) {
     add(samples, "sent-fresh", || code_step(resent));
     add(samples, "sent-wrong", || code_step(sent(Some(wrong_code()))));
     add(samples, "sent-void", || code_step(exhausted_code()));
-    add(samples, "no-account", || no_account(ADDRESS, SUPPORT));
-    add(samples, "no-account-alone", || no_account(ADDRESS, None));
 }
 
 /// Renders the challenge for `kind` with an optional error, for an account with `kind_count` factor kinds.

@@ -166,12 +166,17 @@ async function expectProtection(page: Page, stranger: APIRequestContext, origin:
 
 /** Opens a URL in a new browser, verifies an email address there, and returns the page that follows. */
 async function verifyEmail(browser: Browser, mail: MailServer, url: string, address: string): Promise<Page> {
+  const { page, signIn } = await requestCode(browser, url, address);
+  await signIn.type(await mail.code(address));
+  return page;
+}
+
+async function requestCode(browser: Browser, url: string, address: string): Promise<{ page: Page; signIn: SignIn }> {
   const page = await browser.newPage({ ignoreHTTPSErrors: true });
   await page.goto(url);
   const signIn = new SignIn(page, new Monitor(new URL(page.url()).origin));
   await signIn.requestCode(address);
-  await signIn.type(await mail.code(address));
-  return page;
+  return { page, signIn };
 }
 
 for (const { title, Kind, program } of PROXIES) {
@@ -202,10 +207,10 @@ for (const { title, Kind, program } of PROXIES) {
       expect(response.status()).toBe(403);
       expect(await response.text(), "the proxy itself refuses").not.toContain("urn:postern");
     }
-    const stranger = await verifyEmail(browser, mail, pageUrl(proxy, wiki), `eve@${DOMAIN}`);
-    await expect(stranger.getByRole("heading", { level: 1 })).toHaveText("There is no account for this email address");
+    await requestCode(browser, pageUrl(proxy, wiki), `eve@${DOMAIN}`);
     const withoutPasskey = await verifyEmail(browser, mail, pageUrl(proxy, wiki), ADA);
     expect((await withoutPasskey.request.get(pageUrl(proxy, wiki))).status(), "an email code is not enough").toBe(401);
+    expect(mail.to(`eve@${DOMAIN}`), "a stranger gets no code").toBeUndefined();
     await expect.poll(() => readdirSync(machine.path("/var/lib/postern/backups"))).toContainEqual(expect.stringMatching(/\.backup$/));
   });
 

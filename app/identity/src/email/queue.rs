@@ -74,10 +74,10 @@ impl EmailQueue {
         if let Some(session) = email.requested_by.filter(|_| self.backend.settings.is_demo) {
             return DemoOutbox::new(Arc::clone(&self.backend)).deliver(session, email).await;
         }
-        let job = self.job(lane, &EmailJob::Email(email.clone()), email.created_at, email.expires_at)?;
-        self.backend.store.enqueue(job, email.created_at).await?;
-        (self.on_email_queued)();
-        Ok(())
+
+        let mut tx = Transaction::new(&self.backend.records, email.created_at);
+        self.stage_job(&mut tx, lane, &EmailJob::Email(email.clone()), email.expires_at)?;
+        tx.commit_once().await
     }
 
     /// Queues an invitation or a reminder with a change to identity data. See also [`Self::count_mass_email`].

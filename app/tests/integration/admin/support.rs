@@ -247,7 +247,7 @@ async fn changes_to_unknown_account_are_rejected() {
 async fn invitation_bypasses_closed_sign_up_once_and_expires_after_seven_days() {
     let app = TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
     assert_eq!(app.diagnose(ADA).await, [Reason::SignUpClosed]);
-    assert_eq!(app.visitor().await.try_sign_in(ADA).await.refusal(), Refusal::SignUpClosed);
+    assert!(!app.visitor().await.gets_sign_in_code(ADA).await);
     app.take_emails().await;
     let invited =
         app.portal.admin.invitations().invite(Invitee::new(address(ADA), Language::English)).await.expect("done");
@@ -261,7 +261,7 @@ async fn invitation_bypasses_closed_sign_up_once_and_expires_after_seven_days() 
         app.portal.admin.invitations().invite(Invitee::new(address(ADA), Language::English)).await.refusal(),
         Refusal::AddressTaken.into()
     );
-    assert_eq!(app.visitor().await.try_sign_in(EVE).await.refusal(), Refusal::SignUpClosed);
+    assert!(!app.visitor().await.gets_sign_in_code(EVE).await);
     app.portal.admin.accounts().delete(&address(ADA)).await.expect("done");
     assert_eq!(app.diagnose(ADA).await, [Reason::SignUpClosed], "an invitation is single-use");
 

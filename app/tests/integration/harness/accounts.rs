@@ -162,6 +162,13 @@ impl Visitor {
         self.app.portal.email_codes.send(&self.context, CodeForm::SignIn, address).await
     }
 
+    /// Requests a sign-in code, which must succeed, and returns whether an email was sent.
+    pub async fn gets_sign_in_code(&self, address: &str) -> bool {
+        let before = self.app.emails().await.len();
+        self.request_sign_in(address).await.done();
+        self.app.emails().await.len() > before
+    }
+
     pub async fn submit_sign_in_code(&self, digits: &str) -> Result<SignInOutcome> {
         self.app.portal.sign_in.verify_email_code(&self.context, &code(digits)).await
     }

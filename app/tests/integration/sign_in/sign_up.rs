@@ -68,8 +68,8 @@ async fn concurrent_sign_ups_with_same_address_create_one_account() {
 }
 
 #[tokio::test]
-async fn closed_sign_up_is_revealed_only_after_correct_code() {
-    let app = TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
+async fn code_from_before_sign_up_was_closed_creates_no_account() {
+    let app = TestApp::open().await;
     let visitor = app.visitor().await;
     visitor.request_sign_in(ADA).await.done();
     assert!(matches!(
@@ -77,7 +77,8 @@ async fn closed_sign_up_is_revealed_only_after_correct_code() {
         Refusal::Wrong { .. }
     ));
     let correct_code = visitor.emailed_code().await;
-    assert_eq!(visitor.submit_sign_in_code(&correct_code).await.refusal(), Refusal::SignUpClosed);
+    let closed = app.restarted(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
+    assert_eq!(visitor.via(&closed).submit_sign_in_code(&correct_code).await.refusal(), Refusal::SignUpClosed);
     assert_eq!(visitor.level().await, 0);
     assert!(app.notifications().await.is_empty());
 }
@@ -96,7 +97,7 @@ async fn allow_list_admits_only_listed_domains() {
     let listed = SignUp::Listed(vec![AllowListEntry::parse("example.org").expect("a domain")]);
     let app = TestApp::with(Settings { sign_up: listed, ..Settings::default() }).await;
     email_account(&app).await;
-    assert_eq!(app.visitor().await.try_sign_in(BOB).await.refusal(), Refusal::SignUpClosed);
+    assert!(!app.visitor().await.gets_sign_in_code(BOB).await);
 }
 
 #[tokio::test]

@@ -2,7 +2,7 @@
 
 use reqwest::Method;
 use testkit::account::{
-    ADA, GRACE, Owner, emailed_link, factor_id, forms, pass_email_step, pending_sign_in, request_sign_in_code,
+    ADA, Owner, emailed_link, factor_id, forms, pass_email_step, pending_sign_in, request_sign_in_code,
 };
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
@@ -130,15 +130,5 @@ on_each_store! {
         assert!(page.text().contains(ADA) && page.text().contains("Wrong address? Change it"), "{}", page.text());
         let page = browser.submit(&page, forms::SWITCH_EMAIL, &[]).await;
         assert!(page.has_form(forms::SEND) && !page.text().contains(ADA), "{}", page.text());
-    }
-
-    async fn disabled_sign_up_is_revealed_after_email_verification(backend: Backend) {
-        let app = TestApp::with(backend, &[("POSTERN_SIGN_UP", "closed")]).await;
-        let mut browser = app.browser();
-        let (page, code) = request_sign_in_code(&app, &mut browser, GRACE).await;
-        let page = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
-        page.page(200, "There is no account for this email address");
-        assert_headers(&page, "/sign-in");
-        assert_eq!(browser.get("/account").await.location().as_deref(), Some("/sign-in"));
     }
 }

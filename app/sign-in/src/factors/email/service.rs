@@ -54,7 +54,7 @@ impl EmailCodes {
     }
 
     /// Sends a code to an address and invalidates the earlier one. The result does not reveal whether the address has
-    /// an account.
+    /// an account, although a sign-in code is withheld from one that has none and cannot sign up.
     ///
     /// # Errors
     /// Fails if the address is invalid, a rate limit is hit, or a signed-in user tries to verify another address.
@@ -87,7 +87,10 @@ impl EmailCodes {
         let hash = Secret::new(self.code_hash(handle, purpose, code.expose()));
         let pending = PendingEmailCode { address: to.clone(), hash, digits, sent_at: now, expires_at };
 
-        let is_withheld = is_for_known_addresses_only && !self.is_known_address(&to).await?;
+        let is_sign_up_restricted = self.backend.settings.sign_up != SignUp::Open;
+        let must_be_known = is_for_known_addresses_only || (purpose == Purpose::SignIn && is_sign_up_restricted);
+        let is_withheld = must_be_known && !self.is_known_address(&to).await?;
+
         // The code and its rate limits reach the disk with the next write.
         let mut tx = self.stage_code(context, purpose, &pending, now)?;
         tx.defer();
