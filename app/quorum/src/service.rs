@@ -56,10 +56,8 @@ const SESSION_SHARE_LIMIT: Limit = Limit::new("quorum-session-joins", 60, TEN_MI
 const CODE_REQUEST_LIMIT: Limit = Limit::new("quorum-codes", 300, TEN_MINUTES);
 /// Per-session rate limit on TOTP code requests. Averages one per 5 seconds; the shortest TOTP period is 15.
 const SESSION_CODE_LIMIT: Limit = Limit::new("quorum-session-codes", 120, TEN_MINUTES);
-/// Per-group rate limit on sessions that request codes. Resharing is exempt, because it revokes shares.
-const GROUP_SESSION_LIMIT: Limit = Limit::new("quorum-group-sessions", 120, Duration::from_hours(1));
-/// Per-group rate limit on codes that are shown, each of which is an audit event.
-const GROUP_CODE_LIMIT: Limit = Limit::new("quorum-group-codes", 600, Duration::from_hours(1));
+/// Per-share rate limit on sessions that request codes. Resharing is exempt, because it revokes shares.
+const SHARE_SESSION_LIMIT: Limit = Limit::new("quorum-share-sessions", 120, Duration::from_hours(1));
 /// Per-network rate limit on resharing. Low, because each resharing leaves a permanent record.
 const RESHARE_LIMIT: Limit = Limit::new("quorum-redeals", 10, Duration::from_hours(24));
 /// Per-network rate limit on creating drills. Low, because drill records are long-lived.
@@ -244,7 +242,7 @@ impl Quorum {
         let reason = parse_label(reason, 200).ok_or(QuorumRefusal::InvalidReason)?;
         self.check_not_retired(&share.group).await?;
         if redeal.is_none() {
-            self.check_group_limit(&GROUP_SESSION_LIMIT, &share.group).await?;
+            self.check_session_limit(&SHARE_SESSION_LIMIT, &self.hash_share(&share)).await?;
         }
 
         let now = self.now();
@@ -406,7 +404,6 @@ impl Quorum {
 
             if !changed || update.write(&session, Some(session.expires_at)).await?.is_done() {
                 if secret.is_ok() && !is_redeal {
-                    self.check_group_limit(&GROUP_CODE_LIMIT, &session.group).await?;
                     self.audit.record(self.event(Action::QuorumCodeShown, network, session.group.prefix())).await?;
                 }
                 return secret;
@@ -654,15 +651,9 @@ impl Quorum {
         check_limit(self.backend.count_by_network(network, limit.name, &limit.window, self.now()).await?)
     }
 
-    /// Applies a rate limit keyed by `slot`: a session ID or a per-session network hash.
+    /// Applies a rate limit keyed by `slot`: a session ID, or the hash of a share or of a network.
     async fn check_session_limit(&self, limit: &Limit, slot: &str) -> Result<()> {
         let key = tables::session_window(slot, limit.name);
-        check_limit(self.backend.store.count(&key, &limit.window, self.now()).await?)
-    }
-
-    /// Applies a rate limit to all sessions of a group together.
-    async fn check_group_limit(&self, limit: &Limit, group: &Group) -> Result<()> {
-        let key = tables::group_rate_limit(group, limit.name);
         check_limit(self.backend.store.count(&key, &limit.window, self.now()).await?)
     }
 
@@ -679,6 +670,11 @@ impl Quorum {
         }
         tracing::info!(target: "postern::auth", result = "wrong private key", %network, "quorum");
         Err(QuorumRefusal::WrongPrivateKey.into())
+    }
+
+    /// Returns a keyed hash of a whole share. Any custodian could forge its group and its index.
+    fn hash_share(&self, share: &Share) -> String {
+        self.backend.lookup.name("quorum share", share.encode().expose())
     }
 
     /// Returns a keyed hash of a network, which differs for each session.

@@ -30,14 +30,9 @@ pub(super) fn drill(id: &DrillId) -> RecordKey<Drill> {
     RecordKey::new(id, "quorum-drill", 128 * KIB)
 }
 
-/// A rate limit of a session. `owner` is its id, or the hash of a network that uses it.
+/// A rate limit on sessions. `owner` is a session's id, the hash of a network that uses it, or the hash of a share.
 pub(super) fn session_window(owner: &str, name: &str) -> Key {
     Key::new(owner, name)
-}
-
-/// A rate limit of a group, over all its sessions.
-pub(super) fn group_rate_limit(group: &Group, name: &str) -> Key {
-    Key::new(group_slot(group), name)
 }
 
 /// Uses the hash commitment and not the group ID, which anyone who has seen a share could reuse to revoke the group.

@@ -284,14 +284,17 @@ async fn splits_sessions_and_share_submissions_are_rate_limited_per_network() {
 }
 
 #[tokio::test]
-async fn group_that_begins_too_many_sessions_is_refused_and_other_groups_are_not() {
+async fn custodian_who_begins_too_many_sessions_is_refused_and_the_others_are_not() {
     let app = TestApp::open().await;
     let shares = app.deal_shares(2, 2).await;
     for host in 10..130 {
         app.begin_from(host, &shares[0]).await;
     }
-    assert!(matches!(app.try_begin(&shares[1], HOUR, (None, None)).await, Err(QuorumRefusal::TooManyRequests { .. })));
-    app.begin(&app.deal_shares(2, 2).await[0]).await;
-    app.advance(Duration::from_secs(HOUR));
+
+    let quoted = format!("> {}", shares[0]);
+    assert!(matches!(app.try_begin(&quoted, HOUR, (None, None)).await, Err(QuorumRefusal::TooManyRequests { .. })));
     app.begin(&shares[1]).await;
+
+    app.advance(Duration::from_secs(HOUR));
+    app.begin(&shares[0]).await;
 }
