@@ -92,12 +92,27 @@ pub struct KeyAttempt<C> {
 /// Fails if the user has no eligible security key, or the ceremony has expired or was already used.
 pub async fn begin_key_attempt<D: VerificationContext, C: DeserializeOwned>(
     context: &D,
-    (slot, kind): (&str, CeremonyKind),
+    scope: (&str, CeremonyKind),
     challenge_hash: &str,
     is_eligible: fn(&State) -> bool,
     now: Timestamp,
 ) -> Result<KeyAttempt<C>, UseCaseError<D::Refusal>> {
     let counted = count_attempt(context, &KIND, now).await?;
+    continue_key_attempt(context, counted, scope, challenge_hash, is_eligible, now).await
+}
+
+/// Like [`begin_key_attempt`], after [`count_attempt`] or [`load_uncounted`](super::load_uncounted).
+///
+/// # Errors
+/// As [`begin_key_attempt`].
+pub async fn continue_key_attempt<D: VerificationContext, C: DeserializeOwned>(
+    context: &D,
+    counted: CountedAttempt,
+    (slot, kind): (&str, CeremonyKind),
+    challenge_hash: &str,
+    is_eligible: fn(&State) -> bool,
+    now: Timestamp,
+) -> Result<KeyAttempt<C>, UseCaseError<D::Refusal>> {
     let loaded = async {
         let user = counted.user(context)?.unwrap_or_default();
         let keys: Vec<State> = usable_credentials(&user)?.into_iter().filter(is_eligible).collect();

@@ -75,8 +75,8 @@ pub async fn count_attempt<D: VerificationContext>(
     Err(InternalError::Contended.into())
 }
 
-/// Loads the user record, bypassing the attempt counter and lockout. Use only for unguessable credentials on
-/// unauthenticated routes, where counting would let anyone lock the user out.
+/// Loads the user record, bypassing the attempt counter and lockout. Use only for unguessable credentials, where
+/// counting would let somebody else lock the user out.
 ///
 /// # Errors
 /// Fails if the store is unavailable.

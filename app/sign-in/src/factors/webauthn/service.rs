@@ -187,7 +187,7 @@ impl SecurityKeys {
         ceremony::store(&self.backend.records, scope, &ceremony.challenge_hash(), ceremony, self.backend.now()).await
     }
 
-    /// Counts the attempt, consumes the ceremony and verifies the assertion.
+    /// Consumes the ceremony and verifies the assertion. Only a visitor's attempts are counted.
     ///
     /// # Errors
     /// Fails if the assertion is invalid, the key appears cloned, or a backoff or lockout is active.
@@ -218,8 +218,16 @@ impl SecurityKeys {
         let bad_assertion = Refusal::BadAssertion;
         let hash = response.challenge_hash().map_err(bad_assertion)?;
         let scope = (&*context.session.handle.to_string(), CeremonyKind::Authentication);
-        let attempt =
-            ceremony::begin_key_attempt(&self.users.verification(request), scope, &hash, |_| true, now).await?;
+
+        // Signatures cannot be guessed. A counter would only let a mailbox or a stolen session lock an account's keys.
+        let verification = self.users.verification(request);
+        let loaded = if context.is_signed_in() {
+            engine::load_uncounted(&verification, now).await?
+        } else {
+            engine::count_attempt(&verification, &KIND, now).await?
+        };
+
+        let attempt = ceremony::continue_key_attempt(&verification, loaded, scope, &hash, |_| true, now).await?;
         let KeyAttempt::<AuthenticationCeremony> { attempt: counted, keys, ceremony } = attempt;
         let key = keys.iter().find(|key| key.credential_id == response.credential_id());
         let key = key.ok_or(bad_assertion(KeyResponseError::UnknownKey))?;

@@ -6,6 +6,7 @@ use postern_core::engine::UseCaseError;
 use postern_core::model::{KeyResponseError, Refusal};
 use postern_testing::Authenticator;
 
+use crate::harness::accounts::with_key;
 use crate::harness::{ORIGIN, ResultExt, TestApp, Visitor};
 use crate::sign_in::security_keys::setup::key_error;
 
@@ -168,7 +169,21 @@ async fn challenges_are_rate_limited_but_not_counted_as_failures() {
 }
 
 #[tokio::test]
-async fn five_invalid_assertions_trigger_backoff() {
+async fn invalid_assertions_from_a_stolen_session_do_not_block_the_owners_key() {
+    let app = TestApp::open().await;
+    let (ada, mut key) = with_key(&app).await;
+
+    let thief = ada.with_copied_cookie();
+    for _ in 0..6 {
+        let forged = Authenticator::new(9).get(&thief.start_authentication().await, ORIGIN, |_| {});
+        assert_eq!(key_error(thief.submit_assertion(&forged).await), KeyResponseError::UnknownKey);
+    }
+
+    ada.authenticate(&mut key).await;
+}
+
+#[tokio::test]
+async fn five_invalid_assertions_of_a_visitor_trigger_backoff() {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     visitor.register(&mut key).await;
