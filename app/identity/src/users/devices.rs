@@ -25,13 +25,16 @@ impl Users {
     /// have a live session or grants, so that a copy of the accounts cookie ends nothing that follows a sign-out.
     ///
     /// The first four bytes of the id are a keyed hash of the account ID, so the server can replace the account's
-    /// previous ID in the cookie without revealing the account.
+    /// previous ID in the cookie without revealing the account. The last four are a MAC of the others.
     ///
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn new_device(&self, id: UserId, user: &User, browser: &Browser) -> Result<SignInDevice, InternalError> {
         let mut bytes: [u8; 16] = self.backend.entropy.id();
         bytes[..4].copy_from_slice(&self.backend.lookup.hash("device", &[id.as_bytes()])[..4]);
+        let mac = self.device_mac(&bytes);
+        bytes[12..].copy_from_slice(&mac.to_be_bytes());
+
         let is_known = user.account.as_ref().is_some_and(|it| browser.devices.iter().any(|id| it.is_known_device(*id)));
         let last = browser.accounts.iter().find(|(account, _)| *account == id).map(|(_, handle)| *handle);
         let handle = match last {
@@ -39,6 +42,20 @@ impl Users {
             _ => self.backend.entropy.id(),
         };
         Ok(SignInDevice { id: DeviceId::from(bytes), handle })
+    }
+
+    /// Returns the hash of the account in a device id, if this portal has issued the id. That takes no store call, and
+    /// is only good enough to choose a rate limit: the account may have forgotten the browser.
+    pub(super) fn account_hash_of(&self, device: DeviceId) -> Option<u32> {
+        let bytes = device.as_bytes();
+        let account = u32::from_be_bytes(*bytes.first_chunk()?);
+        let mac = u32::from_be_bytes(*bytes.last_chunk()?);
+        (mac == self.device_mac(bytes)).then_some(account)
+    }
+
+    fn device_mac(&self, id: &[u8; 16]) -> u32 {
+        let hash = self.backend.lookup.hash("device mac", &[&id[..12]]);
+        u32::from_be_bytes(std::array::from_fn(|index| hash[index]))
     }
 
     /// Returns whether a device has a live session or grants. A corrupt list of grants counts as empty.

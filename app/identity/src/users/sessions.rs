@@ -30,6 +30,9 @@ use crate::email::{AccountChange, DemoOutbox};
 /// Per-network rate limit on new sessions.
 const SESSION_RATE_LIMIT: Window = Window::new(120, Duration::from_mins(1)).deferred();
 
+/// How many more sessions the browsers of one account get in a network that is over its limit.
+const KNOWN_BROWSER_RATE_LIMIT: Window = Window::new(20, Duration::from_mins(1)).deferred();
+
 /// The path of recovery links. Also names the session note that holds the token until the email code is verified.
 pub const RECOVER: &str = "/recover";
 
@@ -151,18 +154,26 @@ impl Users {
         }
     }
 
-    /// Creates an anonymous session.
+    /// Creates an anonymous session. `devices` are the ids in the browser's device cookie.
     ///
     /// # Errors
-    /// [`Refusal::TooManySessions`] if the per-network rate limit is exceeded.
-    pub async fn begin_session(&self, network: Network) -> Result<Session> {
+    /// [`Refusal::TooManySessions`] if the network is over its rate limit, and a browser that has signed in before is
+    /// over that of its account too.
+    pub async fn begin_session(&self, network: Network, devices: &[DeviceId]) -> Result<Session> {
         let now = self.backend.now();
-        if let Count::Over(until) =
-            self.backend.count_by_network(network, "beginnings", &SESSION_RATE_LIMIT, now).await?
+        let mut count = self.backend.count_by_network(network, "beginnings", &SESSION_RATE_LIMIT, now).await?;
+
+        if let Count::Over(_) = count
+            && let Some(account) = devices.iter().find_map(|device| self.account_hash_of(*device))
         {
-            return Err(Refusal::TooManySessions { until }.into());
+            let key = tables::known_browser_sessions(&self.backend.lookup, account, network);
+            count = self.backend.store.count(&key, &KNOWN_BROWSER_RATE_LIMIT, now).await?;
         }
-        Ok(self.visitor_session(now))
+
+        match count {
+            Count::Within(_) => Ok(self.visitor_session(now)),
+            Count::Over(until) => Err(Refusal::TooManySessions { until }.into()),
+        }
     }
 
     /// Returns when a network that is over its limit may begin the next session.

@@ -6,7 +6,9 @@ use std::time::Duration;
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{self, KIB, RecordKey};
 use postern_core::factor::email_code::{PendingEmailCode, Purpose};
-use postern_core::model::{ActivityCategory, Event, FactorKind, SessionHandle, Timestamp, User, UserId, UserName};
+use postern_core::model::{
+    ActivityCategory, Event, FactorKind, Network, SessionHandle, Timestamp, User, UserId, UserName,
+};
 use postern_core::port::{IndexRange, Key, Order, PORTAL_SLOT};
 use postern_core::seal::LookupKey;
 
@@ -72,6 +74,11 @@ pub fn activity(id: UserId, category: ActivityCategory) -> RecordKey<Event> {
 /// The window of an account's renewals of its recovery codes.
 pub fn recovery_renewals(id: UserId) -> Key {
     Key::new(id, "recovery-renewals")
+}
+
+/// The window of the sessions that an account's browsers begin in a network. `account` is the hash in their device ids.
+pub(super) fn known_browser_sessions(lookup: &LookupKey, account: u32, network: Network) -> Key {
+    Key::new(lookup.name("account and network", &format!("{account} {network}")), "beginnings")
 }
 
 /// The account of a normalised address.

@@ -178,7 +178,7 @@ async fn network_that_may_start_no_session_is_reported() {
     let app = TestApp::open().await;
     email_account(&app).await;
     let source: std::net::IpAddr = "203.0.113.9".parse().expect("an address");
-    while app.portal.users.begin_session(source.into()).await.is_ok() {}
+    while app.portal.users.begin_session(source.into(), &[]).await.is_ok() {}
     let reasons = app.portal.admin.diagnosis().diagnose(&ADA, Some(source), None).await.done().reasons;
     assert_eq!(reasons, [Reason::TooManySessions { until: (app.now() + MINUTE).rfc3339() }]);
 }

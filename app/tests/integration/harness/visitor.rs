@@ -48,7 +48,7 @@ impl TestApp {
 
     pub async fn visitor_from(&self, address: IpAddr) -> Visitor {
         let network = address.into();
-        let session = self.portal.users.begin_session(network).await.expect("a session");
+        let session = self.portal.users.begin_session(network, &[]).await.expect("a session");
         Visitor::new(self.clone(), session, network)
     }
 

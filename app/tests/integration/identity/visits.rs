@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use std::time::Duration;
 
 use postern_core::factor::totp::Setting;
-use postern_core::model::Refusal;
+use postern_core::model::{DeviceId, Refusal};
 use postern_core::port::{Key, Store};
 use postern_identity::users::tables;
 
@@ -106,6 +106,26 @@ async fn ending_visitor_session_does_not_affect_other_sessions() {
 }
 
 #[tokio::test]
+async fn known_browser_has_sessions_of_its_own_in_a_network_that_is_over_its_limit() {
+    let app = TestApp::open().await;
+    let ada = app.visitor().await.sign_in("ada@example.org").await;
+    let eve = app.visitor().await.sign_in("eve@example.org").await;
+    let office = IpAddr::from([192, 0, 2, 7]).into();
+    let may_begin = async |device: DeviceId| app.portal.users.begin_session(office, &[device]).await.is_ok();
+
+    for _ in 0..120 + 20 {
+        assert!(may_begin(eve.context.browser.devices[0]).await);
+    }
+    let eve = eve.new_session().await.sign_in("eve@example.org").await;
+    assert!(!may_begin(eve.context.browser.devices[0]).await, "a new id has no new budget");
+
+    let mut forged = *ada.context.browser.devices[0].as_bytes();
+    forged[0] ^= 1;
+    assert!(!may_begin(forged.into()).await);
+    assert!(may_begin(ada.context.browser.devices[0]).await);
+}
+
+#[tokio::test]
 async fn network_is_limited_to_120_new_sessions_per_minute() {
     let app = TestApp::open().await;
     let client_ip: IpAddr = "2001:db8:0:1::1".parse().expect("an address");
@@ -115,7 +135,10 @@ async fn network_is_limited_to_120_new_sessions_per_minute() {
     }
     let until = app.now() + Duration::from_mins(1);
     for from in [client_ip, neighbour] {
-        assert_eq!(app.portal.users.begin_session(from.into()).await.refusal(), Refusal::TooManySessions { until });
+        assert_eq!(
+            app.portal.users.begin_session(from.into(), &[]).await.refusal(),
+            Refusal::TooManySessions { until }
+        );
     }
     app.visitor_from("2001:db8:0:2::1".parse().expect("an address")).await;
     app.clock.set(until);

@@ -255,7 +255,7 @@ impl CurrentSession {
     ///
     /// Fails if the per-network session rate limit is exceeded or the store is unavailable.
     pub async fn begin(&self) -> Result<SessionContext> {
-        let session = self.0.sessions.users.begin_session(self.0.network).await?;
+        let session = self.0.sessions.users.begin_session(self.0.network, &self.0.browser.devices).await?;
         self.update(&session).await?;
         metrics::count_session_start(session.kind);
         Ok(self.build_context(session))

@@ -55,10 +55,12 @@ async fn sign_out_after_the_session_has_timed_out_ends_refresh_tokens_and_sends_
     }
 }
 
-/// Uses up the network's limit on new sessions.
-async fn exhaust_new_sessions(app: &TestApp) {
-    for _ in 0..120 {
-        app.browser().get("/sign-in").await;
+/// Uses up the network's limit on new sessions, and that of a known browser.
+async fn exhaust_new_sessions(app: &TestApp, known: &Browser) {
+    for _ in 0..120 + 20 {
+        let mut browser = known.clone();
+        browser.cookies.retain(|name, _| name.ends_with("postern-device"));
+        browser.get("/sign-in").await;
     }
     assert_eq!(app.browser().get("/sign-in").await.status, 429);
 }
@@ -69,7 +71,7 @@ async fn sign_out_works_when_the_network_may_start_no_more_sessions() {
         let (app, client, mut browser) = portal().await;
         let tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
         app.advance(idle);
-        exhaust_new_sessions(&app).await;
+        exhaust_new_sessions(&app, &browser).await;
         let tokens = client.renew(&tokens).await;
         let page = browser.open("/sign-out").await;
         browser.submit(&page, forms::SIGN_OUT, &[]).await.page(200, "You are signed out");
@@ -84,7 +86,7 @@ async fn logout_with_a_hint_works_when_the_network_may_start_no_more_sessions() 
         let (app, client, mut browser) = portal().await;
         let tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
         app.advance(idle);
-        exhaust_new_sessions(&app).await;
+        exhaust_new_sessions(&app, &browser).await;
         let request = [("id_token_hint", &*tokens.id_token), ("post_logout_redirect_uri", SIGNED_OUT)];
         assert_eq!(navigate(&mut browser, &url(LOGOUT, &request)).await.location().as_deref(), Some(SIGNED_OUT));
         client.assert_revoked(&tokens).await;
