@@ -19,10 +19,10 @@ const RESULT_SESSION_KEY: &str = "/not-me/report";
 
 pub fn routes(reports: Reports, notes: Notes) -> Routes {
     Routes::new()
-        .page(PAGE, load_page)
-        .form::<Report>(PAGE, &[])
+        .page_with(SessionPolicy::StartOrTransient, PAGE, load_page)
         .form::<RestoreAddress>(PAGE, &[])
         .without_expiry()
+        .merge(Routes::new().form::<Report>(PAGE, &[]).for_revocation())
         .provide(reports)
         .provide(notes)
 }
@@ -50,6 +50,11 @@ async fn load_page() -> UiResult {
         result.map_or((String::new(), Stage::Expired), |(ticket, effects)| (ticket, Stage::Done(effects)))
     };
 
+    render(ticket, stage).await
+}
+
+async fn render(ticket: String, stage: Stage) -> UiResult {
+    let (request, reports) = context::<Reports>()?;
     let restore = if ticket.is_empty() || matches!(stage, Stage::Expired) {
         None
     } else {
@@ -66,11 +71,18 @@ async fn load_page() -> UiResult {
 #[server(prefix = "/forms", endpoint = "not-me", protocol = HtmlForm)]
 async fn report(ticket: Input) -> UiResult {
     let (mut request, reports) = context::<Reports>()?;
-    let result = (ticket.text(), reports.report(&request.context, ticket.text()).await?);
-    // Reporting the change may have revoked the current session too.
-    if reports.users.load_session_state(&request.context).await.is_err() {
-        request = request.replace_with_visitor_session().await?;
+    let effects = reports.report(&request.context, ticket.text()).await?;
+
+    // The session may be transient, or the report may have revoked it.
+    if request.session.context().is_none() || reports.users.load_session_state(&request.context).await.is_err() {
+        request = match request.replace_with_visitor_session().await {
+            // Without a session, the result would not survive a redirect.
+            Err(UseCaseError::Refused(_)) => return render(ticket.text().to_owned(), Stage::Done(effects)).await,
+            replaced => replaced?,
+        };
     }
+
+    let result = (ticket.text(), effects);
     metrics::best_effort("report", expect_context::<Notes>().put(&request.context, RESULT_SESSION_KEY, &result).await);
     Ok(Reply::redirect(PAGE))
 }

@@ -318,7 +318,7 @@ impl Routes {
 
     /// Like [`without_expiry`](Self::without_expiry), and the forms also work if the network may start no more
     /// sessions, because a revocation is never refused.
-    pub fn for_sign_out(self) -> Self {
+    pub fn for_revocation(self) -> Self {
         let mut routes = self.without_expiry();
         for form in &mut routes.forms {
             form.policy = SessionPolicy::StartOrTransient;

@@ -1,5 +1,6 @@
 //! Emailed links and public pages work with a missing, valid, expired or revoked session cookie.
 
+use postern_core::model::Network;
 use postern_identity::email::CodeForm;
 use strum::IntoEnumIterator as _;
 use testkit::account::{ADA, GRACE, Owner, emailed_link, forms, signed_in, wait_for_code};
@@ -56,6 +57,20 @@ async fn not_me_form_succeeds_after_session_is_revoked() {
     let page = victim.open(&emailed_link(&app, ADA, "account was created").await).await;
     signed_in(&app, ADA).await.post_form(forms::END_OTHERS, &[]).await;
     victim.submit(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn not_me_link_works_in_a_network_that_may_start_no_session() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut thief = signed_in(&app, ADA).await;
+    let link = emailed_link(&app, ADA, "account was created").await;
+    while app.services().users.begin_session(Network::LOCAL, &[]).await.is_ok() {}
+    let mut victim = app.browser();
+    assert_eq!(victim.get("/sign-in").await.status, 429);
+
+    let page = victim.open(&link).await;
+    victim.post(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
+    assert_eq!(thief.get("/account").await.status, 401);
 }
 
 #[tokio::test(flavor = "multi_thread")]
