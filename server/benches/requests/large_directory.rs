@@ -21,6 +21,9 @@ const PERSON_ATTRIBUTES: &[&str] = &[
     "pwdAccountLockedTime",
     "pwdEndTime",
     "shadowExpire",
+    "nsAccountLock",
+    "krbPrincipalExpiration",
+    "suspended",
 ];
 const GROUP_ATTRIBUTES: &[&str] = &["member", "uniqueMember", "memberUid"];
 

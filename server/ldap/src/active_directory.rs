@@ -12,17 +12,10 @@ use super::attributes::Attributes;
 use super::connection::Connection;
 use super::people::{People, PersonIndex};
 
-const ATTRIBUTES: &[&str] = &[
-    "objectGUID",
-    "sAMAccountName",
-    "displayName",
-    "cn",
-    "mail",
-    "preferredLanguage",
-    "userAccountControl",
-    "accountExpires",
-    "primaryGroupID",
-];
+const ATTRIBUTES: &[&str] =
+    &["objectGUID", "sAMAccountName", "displayName", "cn", "mail", "preferredLanguage", "primaryGroupID"];
+/// The attributes that disable an entry or let it expire.
+pub(super) const STATUS_ATTRIBUTES: &[&str] = &["userAccountControl", "accountExpires"];
 /// Requests only the DN (RFC 4511, section 4.5.1.8).
 const NO_ATTRIBUTES: &[&str] = &["1.1"];
 
@@ -48,7 +41,8 @@ pub(super) async fn read(connection: &Connection, settings: &LdapSettings) -> Re
         }
         Ok(())
     };
-    connection.search(&settings.base_dn, &settings.user_filter, ATTRIBUTES, add_person).await?;
+    let requested = [ATTRIBUTES, STATUS_ATTRIBUTES].concat();
+    connection.search(&settings.base_dn, &settings.user_filter, &requested, add_person).await?;
 
     for mapping in &settings.groups {
         let group = find_group(connection, mapping).await?;

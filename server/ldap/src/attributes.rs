@@ -34,6 +34,11 @@ impl Attributes {
         self.first(name)?.parse().ok()
     }
 
+    /// Returns whether any value is `true`. Tools write it in either case.
+    pub fn is_true(&self, name: &str) -> bool {
+        self.all(name).iter().any(|value| value.eq_ignore_ascii_case("true"))
+    }
+
     /// Returns the first value of a binary attribute, which `ldap3` files as text if it happens to be UTF-8.
     pub fn bytes(&self, name: &str) -> Option<&[u8]> {
         let binary = values(&self.0.bin_attrs, name).first().map(Vec::as_slice);

@@ -71,11 +71,12 @@ impl Connection {
         &self,
         base: &str,
         filter: &str,
-        names: &'static [&'static str],
+        names: &[&'static str],
         mut visit: impl FnMut(Attributes) -> Result<(), ReadError>,
     ) -> Result<(), ReadError> {
         let mut request = self.request();
-        let stream = request.streaming_search_with(PagedResults::new(PAGE_SIZE), base, Scope::Subtree, filter, names);
+        let stream =
+            request.streaming_search_with(PagedResults::new(PAGE_SIZE), base, Scope::Subtree, filter, names.to_vec());
         let mut stream = stream.await.map_err(|error| interruption(&error))?;
         let mut count = 0;
         while let Some(item) = stream.next().await.map_err(|error| interruption(&error))? {
@@ -97,12 +98,7 @@ impl Connection {
     }
 
     /// Returns the entry `dn`, or `None` if this server does not show it or it does not match `filter`.
-    pub async fn find(
-        &self,
-        dn: &str,
-        filter: &str,
-        names: &'static [&'static str],
-    ) -> Result<Option<Attributes>, ReadError> {
+    pub async fn find(&self, dn: &str, filter: &str, names: &[&'static str]) -> Result<Option<Attributes>, ReadError> {
         let found = self.request().search(dn, Scope::Base, filter, names).await;
         let SearchResult(entries, result) = found.map_err(|error| interruption(&error))?;
         match result.rc {

@@ -45,6 +45,14 @@ impl Default for ReadLimits {
     }
 }
 
+/// Returns the attributes by which an entry counts as disabled or expired.
+pub const fn status_attributes(kind: LdapKind) -> &'static [&'static str] {
+    match kind {
+        LdapKind::OpenLdap => openldap::STATUS_ATTRIBUTES,
+        LdapKind::ActiveDirectory => active_directory::STATUS_ATTRIBUTES,
+    }
+}
+
 /// Opens a new connection for each read.
 pub struct LdapReader {
     settings: Arc<LdapSettings>,

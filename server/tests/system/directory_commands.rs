@@ -40,7 +40,8 @@ fn running(postern: Postern) -> Postern {
 }
 
 fn exercise_commands(postern: &Postern, slapd: &Slapd) {
-    assert!(directory(postern, &["test"], 0).contains("  staff: 1\n"));
+    let report = directory(postern, &["test"], 0);
+    assert!(report.contains("  staff: 1\n") && report.contains("nsAccountLock"), "{report}");
     assert!(directory(postern, &["sync", "--confirm", "00"], 1).contains("not the confirmed ones"));
     assert!(directory(postern, &["sync", "--dry-run"], 0).contains("create   bob@example.org"));
     slapd.modify(&person("cy", &[]));

@@ -1,4 +1,4 @@
-//! People and groups in OpenLDAP, where people can often edit their own entry.
+//! People and groups in OpenLDAP and servers with a similar schema, where people can often edit their own entry.
 //!
 //! Only a group's entry says who is in it. A person's `gidNumber` and `memberOf` are not read, because writing one
 //! would be enough to join any group.
@@ -17,16 +17,18 @@ use super::attributes::Attributes;
 use super::connection::Connection;
 use super::people::People;
 
-const ATTRIBUTES: &[&str] = &[
-    "entryUUID",
-    "uid",
-    "displayName",
-    "cn",
-    "mail",
-    "preferredLanguage",
+const ATTRIBUTES: &[&str] = &["entryUUID", "uid", "displayName", "cn", "mail", "preferredLanguage"];
+
+/// The attributes that disable an entry or let it expire. A server ignores those that it does not know.
+pub(super) const STATUS_ATTRIBUTES: &[&str] = &[
     "pwdAccountLockedTime",
     "pwdEndTime",
     "shadowExpire",
+    // 389 Directory Server and FreeIPA.
+    "nsAccountLock",
+    "krbPrincipalExpiration",
+    // Google's Secure LDAP.
+    "suspended",
 ];
 
 /// The `pwdAccountLockedTime` that an administrator sets. Any other follows wrong passwords, which anyone can send.
@@ -45,7 +47,8 @@ pub(super) async fn read(connection: &Connection, settings: &LdapSettings) -> Re
         }
         Ok(())
     };
-    connection.search(&settings.base_dn, &settings.user_filter, ATTRIBUTES, add_person).await?;
+    let requested = [ATTRIBUTES, STATUS_ATTRIBUTES].concat();
+    connection.search(&settings.base_dn, &settings.user_filter, &requested, add_person).await?;
 
     let groups = Groups::read(connection, &settings.groups, &people, &names).await?;
     for mapping in &settings.groups {
@@ -57,8 +60,9 @@ pub(super) async fn read(connection: &Connection, settings: &LdapSettings) -> Re
 }
 
 fn entry(attributes: &Attributes, user_name: Option<String>) -> Entry {
-    let password_expiry = attributes.first("pwdEndTime").and_then(expiry::from_generalized_time);
+    let time = |name| attributes.first(name).and_then(expiry::from_generalized_time);
     let shadow_expiry = attributes.integer("shadowExpire").and_then(expiry::from_shadow_days);
+
     Entry {
         id: attributes.text("entryUUID"),
         dn: attributes.dn().to_owned(),
@@ -66,8 +70,10 @@ fn entry(attributes: &Attributes, user_name: Option<String>) -> Entry {
         display_name: attributes.display_name(),
         addresses: attributes.addresses(),
         language: attributes.language(),
-        is_disabled: attributes.first("pwdAccountLockedTime") == Some(LOCKED_PERMANENTLY),
-        expires_at: password_expiry.into_iter().chain(shadow_expiry).min(),
+        is_disabled: attributes.first("pwdAccountLockedTime") == Some(LOCKED_PERMANENTLY)
+            || attributes.is_true("nsAccountLock")
+            || attributes.is_true("suspended"),
+        expires_at: [time("pwdEndTime"), time("krbPrincipalExpiration"), shadow_expiry].into_iter().flatten().min(),
         groups: Vec::new(),
     }
 }

@@ -65,6 +65,37 @@ async fn only_a_permanent_lock_disables_and_the_earlier_expiry_counts() {
     assert_eq!(state("expired"), (false, Some(Timestamp::from_secs(86_400))));
 }
 
+/// The attributes of other servers, under the enterprise number for examples (RFC 5612).
+const FOREIGN_SCHEMA: &str = "dn: cn=foreign,cn=schema,cn=config
+objectClass: olcSchemaConfig
+cn: foreign
+olcAttributeTypes: ( 1.3.6.1.4.1.32473.1 NAME 'nsAccountLock' SYNTAX 1.3.6.1.4.1.1466.115.121.1.15 )
+olcAttributeTypes: ( 1.3.6.1.4.1.32473.2 NAME 'suspended' SYNTAX 1.3.6.1.4.1.1466.115.121.1.15 )
+olcAttributeTypes: ( 1.3.6.1.4.1.32473.3 NAME 'krbPrincipalExpiration' SYNTAX 1.3.6.1.4.1.1466.115.121.1.24 )
+";
+
+#[tokio::test]
+async fn locks_of_389_directory_server_freeipa_and_google_count() {
+    let cases = [
+        ("dsidm", "nsAccountLock: true", true, None),
+        ("ipa", "nsAccountLock: TRUE", true, None),
+        ("unlocked", "nsAccountLock: FALSE", false, None),
+        ("suspended", "suspended: true", true, None),
+        ("active", "suspended: false", false, None),
+        ("ending", "krbPrincipalExpiration: 20270115080000Z", false, Some(Timestamp::from_secs(1_800_000_000))),
+    ];
+    let slapd = Slapd::start("");
+    slapd.modify(FOREIGN_SCHEMA);
+    slapd.modify(&cases.map(|(uid, line, ..)| person(uid, &["objectClass: extensibleObject", line])).concat());
+
+    let entries = read(slapd.variables(), &[NO_GROUPS]).await.expect("entries");
+
+    for (uid, line, is_disabled, expires_at) in cases {
+        let entry = find(&entries, uid);
+        assert_eq!((entry.is_disabled, entry.expires_at), (is_disabled, expires_at), "{line}");
+    }
+}
+
 #[tokio::test]
 async fn groups_of_every_class_nest_even_in_a_cycle() {
     let ldif = [

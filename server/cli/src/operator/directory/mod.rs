@@ -25,6 +25,7 @@ use crate::{progress, service};
 pub async fn run(portal: &dyn Portal, config: &Config, command: DirectoryCommand, as_json: bool) -> Result<()> {
     let output = match command {
         DirectoryCommand::Status => status(portal, config).await,
+        DirectoryCommand::Test => test_connection(portal, config).await,
         DirectoryCommand::Unlink(_) => client::send(portal, config, Request::Directory(command), |_| Ok(())).await,
         _ => follow_run(portal, config, command).await.map(|run| run_output(&run, service::operator_program())),
     };
@@ -35,6 +36,22 @@ async fn status(portal: &dyn Portal, config: &Config) -> Result<Output> {
     let reply = client::send(portal, config, Request::Directory(DirectoryCommand::Status), |_| Ok(())).await?;
     let details: DirectoryDetails = serde_json::from_value(reply.json)?;
     Ok(Output::new(&details, |details| status_text::status(details, service::operator_program())))
+}
+
+/// Also says what counts as disabled, because a lock in any other attribute goes unnoticed.
+async fn test_connection(portal: &dyn Portal, config: &Config) -> Result<Output> {
+    let run = follow_run(portal, config, DirectoryCommand::Test).await?;
+    let mut output = run_output(&run, service::operator_program());
+
+    if let Some(ldap) = config.ldap.as_ref().filter(|_| !output.has_failed) {
+        let attributes = postern_ldap::status_attributes(ldap.kind);
+        output.json["status_attributes"] = attributes.into();
+        output.text += &super::text::lines([
+            "Only these attributes disable an entry, and only if ldap.bind_dn may read them:".to_owned(),
+            format!("  {}", attributes.join(", ")),
+        ]);
+    }
+    Ok(output)
 }
 
 /// Starts a run, and shows its progress until it has ended.
