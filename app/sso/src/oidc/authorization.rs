@@ -167,6 +167,7 @@ impl Provider {
             access_tokens: Vec::new(),
             refresh_token: None,
             expires_at: state.now + CODE_LIFETIME,
+            awaits_logout: false,
         };
 
         let mut tx = self.backend.begin();

@@ -248,7 +248,8 @@ impl Provider {
             grant.refresh_token = grant.scopes.contains(&Scope::OfflineAccess).then(|| hash(TokenKind::Refresh));
         }
         grant.last_exchange = Some(Exchange { presented: presented.hash(), salt, access_token, at: now });
-        grant.expires_at = self.backend.store.time_bounds(now).latest + grant.retention(application);
+        grant.expires_at = self.backend.store.time_bounds(now).latest + grant.token_lifetime(application);
+        grant.awaits_logout |= application.connection.backchannel_logout_uri.is_some();
     }
 
     /// Returns the tokens of the grant's last exchange, or `None` if they were revoked.

@@ -4,8 +4,11 @@ use std::time::Duration;
 
 use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::model::{BrowserName, DeviceHandle, FactorId, GrantId, SessionHandle, Timestamp, User, UserId};
+use postern_core::model::{
+    BrowserName, DeviceHandle, FactorId, GrantId, SessionHandle, TimeBounds, Timestamp, User, UserId,
+};
 use postern_core::rules::gate::Requirement;
+use postern_core::rules::level::PASSKEY;
 use postern_identity::applications::{Catalog, OpenIdApplication, Principal, Scopes};
 use postern_identity::backend::Settings;
 use postern_web::ui::PendingId;
@@ -17,8 +20,10 @@ use super::token::Hash;
 pub(super) const CODE_LIFETIME: Duration = Duration::from_mins(1);
 /// The lifetime of access tokens and ID tokens.
 pub(super) const TOKEN_LIFETIME: Duration = Duration::from_hours(1);
-/// How long after its last use a grant is kept for its back-channel logout.
-const LOGOUT_PERIOD: Duration = Duration::from_hours(30 * 24);
+/// How long after its proof a grant ends, however often it is refreshed.
+pub(super) const MAX_LIFETIME: Duration = Duration::from_hours(365 * 24);
+/// The same, if its application needs level 3.
+const MAX_LIFETIME_AT_LEVEL_3: Duration = Duration::from_hours(30 * 24);
 /// How long a refresh request may be repeated. Clients send several at once, or miss a response.
 pub(super) const REFRESH_GRACE: Duration = Duration::from_secs(30);
 
@@ -52,8 +57,12 @@ pub(super) struct Grant {
     /// The newest first. Requests in flight, and other instances of the application, may still carry older ones.
     pub access_tokens: Vec<AccessToken>,
     pub refresh_token: Option<Hash>,
-    /// When the grant is forgotten.
+    /// When its code or its last token expires.
     pub expires_at: Timestamp,
+    /// Whether the application takes back-channel logouts. Its own session outlives the tokens, and some applications
+    /// end that only by its `sid`. So the grant is kept until its logout is queued.
+    #[serde(default)]
+    pub awaits_logout: bool,
 }
 
 /// An authorization code and what it is bound to. It is kept after its redemption, to recognise a replay.
@@ -95,11 +104,23 @@ impl Grant {
         if self.is_program { DeviceHandle::from(*self.id.as_bytes()) } else { self.browser }
     }
 
-    /// Returns how long the grant is kept after an exchange.
-    pub fn retention(&self, application: &OpenIdApplication) -> Duration {
-        let for_refresh = self.refresh_token.map(|_| application.connection.refresh_lifetime);
-        let for_logout = application.connection.backchannel_logout_uri.as_ref().map(|_| LOGOUT_PERIOD);
-        [for_refresh, for_logout].into_iter().flatten().fold(TOKEN_LIFETIME, Duration::max)
+    /// Returns how long after an exchange the last of its tokens expires.
+    pub fn token_lifetime(&self, application: &OpenIdApplication) -> Duration {
+        self.refresh_token.map_or(TOKEN_LIFETIME, |_| application.connection.refresh_lifetime.max(TOKEN_LIFETIME))
+    }
+
+    /// Returns when the store forgets the grant, if ever.
+    pub fn kept_until(&self) -> Option<Timestamp> {
+        (!self.awaits_logout).then_some(self.expires_at)
+    }
+
+    pub fn is_kept(&self, now: Timestamp) -> bool {
+        self.kept_until().is_none_or(|until| now < until)
+    }
+
+    /// Returns whether its proof is younger than `lifetime`. A proof on a clock that was a little ahead counts.
+    pub fn is_proved_within(&self, lifetime: Duration, now: Timestamp) -> bool {
+        now.abs_diff(self.authentication.at) < lifetime
     }
 
     /// Returns the `sid` claim. It includes the epoch, so that neither an ID token nor a logout token from before a
@@ -133,13 +154,24 @@ impl Grant {
     /// Returns whether the grant has a refresh token that has not expired. A refresh on a clock that was a little ahead
     /// does not end it: see [`Self::correct_times`].
     pub(crate) fn can_refresh(&self, application: &OpenIdApplication, now: Timestamp) -> bool {
-        self.refresh_token.is_some() && now.abs_diff(self.last_used_at()) < application.connection.refresh_lifetime
+        self.refresh_token.is_some()
+            && now < self.expires_at
+            && now.abs_diff(self.last_used_at()) < application.connection.refresh_lifetime
+    }
+
+    /// Brings a redeemed grant up to date with the clock and with the settings of its application.
+    pub fn reconcile(&mut self, application: &OpenIdApplication, time: TimeBounds) {
+        if time.now == time.latest {
+            self.correct_times(application, time.now);
+        }
+
+        self.awaits_logout |= application.connection.backchannel_logout_uri.is_some();
     }
 
     /// Dates an exchange from a clock that was ahead back to `now`, and drops the tokens that would become valid when
-    /// their time comes. Returns whether there was such an exchange.
-    pub(crate) fn correct_times(&mut self, application: &OpenIdApplication, now: Timestamp) -> bool {
-        let Some(exchange) = self.last_exchange.filter(|exchange| exchange.at.is_ahead_of(now)) else { return false };
+    /// their time comes.
+    fn correct_times(&mut self, application: &OpenIdApplication, now: Timestamp) {
+        let Some(exchange) = self.last_exchange.filter(|exchange| exchange.at.is_ahead_of(now)) else { return };
         if !self.can_refresh(application, now) {
             self.refresh_token = None;
         }
@@ -147,20 +179,17 @@ impl Grant {
         self.access_tokens.retain(|token| token.is_live(now));
         // Without its access token, the exchange cannot be repeated.
         self.last_exchange = Some(Exchange { at: now - REFRESH_GRACE, ..exchange });
-        self.expires_at = now + self.retention(application);
-        true
+        self.expires_at = now + self.token_lifetime(application);
     }
 
-    /// Makes the grant depend on further factors that its session has proved. Returns whether any is new.
-    pub(crate) fn add_factors(&mut self, factors: impl IntoIterator<Item = FactorId>) -> bool {
+    /// Makes the grant depend on further factors that its session has proved.
+    pub(crate) fn add_factors(&mut self, factors: impl IntoIterator<Item = FactorId>) {
         let known = &mut self.authentication.factors;
-        let before = known.len();
         for factor in factors {
             if !known.contains(&factor) {
                 known.push(factor);
             }
         }
-        known.len() > before
     }
 
     /// Returns whether the account still lists the session in which the grant was authorised.
@@ -179,7 +208,8 @@ impl Grant {
             && self.authentication.factors.iter().all(|factor| user.factor(*factor).is_some())
     }
 
-    /// Returns whether the grant still gives access: the account upholds it, and its application admits that.
+    /// Returns whether the grant still gives access: its proof is recent enough, the account upholds it, and its
+    /// application admits that. Each of its tokens also has an expiry of its own.
     pub fn is_valid(
         &self,
         account: UserId,
@@ -192,7 +222,10 @@ impl Grant {
         let Some(principal) = Principal::of(account, user, catalog.groups(), settings)? else { return Ok(false) };
         let level = application.requirement.level.max(principal.minimum_level);
         let requirement = Requirement { level, max_age: None, ..application.requirement.clone() };
-        Ok(now < self.expires_at
+        let lifetime = if level == PASSKEY { MAX_LIFETIME_AT_LEVEL_3 } else { MAX_LIFETIME };
+
+        Ok(self.is_kept(now)
+            && self.is_proved_within(lifetime, now)
             && (self.is_redeemed() || now.is_within_last(CODE_LIFETIME, self.expires_at))
             && self.is_upheld(user)
             && principal.check(&requirement, self.authentication.level, &[], now).is_ok())

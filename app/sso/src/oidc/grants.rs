@@ -13,7 +13,7 @@ use postern_identity::applications::{Catalog, OpenIdApplication, Registry};
 use postern_identity::backend::Backend;
 use postern_identity::users::{self, RecordCache, UserRepository, Users};
 
-use super::grant::Grant;
+use super::grant::{Grant, MAX_LIFETIME};
 use super::logout::LogoutQueue;
 use super::tables::{self, LogoutJob};
 
@@ -97,7 +97,7 @@ impl Grants {
     pub fn put(tx: &mut Transaction<'_>, account: UserId, grant: &Grant, expect: Expect) -> Result<(), InternalError> {
         let key = tables::grant(account, grant.id);
         tx.expect(&key, expect);
-        tx.put(&key, grant, Some(grant.expires_at))
+        tx.put(&key, grant, grant.kept_until())
     }
 
     /// Applies `change` to a grant, again after a conflict. Writes nothing if it is missing or stays unchanged.
@@ -110,7 +110,7 @@ impl Grants {
             if grant == stored {
                 break;
             }
-            tx.put(&tables::grant(account, id), &grant, Some(grant.expires_at))?;
+            tx.put(&tables::grant(account, id), &grant, grant.kept_until())?;
             if tx.commit().await?.is_done() {
                 break;
             }
@@ -214,13 +214,15 @@ impl Grants {
             let mut has_changes = false;
             let mut valid = Vec::new();
             let mut ended = Vec::new();
-            for (mut grant, revision) in grants.into_iter().zip(revisions) {
-                let session = grant.session;
-                let is_extended = grant.add_factors(new_proofs.iter().filter(|it| it.0 == session).map(|it| it.1));
-                let is_corrected = time.now == time.latest
-                    && known_client(&catalog, &grant.client_id).is_some_and(|it| grant.correct_times(&it, time.now));
+            for (loaded, revision) in grants.into_iter().zip(revisions) {
+                let mut grant = loaded.clone();
+                grant.add_factors(new_proofs.iter().filter(|it| it.0 == loaded.session).map(|it| it.1));
+                if let Some(application) = known_client(&catalog, &grant.client_id) {
+                    grant.reconcile(&application, time);
+                }
+
                 let is_valid = self.may_be_valid(&grant, account, &user, &catalog, time)?;
-                if is_valid && (is_extended || is_corrected) && now < grant.expires_at {
+                if is_valid && grant != loaded && loaded.is_kept(now) {
                     Self::put(&mut tx, account, &grant, Expect::Revision(revision))?;
                     has_changes = true;
                 }
@@ -266,7 +268,8 @@ impl Grants {
         // An application that this process does not know may be in the configuration file of another.
         let is_unknown = known_client(catalog, &grant.client_id).is_none();
         if is_unknown || catalog.valid_from > Some(time.earliest) {
-            return Ok(grant.is_upheld(user));
+            let is_recent = |at| grant.is_proved_within(MAX_LIFETIME, at);
+            return Ok(grant.is_upheld(user) && (is_recent(time.earliest) || is_recent(time.latest)));
         }
 
         let is_valid_at = |at| grant.is_valid(account, user, catalog, &self.backend.settings, at);

@@ -158,7 +158,10 @@ impl LogoutQueue {
         logout: Logout,
         delivery: Result<(), DeliveryFailure>,
     ) -> Result<(), InternalError> {
-        if let Err(failure) = &delivery {
+        // An application that needs a `sid` refuses the logout without one, and gets another for each of its sign-ins.
+        if let Err(failure) = &delivery
+            && (logout.subject.sid.is_some() || !failure.is_permanent)
+        {
             let error = if failure.is_permanent {
                 ErrorCode::ServerError.because("the application refused a back-channel logout")
             } else {

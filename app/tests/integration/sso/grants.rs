@@ -1,13 +1,18 @@
-//! What many OpenID Connect grants cost an account, and which of them go at its limit or in a sweep.
+//! What many OpenID Connect grants cost an account, and when they end: at its limit, by age or in a sweep.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
 
 use futures::FutureExt as _;
 use postern_core::port::Store as _;
 use postern_identity::users::tables;
-use postern_sso::oidc::TokenResponse;
+use postern_sso::oidc::{DeliveryFailure, TokenResponse};
 
-use crate::harness::accounts::{HOUR, MINUTE, email_account};
-use crate::harness::oidc::{Client, has_access, register};
-use crate::harness::{ADA, TestApp, Visitor};
+use crate::harness::accounts::{HOUR, MINUTE, email_account, with_key};
+use crate::harness::oidc::{Client, deliver_logouts, handle_in, has_access, register};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor};
+
+const DAY: Duration = Duration::from_hours(24);
 
 fn clients() -> [Client; 5] {
     ["wiki", "notes", "board", "mail", "chat"].map(|id| Client { id, level: 1, who: None })
@@ -79,4 +84,70 @@ async fn grant_that_is_refreshed_at_its_last_moment_survives_a_sweep_in_progress
         assert!(has_access(&app, &tokens).await, "after {polls} polls");
     }
     panic!("the sweep does not end");
+}
+
+/// Runs the hourly sweep, and returns the handles that logouts have named.
+async fn sweep(app: &TestApp) -> BTreeSet<String> {
+    app.portal.oidc.end_invalid_grants().await.expect("a store");
+    deliver_logouts(app).await.into_iter().map(|(_, handle)| handle).collect()
+}
+
+#[tokio::test]
+async fn grant_in_constant_use_ends_a_year_after_its_proof_or_30_days_at_level_3() {
+    for (level, days) in [(2, 365), (3, 30)] {
+        let app = TestApp::open().await;
+        let wiki = Client { id: "wiki", level, who: None };
+        register(&app, &[wiki]).await;
+        let mut tokens = open(wiki, &with_key(&app).await.0).await;
+
+        for _ in 0..20 {
+            app.advance((DAY * days).saturating_sub(MINUTE * 10) / 20);
+            tokens = wiki.refresh(&app, &tokens).await.expect("tokens");
+        }
+        app.advance(MINUTE * 10);
+
+        assert!(!has_access(&app, &tokens).await, "level {level}");
+        assert!(wiki.refresh(&app, &tokens).await.is_none(), "level {level}");
+        assert_eq!(sweep(&app).await, BTreeSet::from([handle_in(&tokens.id_token)]));
+    }
+}
+
+#[tokio::test]
+async fn logout_names_the_sid_long_after_the_tokens_have_expired() {
+    let app = TestApp::open().await;
+    let [wiki, ..] = clients();
+    register(&app, &[wiki]).await;
+    let tokens = open(wiki, &email_account(&app).await).await;
+
+    app.advance(DAY * 364);
+    assert!(wiki.refresh(&app, &tokens).await.is_none());
+    assert_eq!(sweep(&app).await, BTreeSet::new());
+
+    // No sweep runs while the portal is down.
+    app.advance(DAY * 1_000);
+    app.portal.admin.accounts().disable(&ADA).await.done();
+    assert!(deliver_logouts(&app).await.contains(&("wiki".to_owned(), handle_in(&tokens.id_token))));
+}
+
+#[tokio::test]
+async fn refused_logout_is_listed_only_if_it_had_a_sid() {
+    for refuses_sid in [false, true] {
+        let app = TestApp::open().await;
+        let [wiki, ..] = clients();
+        register(&app, &[wiki]).await;
+        open(wiki, &email_account(&app).await).await;
+        app.portal.admin.accounts().disable(&ADA).await.done();
+        app.portal.upkeep.catch_up().await.expect("a store");
+
+        let queue = &app.portal.oidc.logouts;
+        while let Some(logout) = queue.lease().await.expect("a store") {
+            let has_sid = !handle_in(&queue.sign(&logout).await.expect("a token")).is_empty();
+            let refusal = DeliveryFailure { reason: "400 Bad Request".to_owned(), is_permanent: true };
+            let delivery = if has_sid == refuses_sid { Err(refusal) } else { Ok(()) };
+            queue.record_attempt(logout, delivery).await.expect("a store");
+        }
+
+        let refusals = app.portal.admin.applications().get("wiki").await.done().refusals;
+        assert_eq!(refusals.len(), usize::from(refuses_sid));
+    }
 }
