@@ -149,6 +149,19 @@ impl Application {
         })
     }
 
+    /// Returns whether these settings may refuse an OpenID Connect token that `other` accepts.
+    pub fn restricts_tokens_of(&self, other: &Self) -> bool {
+        let (Some(connection), Some(other_connection)) = (self.openid(), other.openid()) else { return false };
+        let Requirement { level, max_age, members, .. } = &self.requirement;
+        let admits_as_many = members.contains(&Member::Everyone)
+            || other.requirement.members.iter().all(|member| members.contains(member));
+
+        !admits_as_many
+            || *level > other.requirement.level
+            || (max_age.is_some() && other.requirement.max_age.is_none())
+            || connection.refresh_lifetime < other_connection.refresh_lifetime
+    }
+
     pub(super) fn to_openid(&self) -> Option<OpenIdApplication> {
         Some(self.with(self.requirement.clone(), self.openid()?.clone()))
     }

@@ -161,6 +161,11 @@ impl Catalog {
         !self.clients.is_empty() || !self.stored.unreadable.is_empty()
     }
 
+    /// Returns whether an application may refuse an OpenID Connect token that it accepts in `other`.
+    pub(super) fn restricts_tokens_of(&self, other: &Self) -> bool {
+        self.applications().any(|it| other.by_id.get(&it.id).is_some_and(|before| it.restricts_tokens_of(before)))
+    }
+
     /// Returns the application behind the gate that has a host, given in lower case.
     pub fn application_at(&self, host: &str) -> Option<&Application> {
         if let Some(stored) = self.stored_hosts.get(host) {

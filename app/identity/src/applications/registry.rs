@@ -47,6 +47,7 @@ struct State {
     checked_at: Option<Timestamp>,
     /// Whether the configuration files have changed while that could not be audited.
     is_audit_due: bool,
+    restriction_count: u64,
 }
 
 /// Why reloaded files are not applied.
@@ -64,7 +65,12 @@ impl Registry {
     /// Fails if the store is unavailable. Unreadable records are logged and skipped.
     pub async fn open(backend: Arc<Backend>, audit: AuditLog) -> Result<Self, InternalError> {
         let catalog = Catalog::new(Arc::default(), Arc::new(load(&backend).await?), &backend.settings, backend.now());
-        let state = State { catalog: Arc::new(catalog), checked_at: Some(backend.now()), is_audit_due: false };
+        let state = State {
+            catalog: Arc::new(catalog),
+            checked_at: Some(backend.now()),
+            is_audit_due: false,
+            restriction_count: 0,
+        };
         Ok(Self { backend, audit, state: Arc::new(RwLock::new(state)), loading: Arc::default() })
     }
 
@@ -122,11 +128,21 @@ impl Registry {
         }
     }
 
+    /// Returns how often this process has seen an OpenID Connect application get stricter: by a change in the store or
+    /// in a file, or by a level that has started.
+    pub fn restriction_count(&self) -> u64 {
+        self.state.read().unwrap_or_else(PoisonError::into_inner).restriction_count
+    }
+
     fn rebuild(&self, parts: impl FnOnce(&Catalog) -> (Arc<Declarations>, Arc<StoredRecords>)) {
         let mut state = self.state.write().unwrap_or_else(PoisonError::into_inner);
         let (declarations, stored) = parts(&state.catalog);
-        state.catalog =
-            Arc::new(Catalog::new(declarations, stored, &self.backend.settings, self.backend.time_bounds().latest));
+        let catalog = Catalog::new(declarations, stored, &self.backend.settings, self.backend.time_bounds().latest);
+
+        if catalog.restricts_tokens_of(&state.catalog) {
+            state.restriction_count += 1;
+        }
+        state.catalog = Arc::new(catalog);
     }
 
     /// Sets what the configuration files declare, without checking it against the store. A stored host that they rule

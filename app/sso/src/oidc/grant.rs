@@ -165,6 +165,12 @@ impl Grant {
             self.correct_times(application, time.now);
         }
 
+        // A refresh token that is only refused would work again under laxer settings.
+        let may_refresh = self.can_refresh(application, time.earliest) || self.can_refresh(application, time.latest);
+        if !may_refresh || application.requirement.max_age.is_some() {
+            self.refresh_token = None;
+        }
+
         self.awaits_logout |= application.connection.backchannel_logout_uri.is_some();
     }
 

@@ -6,7 +6,6 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use postern_core::engine::{InternalError, Transaction};
-use postern_core::metrics;
 use postern_core::model::{FactorId, GrantId, SessionHandle, TimeBounds, User, UserId};
 use postern_core::port::{Expect, MAX_COMMIT_SIZE, Revision};
 use postern_identity::applications::{Catalog, OpenIdApplication, Registry};
@@ -276,14 +275,17 @@ impl Grants {
         Ok(is_valid_at(time.earliest)? || is_valid_at(time.latest)?)
     }
 
-    /// Deletes the invalid grants of all accounts. A failure for one account is only logged.
+    /// Deletes the invalid grants of all accounts. Skips corrupt records, and returns the first other failure only
+    /// after it has tried every account.
     pub async fn sweep(&self) -> Result<(), InternalError> {
+        let mut result = Ok(());
         for slot in self.backend.store.slots(users::tables::GRANT_INDEX, self.backend.now()).await? {
             if let Some(id) = users::tables::owner_of_slot(&slot) {
-                metrics::best_effort("grant sweep", self.end_invalid(id, &[]).await);
+                let ended = InternalError::skip_unreadable(self.end_invalid(id, &[]).await.map(Some));
+                result = result.and(ended.map(drop));
             }
         }
-        Ok(())
+        result
     }
 
     /// Queues a logout without `sid` for every application that the account has ever signed in to. If the account is

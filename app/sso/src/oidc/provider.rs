@@ -11,6 +11,7 @@ use postern_identity::users::{UserRepository, Users};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use strum::IntoEnumIterator as _;
+use tokio::sync::Mutex;
 
 use super::claims::{self, Claims, acr};
 use super::error::{Result, UseCaseError};
@@ -31,6 +32,8 @@ pub struct Provider {
     pub(super) keys: Arc<SigningKeys>,
     pub(super) grants: Arc<Grants>,
     pub logouts: LogoutQueue,
+    /// The [`Registry::restriction_count`] up to which this process has ended the grants.
+    enforced_restrictions: Arc<Mutex<Option<u64>>>,
 }
 
 /// What an `id_token_hint` says.
@@ -59,7 +62,18 @@ impl Provider {
             registry.clone(),
             logouts.clone(),
         ));
-        Self { backend, users, repository, audit, registry, monitor, keys, grants, logouts }
+        Self {
+            backend,
+            users,
+            repository,
+            audit,
+            registry,
+            monitor,
+            keys,
+            grants,
+            logouts,
+            enforced_restrictions: Arc::default(),
+        }
     }
 
     /// Returns the issuer identifier, which is the public origin.
@@ -82,6 +96,22 @@ impl Provider {
     /// Fails if the store is unavailable.
     pub async fn end_invalid_grants(&self) -> Result<(), InternalError> {
         if self.is_enabled().await? { self.grants.sweep().await } else { Ok(()) }
+    }
+
+    /// Like [`Self::end_invalid_grants`], but does nothing unless this is the first call, or an application has got
+    /// stricter since the last. Until then its tokens are only refused, and would work again if that were undone.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable. The next call then tries again.
+    pub async fn enforce_restrictions(&self) -> Result<(), InternalError> {
+        let mut enforced = self.enforced_restrictions.lock().await;
+        let count = Some(self.registry.restriction_count());
+
+        if *enforced != count {
+            Box::pin(self.end_invalid_grants()).await?;
+            *enforced = count;
+        }
+        Ok(())
     }
 
     /// Ends the grants of one account that are no longer valid, and queues their back-channel logouts. The grants of

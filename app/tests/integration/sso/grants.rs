@@ -5,11 +5,13 @@ use std::time::Duration;
 
 use futures::FutureExt as _;
 use postern_core::port::Store as _;
+use postern_identity::applications::ApplicationFields;
 use postern_identity::users::tables;
 use postern_sso::oidc::{DeliveryFailure, TokenResponse};
+use serde_json::{Value, json};
 
 use crate::harness::accounts::{HOUR, MINUTE, email_account, with_key};
-use crate::harness::oidc::{Client, deliver_logouts, handle_in, has_access, register};
+use crate::harness::oidc::{Client, REDIRECT_URI, deliver_logouts, handle_in, has_access, register};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
 const DAY: Duration = Duration::from_hours(24);
@@ -150,4 +152,65 @@ async fn refused_logout_is_listed_only_if_it_had_a_sid() {
         let refusals = app.portal.admin.applications().get("wiki").await.done().refusals;
         assert_eq!(refusals.len(), usize::from(refuses_sid));
     }
+}
+
+/// Returns a portal with a stored wiki, and Ada's tokens for it.
+async fn stored_wiki() -> (TestApp, Client, TokenResponse) {
+    let app = TestApp::open().await;
+    let [wiki, ..] = clients();
+    register(&app, &[]).await;
+    wiki.store(&app, REDIRECT_URI).await;
+    app.portal.oidc.enforce_restrictions().await.expect("a store");
+
+    let tokens = open(wiki, &email_account(&app).await).await;
+    (app, wiki, tokens)
+}
+
+async fn change_wiki(app: &TestApp, settings: &Value) {
+    let fields: ApplicationFields = serde_json::from_value(settings.clone()).expect("settings");
+    app.portal.admin.applications().change("wiki", &fields).await.done();
+}
+
+#[tokio::test]
+async fn undoing_a_stricter_setting_revives_no_token_that_it_refused() {
+    let original = json!({ "who": ["everyone"], "level": 1, "fresh": 0, "refresh_lifetime": (DAY * 30).as_secs() });
+
+    for (stricter, survives) in [
+        (json!({ "who": ["@example.net"] }), false),
+        (json!({ "level": 2 }), false),
+        (json!({ "fresh": 600 }), false),
+        (json!({ "refresh_lifetime": HOUR.as_secs() }), false),
+        (json!({ "who": [ADA], "refresh_lifetime": DAY.as_secs() }), true),
+    ] {
+        let (app, wiki, tokens) = stored_wiki().await;
+        app.advance(HOUR * 2);
+
+        change_wiki(&app, &stricter).await;
+        change_wiki(&app, &original).await;
+
+        assert_eq!(wiki.refresh(&app, &tokens).await.is_some(), survives, "{stricter}");
+    }
+}
+
+#[tokio::test]
+async fn longer_refresh_lifetime_revives_no_expired_token() {
+    let (app, wiki, tokens) = stored_wiki().await;
+    app.advance(DAY * 31);
+
+    change_wiki(&app, &json!({ "refresh_lifetime": (DAY * 90).as_secs() })).await;
+
+    assert!(wiki.refresh(&app, &tokens).await.is_none());
+}
+
+#[tokio::test]
+async fn grants_are_swept_once_after_an_application_gets_stricter() {
+    let (app, _, _) = stored_wiki().await;
+    change_wiki(&app, &json!({ "level": 2 })).await;
+
+    app.portal.oidc.enforce_restrictions().await.expect("a store");
+    let calls = app.store.calls();
+    app.portal.oidc.enforce_restrictions().await.expect("a store");
+
+    assert_eq!(app.store.calls(), calls);
+    assert!(app.portal.oidc.logouts.lease().await.expect("a store").is_some());
 }
