@@ -24,6 +24,8 @@ pub struct Person {
     pub sign_in: Findings,
     /// All applications, ordered by name.
     pub applications: Vec<ApplicationAccess>,
+    /// The names of the applications that the person has signed in to, and that take no back-channel logout.
+    pub applications_without_logout: Vec<String>,
     /// Most recently used first.
     pub devices: Vec<Device>,
     /// The person's own activity log, newest first.
@@ -43,6 +45,17 @@ pub struct Person {
 }
 
 impl DiagnosisService {
+    /// Returns only [`Person::applications_without_logout`].
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read accounts, or no single account matches.
+    pub async fn applications_without_logout(&self, account: AccountRef<'_>) -> Result<Vec<String>> {
+        self.operator.require(ReadAccounts)?;
+        let found = self.targets.find_account(account).await?;
+        Ok(self.provider.applications_without_logout(found.id, &found.user).await?)
+    }
+
     /// Loads a person. Rate limits are checked for the network of their last sign-in. `mail_failure` says why this
     /// process cannot send email.
     ///
@@ -73,6 +86,7 @@ impl DiagnosisService {
             account,
             sign_in: self.examine_account(&found, &circumstances).await?,
             applications: catalog.explain_applications(&self.targets.principal(&found, &catalog)?, now),
+            applications_without_logout: self.provider.applications_without_logout(found.id, user).await?,
             devices: devices.unwrap_or_default(),
             activity,
             groups,

@@ -656,6 +656,7 @@ console-person-unlink = Verknüpfung aufheben
     .entry = Solange das Verzeichnis einen Eintrag mit dieser Adresse hat, können spätere Läufe die Verknüpfung erneut anbieten.
     .done = Die Verknüpfung von { $name } mit dem Verzeichnis wurde aufgehoben.
 console-person-own-account = Dies ist Ihr eigenes Konto.
+console-person-stays-signed-in = Die Person bleibt möglicherweise bei { $names } angemeldet, weil dort kein Back-Channel-Logout eingerichtet ist. Beenden Sie ihre Sitzungen dort.
 console-person-loses-applications = Die Person verliert den Zugang zu { $names }.
 console-person-loses-groups = Die Person wird aus { $names } entfernt.
 console-person-loses-api-tokens = { $count ->

@@ -658,6 +658,7 @@ console-person-unlink = Unlink from the directory
     .entry = While the directory has an entry with this address, later runs can offer to link it again.
     .done = { $name } was unlinked from the directory.
 console-person-own-account = This is your own account.
+console-person-stays-signed-in = They may stay signed in to { $names }, where no back-channel logout is set up. End their sessions there.
 console-person-loses-applications = They lose access to { $names }.
 console-person-loses-groups = They are removed from { $names }.
 console-person-loses-api-tokens = { $count ->

@@ -657,6 +657,7 @@ console-person-unlink = Dissocier de l’annuaire
     .entry = Tant que l’annuaire contient une entrée avec cette adresse, les prochaines synchronisations peuvent proposer de l’associer de nouveau.
     .done = Le compte de { $name } a été dissocié de l’annuaire.
 console-person-own-account = Il s’agit de votre propre compte.
+console-person-stays-signed-in = La personne peut rester connectée à { $names }, faute de déconnexion back-channel. Mettez-y fin à ses sessions.
 console-person-loses-applications = La personne perd l’accès à { $names }.
 console-person-loses-groups = La personne est retirée de { $names }.
 console-person-loses-api-tokens = { $count ->

@@ -123,7 +123,8 @@ fn question(context: &PersonContext, action: PersonAction, item: &str) -> Option
                 AccountState::Active => t!("console-person-disable", "text"),
             };
             let kept = Some(t!("console-person-disable", "kept"));
-            let consequences = vec![Some(access), lost_applications(context), tokens, issued, kept];
+            let consequences =
+                vec![Some(access), lost_applications(context), open_sessions(context), tokens, issued, kept];
             (t!("console-person-disable", "question", name = name), own, consequences)
         }
         PersonAction::Enable => {
@@ -137,7 +138,13 @@ fn question(context: &PersonContext, action: PersonAction, item: &str) -> Option
         PersonAction::Delete => (
             t!("console-person-delete", "question", name = name),
             Some(t!("console-person-delete", "warning")),
-            vec![own, Some(t!("console-person-delete", "text")), lost_applications(context), issued],
+            vec![
+                own,
+                Some(t!("console-person-delete", "text")),
+                lost_applications(context),
+                open_sessions(context),
+                issued,
+            ],
         ),
         PersonAction::Unblock
         | PersonAction::RemindOfFactor
@@ -219,6 +226,11 @@ fn lost_applications(context: &PersonContext) -> Option<String> {
     let allowed = context.person.applications.iter().filter(|it| it.admitted_as.is_some() && it.verdict.is_allowed());
     let names: Vec<_> = allowed.map(|application| application.name.clone()).collect();
     (!names.is_empty()).then(|| t!("console-person-loses-applications", names = list(names)))
+}
+
+fn open_sessions(context: &PersonContext) -> Option<String> {
+    let names = &context.person.applications_without_logout;
+    (!names.is_empty()).then(|| t!("console-person-stays-signed-in", names = names_in_sentence(names, names.len())))
 }
 
 fn lost_groups(context: &PersonContext) -> Option<String> {

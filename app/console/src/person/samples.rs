@@ -161,6 +161,7 @@ fn bruno() -> Person {
             application("Payroll", 3, AccessVerdict::LevelTooLow { level: 3, reachable: 2 }),
             application("Wiki", 2, AccessVerdict::Allowed { level: 2 }),
         ],
+        applications_without_logout: vec!["Wiki".into()],
         devices: vec![device],
         activity: vec![
             Event::new(at(), EventKind::WrongAnswers, totp::KIND, EventSource::Network("192.0.2.7".into())),

@@ -15,7 +15,7 @@ use tokio::sync::Mutex;
 
 use super::claims::{self, Claims, acr};
 use super::error::{Result, UseCaseError};
-use super::grants::Grants;
+use super::grants::{Grants, known_client};
 use super::keys::SigningKeys;
 use super::logout::LogoutQueue;
 use super::path;
@@ -134,6 +134,27 @@ impl Provider {
     /// Fails if the store is unavailable. An unreadable record is logged and skipped.
     pub async fn log_out_everywhere(&self, id: UserId) -> Result<(), InternalError> {
         InternalError::skip_unreadable(self.grants.log_out_everywhere(id).await.map(Some)).map(drop)
+    }
+
+    /// Returns the sorted names of the applications that an account has signed in to, and that take no back-channel
+    /// logout. Their own sessions outlast the account.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable. An unreadable record is logged and skipped.
+    pub async fn applications_without_logout(&self, id: UserId, user: &User) -> Result<Vec<String>, InternalError> {
+        if !user.account.as_ref().is_some_and(|account| account.has_grants) {
+            return Ok(Vec::new());
+        }
+
+        let index =
+            InternalError::skip_unreadable(self.repository.grant_index(id).await.map(Some))?.unwrap_or_default();
+        let catalog = self.registry.current().await?;
+
+        let used = index.client_ids.iter().filter_map(|client_id| known_client(&catalog, client_id));
+        let unreachable = used.filter(|application| application.connection.backchannel_logout_uri.is_none());
+        let mut names: Vec<_> = unreachable.map(|application| application.name.clone()).collect();
+        names.sort();
+        Ok(names)
     }
 
     /// Returns the provider's metadata (OpenID Connect Discovery 1.0 §3, RFC 8414 §2).

@@ -214,3 +214,16 @@ async fn grants_are_swept_once_after_an_application_gets_stricter() {
     assert_eq!(app.store.calls(), calls);
     assert!(app.portal.oidc.logouts.lease().await.expect("a store").is_some());
 }
+
+#[tokio::test]
+async fn operator_is_told_of_used_applications_that_take_no_logout() {
+    let (app, _, _) = stored_wiki().await;
+    let diagnosis = app.portal.admin.diagnosis();
+    assert!(diagnosis.applications_without_logout(&ADA).await.done().is_empty());
+
+    change_wiki(&app, &json!({ "backchannel_logout_uri": "" })).await;
+    app.portal.admin.accounts().disable(&ADA).await.done();
+    app.portal.upkeep.catch_up().await.expect("a store");
+
+    assert_eq!(diagnosis.applications_without_logout(&ADA).await.done(), ["wiki"]);
+}

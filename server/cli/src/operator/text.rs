@@ -139,6 +139,12 @@ fn address(DisplayAddress { address, ascii_address }: &DisplayAddress) -> String
     }
 }
 
+/// Confirms that an account is disabled, and names the applications that could not be told.
+pub fn account_disabled(applications_without_logout: &[String]) -> String {
+    let warning = |name: &String| format!("{name} has no back-channel logout URI: end the account's sessions there.");
+    lines(std::iter::once("Done.".to_owned()).chain(applications_without_logout.iter().map(warning)))
+}
+
 pub fn accounts(accounts: &[AccountSummary]) -> String {
     let row = |account: &AccountSummary| {
         [

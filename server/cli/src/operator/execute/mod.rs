@@ -206,7 +206,13 @@ async fn accounts(
         }
         Command::ReleaseAddress { former_address } => done(admin.accounts().release_address(&former_address).await?),
         Command::SetName { account, name } => done(admin.accounts().set_display_name(&account.name, &name).await?),
-        Command::Disable(account) => done(admin.accounts().disable(&account.name).await?),
+        Command::Disable(account) => {
+            admin.accounts().disable(&account.name).await?;
+            let names = admin.diagnosis().applications_without_logout(&account.name).await?;
+            Output::new(&json!({ "done": true, "applications_without_logout": names }), |_| {
+                text::account_disabled(&names)
+            })
+        }
         Command::Enable(account) => done(admin.accounts().enable(&account.name).await?),
         Command::EndSessions(account) => done(admin.accounts().end_all_sessions(&account.name).await?),
         Command::SignOutDevice { account, id } => done(admin.accounts().sign_out_device(&account.name, id).await?),
