@@ -376,7 +376,7 @@ def hardware_token():
 # Null leaves a setting out, so that the generated ones cannot contradict those of a fixture.
 NO_SETTINGS = dict.fromkeys(
     "name description url who level level_from fresh hosts paths public redirect_uris post_logout_redirect_uris "
-    "backchannel_logout_uri algorithm scopes refresh_lifetime allow_http radius_clients "
+    "backchannel_logout_uri algorithm scopes refresh_lifetime allow_http allow_app_passwords radius_clients "
     "require_message_authenticator".split()
 )
 

@@ -101,6 +101,7 @@ impl RulesParser<'_> {
         let mut is_public = false;
         let mut level = None;
         let mut fresh = None;
+        let mut allows_app_passwords = false;
         let mut allowed_members = vec![Member::Everyone];
 
         for (key, value) in table {
@@ -113,8 +114,13 @@ impl RulesParser<'_> {
                 "level" => level = self.values.scalar(key, value, parse::integer(1..=3)),
                 "fresh" => fresh = self.values.scalar(key, value, max_age(self.session_lifetime)),
                 "who" => allowed_members = self.values.list(key, value, member),
+                "allow_app_passwords" => match value.get_ref() {
+                    DeValue::Boolean(allows) => allows_app_passwords = *allows,
+                    _ => self.values.error(key, value.span().start, "expected true or false"),
+                },
                 _ => {
-                    let message = "unknown key; expected hosts, paths, methods, allow, level, fresh or who";
+                    let message =
+                        "unknown key; expected hosts, paths, methods, allow, level, fresh, who or allow_app_passwords";
                     self.values.error(key, value.span().start, message);
                 }
             }
@@ -135,6 +141,7 @@ impl RulesParser<'_> {
             rule.access = Access::Restricted(Requirement {
                 max_age: fresh,
                 members: allowed_members,
+                allows_app_passwords,
                 ..Requirement::level(level?)
             });
         }

@@ -75,6 +75,14 @@ impl<'a> Fields<'a> {
         self.list("hosts", self.saved.hosts.as_deref(), t!("console-app-hosts"), hint)
     }
 
+    pub fn app_passwords(&self) -> AnyView {
+        let name = "allow_app_passwords";
+        let checked = !self.value(name, (self.saved.allow_app_passwords == Some(true)).then_some("yes")).is_empty();
+        let label = t!("console-app-allow-app-passwords");
+        let hint = t!("console-app-allow-app-passwords", "hint");
+        view! { <Checkbox name label hint checked /> }.into_any()
+    }
+
     pub fn redirect_uris(&self) -> AnyView {
         let saved = self.saved.redirect_uris.as_deref();
         let uris =

@@ -15,13 +15,14 @@ use crate::{Frame, authorize, done, load, paths, requested_id};
 
 const PAGE: Page = paths::APPLICATION_SETTINGS;
 
-const FIELDS: [&str; 13] = [
+const FIELDS: [&str; 14] = [
     field!(Change.id),
     field!(Change.version),
     field!(Change.name),
     field!(Change.description),
     field!(Change.url),
     field!(Change.hosts),
+    field!(Change.allow_app_passwords),
     field!(Change.redirect_uris),
     field!(Change.allow_http),
     field!(Change.post_logout_redirect_uris),
@@ -53,6 +54,7 @@ async fn change(
     description: Input,
     url: Input,
     hosts: Input,
+    allow_app_passwords: Input,
     redirect_uris: Input,
     allow_http: Input,
     post_logout_redirect_uris: Input,
@@ -73,7 +75,11 @@ async fn change(
     let common =
         ApplicationFields { name: text(&name), description: text(&description), url: text(&url), ..Default::default() };
     let fields = match saved.connection {
-        ConnectionKind::ReverseProxy => ApplicationFields { hosts: Some(host_entries(&hosts)), ..common },
+        ConnectionKind::ReverseProxy => ApplicationFields {
+            hosts: Some(host_entries(&hosts)),
+            allow_app_passwords: Some(allow_app_passwords.is_checked()),
+            ..common
+        },
         ConnectionKind::OpenId => ApplicationFields {
             redirect_uris: Some(entries(&redirect_uris)),
             allow_http: Some(allow_http.is_checked()),
@@ -105,6 +111,7 @@ async fn summarize_change(form: Change) -> UiResult<ActionSummary> {
         .detail(t!("console-description"), form.description.text())
         .detail(t!("console-app-start-page"), form.url.text())
         .detail(t!("console-app-hosts"), form.hosts.text())
+        .detail(t!("console-app-allow-app-passwords"), yes_if_checked(&form.allow_app_passwords))
         .detail(t!("console-app-redirect-uris"), form.redirect_uris.text())
         .detail(t!("console-app-allow-http"), yes_if_checked(&form.allow_http))
         .detail(t!("console-app-post-logout-uris"), form.post_logout_redirect_uris.text())
@@ -135,7 +142,9 @@ fn form(frame: &Frame, application: &ApplicationView) -> AnyView {
     let version = fields.value(field!(Change.version), Some(&version_of(saved)));
     let hidden = vec![(field!(Change.id), application.id.clone()), (field!(Change.version), version)];
     let connection = match application.connection {
-        ConnectionKind::ReverseProxy => fields.hosts(t!("console-app-hosts", "hint")),
+        ConnectionKind::ReverseProxy => {
+            (fields.hosts(t!("console-app-hosts", "hint")), fields.app_passwords()).into_any()
+        }
         ConnectionKind::Radius => fields.radius_clients(),
         ConnectionKind::OpenId => {
             let name = field!(Change.algorithm);
@@ -154,11 +163,13 @@ fn form(frame: &Frame, application: &ApplicationView) -> AnyView {
 fn facts(settings: &ApplicationFields) -> AnyView {
     let list = |entries: &Option<Vec<String>>| entries.as_ref().map(|entries| entries.join(", "));
     let is_excepted = settings.require_message_authenticator == Some(false);
+    let allows_app_passwords = settings.allow_app_passwords == Some(true);
     let facts = [
         (t!("console-name"), settings.name.clone()),
         (t!("console-description"), settings.description.clone()),
         (t!("console-app-start-page"), settings.url.clone()),
         (t!("console-app-hosts"), list(&settings.hosts)),
+        (t!("console-app-allow-app-passwords"), allows_app_passwords.then(|| t!("console-settings-yes"))),
         (t!("console-type"), settings.public.map(client_type)),
         (t!("console-app-redirect-uris"), list(&settings.redirect_uris)),
         (t!("console-app-post-logout-uris"), list(&settings.post_logout_redirect_uris)),

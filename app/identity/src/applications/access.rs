@@ -129,7 +129,7 @@ impl Principal {
         };
         // Whoever reaches the level can also verify a factor again, so freshness is no obstacle.
         let level = rule.level.max(self.minimum_level);
-        let rule = Requirement { level, max_age: None, members: rule.members.clone(), otherwise: None };
+        let rule = Requirement { level, members: rule.members.clone(), ..Requirement::NOBODY };
         match self.check(&rule, Level::capped(self.reachable_level), &[], now) {
             Ok(()) => AccessVerdict::Allowed { level },
             Err(Shortfall::Mailbox) => AccessVerdict::MailboxNotVerified,

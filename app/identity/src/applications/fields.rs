@@ -63,6 +63,8 @@ pub struct ApplicationFields {
     pub hosts: Option<Vec<String>>,
     /// Reverse proxy: the paths that differ from the rest. The first rule that matches applies.
     pub paths: Option<Vec<PathRuleFields>>,
+    /// Reverse proxy: whether app passwords also open what needs level 3. Default: false.
+    pub allow_app_passwords: Option<bool>,
     /// OpenID Connect: whether the client has no secret. This cannot be changed.
     pub public: Option<bool>,
     /// OpenID Connect: where people return after signing in.
@@ -276,6 +278,7 @@ impl ApplicationFields {
             fresh: self.fresh.or(other.fresh),
             hosts: self.hosts.or(other.hosts),
             paths: self.paths.or(other.paths),
+            allow_app_passwords: self.allow_app_passwords.or(other.allow_app_passwords),
             public: self.public.or(other.public),
             redirect_uris: self.redirect_uris.or(other.redirect_uris),
             post_logout_redirect_uris: self.post_logout_redirect_uris.or(other.post_logout_redirect_uris),
@@ -305,6 +308,7 @@ impl ApplicationFields {
                 level: optional(self.level, level, InvalidField::Level)?.unwrap_or(DEFAULT_LEVEL),
                 max_age: optional(fresh, max_age, InvalidField::Fresh)?,
                 members: optional(self.who.as_deref(), members, InvalidField::Who)?.unwrap_or_default(),
+                allows_app_passwords: self.allow_app_passwords.unwrap_or_default(),
                 otherwise: None,
             },
             upcoming_level: None,
@@ -407,7 +411,11 @@ impl ApplicationFields {
     }
 
     fn refuse_proxy_settings(&self) -> Result<(), InvalidField> {
-        refuse_given(&[("hosts", self.hosts.is_some()), ("paths", self.paths.is_some())])
+        refuse_given(&[
+            ("hosts", self.hosts.is_some()),
+            ("paths", self.paths.is_some()),
+            ("allow_app_passwords", self.allow_app_passwords.is_some()),
+        ])
     }
 
     fn refuse_radius_settings(&self) -> Result<(), InvalidField> {
@@ -461,6 +469,7 @@ impl From<&Application> for ApplicationFields {
             fresh: requirement.max_age.map(|age| age.as_secs()),
             hosts: proxy.map(|proxy| texts(&proxy.hosts)),
             paths: proxy.map(|proxy| proxy.paths.iter().map(Into::into).collect()),
+            allow_app_passwords: proxy.map(|_| requirement.allows_app_passwords),
             public: openid.map(OpenIdConnection::is_public),
             redirect_uris: openid.map(|openid| openid.redirect_uris.clone()),
             post_logout_redirect_uris: openid.map(|openid| openid.post_logout_redirect_uris.clone()),

@@ -90,6 +90,7 @@ impl PathRule {
             level: level.unwrap_or(application.level),
             max_age: max_age.or(application.max_age),
             members: members.as_ref().unwrap_or(&application.members).clone(),
+            allows_app_passwords: application.allows_app_passwords,
             otherwise: None,
         })
     }

@@ -10,6 +10,7 @@ use http::{HeaderMap, HeaderName, HeaderValue, header};
 use postern_core::engine::InternalError;
 use postern_core::model::{AppPasswordValue, Network, Secret};
 use postern_core::rules::gate::{Method, Shortfall, Target};
+use postern_core::rules::level::PASSKEY;
 use postern_web::api::header::basic_credentials;
 use postern_web::api::prelude::*;
 use postern_web::session::cookies;
@@ -419,6 +420,11 @@ fn deny_app_password(family: ProxyFamily, target: &Target, refusal: AppPasswordR
     tracing::info!(target: "postern::gate", host = target.host(), reason = reason.name(), "refused");
 
     let detail = match reason {
+        GateRefusal::Session(Shortfall::Level(PASSKEY)) => {
+            "This request needs level 3. An app password has it only if it was created with that level, and the \
+             application sets allow_app_passwords."
+                .to_owned()
+        }
         GateRefusal::Session(Shortfall::Level(level)) => {
             format!("This request needs level {level}, which the app password does not have.")
         }

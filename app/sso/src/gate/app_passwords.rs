@@ -12,7 +12,7 @@ use postern_core::model::{
 };
 use postern_core::port::{Count, Expect, Revision};
 use postern_core::rules::gate::{Candidate, HostPattern, Requirement, Rules};
-use postern_core::rules::level::Level;
+use postern_core::rules::level::{self, Level};
 use postern_core::rules::limits;
 use postern_identity::applications::{Catalog, Groups, Principal};
 use postern_identity::audit::AuditValue;
@@ -67,7 +67,7 @@ impl Gate {
     }
 
     /// Returns the hosts that a new app password may be scoped to. A host qualifies if the session satisfies one of its
-    /// access rules and that rule has no `max_age`.
+    /// access rules and an app password can meet that rule.
     pub fn offered_hosts(&self, state: &SessionState) -> Vec<OfferedHost> {
         let mut offered: Vec<OfferedHost> = Vec::new();
         let catalog = self.registry.last_known();
@@ -79,6 +79,7 @@ impl Gate {
                 continue;
             };
             if requirement.max_age.is_some()
+                || needs_passkey(requirement)
                 || check_session(requirement, &principal, state, state.level, state.now).is_err()
             {
                 continue;
@@ -243,7 +244,9 @@ impl Gate {
             }
         }
 
-        let level = Level::capped(level);
+        let is_capped = level == level::PASSKEY && !self.allows_level_3(requirements, &user, groups)?;
+        let level = Level::capped(if is_capped { level::SECOND_FACTOR } else { level });
+
         let last = password.last_use.as_ref().map(|last| last.at);
         if !last.is_some_and(|last| now.is_within(last, limits::LAST_SEEN_PRECISION)) {
             // After a conflict or on a full disk, a later request updates the time.
@@ -264,6 +267,18 @@ impl Gate {
         let must_enrol = self.users.lacks_second_factor(&user);
         let timeouts = self.backend.settings.session_timeouts;
         Ok(Some(SessionState { session, now, level, must_enrol, timeouts, user }))
+    }
+
+    /// Returns whether the rules that apply to an account let its app password count as level 3.
+    fn allows_level_3(
+        &self,
+        requirements: &[&Requirement],
+        user: &User,
+        groups: &Groups,
+    ) -> Result<bool, InternalError> {
+        let Some(principal) = Principal::of(user, groups, &self.backend.settings)? else { return Ok(false) };
+        let rules = || requirements.iter().filter_map(|it| it.for_account(&principal.address, &principal.groups));
+        Ok(rules().any(|rule| rule.allows_app_passwords) && !rules().any(needs_passkey))
     }
 
     /// Records the use of an app password in an account that was loaded at `revision`, without loading it again.
@@ -288,6 +303,11 @@ impl Gate {
         tx.commit().await?.ignore_conflict();
         Ok(())
     }
+}
+
+/// Returns whether a rule needs level 3, and takes no app password for that.
+const fn needs_passkey(rule: &Requirement) -> bool {
+    rule.level == level::PASSKEY && !rule.allows_app_passwords
 }
 
 /// Returns the most specific of an app password's host patterns that covers `host`, and its assurance level.

@@ -302,6 +302,7 @@ fn requirement_checks_membership_then_level_then_proof_age() {
         level,
         max_age: fresh.map(Duration::from_secs),
         members: who.iter().map(|who| who.parse().expect("a member")).collect(),
+        allows_app_passwords: false,
         otherwise: None,
     };
     let check_at = |requirement: &Requirement, groups: &[GroupName], time| {

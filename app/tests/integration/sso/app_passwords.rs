@@ -8,17 +8,19 @@ use postern_core::model::{AppPasswordId, FactorStrength, Network, Refusal};
 use postern_core::rules::gate::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
 };
-use postern_identity::applications::GateSettings;
+use postern_identity::applications::{ApplicationFields, GateSettings};
 use postern_identity::backend::Settings;
 use postern_sso::gate::{
     AppPasswordRefusal, AppPasswordRequest, Gate, GateRefusal, GateRequest, Identity, UseCaseError,
 };
+use serde_json::json;
 
 use crate::harness::accounts::{HOUR, MINUTE, STEP_UP_WINDOW, email_account, ticket, with_key, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
 pub const WIKI: &str = "https://wiki.example.org/";
 const CODE_HOST_URL: &str = "https://code.example.org/";
+const GIT: &str = "https://git.example.org/";
 const DAY: Duration = Duration::from_hours(24);
 
 fn settings() -> GateSettings {
@@ -28,7 +30,13 @@ fn settings() -> GateSettings {
             hosts: vec![HostPattern::parse(host).expect(host)],
             paths: path.into_iter().map(|path| PathPrefix::parse(path).expect(path)).collect(),
             methods: Vec::new(),
-            access: Access::Restricted(Requirement { level, max_age, members: allowed.collect(), otherwise: None }),
+            access: Access::Restricted(Requirement {
+                level,
+                max_age,
+                members: allowed.collect(),
+                allows_app_passwords: level == 3,
+                otherwise: None,
+            }),
         }
     };
     let rules = Rules::new(vec![
@@ -332,4 +340,37 @@ async fn level_3_app_password_requires_security_key_step_up_and_fails_after_key_
     ada.step_up_with(&mut key).await;
     ada.remove(&postern_core::factor::security_key::KIND).await.done();
     assert!(send(&app, "https://root.example.org/", &password).await.is_err());
+}
+
+/// Stores an application whose `/admin` needs level 3.
+async fn add_git(app: &TestApp) {
+    let paths = json!([{ "path": "/admin", "level": 3 }]);
+    let fields = json!({ "name": "Git", "hosts": ["git.example.org"], "who": ["everyone"], "paths": paths });
+    app.declare_rules(settings());
+    app.portal.admin.applications().register(&serde_json::from_value(fields).expect("settings")).await.done();
+}
+
+#[tokio::test]
+async fn app_password_has_level_3_only_while_its_application_allows_that() {
+    const ADMIN: &str = "https://git.example.org/admin";
+    let app = TestApp::open().await;
+    let (ada, _) = with_key(&app).await;
+    add_git(&app).await;
+    let highest = AppPasswordRequest { has_highest_level: true, ..CALENDAR };
+    let level_at = async |url: &str, password: &str| send(&app, url, password).await.map(|identity| identity.level);
+    let allow = async |allows: bool| {
+        let fields = ApplicationFields { allow_app_passwords: Some(allows), ..ApplicationFields::default() };
+        app.portal.admin.applications().change("Git", &fields).await.done();
+    };
+    let too_low = Err(AppPasswordRefusal::Gate(GateRefusal::Session(Shortfall::Level(3))));
+
+    let earlier = ada.try_create_password(highest, &["git.example.org"]).await.done();
+    allow(true).await;
+    let later = ada.try_create_password(highest, &["git.example.org"]).await.done();
+    assert_eq!(level_at(ADMIN, &earlier).await, too_low);
+    assert_eq!(level_at(ADMIN, &later).await, Ok(3));
+
+    allow(false).await;
+    assert_eq!(level_at(ADMIN, &later).await, too_low);
+    assert_eq!(level_at(GIT, &later).await, Ok(2));
 }

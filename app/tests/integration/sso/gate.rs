@@ -147,7 +147,7 @@ async fn non_canonical_path_must_satisfy_all_rules_for_its_host() {
         hosts: vec![HostPattern::parse("wiki.example.org").expect("a host")],
         paths: vec![PathPrefix::parse(path).expect(path)],
         methods: Vec::new(),
-        access: Access::Restricted(Requirement { level, max_age, members: allowed_members, otherwise: None }),
+        access: Access::Restricted(Requirement { level, max_age, members: allowed_members, ..Requirement::NOBODY }),
     };
     let mut rules = vec![rule("/", 1, None, vec![Member::Everyone])];
     for (added, reason) in [

@@ -104,6 +104,10 @@ pub struct AppSettings {
     /// Such as '/assets public' or '/admin level=3' (repeatable)
     #[arg(long = "path", value_name = "RULE", value_parser = parse_path_rule, help_heading = "Reverse proxy")]
     paths: Vec<PathRuleFields>,
+    /// Lets app passwords open level 3
+    #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
+    #[arg(hide_possible_values = true, help_heading = "Reverse proxy")]
+    allow_app_passwords: Option<bool>,
     /// The target after sign-in (repeatable)
     #[arg(long = "redirect-uri", value_name = "URI", help_heading = "OpenID Connect")]
     redirect_uris: Vec<String>,
@@ -146,6 +150,7 @@ impl From<AppSettings> for ApplicationFields {
             fresh: settings.fresh,
             hosts: given(settings.hosts),
             paths: given(settings.paths),
+            allow_app_passwords: settings.allow_app_passwords,
             redirect_uris: given(settings.redirect_uris),
             post_logout_redirect_uris: given(settings.post_logout_redirect_uris),
             backchannel_logout_uri: settings.backchannel_logout_uri,

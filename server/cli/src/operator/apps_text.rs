@@ -58,6 +58,7 @@ fn settings(application: &ApplicationView) -> String {
         ("level", Some(level(application))),
         ("fresh", settings.fresh.map(format_seconds)),
         ("hosts", settings.hosts.as_deref().map(list)),
+        ("app passwords", (settings.allow_app_passwords == Some(true)).then(|| "also at level 3".to_owned())),
         ("client id", application.client_id.clone()),
         ("redirect URIs", settings.redirect_uris.as_deref().map(list)),
         ("after logout", settings.post_logout_redirect_uris.as_deref().map(list)),

@@ -48,6 +48,19 @@ fn rules_are_loaded_in_file_order() {
 }
 
 #[test]
+fn rule_allows_app_passwords_only_if_it_says_so() {
+    let dir = TestDir::new();
+
+    for (line, expected) in [("", false), ("allow_app_passwords = false", false), ("allow_app_passwords = true", true)]
+    {
+        let file = dir.file("gate.toml", &format!("{RULES}{line}"));
+        let gate = load(&settings(&file.to_string_lossy())).expect("a valid configuration").gate;
+        let rule = gate.rules.iter().last().expect("a rule");
+        assert_eq!(rule.requirement().expect("a restriction").allows_app_passwords, expected, "{line}");
+    }
+}
+
+#[test]
 fn fresh_cannot_exceed_configured_session_lifetime() {
     let dir = TestDir::new();
     let file = dir.file("gate.toml", &RULES.replace("10m", "1d")).to_string_lossy().into_owned();

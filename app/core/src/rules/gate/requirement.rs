@@ -24,6 +24,9 @@ pub struct Requirement<G = GroupName> {
     pub max_age: Option<Duration>,
     /// The allowed accounts. Empty allows nobody.
     pub members: Vec<Member<G>>,
+    /// Whether an app password counts as level 3. Otherwise it has at most level 2, because it can be copied.
+    #[serde(default)]
+    pub allows_app_passwords: bool,
     /// The requirement for accounts that are not among the `members`. `None` denies them.
     pub otherwise: Option<Box<Self>>,
 }
@@ -147,6 +150,7 @@ impl<G> Requirement<G> {
             level: self.level,
             max_age: self.max_age,
             members: Member::map_groups(&self.members, convert),
+            allows_app_passwords: self.allows_app_passwords,
             otherwise: self.otherwise.as_ref().map(|otherwise| Box::new(otherwise.map_groups(convert))),
         }
     }
@@ -154,11 +158,12 @@ impl<G> Requirement<G> {
 
 impl Requirement {
     /// The requirement that no account meets.
-    pub const NOBODY: Self = Self { level: 1, max_age: None, members: Vec::new(), otherwise: None };
+    pub const NOBODY: Self =
+        Self { level: 1, max_age: None, members: Vec::new(), allows_app_passwords: false, otherwise: None };
 
     /// Returns a requirement that every account with this level meets.
     pub fn level(level: u8) -> Self {
-        Self { level, max_age: None, members: vec![Member::Everyone], otherwise: None }
+        Self { level, max_age: None, members: vec![Member::Everyone], allows_app_passwords: false, otherwise: None }
     }
 
     /// Returns whether level 3 is asked of accounts that no operator had to put into a group. Where people sign up by

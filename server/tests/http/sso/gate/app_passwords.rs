@@ -109,7 +109,7 @@ on_each_store! {
         add_key(&mut owner.browser, &mut Authenticator::new(1)).await;
         let page = owner.browser.open("/account/app-password").await;
         let hosts = page.attributes("input[name=host]", "value");
-        assert_eq!(hosts, ["wiki.example.org", "root.example.org", "shop.example.net", "intranet.example.org"], "and no other account's");
+        assert_eq!(hosts, ["wiki.example.org", "shop.example.net", "intranet.example.org"], "no other account's, and none of level 3");
         let inputs = [("name", ""), ("host", &*hosts[0]), ("host", &hosts[1]), ("lifetime", "30")];
         let rejected = owner.browser.post_form(CREATE, &inputs).await;
         let page = owner.browser.follow(rejected).await;
