@@ -1186,7 +1186,7 @@ console-app-delete = Anwendung löschen
     .final = Regeln und Einstellungen lassen sich nicht wiederherstellen. Die Ereignisse bleiben im Audit-Protokoll.
 console-app-delete-question = { $name } löschen?
 console-app-delete-hosts = Ihr Proxy lehnt dann jede Anfrage an { $hosts } ab.
-console-app-delete-app-passwords = App-Passwörter für diese Hosts werden nicht widerrufen. Sie öffnen auch eine Anwendung, die Sie dort später hinzufügen, wenn diese die Person zulässt.
+console-app-delete-app-passwords = App-Passwörter dafür funktionieren nicht mehr, auch wenn Sie die Anwendung erneut hinzufügen.
 console-app-delete-people =
     { $count ->
         [one] { $number } Person verliert den Zugang

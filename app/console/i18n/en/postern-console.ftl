@@ -1188,7 +1188,7 @@ console-app-delete = Delete application
     .final = Its rules and settings cannot be brought back. Its events stay in the audit log.
 console-app-delete-question = Delete { $name }?
 console-app-delete-hosts = Your proxy will refuse every request to { $hosts }.
-console-app-delete-app-passwords = App passwords for these hosts are not revoked. They also open an application that you add there later, if it admits their owner.
+console-app-delete-app-passwords = App passwords for it stop working, even if you add it again.
 console-app-delete-people =
     { $count ->
         [one] { $number } person loses access

@@ -1187,7 +1187,7 @@ console-app-delete = Supprimer l’application
     .final = Ses règles et ses paramètres sont perdus. Ses événements restent dans le journal d’audit.
 console-app-delete-question = Supprimer { $name } ?
 console-app-delete-hosts = Votre proxy refusera toute requête vers { $hosts }.
-console-app-delete-app-passwords = Les mots de passe d’application de ces hôtes ne sont pas révoqués. Ils ouvriront aussi une application que vous y ajouterez plus tard, si elle admet leur propriétaire.
+console-app-delete-app-passwords = Ses mots de passe d’application cessent de fonctionner, même si vous l’ajoutez de nouveau.
 console-app-delete-people =
     { $count ->
         [one] { $number } personne perd l’accès

@@ -33,6 +33,9 @@ pub struct AppPassword {
     pub name: String,
     /// The access level (1 to 3) granted per host pattern, e.g. `wiki.example.org` or `*.example.org`.
     pub levels: BTreeMap<String, u8>,
+    /// The id of the stored application that each host belonged to at creation. Hosts of the rules file have no entry.
+    #[serde(default)]
+    pub applications: BTreeMap<String, String>,
     /// Who the owner was at creation. A wildcard covers only what she could open then. Version 0.1.0 did not store
     /// this, so its passwords get it at their next use.
     #[serde(default)]
@@ -65,6 +68,7 @@ impl AppPassword {
             digest,
             name,
             levels: BTreeMap::new(),
+            applications: BTreeMap::new(),
             created_by: None,
             created_at: now,
             expires_at: None,

@@ -112,9 +112,9 @@ pub enum TransferState {
 
 impl User {
     /// The size limit of a stored visitor or account. It has room for 20 keys of 3 KiB, 20 removed keys of 1 KiB, 50
-    /// sessions with a proof of each factor, 20 devices, 20 app passwords of 4 KiB, and 49 failures over RADIUS at each
+    /// sessions with a proof of each factor, 20 devices, 20 app passwords of 7 KiB, and 49 failures over RADIUS at each
     /// of 1,000 applications.
-    pub const MAX_BYTES: usize = 800 * 1024;
+    pub const MAX_BYTES: usize = 860 * 1024;
 
     /// Creates an API client user with no factors.
     pub fn new_subject(id: SubjectId) -> Self {

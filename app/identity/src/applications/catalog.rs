@@ -176,6 +176,11 @@ impl Catalog {
         self.by_id.get(&host_id(closest)).map(Arc::as_ref)
     }
 
+    /// Returns the id of the stored application that has a host, given in lower case.
+    pub fn stored_id_at(&self, host: &str) -> Option<&str> {
+        self.stored_hosts.get(host).map(|stored| stored.application.id.as_str())
+    }
+
     /// Returns the application with the narrowest range of RADIUS clients that contains a source address. A range that
     /// two applications claim, as after a restore, belongs to neither.
     pub fn radius_application(&self, source: IpAddr) -> Option<(&Application, &RadiusConnection)> {

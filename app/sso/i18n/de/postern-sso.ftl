@@ -28,6 +28,7 @@ app-password-intro = Verwenden Sie für jedes Programm ein eigenes. Dann können
 app-password-name = Name
 app-password-name-hint = Zum Beispiel das Programm und das Gerät.
 app-password-applications = Anwendungen, die das Programm öffnen darf
+app-password-application-removed = { $host } (entfernt)
 app-password-protected = Auch geschützte Bereiche öffnen
 app-password-protected-hint = Einige Teile dieser Anwendungen verlangen einen zweiten Faktor oder einen Sicherheitsschlüssel. Wählen Sie das nur aus, wenn das Programm sie braucht.
 app-password-duration = Gültig für

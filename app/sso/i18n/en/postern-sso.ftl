@@ -28,6 +28,7 @@ app-password-intro = Use a separate one for each program. Then you can remove it
 app-password-name = Name
 app-password-name-hint = For example the program and the device.
 app-password-applications = Applications that the program can open
+app-password-application-removed = { $host } (removed)
 app-password-protected = Also open protected areas
 app-password-protected-hint = Some parts of these applications need a second factor or a security key. Select this only if the program needs them.
 app-password-duration = Valid for

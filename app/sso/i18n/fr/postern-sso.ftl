@@ -28,6 +28,7 @@ app-password-intro = Utilisez-en un par programme. Vous pourrez ainsi le supprim
 app-password-name = Nom
 app-password-name-hint = Par exemple, le programme et l’appareil.
 app-password-applications = Applications que le programme peut ouvrir
+app-password-application-removed = { $host } (supprimée)
 app-password-protected = Ouvrir aussi les zones protégées
 app-password-protected-hint = Certaines parties de ces applications exigent un second facteur ou une clé de sécurité. Ne cochez cette case que si le programme en a besoin.
 app-password-duration = Durée de validité

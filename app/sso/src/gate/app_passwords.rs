@@ -8,7 +8,7 @@ use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
     AppPassword, AppPasswordValue, EmailAddress, GroupId, LastUse, Membership, Network, Refusal, Secret, Session,
-    SessionContext, SessionHandle, SessionKind, User,
+    SessionContext, SessionHandle, SessionKind, User, UserId,
 };
 use postern_core::port::{Count, Expect, Revision};
 use postern_core::rules::gate::{Candidate, HostPattern, Requirement, Rules};
@@ -61,7 +61,15 @@ impl Gate {
 
     /// Returns the sorted names of the applications that an app password is for. A host stands in for a missing name.
     pub fn application_names(&self, password: &AppPassword) -> Vec<String> {
-        let name = |host: &String| self.application_name(host).unwrap_or_else(|| host.clone());
+        let catalog = self.registry.last_known();
+        let name = |host: &String| {
+            if has_same_application(password, host, &catalog) {
+                self.application_name(host).unwrap_or_else(|| host.clone())
+            } else {
+                t!("app-password-application-removed", host = host)
+            }
+        };
+
         let names: BTreeSet<String> = password.levels.keys().map(name).collect();
         names.into_iter().collect()
     }
@@ -119,6 +127,10 @@ impl Gate {
         }
         let name = checked_name(access.name)?;
 
+        let catalog = self.registry.last_known();
+        let with_id = |host: &String| Some((host.clone(), catalog.stored_id_at(host)?.to_owned()));
+        let applications: BTreeMap<_, _> = levels.keys().filter_map(with_id).collect();
+
         let entropy = &*self.backend.entropy;
         let value = AppPasswordValue::new(context.session.user, entropy.id(), entropy.id());
         self.users
@@ -137,6 +149,7 @@ impl Gate {
                 }
                 let mut password = AppPassword::new(&value, name.clone(), effects.now);
                 password.levels.clone_from(&levels);
+                password.applications.clone_from(&applications);
                 password.created_by = Some(Membership { address, groups: account.groups.clone() });
                 password.expires_at = access.ttl.map(|ttl| effects.now + ttl);
                 passwords.push(password);
@@ -170,8 +183,7 @@ impl Gate {
         let network = request.network;
         let value = password.parse::<AppPasswordValue>().ok();
         if let Some(value) = &value
-            && let Some(mut state) =
-                self.authenticate_app_password(value, request, &requirements, catalog.groups()).await?
+            && let Some(mut state) = self.authenticate_app_password(value, request, &requirements, &catalog).await?
         {
             let admitted = self.admit_app_password(&catalog, request, &requirements, &state).await;
             let principal = admitted.map_err(|error| error.map_refusal(AppPasswordRefusal::Gate))?;
@@ -219,8 +231,9 @@ impl Gate {
         value: &AppPasswordValue,
         request: GateRequest<'_>,
         requirements: &[&Requirement],
-        groups: &Groups,
+        catalog: &Catalog,
     ) -> Result<Option<SessionState>, InternalError> {
+        let groups = catalog.groups();
         let now = self.backend.now();
         let Some((user, revision)) = self.repository.load(value.user, now).await? else {
             return Ok(None);
@@ -230,6 +243,10 @@ impl Gate {
         let Some(password) = found else { return Ok(None) };
 
         let Some((pattern, level)) = find_host(password, request.target.host()) else { return Ok(None) };
+        if !has_same_application(password, request.target.host(), catalog) {
+            return Ok(None);
+        }
+
         // The owner has not chosen the hosts that a later group or address brings within reach of a wildcard.
         if let (HostPattern::Wildcard(_), Some(creator)) = (&pattern, &password.created_by) {
             let admits = |address: &EmailAddress, ids: &[GroupId]| {
@@ -244,7 +261,7 @@ impl Gate {
             }
         }
 
-        let is_capped = level == level::PASSKEY && !self.allows_level_3(requirements, &user, groups)?;
+        let is_capped = level == level::PASSKEY && !self.allows_level_3(requirements, value.user, &user, groups)?;
         let level = Level::capped(if is_capped { level::SECOND_FACTOR } else { level });
 
         let last = password.last_use.as_ref().map(|last| last.at);
@@ -273,11 +290,12 @@ impl Gate {
     fn allows_level_3(
         &self,
         requirements: &[&Requirement],
+        id: UserId,
         user: &User,
         groups: &Groups,
     ) -> Result<bool, InternalError> {
-        let Some(principal) = Principal::of(user, groups, &self.backend.settings)? else { return Ok(false) };
-        let rules = || requirements.iter().filter_map(|it| it.for_account(&principal.address, &principal.groups));
+        let Some(principal) = Principal::of(id, user, groups, &self.backend.settings)? else { return Ok(false) };
+        let rules = || requirements.iter().filter_map(|it| it.for_account(principal.candidate()));
         Ok(rules().any(|rule| rule.allows_app_passwords) && !rules().any(needs_passkey))
     }
 
@@ -308,6 +326,11 @@ impl Gate {
 /// Returns whether a rule needs level 3, and takes no app password for that.
 const fn needs_passkey(rule: &Requirement) -> bool {
     rule.level == level::PASSKEY && !rule.allows_app_passwords
+}
+
+/// Returns whether a host belongs to the same stored application as when the password was created, or still to none.
+fn has_same_application(password: &AppPassword, host: &str, catalog: &Catalog) -> bool {
+    password.applications.get(host).map(String::as_str) == catalog.stored_id_at(host)
 }
 
 /// Returns the most specific of an app password's host patterns that covers `host`, and its assurance level.

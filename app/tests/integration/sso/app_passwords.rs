@@ -374,3 +374,18 @@ async fn app_password_has_level_3_only_while_its_application_allows_that() {
     assert_eq!(level_at(ADMIN, &later).await, too_low);
     assert_eq!(level_at(GIT, &later).await, Ok(2));
 }
+
+#[tokio::test]
+async fn app_password_does_not_open_the_next_application_on_its_host() {
+    let app = TestApp::open().await;
+    let (ada, _) = with_totp(&app).await;
+    add_git(&app).await;
+    let password = ada.create_password(&["git.example.org", "wiki.example.org"]).await;
+    send(&app, GIT, &password).await.expect("its application");
+
+    app.portal.admin.applications().remove("Git").await.done();
+    add_git(&app).await;
+
+    assert_eq!(send(&app, GIT, &password).await, Err(AppPasswordRefusal::Wrong));
+    send(&app, WIKI, &password).await.expect("its other application");
+}

@@ -177,7 +177,24 @@ async fn portal_without_https_says_what_a_proxy_needs_instead_of_a_form() {
 }
 
 #[tokio::test]
-async fn deleting_an_application_behind_a_proxy_warns_that_app_passwords_stay() {
+async fn settings_allow_app_passwords_at_level_3_and_withdraw_that() {
+    let (app, _rules) = flow::open(Backend::Embedded, &[]).await;
+    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let applications = app.services().admin.applications();
+    applications.register(&behind_proxy("Git", "git.example.org", 3)).await.expect("an application");
+
+    for (value, expected) in [("yes", true), ("", false)] {
+        let page = open(&mut browser, "settings", &[("id", "Git")]).await;
+        let fields = [("name", "Git"), ("hosts", "git.example.org"), ("allow_app_passwords", value)];
+        browser.submit(&page, CHANGE, &fields).await;
+
+        let saved = applications.get("Git").await.expect("an application").application.settings;
+        assert_eq!(saved.allow_app_passwords, Some(expected));
+    }
+}
+
+#[tokio::test]
+async fn deleting_an_application_behind_a_proxy_warns_that_app_passwords_end() {
     let (app, _rules) = flow::open(Backend::Embedded, &[]).await;
     let mut browser = operator(&app, Some(Role::Administrator)).await;
     let fields = behind_proxy("Notes", "notes.example.org", 2);
@@ -186,7 +203,7 @@ async fn deleting_an_application_behind_a_proxy_warns_that_app_passwords_stay() 
     for (name, warns) in [("Notes", true), ("Forge", false)] {
         let page = open(&mut browser, "delete", &[("id", name)]).await;
         assert!(page.has_form(REMOVE), "{name}");
-        assert_eq!(page.text().contains("App passwords for these hosts are not revoked."), warns, "{name}");
+        assert_eq!(page.text().contains("App passwords for it stop working"), warns, "{name}");
     }
 }
 
