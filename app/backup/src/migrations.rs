@@ -5,14 +5,17 @@
 use std::collections::BTreeMap;
 
 use postern_core::engine::{InternalError, RecordKey, records};
-use postern_core::model::Timestamp;
+use postern_core::model::{GroupId, Timestamp, User};
 use postern_core::port::{Content, Entropy, Key, LoadedRecord, Revision, StoredValue};
 use postern_core::seal::Sealer;
+use postern_identity::applications::Application;
+use postern_identity::applications::tables::is_application;
+use postern_identity::users::tables::USER;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 /// All migrations, oldest first. Until the last one is released, a change of the layout adds its step there.
-pub const MIGRATIONS: &[Migration] = &[Migration { from: 7, release: "0.2.0", steps: &[] }];
+pub const MIGRATIONS: &[Migration] = &[Migration { from: 7, release: "0.2.0", steps: &[BIND_APP_PASSWORDS] }];
 
 /// The version of the stored data that this binary reads and writes.
 pub const STORE_VERSION: u32 = MIGRATIONS[MIGRATIONS.len() - 1].from + 1;
@@ -111,6 +114,28 @@ impl Dataset<'_> {
     pub fn remove(&mut self, key: &Key) {
         self.records.remove(key);
     }
+}
+
+/// Binds each app password to the stored applications that have its hosts.
+const BIND_APP_PASSWORDS: Step =
+    Step { uses: |key| key.name() == USER || is_application(key), apply: bind_app_passwords };
+
+fn bind_app_passwords(data: &mut Dataset<'_>) -> Result<(), InternalError> {
+    let mut ids = BTreeMap::new();
+    for (_, application) in data.read::<Application<GroupId>>(is_application) {
+        let hosts = application.proxy().into_iter().flat_map(|proxy| &proxy.hosts);
+        ids.extend(hosts.map(|host| (host.to_string(), application.id.clone())));
+    }
+
+    for (key, mut user) in data.read::<User>(|key| key.name() == USER) {
+        let Some(account) = user.account.as_mut().filter(|it| !it.app_passwords.is_empty()) else { continue };
+        for password in &mut account.app_passwords {
+            let stored = password.levels.keys().filter_map(|host| Some((host.clone(), ids.get(host)?.clone())));
+            password.applications = stored.collect();
+        }
+        data.put(&RecordKey::of(key, User::MAX_BYTES), &user)?;
+    }
+    Ok(())
 }
 
 /// Returns the migrations that data of `version` has yet to go through, or `None` if the version is unknown.

@@ -56,6 +56,11 @@ pub fn application(id: &str) -> RecordKey<Application<GroupId>> {
     RecordKey::ordered(slot(), APPLICATIONS, id, 320 * KIB)
 }
 
+/// Returns whether a key is that of a stored application.
+pub fn is_application(key: &Key) -> bool {
+    key.index_position().is_some_and(|(index, _)| index == APPLICATIONS) && key.slot() == slot()
+}
+
 /// The first page of the stored applications.
 pub(super) fn applications() -> IndexRange {
     first_page(APPLICATIONS)
