@@ -322,7 +322,7 @@ def admin_token() -> dict[str, str]:
     fingerprint = next(factor["fingerprint"] for factor in account["factors"] if factor["fingerprint"])
     accounts("role", "grant", account["id"], "administrator", "--key", fingerprint)
     call("PUT", "/security-keys/authentication", assertion.body, cookies=assertion.cookies)
-    scopes = ["accounts:read", "accounts:support", "accounts:manage", "roles:manage", "audit:read"]
+    scopes = ["accounts:read", "accounts:support", "accounts:manage", "applications:manage", "roles:manage", "audit:read"]
     form = {"name": "Fuzzer", "days": "1", "scope": scopes}
     url, headers = f"{ORIGIN}/forms/admin/api-tokens/create", {"Origin": ORIGIN}
     page = requests.post(url, data=form, headers=headers, cookies=assertion.cookies, timeout=TIMEOUT_SECONDS)

@@ -181,6 +181,7 @@ fn describe_scope(permission: Permission) -> String {
         Permission::ReadAccounts => t!("console-scope-read"),
         Permission::SupportAccounts => t!("console-scope-support"),
         Permission::ManageAccounts => t!("console-scope-manage"),
+        Permission::ManageApplications => t!("console-scope-applications"),
         Permission::ManageRoles => t!("console-scope-roles"),
         Permission::ReadAuditLog => t!("console-scope-audit"),
     }

@@ -66,7 +66,7 @@ async fn list_applications(admin: Administration) -> ApiResult<Json<ApplicationL
     path = "/applications",
     operation_id = "addApplication",
     tag = TAG.name,
-    security(("adminToken" = ["accounts:manage"])),
+    security(("adminToken" = ["applications:manage"])),
     request_body(content = ApplicationFields, description = "The settings."),
     responses(
         (status = CREATED, description = "What the application is configured with.", body = ApplicationCredentials),
@@ -110,7 +110,7 @@ async fn get_application(
     path = "/applications/{application}",
     operation_id = "changeApplication",
     tag = TAG.name,
-    security(("adminToken" = ["accounts:manage"])),
+    security(("adminToken" = ["applications:manage"])),
     params(ApplicationPath, DryRun),
     request_body(content = ApplicationFields, description = "The settings that change."),
     responses(
@@ -136,7 +136,7 @@ async fn change_application(
     path = "/applications/{application}",
     operation_id = "removeApplication",
     tag = TAG.name,
-    security(("adminToken" = ["accounts:manage"])),
+    security(("adminToken" = ["applications:manage"])),
     params(ApplicationPath),
     responses(
         (status = NO_CONTENT, description = "Done."),
@@ -160,7 +160,7 @@ async fn remove_application(
     path = "/applications/{application}/secrets",
     operation_id = "createClientSecret",
     tag = TAG.name,
-    security(("adminToken" = ["accounts:manage"])),
+    security(("adminToken" = ["applications:manage"])),
     params(ApplicationPath),
     responses(
         (status = CREATED, description = "The new secret.", body = ApplicationCredentials),
@@ -181,7 +181,7 @@ async fn replace_secret(
     path = "/applications/{application}/secrets/previous",
     operation_id = "removePreviousClientSecret",
     tag = TAG.name,
-    security(("adminToken" = ["accounts:manage"])),
+    security(("adminToken" = ["applications:manage"])),
     params(ApplicationPath),
     responses(
         (status = NO_CONTENT, description = "Done."),

@@ -1,7 +1,7 @@
 //! Saves a change to an application that an operator has reviewed, and reminds those who have to add a factor.
 
 use postern_core::metrics;
-use postern_core::model::Permission::ManageAccounts;
+use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{ApplicationFields, InvalidField, UpcomingLevel};
 
 use super::error::{ApplicationRefusal, Result};
@@ -50,7 +50,7 @@ impl ApplicationService {
     /// # Errors
     /// As [`Self::change_as_previewed`], and `Invalid` if a stricter level has no start.
     pub async fn save_reviewed_change(&self, application: &str, change: ReviewedChange<'_>) -> Result<ChangeReport> {
-        self.operator.require(ManageAccounts)?;
+        self.operator.require(ManageApplications)?;
         let ReviewedChange { mut settings, version, digest, start, sends_reminders } = change;
         let before = self.get(application).await?.application;
         // These are the people of the review. The change itself leaves out those for whom its date is not new.

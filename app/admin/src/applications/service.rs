@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use data_encoding::{BASE32_NOPAD, HEXLOWER};
 use postern_core::engine::Transaction;
-use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
+use postern_core::model::Permission::{ManageApplications, ReadAccounts};
 use postern_core::model::{GroupId, GroupName, Secret, Timestamp};
 use postern_identity::applications::{
     AccessVerdict, Application, ApplicationFields, Catalog, Connection, InvalidField, Monitor, Registry, SecretHash,
@@ -107,7 +107,7 @@ impl ApplicationService {
     /// Fails if the operator may not manage accounts, a field is invalid, a group is unknown, or the name or a host is
     /// not available.
     pub async fn register(&self, fields: &ApplicationFields) -> Result<ApplicationCredentials> {
-        self.operator.require(ManageAccounts)?;
+        self.operator.require(ManageApplications)?;
         let id = HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>());
         let secret = if fields.radius_clients.is_some() {
             Some(self.new_shared_secret())
@@ -190,7 +190,7 @@ impl ApplicationService {
         digest: Option<&str>,
         fields: &ApplicationFields,
     ) -> Result<ApplicationChange> {
-        self.operator.require(ManageAccounts)?;
+        self.operator.require(ManageApplications)?;
 
         let mut tx = self.backend.begin();
         loop {
@@ -268,7 +268,7 @@ impl ApplicationService {
         action: Action,
         change: impl Fn(&mut Connection) -> Result<T, ApplicationRefusal>,
     ) -> Result<(Application, T)> {
-        self.operator.require(ManageAccounts)?;
+        self.operator.require(ManageApplications)?;
 
         let mut tx = self.backend.begin();
         loop {
@@ -291,7 +291,7 @@ impl ApplicationService {
     /// # Errors
     /// Fails if the operator may not manage accounts, or the application is not in the store.
     pub async fn remove(&self, application: &str) -> Result<()> {
-        self.operator.require(ManageAccounts)?;
+        self.operator.require(ManageApplications)?;
 
         let mut tx = self.backend.begin();
         loop {
@@ -314,7 +314,7 @@ impl ApplicationService {
     /// # Errors
     /// Fails if the operator may not manage accounts.
     pub async fn rotate_signing_keys(&self, drop_old: bool) -> Result<Timestamp> {
-        self.operator.require(ManageAccounts)?;
+        self.operator.require(ManageApplications)?;
         Ok(self.provider.rotate_keys(drop_old, self.operator.event(Action::SigningKeysRotated)).await?)
     }
 

@@ -1,7 +1,7 @@
 //! `/admin/applications/delete`: says whom deleting an application affects, and deletes it.
 
 use postern_admin::{Administration, AdmittedPeople, ApplicationView, ConnectionKind, Result};
-use postern_core::model::Permission::ManageAccounts;
+use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::Source;
 use postern_web::ui::prelude::*;
 
@@ -22,7 +22,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageAccounts)?;
+    admin.operator().require(ManageApplications)?;
     let application = admin.applications().get(&requested_id()).await?.application;
     if application.source != Source::Store {
         return Ok(Reply::redirect_to(&Tab::Settings.url(&application.id)));

@@ -1,7 +1,7 @@
 //! `/admin/applications`: the list.
 
 use postern_admin::{Administration, ApplicationView, ConnectionKind, Result};
-use postern_core::model::Permission::ManageAccounts;
+use postern_core::model::Permission::ManageApplications;
 use postern_web::ui::prelude::*;
 
 use super::access::who_tags;
@@ -98,7 +98,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 
 pub fn view(frame: Frame, query: &ListQuery, mut applications: Vec<ApplicationView>) -> AnyView {
     let title = t!("console-applications");
-    let add = frame.has(ManageAccounts).then(|| {
+    let add = frame.has(ManageApplications).then(|| {
         view! { <ButtonLink label=t!("console-app-add") href=paths::NEW_APPLICATION.path() icon=IconName::Plus /> }
     });
     let add = add.into_any();

@@ -1,7 +1,7 @@
 //! `/admin/applications/new`: chooses how an application connects, and adds it.
 
 use postern_admin::{Administration, ConnectionSettings, GroupView, Result, parse};
-use postern_core::model::Permission::ManageAccounts;
+use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::ApplicationFields;
 use postern_web::ui::prelude::*;
 
@@ -87,23 +87,23 @@ pub fn client_type(is_public: bool) -> String {
 }
 
 async fn load_choice(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageAccounts)?;
+    admin.operator().require(ManageApplications)?;
     Ok(Reply::page(t!("console-app-add"), SCRIPTS, choice_view(frame)))
 }
 
 async fn load_proxy_form(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageAccounts)?;
+    admin.operator().require(ManageApplications)?;
     let page = proxy_view(frame, admin.groups().list().await?, &admin.applications().connection_settings().await?);
     Ok(Reply::page(t!("console-app-add"), SCRIPTS, page))
 }
 
 async fn load_openid_form(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageAccounts)?;
+    admin.operator().require(ManageApplications)?;
     Ok(Reply::page(t!("console-app-add"), SCRIPTS, openid_view(frame, admin.groups().list().await?)))
 }
 
 async fn load_radius_form(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageAccounts)?;
+    admin.operator().require(ManageApplications)?;
     Ok(Reply::page(t!("console-app-add"), SCRIPTS, radius_view(frame, admin.groups().list().await?)))
 }
 

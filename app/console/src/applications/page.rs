@@ -1,7 +1,7 @@
 //! The header and the tabs of an application's page.
 
 use postern_admin::{ApplicationProfile, ApplicationView, ConnectionKind};
-use postern_core::model::Permission::ManageAccounts;
+use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{Source, Warning};
 use postern_identity::i18n::SLOT;
 use postern_web::ui::prelude::*;
@@ -59,7 +59,7 @@ impl Tab {
 }
 
 pub fn can_change(frame: &Frame, application: &ApplicationView) -> bool {
-    frame.has(ManageAccounts) && application.source == Source::Store
+    frame.has(ManageApplications) && application.source == Source::Store
 }
 
 /// Returns the breadcrumb of a page below that of an application.

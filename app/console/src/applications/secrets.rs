@@ -3,7 +3,7 @@
 use postern_admin::{
     Administration, ApplicationCredentials, ApplicationView, ConnectionKind, ConnectionSettings, Result,
 };
-use postern_core::model::Permission::ManageAccounts;
+use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{Source, Warning};
 use postern_web::ui::prelude::*;
 
@@ -29,7 +29,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageAccounts)?;
+    admin.operator().require(ManageApplications)?;
     let application = admin.applications().get(&requested_id()).await?.application;
     let is_confidential = application.settings.public == Some(false);
     let has_secret =

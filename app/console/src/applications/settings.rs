@@ -1,7 +1,7 @@
 //! `/admin/applications/settings`: an application's name and addresses.
 
 use postern_admin::{Administration, ApplicationRefusal, ApplicationView, ConnectionKind, Result};
-use postern_core::model::Permission::ManageAccounts;
+use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{Algorithm, ApplicationFields, Source};
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
@@ -39,7 +39,7 @@ pub fn routes() -> Routes {
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let profile = admin.applications().profile(&requested_id()).await?;
     if can_change(&frame, &profile.application) {
-        admin.operator().require(ManageAccounts)?;
+        admin.operator().require(ManageApplications)?;
     }
     let content = settings_tab(&frame, &profile.application);
     Ok(Reply::page(&profile.application.name, SCRIPTS, page::view(&frame, &profile, Tab::Settings, content)))
@@ -64,7 +64,7 @@ async fn change(
     allow_missing_message_authenticator: Input,
 ) -> UiResult {
     let admin = authorize().await?;
-    admin.operator().require(ManageAccounts)?;
+    admin.operator().require(ManageApplications)?;
     let saved = admin.applications().get(id.text()).await?.application;
     // The form sends every setting, so an old one would undo what somebody else has changed.
     if version.optional().is_some_and(|shown| shown != version_of(&saved.settings)) {

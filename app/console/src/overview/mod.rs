@@ -76,7 +76,7 @@ fn view(frame: Frame, report: &Report, as_table: bool) -> AnyView {
 }
 
 fn actions(frame: &Frame) -> AnyView {
-    let add = frame.has(Permission::ManageAccounts).then(|| {
+    let add = frame.has(Permission::ManageApplications).then(|| {
         let href = paths::NEW_APPLICATION.path();
         view! { <ButtonLink label=t!("console-app-add") href kind=Kind::Outlined /> }
     });

@@ -57,14 +57,16 @@ pub enum Permission {
     /// Reading accounts, invitations and hardware tokens.
     #[strum(serialize = "accounts:read")]
     ReadAccounts,
-    /// Inviting without groups or a user name, unlocking, recovering, disabling and enabling, and assigning hardware
-    /// tokens.
+    /// Inviting colleagues without groups or a user name, unlocking, recovering, disabling, and assigning hardware
+    /// tokens. Enabling also needs the permissions to grant what the account has.
     #[strum(serialize = "accounts:support")]
     SupportAccounts,
-    /// Choosing user names, changing groups and addresses, deleting accounts, importing hardware tokens and registering
-    /// applications.
+    /// Choosing user names, changing groups and addresses, deleting accounts and importing hardware tokens.
     #[strum(serialize = "accounts:manage")]
     ManageAccounts,
+    /// Adding, changing and removing applications. Whoever can add a redirect URI can get other people's ID tokens.
+    #[strum(serialize = "applications:manage")]
+    ManageApplications,
     /// Granting and revoking roles. Also needed for any change to an account that has a role.
     #[strum(serialize = "roles:manage")]
     ManageRoles,

@@ -152,6 +152,13 @@ async fn admin_token_is_limited_by_its_scopes_its_lifetime_and_the_current_role(
     assert_eq!(permissions(long.expose()).await, None);
 }
 
+/// Creates an admin token that is valid for a day, and returns the use cases with its permissions.
+pub async fn with_scopes(browser: &Visitor, scopes: &[Permission]) -> Administration {
+    let new = NewAdminToken { name: "Personnel", scopes, days: 1 };
+    let token = browser.as_operator().await.expect("an operator").api_tokens().create(new).await.done();
+    with_token(&browser.app, token.expose()).await.expect("a valid token")
+}
+
 /// Creates an admin token with all scopes.
 async fn create_token(browser: &Visitor) -> String {
     let new = NewAdminToken { name: "Personnel", scopes: Permission::VARIANTS, days: 30 };

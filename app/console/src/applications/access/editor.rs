@@ -4,7 +4,7 @@ use http::StatusCode;
 use postern_admin::{
     AdminRefusal, Administration, ApplicationRefusal, ApplicationView, ConnectionKind, RequestRefusal, Result,
 };
-use postern_core::model::Permission::ManageAccounts;
+use postern_core::model::Permission::ManageApplications;
 use postern_web::ui::prelude::*;
 
 use super::column::application_form;
@@ -23,7 +23,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageAccounts)?;
+    admin.operator().require(ManageApplications)?;
     let (link, application) = load_draft(&admin).await?;
     if !can_change(&frame, &application) {
         return Ok(back_to(&application, ApplicationRefusal::ReadOnly));

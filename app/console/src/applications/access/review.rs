@@ -6,7 +6,7 @@ use postern_admin::{
     AdminError, AdminRefusal, Administration, ApplicationRefusal, ChangeReport, LevelStart, RequestRefusal, Result,
     ReviewedChange,
 };
-use postern_core::model::Permission::ManageAccounts;
+use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::InvalidField;
 use postern_web::ui::flash::truncate_fields;
 use postern_web::ui::prelude::*;
@@ -65,7 +65,7 @@ impl Review {
 }
 
 async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
-    admin.operator().require(ManageAccounts)?;
+    admin.operator().require(ManageApplications)?;
     let (draft, application) = load_draft(&admin).await?;
     if !can_change(&frame, &application) {
         return Ok(back_to(&application, ApplicationRefusal::ReadOnly));
@@ -211,7 +211,7 @@ async fn save(
     sends_reminders: bool,
 ) -> Result<ChangeReport> {
     let admin = authorize().await?;
-    admin.operator().require(ManageAccounts)?;
+    admin.operator().require(ManageApplications)?;
     let application = admin.applications().get(&draft.id).await?.application;
     let settings = draft.settings(&admin, &application).await?;
     let change = ReviewedChange { settings, version: &draft.version, digest, start, sends_reminders };

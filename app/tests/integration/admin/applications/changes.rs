@@ -1,7 +1,7 @@
 //! Changes to stored applications: who may make them, their audit events, and how they reach other instances.
 
 use postern_admin::{AdminRefusal, ApplicationRefusal, AuditQuery, RequestRefusal};
-use postern_core::model::Role;
+use postern_core::model::{Permission, Role};
 use postern_identity::applications::InvalidField;
 use postern_sso::gate::UseCaseError;
 use serde_json::json;
@@ -10,8 +10,27 @@ use super::setup::{
     ADMITTED, CAROL, NOT_LISTED, SECOND, WIKI, add, audited, change_wiki, check, fields, group, member, named, open,
     outcome, pass, portal, with_file,
 };
-use crate::admin::roles::operator;
+use crate::admin::roles::{operator, with_scopes};
 use crate::harness::{ADA, ResultExt};
+
+#[tokio::test]
+async fn token_changes_applications_only_with_their_own_scope() {
+    let app = portal().await;
+    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let forge = fields(json!({ "name": "Forge", "redirect_uris": ["https://forge.example.org/callback"] }));
+    let redirect = fields(json!({ "redirect_uris": ["https://elsewhere.test/callback"] }));
+
+    for (scope, expected) in
+        [(Permission::ManageAccounts, Some(RequestRefusal::Forbidden.into())), (Permission::ManageApplications, None)]
+    {
+        let applications = with_scopes(&ada, &[scope]).await.applications();
+        assert_eq!(applications.register(&forge).await.or_refusal().err(), expected);
+        assert_eq!(applications.change("Forge", &redirect).await.or_refusal().err(), expected);
+        assert_eq!(applications.replace_secret("Forge").await.or_refusal().err(), expected);
+        assert_eq!(applications.remove_previous_secret("Forge").await.or_refusal().err(), expected);
+        assert_eq!(applications.remove("Forge").await.or_refusal().err(), expected);
+    }
+}
 
 #[tokio::test]
 async fn every_role_reads_and_previews_and_only_administrators_change() {
