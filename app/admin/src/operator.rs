@@ -103,15 +103,17 @@ impl Operator {
         refusal
     }
 
-    /// Stamps something that the operator issues, so that it ends with their role. Returns `None` if the operator has
-    /// no account.
+    /// Stamps something that the operator issues, so that it ends with their role or token. Returns `None` if the
+    /// operator has no account.
     pub(crate) async fn issue(&self, tx: &mut Transaction<'_>) -> Result<Option<Issuer>> {
         let Some(id) = self.identity.actor.id else { return Ok(None) };
         self.authorise_again(tx).await?;
         let mut edit = self.users.edit(tx, id).await?.ok_or(RequestRefusal::Forbidden)?;
         let change = edit.user.account.as_mut().ok_or(RequestRefusal::NoAccount)?.changes.advance(tx.now);
         self.users.save(tx, edit).await?;
-        Ok(Some(Issuer { account: id, change }))
+
+        let token = self.identity.actor.token.as_ref().map(|token| token.id);
+        Ok(Some(Issuer { account: id, change, token }))
     }
 
     /// Makes the commit depend on the operator's role, which may have ended since the request was authorised. Otherwise

@@ -209,6 +209,7 @@ pub fn revoke_view(frame: Frame, token: &AdminToken) -> AnyView {
             <Confirmation action=Revoke::PATH hidden label=t!("console-revoke-api-token") cancel=LIST.path()>
                 <p>{t!("console-revoke-api-token", "text")}</p>
                 {scopes}
+                <p>{t!("console-revoke-api-token", "issued")}</p>
             </Confirmation>
         </ConsolePage>
     }

@@ -260,14 +260,14 @@ pub fn remove_as_owner(user: &mut User, id: FactorId, actor: SessionHandle) -> R
     Ok(())
 }
 
-/// Removes the selected factors and revokes the sessions (except `actor`), grants, trusted browsers and app password
-/// levels that depend on them. The required assurance level is unchanged.
+/// Removes the selected factors and revokes the sessions (except `actor`), grants, trusted browsers, admin tokens and
+/// app password levels that depend on them. The required assurance level is unchanged.
 pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: impl Fn(&FactorRecord) -> bool) {
     remember_required_strength(user);
     let credentials: Vec<_> = user.all_factors().filter(|factor| select(factor)).filter_map(credential_id).collect();
     let ids: Vec<_> = user.factors.iter().filter(|factor| select(factor)).map(|factor| factor.id).collect();
-    for id in ids {
-        user.remove(id, actor);
+    for id in &ids {
+        user.remove(*id, actor);
     }
     user.sessions.retain(|session| {
         Some(session.handle) == actor || !session.origin.as_ref().is_some_and(|origin| origin.is_remembered)
@@ -275,6 +275,7 @@ pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: imp
     let max_level = highest_strength(user.factors.iter()).level();
     let Some(account) = &mut user.account else { return };
     account.suspended.retain(|factor| !select(factor));
+    account.revoke_admin_tokens_if(|token| ids.contains(&token.key));
     for credential in credentials {
         account.remember_removed_credential(credential);
     }
@@ -349,7 +350,7 @@ fn revoke_on_disabling(user: &mut User, now: Timestamp) {
 
 /// Returns whether an invitation or a recovery link still has the backing of its issuer, whose record is `user`.
 pub fn upholds(user: Option<&User>, issuer: Issuer) -> bool {
-    user.and_then(|user| user.account.as_ref()).is_some_and(|account| !account.changes.is_withdrawn(issuer.change))
+    user.and_then(|user| user.account.as_ref()).is_some_and(|account| account.changes.upholds(issuer))
 }
 
 /// Returns whether the account's role works with this factor: a usable, approved key that was confirmed for the role.

@@ -82,7 +82,7 @@ impl Clients {
             self.users.authorize(AccountAction::Manage, context, &edit.user, tx.now)?;
             let actor = Actor::account(ActorKind::Session, account_id, &edit.user);
             let account = edit.user.account.as_mut().ok_or(Refusal::NoSession)?;
-            client.issuer = Some(Issuer { account: account_id, change: account.changes.advance(tx.now) });
+            client.issuer = Some(Issuer { account: account_id, change: account.changes.advance(tx.now), token: None });
             client.suspended_by = None;
             self.users.save(&mut tx, edit).await?;
             slot.put(&mut tx, &client)?;
@@ -140,7 +140,7 @@ impl Clients {
         let now = tx.now;
         let change = edit.user.account.as_mut().map(|account| account.changes.advance(now));
         self.users.save(tx, edit).await?;
-        Ok(change.map(|change| Issuer { account: id, change }))
+        Ok(change.map(|change| Issuer { account: id, change, token: None }))
     }
 
     /// Returns the stamp for a key that is only requested. Anybody can request one, so the account is not written.
@@ -149,7 +149,7 @@ impl Clients {
         // An unknown address costs the same round trips, so that the response time does not reveal an account.
         let id = self.repository.address_owner(&mut tx, address).await?.unwrap_or_else(|| UserId::from([0; 16]));
         let user = self.repository.load_or_default(id, tx.now).await?;
-        Ok(user.account.map(|account| Issuer { account: id, change: account.changes.upcoming() }))
+        Ok(user.account.map(|account| Issuer { account: id, change: account.changes.upcoming(), token: None }))
     }
 
     /// Returns whether the account was reported or deleted since the key was requested. An intruder or a leaver could

@@ -32,13 +32,17 @@ impl AccountService {
             let account = account_mut(&mut edit.user)?;
             // The help desk may have issued it.
             account.recovery_link = None;
-            let old = account.role.take();
-            if old.as_ref().is_some_and(|old| ![old.role, Role::Administrator].contains(&role)) {
+            let old = account.role.as_ref().map(|grant| grant.role);
+            if old.is_some_and(|old| ![old, Role::Administrator].contains(&role)) {
                 account.changes.withdraw_all(tx.now);
             }
             // A key that was confirmed for a lesser role must be confirmed again.
-            let kept = old.filter(|old| [role, Role::Administrator].contains(&old.role));
-            let (confirmed_keys, tokens) = kept.map(|old| (old.confirmed_keys, old.tokens)).unwrap_or_default();
+            if old.is_some_and(|old| ![role, Role::Administrator].contains(&old)) {
+                account.revoke_admin_tokens();
+                account.role = None;
+            }
+            let (confirmed_keys, tokens) =
+                account.role.take().map(|it| (it.confirmed_keys, it.tokens)).unwrap_or_default();
             account.role = Some(RoleGrant { role, confirmed_keys, tokens });
             if let Some(fingerprint) = fingerprint {
                 self.confirm_key(&mut edit, fingerprint)?;

@@ -113,7 +113,8 @@ impl ApiTokenService {
         }
     }
 
-    /// Revokes one of the operator's admin tokens. Does nothing if there is none with this id.
+    /// Revokes one of the operator's admin tokens, with the invitations and recovery links that it has issued. Does
+    /// nothing if there is none with this id.
     ///
     /// # Errors
     ///
@@ -122,9 +123,11 @@ impl ApiTokenService {
         let (context, _) = self.owner()?;
         let id = context.session.user;
         let revoked = self.users.update_account(id, |user, effects| {
-            let grant = user.account.as_mut().and_then(|account| account.role.as_mut());
-            if let Some(token) = grant.and_then(|grant| grant.tokens.extract_if(.., |it| it.id == token).next()) {
-                effects.audit.push(self.operator.event(Action::AdminTokenRevoked).about(id, user).detail(token.name));
+            if let Some(token) = user.admin_tokens().iter().find(|it| it.id == token) {
+                effects.audit.push(self.operator.event(Action::AdminTokenRevoked).about(id, user).detail(&token.name));
+            }
+            if let Some(account) = &mut user.account {
+                account.revoke_admin_tokens_if(|it| it.id == token);
             }
             Ok(())
         });

@@ -1640,4 +1640,5 @@ console-revoke-api-token = Token widerrufen
     .short = Widerrufen
     .question = Token „{ $name }“ widerrufen?
     .text = Programme, die dieses Token verwenden, verlieren sofort diese Berechtigungen. Das lässt sich nicht rückgängig machen.
+    .issued = Die damit ausgestellten offenen Einladungen und Wiederherstellungslinks werden ungültig.
     .done = Das Token „{ $name }“ wurde widerrufen.

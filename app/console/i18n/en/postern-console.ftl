@@ -1642,4 +1642,5 @@ console-revoke-api-token = Revoke token
     .short = Revoke
     .question = Revoke the token “{ $name }”?
     .text = Programs that use this token lose these scopes at once. This cannot be undone.
+    .issued = The unaccepted invitations and the recovery links that it has issued stop working.
     .done = The token “{ $name }” was revoked.

@@ -1641,4 +1641,5 @@ console-revoke-api-token = Révoquer le jeton
     .short = Révoquer
     .question = Révoquer le jeton « { $name } » ?
     .text = Les programmes qui utilisent ce jeton perdent immédiatement ces autorisations. Cette action est irréversible.
+    .issued = Les invitations en attente et les liens de récupération qu’il a émis cessent de fonctionner.
     .done = Le jeton « { $name } » a été révoqué.

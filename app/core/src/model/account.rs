@@ -6,9 +6,9 @@ use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
 use super::{
-    ActionCounts, AppPassword, ChangeHistory, ChangeNumber, DeviceHandle, DeviceId, DirectoryLink, EmailAddress,
-    FactorId, FactorRecord, FactorState, FactorStrength, GroupId, Issuer, Language, RadiusFailures, RoleGrant,
-    SourceEntry, TimeBounds, Timestamp, TrustedBrowsers, UserName, secret,
+    ActionCounts, AdminToken, AppPassword, ChangeHistory, ChangeNumber, DeviceHandle, DeviceId, DirectoryLink,
+    EmailAddress, FactorId, FactorRecord, FactorState, FactorStrength, GroupId, Issuer, Language, RadiusFailures,
+    RoleGrant, SourceEntry, TimeBounds, Timestamp, TrustedBrowsers, UserName, secret,
 };
 
 /// The maximum number of known browsers per account. The least recently seen is evicted first.
@@ -377,8 +377,14 @@ impl Account {
 
     /// Revokes all tokens for the admin API.
     pub fn revoke_admin_tokens(&mut self) {
-        if let Some(grant) = &mut self.role {
-            grant.tokens.clear();
+        self.revoke_admin_tokens_if(|_| true);
+    }
+
+    /// Revokes the selected tokens for the admin API, with the invitations and recovery links that they have issued.
+    pub fn revoke_admin_tokens_if(&mut self, select: impl Fn(&AdminToken) -> bool) {
+        let Some(grant) = &mut self.role else { return };
+        for token in grant.tokens.extract_if(.., |token| select(token)) {
+            self.changes.withdraw_token(token.id);
         }
     }
 

@@ -4,12 +4,12 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-use super::{FactorId, Timestamp, UserId};
+use super::{AppPasswordId, FactorId, Timestamp, UserId};
 
 /// How many used "This wasn't me" links are tracked. Older links become reusable, but can only revoke access.
 const MAX_REPORTS: usize = 32;
 
-/// How many periods of withdrawal are kept apart. Beyond that, the oldest two become one, which withdraws more.
+/// How many withdrawals of a kind are kept apart. Beyond that, the oldest two become one, which withdraws more.
 const MAX_WITHDRAWALS: usize = 32;
 
 /// Orders the changes of one account. A hybrid logical clock in milliseconds: it increases with each change even if the
@@ -24,6 +24,19 @@ pub struct Issuer {
     pub account: UserId,
     /// The account's change number of the issuing.
     pub change: ChangeNumber,
+    /// The admin token that was used, if any. Version 0.2.0 did not record it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub token: Option<AppPasswordId>,
+}
+
+/// Voids what a revoked admin token has issued. That the account no longer has a token says nothing, because expired
+/// ones are dropped too.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct TokenWithdrawal {
+    /// `None` stands for every token.
+    token: Option<AppPasswordId>,
+    /// The last change that is covered.
+    through: ChangeNumber,
 }
 
 /// The range of account changes covered by a "This wasn't me" link.
@@ -46,6 +59,9 @@ pub struct ChangeHistory {
     /// The periods whose invitations and recovery links are void, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     withdrawals: Vec<Range<ChangeNumber>>,
+    /// The admin tokens whose invitations and recovery links are void, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    token_withdrawals: Vec<TokenWithdrawal>,
 }
 
 impl ChangeHistory {
@@ -98,8 +114,29 @@ impl ChangeHistory {
         self.withdraw_since(ChangeNumber::default(), now);
     }
 
+    /// Voids the invitations and recovery links that were issued with an admin token.
+    pub(super) fn withdraw_token(&mut self, token: AppPasswordId) {
+        self.token_withdrawals.push(TokenWithdrawal { token: Some(token), through: self.latest });
+        if self.token_withdrawals.len() > MAX_WITHDRAWALS {
+            self.token_withdrawals.remove(0);
+            self.token_withdrawals[0].token = None;
+        }
+    }
+
+    /// Returns the admin token that was revoked last.
+    pub fn last_revoked_token(&self) -> Option<AppPasswordId> {
+        self.token_withdrawals.last()?.token
+    }
+
+    /// Returns whether something that the account has issued still stands.
+    pub(crate) fn upholds(&self, Issuer { change, token, .. }: Issuer) -> bool {
+        let covers = |it: &TokenWithdrawal| change <= it.through && (it.token.is_none() || it.token == token);
+        let is_of_revoked_token = token.is_some() && self.token_withdrawals.iter().any(covers);
+        !is_of_revoked_token && !self.is_withdrawn(change)
+    }
+
     /// Returns whether what was issued by this change is void.
-    pub fn is_withdrawn(&self, issued: ChangeNumber) -> bool {
+    fn is_withdrawn(&self, issued: ChangeNumber) -> bool {
         self.withdrawals.iter().any(|period| period.contains(&issued))
     }
 
@@ -155,6 +192,23 @@ mod tests {
         assert_eq!([earlier, reported, later].map(|change| history.is_withdrawn(change)), [false, true, false]);
         history.withdraw_all(NOW);
         assert_eq!([earlier, reported, later].map(|change| history.is_withdrawn(change)), [true; 3]);
+    }
+
+    #[test]
+    fn many_revoked_tokens_take_bounded_space_and_revive_nothing() {
+        let mut history = ChangeHistory::default();
+        let by_session = Issuer { account: [0; 16].into(), change: history.advance(NOW), token: None };
+        let mut withdrawn = Vec::new();
+        for number in 0..100 {
+            let token = AppPasswordId::from([number; 16]);
+            withdrawn.push(Issuer { change: history.advance(NOW), token: Some(token), ..by_session });
+            history.withdraw_token(token);
+        }
+        let by_other_token = Issuer { token: Some([200; 16].into()), ..withdrawn[99] };
+
+        assert_eq!(history.token_withdrawals.len(), MAX_WITHDRAWALS);
+        assert!(!withdrawn.into_iter().any(|issuer| history.upholds(issuer)));
+        assert!(history.upholds(by_session) && history.upholds(by_other_token));
     }
 
     #[test]

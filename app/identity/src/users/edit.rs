@@ -4,7 +4,7 @@ use postern_core::assurance;
 use postern_core::engine::Result;
 use postern_core::factor::email_code;
 use postern_core::model::{
-    Account, ChangeNumber, FactorId, Refusal, SessionContext, SessionHandle, Timestamp, User, UserId,
+    Account, AppPasswordId, ChangeNumber, FactorId, Refusal, SessionContext, SessionHandle, Timestamp, User, UserId,
 };
 
 use super::effects::Effects;
@@ -40,6 +40,7 @@ pub(crate) struct Derived {
     pub(super) last_report: Option<ChangeNumber>,
     pub(super) has_role: bool,
     pub(super) last_withdrawal: Option<ChangeNumber>,
+    pub(super) last_revoked_token: Option<AppPasswordId>,
 }
 
 impl Derived {
@@ -58,6 +59,7 @@ impl Derived {
             last_report: account.and_then(|account| account.changes.last_report()),
             has_role: user.role().is_some(),
             last_withdrawal: account.and_then(|account| account.changes.last_withdrawal()),
+            last_revoked_token: account.and_then(|account| account.changes.last_revoked_token()),
         }
     }
 
@@ -65,6 +67,11 @@ impl Derived {
     pub(super) fn proofs_since(&self, before: &Self) -> Vec<(SessionHandle, FactorId)> {
         let existed = |session: SessionHandle| before.proofs.iter().any(|(other, _)| *other == session);
         self.proofs.iter().copied().filter(|proof| existed(proof.0) && !before.proofs.contains(proof)).collect()
+    }
+
+    /// Returns whether something that the account has issued may have become void since `before`.
+    pub(super) fn has_withdrawn_since(&self, before: &Self) -> bool {
+        self.last_withdrawal != before.last_withdrawal || self.last_revoked_token != before.last_revoked_token
     }
 
     /// Returns whether the account was disabled or reported since `before`.

@@ -150,7 +150,7 @@ impl Users {
             ends_grants: before.has_grants && affects_grants,
             new_proofs,
             logs_out_everywhere: before.has_grants && is_locked,
-            withdraws_invitations: before.has_role && before.last_withdrawal != after.last_withdrawal,
+            withdraws_invitations: before.has_role && after.has_withdrawn_since(&before),
             restored_since,
         };
         self.stage_follow_up(tx, &follow_up)?;

@@ -56,7 +56,7 @@ fn list() -> KeyList {
 /// Returns an account's list with one API key for each reason of a suspension.
 fn suspended_list() -> KeyList {
     let row = |digit: &str, account: u8, suspended_by: Option<SuspensionCause>| {
-        let issuer = Some(Issuer { account: [account; 16].into(), change: ChangeNumber::default() });
+        let issuer = Some(Issuer { account: [account; 16].into(), change: ChangeNumber::default(), token: None });
         let is_owner_disabled = suspended_by.is_none();
         let client = Client { is_owner_disabled, suspended_by, issuer, ..client(&KEY.replace('3', digit)) };
         OwnedClient { client, usage: Usage::default(), throttled_users: 0 }

@@ -1,15 +1,17 @@
 //! Invited accounts, and what ends with the operator who issued it (rule 16 of the account policy).
 
 use postern_admin::{Administration, AuditQuery, InvitationRefusal, Reason, RequestRefusal};
-use postern_core::model::{Language, Network, Refusal, Role, Secret};
+use postern_core::factor::security_key;
+use postern_core::model::{Language, Network, Permission, Refusal, Role, Secret};
 use postern_identity::backend::Settings;
 use postern_identity::users::{AccountState, Invitee};
 
-use super::roles::operator;
+use super::roles::{operator, with_scopes};
 use crate::harness::accounts::{BOB, HOUR, MINUTE, link_token_sent_to, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp};
 
 const GRACE: &str = "grace@example.org";
+const PERSONNEL: &[Permission] = &[Permission::SupportAccounts, Permission::ManageAccounts];
 const ROGUE: &str = "mallory@example.org";
 
 fn staff(address: &str) -> Invitee {
@@ -121,6 +123,52 @@ async fn invitations_and_recovery_links_end_with_the_role_of_their_issuer() {
         assert_eq!(admin.inspection().account(&GRACE).await.done().groups, [], "{end}");
         assert!(is_admitted(&app, BOB).await, "{end}");
     }
+}
+
+#[tokio::test]
+async fn invitations_and_recovery_links_end_with_the_token_that_issued_them() {
+    for end in ["revoke", "end sessions", "remove key"] {
+        let app = TestApp::open().await;
+        let admin = &app.portal.admin;
+        with_totp(&app).await;
+        let (browser, _) = operator(&app, ROGUE, Role::Administrator).await;
+        let owner = browser.as_operator().await.expect("a role");
+        let thief = with_scopes(&browser, PERSONNEL).await;
+        let token = thief.operator().actor().token.as_ref().expect("a token").id;
+        let key = browser.factor(&security_key::KIND).await.expect("a key");
+
+        thief.invitations().invite(staff(GRACE)).await.done();
+        owner.invitations().invite(staff(BOB)).await.done();
+        let link = thief.accounts().issue_recovery_link(&ADA).await.done();
+        let ticket = link.url.expose().split_once("ticket=").expect("a ticket").1;
+        assert!(app.portal.sign_in.read_recovery_link(ticket).await.is_ok());
+
+        match end {
+            "revoke" => owner.api_tokens().revoke(token).await.done(),
+            "end sessions" => admin.accounts().end_all_sessions(&ROGUE).await.done(),
+            _ => admin.accounts().remove_factor(&ROGUE, key).await.done(),
+        }
+        assert_eq!(app.portal.sign_in.read_recovery_link(ticket).await.refusal(), Refusal::LinkExpired, "{end}");
+        assert!(!is_admitted(&app, GRACE).await, "{end}");
+
+        app.portal.upkeep.catch_up().await.expect("a store");
+        assert_eq!(admin.inspection().account(&GRACE).await.done().groups, [], "{end}");
+        assert!(is_admitted(&app, BOB).await, "{end}");
+    }
+}
+
+#[tokio::test]
+async fn invitation_outlasts_the_expiry_of_its_token_and_the_revocation_of_another() {
+    let app = TestApp::open().await;
+    let (browser, mut key) = operator(&app, ADA, Role::Administrator).await;
+    with_scopes(&browser, PERSONNEL).await.invitations().invite(staff(GRACE)).await.done();
+    app.advance(HOUR * 48);
+
+    // Creating a token drops the expired one.
+    with_scopes(&app.visitor().await.sign_in_with_passkey(&mut key).await, PERSONNEL).await;
+    app.portal.admin.accounts().end_all_sessions(&ADA).await.done();
+
+    assert!(is_admitted(&app, GRACE).await);
 }
 
 #[tokio::test]
