@@ -53,6 +53,7 @@ mod operation;
 mod operator;
 mod overview;
 mod people;
+mod privileges;
 mod problems;
 mod refusal;
 mod spreadsheet;

@@ -44,6 +44,7 @@ admin-refusal-no-invitation = Für diese Adresse gibt es keine Einladung.
 admin-refusal-never-signed-in = Die Einladung wurde noch nicht angenommen.
 admin-refusal-no-reminder-needed = Diese Person hat bereits einen solchen Faktor.
 admin-refusal-administrators-invitation = Diese Einladung stammt von einem Administrator. Sie können sie erneut senden, aber nur ein Administrator kann sie ändern oder widerrufen.
+admin-refusal-outside-address = Sie können nur Adressen ohne „+“ in den Domains Ihrer Organisation einladen. Bitten Sie einen Administrator, diese Person einzuladen.
 admin-refusal-no-hardware-token = Kein Hardware-Token hat diese Seriennummer.
 admin-refusal-choose-person = Wählen Sie eine Person.
 admin-refusal-no-admin-token = Sie haben kein solches API-Token. Vielleicht wurde es schon widerrufen.

@@ -44,6 +44,7 @@ admin-refusal-no-invitation = This address has no invitation.
 admin-refusal-never-signed-in = The invitation has not been accepted yet.
 admin-refusal-no-reminder-needed = This person has such a factor already.
 admin-refusal-administrators-invitation = An administrator sent this invitation. You can resend it, but only an administrator can change or revoke it.
+admin-refusal-outside-address = You can invite only addresses at your organisation’s domains, without a “+”. Ask an administrator to invite this person.
 admin-refusal-no-hardware-token = No hardware token has this serial number.
 admin-refusal-choose-person = Choose a person.
 admin-refusal-no-admin-token = You have no such API token. It may have been revoked already.

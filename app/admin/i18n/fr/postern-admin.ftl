@@ -44,6 +44,7 @@ admin-refusal-no-invitation = Il n’y a pas d’invitation pour cette adresse.
 admin-refusal-never-signed-in = L’invitation n’a pas encore été acceptée.
 admin-refusal-no-reminder-needed = Cette personne a déjà un tel facteur.
 admin-refusal-administrators-invitation = Cette invitation provient d’un administrateur. Vous pouvez la renvoyer, mais seul un administrateur peut la modifier ou la révoquer.
+admin-refusal-outside-address = Vous ne pouvez inviter que des adresses des domaines de votre organisation, sans signe plus. Demandez à un administrateur d’inviter cette personne.
 admin-refusal-no-hardware-token = Aucun jeton matériel ne porte ce numéro de série.
 admin-refusal-choose-person = Choisissez une personne.
 admin-refusal-no-admin-token = Vous n’avez pas ce jeton d’API. Il a peut-être déjà été révoqué.

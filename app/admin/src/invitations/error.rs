@@ -5,7 +5,7 @@ use postern_web::api::problem_kind::BAD_SETTING;
 use postern_web::api::{Problem, ToProblem};
 use serde::{Deserialize, Serialize};
 
-use super::problems::{ADMINISTRATORS_INVITATION, NO_INVITATION, USER_NAME_TAKEN};
+use super::problems::{ADMINISTRATORS_INVITATION, NO_INVITATION, OUTSIDE_ADDRESS, USER_NAME_TAKEN};
 use crate::email::EmailRefusal;
 use crate::error::{AdminError, RequestRefusal, wraps};
 use crate::groups::GroupRefusal;
@@ -20,6 +20,8 @@ pub enum InvitationRefusal {
     NotFound,
     /// The operator may send this invitation again, but not change or revoke it.
     FromAdministrator,
+    /// The operator may invite only at the organisation's domains.
+    OutsideAddress,
     /// Another account has or had the user name.
     UserNameTaken,
     /// The directory sets the account's name.
@@ -43,6 +45,7 @@ impl InvitationRefusal {
             Self::Group(refusal) => refusal.message(),
             Self::NotFound => t!("admin-refusal-no-invitation"),
             Self::FromAdministrator => t!("admin-refusal-administrators-invitation"),
+            Self::OutsideAddress => t!("admin-refusal-outside-address"),
             Self::UserNameTaken => t!("import-name-taken"),
             Self::NameFromDirectory => t!("admin-refusal-name-from-directory"),
             Self::ChangedSincePreview => t!("admin-refusal-changed-since-preview"),
@@ -64,6 +67,7 @@ impl ToProblem for InvitationRefusal {
             Self::Group(refusal) => return refusal.to_problem(),
             Self::NotFound => NO_INVITATION,
             Self::FromAdministrator => ADMINISTRATORS_INVITATION,
+            Self::OutsideAddress => OUTSIDE_ADDRESS,
             Self::UserNameTaken => USER_NAME_TAKEN,
             Self::NameFromDirectory => NAME_FROM_DIRECTORY,
             Self::ChangedSincePreview => CHANGED_SINCE_PREVIEW,

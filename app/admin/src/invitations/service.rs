@@ -27,6 +27,7 @@ use crate::email::EmailService;
 use crate::error::{AdminError, RequestRefusal};
 use crate::groups::{GroupRefusal, GroupService};
 use crate::operator::Operator;
+use crate::privileges::is_outside;
 use crate::targets::{AccountRef, Targets, account_mut};
 
 /// The number of invitations on a page.
@@ -91,8 +92,8 @@ impl InvitationService {
     ///
     /// # Errors
     ///
-    /// Fails if the address or the user name is in use or reserved. Giving a user name or groups, and changing an
-    /// administrator's invitation, need `accounts:manage`.
+    /// Fails if the address or the user name is in use or reserved. Giving a user name or groups, inviting an outside
+    /// address and changing an administrator's invitation need `accounts:manage`.
     pub async fn invite(&self, invitee: Invitee) -> Result<Invitation> {
         self.require_for(&invitee)?;
         Ok(self.commit_invitation(&invitee, EarlierGroups::KeepUnlessGiven).await?.invitation)
@@ -103,7 +104,7 @@ impl InvitationService {
     ///
     /// # Errors
     ///
-    /// `NotFound` if the address has none, or it was accepted or revoked, and `TooManyEmails`.
+    /// `NotFound` if the address has none, or it was accepted or revoked, `OutsideAddress` and `TooManyEmails`.
     pub async fn resend(&self, address: &EmailAddress) -> Result<Invitation> {
         self.operator.require(SupportAccounts)?;
 
@@ -111,6 +112,9 @@ impl InvitationService {
         loop {
             let resent_by = self.operator.issue(&mut tx).await?;
             let (mut edit, invitation) = self.edit_invitation(&mut tx, address).await?;
+            if !invitation.is_from_administrator {
+                self.check_may_invite(address)?;
+            }
             let catalog = self.registry.current().await?;
             let invitation = PendingInvitation { resent_by, ..invitation };
             let sent = self.send_invitation(&mut tx, &mut edit, invitation, catalog.groups()).await?;
@@ -173,6 +177,13 @@ impl InvitationService {
         if invitee.needs_administrator() { self.operator.require(ManageAccounts) } else { Ok(()) }
     }
 
+    fn check_may_invite(&self, address: &EmailAddress) -> Result<(), InvitationRefusal> {
+        if is_outside(&self.backend, address) && !self.operator.has(ManageAccounts) {
+            return Err(self.operator.refuse(InvitationRefusal::OutsideAddress, ManageAccounts.scope()));
+        }
+        Ok(())
+    }
+
     pub(super) async fn commit_invitation(&self, invitee: &Invitee, earlier_groups: EarlierGroups) -> Result<Staged> {
         let mut tx = self.backend.begin();
         loop {
@@ -207,6 +218,7 @@ impl InvitationService {
         let earlier = account.clone();
         let is_from_administrator = self.operator.has(ManageAccounts);
         let invitation = if is_from_administrator || !has_administrators_grants(&edit.user) {
+            self.check_may_invite(&invitee.address)?;
             if earlier_groups == EarlierGroups::Replace || !groups.ids.is_empty() {
                 replace_groups(account_mut(&mut edit.user)?, &groups.ids)?;
             }

@@ -88,9 +88,10 @@ fn is_refused(frame: &Frame, name: &str) -> bool {
     match frame.flash.refusal_as() {
         Some(AdminRefusal::Request(RequestRefusal::Invalid(field))) => field == name,
         Some(AdminRefusal::Invitation(InvitationRefusal::UserNameTaken)) => name == field!(Invite.username),
-        Some(AdminRefusal::Request(RequestRefusal::Shared(Refusal::AddressTaken | Refusal::AddressReserved))) => {
-            name == field!(Invite.address)
-        }
+        Some(
+            AdminRefusal::Invitation(InvitationRefusal::OutsideAddress)
+            | AdminRefusal::Request(RequestRefusal::Shared(Refusal::AddressTaken | Refusal::AddressReserved)),
+        ) => name == field!(Invite.address),
         _ => false,
     }
 }

@@ -70,7 +70,8 @@ async fn first_available(
     Err(InternalError::Contended)
 }
 
-fn is_at_own_domain(backend: &Backend, address: &EmailAddress) -> bool {
+/// Returns whether an address is at one of the organisation's domains. A subaddress never is.
+pub fn is_at_own_domain(backend: &Backend, address: &EmailAddress) -> bool {
     let settings = &backend.settings;
     settings.sign_up.domains().chain(&settings.domains).any(|domain| domain.matches(&address.normalized()))
 }

@@ -106,11 +106,11 @@ async fn invitation_and_recovery_link_end_with_the_role_of_their_issuer() {
     assert_eq!(diagnose(&app, ADA).await, (vec![], vec![Reason::RecoveryLinkNeeded]));
     let help_desk = operator(&app, "help@example.org", Role::HelpDesk).await.0.as_operator().await.expect("a role");
     let until = help_desk.accounts().issue_recovery_link(&ADA).await.done().expires_at;
-    help_desk.invitations().invite(invitee(BOB)).await.done();
+    help_desk.invitations().invite(invitee("grace@example.org")).await.done();
     assert_eq!(diagnose(&app, ADA).await, (vec![RecoveryLink], vec![Reason::RecoveryLinkIssued { until }]));
     app.portal.admin.accounts().revoke_role(&"help@example.org").await.done();
     assert_eq!(diagnose(&app, ADA).await, (vec![], vec![Reason::RecoveryLinkNeeded]));
-    assert_eq!(diagnose(&app, BOB).await, (vec![], vec![Reason::InvitationRevoked]));
+    assert_eq!(diagnose(&app, "grace@example.org").await, (vec![], vec![Reason::InvitationRevoked]));
 }
 
 #[tokio::test]

@@ -5,6 +5,7 @@ mod authentication;
 mod bulk_actions;
 mod diagnosis;
 mod email;
+mod help_desk;
 mod invitations;
 mod issuers;
 mod leavers;

@@ -60,11 +60,16 @@ async fn help_desk_cannot_choose_a_user_name() {
     let named = Invitee { user_name: "admin".parse().ok(), ..invitee(GRACE) };
     assert_eq!(help_desk.invitations().invite(named).await.refusal(), RequestRefusal::Forbidden.into());
 
-    let invitation = help_desk.invitations().invite(invitee(GRACE)).await.done();
-    app.portal.admin.invitations().resend(&invitation.address.address.parse().expect("an address")).await.done();
-    assert!(is_random(&sign_up(&app, GRACE).await), "resending does not vouch for anybody");
     help_desk.invitations().invite(invitee(BOB)).await.done();
     assert_eq!(sign_up(&app, BOB).await, "bob");
+}
+
+#[tokio::test]
+async fn resending_does_not_vouch_for_anybody() {
+    let app = portal_with_domains(&[]).await;
+    help_desk(&app).await.invitations().invite(invitee(GRACE)).await.done();
+    app.portal.admin.invitations().resend(&invitee(GRACE).address).await.done();
+    assert!(is_random(&sign_up(&app, GRACE).await));
 }
 
 #[tokio::test]
