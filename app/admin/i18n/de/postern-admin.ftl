@@ -61,6 +61,7 @@ admin-refusal-still-in-directory = Diese Person ist im Verzeichnis noch aktiv. E
 admin-refusal-test-email-failed = Die Test-E-Mail wurde nicht gesendet: { $reply }
 admin-refusal-too-many-test-emails = Sie haben zu viele Test-E-Mails gesendet. Nächster Versuch: { $time }.
 admin-refusal-too-many-emails = Zu viele Einladungen oder Erinnerungen für dieses Postfach. Nächster Versuch: { $time }.
+admin-refusal-too-many-unlocks = Dieses Konto wurde innerhalb von 24 Stunden dreimal entsperrt. Wenden Sie sich an einen Administrator oder warten Sie. Nächster Versuch: { $time }.
 admin-refusal-too-many = Ein Konto kann höchstens 32 Gruppen, 5 Hardware-Tokens und 10 API-Tokens haben.
 admin-refusal-invalid-file = Nichts wurde gespeichert. Beheben Sie diese Probleme und versuchen Sie es dann noch einmal:
 admin-refusal-audit-log = Das Audit-Protokoll wurde verändert oder beschädigt:

@@ -61,6 +61,7 @@ admin-refusal-still-in-directory = This person is still enabled in the directory
 admin-refusal-test-email-failed = The test email was not sent: { $reply }
 admin-refusal-too-many-test-emails = You have sent too many test emails. Next attempt: { $time }.
 admin-refusal-too-many-emails = Too many invitations or reminders for this mailbox. Next attempt: { $time }.
+admin-refusal-too-many-unlocks = This account was unlocked three times within 24 hours. Ask an administrator, or wait. Next attempt: { $time }.
 admin-refusal-too-many = An account can have at most 32 groups, 5 hardware tokens and 10 API tokens.
 admin-refusal-invalid-file = Nothing was saved. Correct these problems, then try again:
 admin-refusal-audit-log = The audit log was modified or damaged:

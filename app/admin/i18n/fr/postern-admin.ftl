@@ -61,6 +61,7 @@ admin-refusal-still-in-directory = Cette personne est toujours active dans l’a
 admin-refusal-test-email-failed = L’e-mail de test n’a pas été envoyé : { $reply }
 admin-refusal-too-many-test-emails = Vous avez envoyé trop d’e-mails de test. Prochain essai : { $time }.
 admin-refusal-too-many-emails = Trop d’invitations ou de rappels pour cette boîte aux lettres. Prochain essai : { $time }.
+admin-refusal-too-many-unlocks = Ce compte a été déverrouillé trois fois en 24 heures. Contactez un administrateur ou patientez. Prochain essai : { $time }.
 admin-refusal-too-many = Un compte peut avoir au plus 32 groupes, 5 jetons matériels et 10 jetons d’API.
 admin-refusal-invalid-file = Rien n’a été enregistré. Corrigez ces problèmes, puis réessayez :
 admin-refusal-audit-log = Le journal d’audit a été modifié ou endommagé :

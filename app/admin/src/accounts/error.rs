@@ -1,10 +1,11 @@
 //! The refusals of the use cases for changes to accounts.
 
+use postern_core::model::Timestamp;
 use postern_web::api::problem_kind::BAD_SETTING;
 use postern_web::api::{Problem, ToProblem};
 use serde::{Deserialize, Serialize};
 
-use super::problems::{DISABLED_BY_DIRECTORY, LAST_ADMINISTRATOR, OWN_ACCOUNT, STILL_IN_DIRECTORY};
+use super::problems::{DISABLED_BY_DIRECTORY, LAST_ADMINISTRATOR, OWN_ACCOUNT, STILL_IN_DIRECTORY, TOO_MANY_UNLOCKS};
 use crate::email::EmailRefusal;
 use crate::error::{AdminError, RequestRefusal, wraps};
 use crate::problems::NAME_FROM_DIRECTORY;
@@ -24,6 +25,10 @@ pub enum AccountRefusal {
     DisabledByDirectory,
     /// The account cannot be deleted while its entry is enabled.
     StillInDirectory,
+    /// The help desk has reached its daily limit for this account.
+    TooManyUnlocks {
+        until: Timestamp,
+    },
 }
 
 wraps!(AccountRefusal, Email(EmailRefusal));
@@ -42,6 +47,9 @@ impl AccountRefusal {
             Self::NameFromDirectory => t!("admin-refusal-name-from-directory"),
             Self::DisabledByDirectory => t!("admin-refusal-disabled-by-directory"),
             Self::StillInDirectory => t!("admin-refusal-still-in-directory"),
+            Self::TooManyUnlocks { until } => {
+                t!("admin-refusal-too-many-unlocks", time = postern_identity::i18n::time::day_and_time(*until))
+            }
         }
     }
 }
@@ -51,6 +59,7 @@ impl ToProblem for AccountRefusal {
         let kind = match self {
             Self::Request(refusal) => return refusal.to_problem(),
             Self::Email(refusal) => return refusal.to_problem(),
+            Self::TooManyUnlocks { until } => return Problem::new(TOO_MANY_UNLOCKS, self.message()).retry_at(*until),
             Self::OwnAccount => OWN_ACCOUNT,
             Self::UnknownFingerprint => BAD_SETTING,
             Self::LastAdministrator => LAST_ADMINISTRATOR,

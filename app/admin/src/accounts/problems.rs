@@ -14,10 +14,13 @@ problem_kinds! {
         "Only the directory can enable this account.";
     STILL_IN_DIRECTORY: CONFLICT "still-in-directory" "Still in the directory"
         "The account can't be deleted while its entry in the directory is enabled.";
+    TOO_MANY_UNLOCKS: TOO_MANY_REQUESTS "too-many-unlocks" "Too many unlocks"
+        "Unlocking an account more than three times within 24 hours needs `accounts:manage`." retryable;
 }
 
 refusal_sets! {
     AccountUpdate: NOT_WITH_TOKEN, OWN_ACCOUNT, LAST_ADMINISTRATOR, TARGET_DISABLED, ADDRESS_TAKEN, ADDRESS_RESERVED,
-        ALREADY_ENROLLED, NAME_FROM_DIRECTORY, DISABLED_BY_DIRECTORY, STILL_IN_DIRECTORY, TOO_MANY_EMAILS;
+        ALREADY_ENROLLED, NAME_FROM_DIRECTORY, DISABLED_BY_DIRECTORY, STILL_IN_DIRECTORY, TOO_MANY_EMAILS,
+        TOO_MANY_UNLOCKS;
     AddressRelease: ADDRESS_NOT_RESERVED;
 }

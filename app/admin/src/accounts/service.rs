@@ -83,17 +83,24 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// Fails if the account is not found, or the operator may not change it.
+    /// `TooManyUnlocks`, unless the operator has `accounts:manage`.
+    /// Also fails if the account is not found, or the operator may not change it.
     pub async fn unblock(&self, account: AccountRef<'_>) -> Result<()> {
         let found = self.targets.find_target(SupportAccounts, account).await?;
-        self.reset_email_code_failures(&found.user).await?;
-        self.targets
-            .update_account(found.id, |edit| {
-                self.reset_attempts(edit);
-                radius::clear_failures(edit);
-                Ok(self.targets.notified_change(AccountChange::Unblocked))
-            })
-            .await
+        self.targets.update_account(found.id, |edit| self.unlock(edit)).await?;
+        Ok(self.reset_email_code_failures(&found.user).await?)
+    }
+
+    fn unlock(&self, edit: &mut UserEdit<'_>) -> Result<Change> {
+        if !self.operator.has(ManageAccounts) {
+            let unlocks = &mut account_mut(&mut edit.user)?.help_desk_unlocks;
+            let refuse = |until| self.operator.refuse(AccountRefusal::TooManyUnlocks { until }, ManageAccounts.scope());
+            unlocks.count(self.backend.now()).map_err(refuse)?;
+        }
+
+        self.reset_attempts(edit);
+        radius::clear_failures(edit);
+        Ok(self.targets.notified_change(AccountChange::Unblocked))
     }
 
     /// Removes all second factors, recovery codes and app passwords, and ends all sessions. An account that had a
@@ -105,7 +112,6 @@ impl AccountService {
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn reset_factors(&self, account: AccountRef<'_>) -> Result<()> {
         let found = self.find_other_target(SupportAccounts, account).await?;
-        self.reset_email_code_failures(&found.user).await?;
         self.targets
             .update_account(found.id, |edit| {
                 // The failed attempts applied to the factors being removed.
@@ -195,7 +201,6 @@ impl AccountService {
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn recover(&self, account: AccountRef<'_>, lost: &[FactorId]) -> Result<IssuedRecoveryLink> {
         let found = self.find_other_target(SupportAccounts, account).await?;
-        self.reset_email_code_failures(&found.user).await?;
 
         let mut tx = self.backend.begin();
         let link = loop {

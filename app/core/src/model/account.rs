@@ -8,7 +8,7 @@ use serde_bytes::ByteBuf;
 use super::{
     ActionCounts, AdminToken, AppPassword, ChangeHistory, ChangeNumber, DeviceHandle, DeviceId, DirectoryLink,
     EmailAddress, FactorId, FactorRecord, FactorState, FactorStrength, GroupId, Issuer, Language, RadiusFailures,
-    RoleGrant, SourceEntry, TimeBounds, Timestamp, TrustedBrowsers, UserName, secret,
+    RecentUnlocks, RoleGrant, SourceEntry, TimeBounds, Timestamp, TrustedBrowsers, UserName, secret,
 };
 
 /// The maximum number of known browsers per account. The least recently seen is evicted first.
@@ -105,6 +105,9 @@ pub struct Account {
     /// The failed attempts and lockouts at applications that use RADIUS.
     #[serde(default, skip_serializing_if = "RadiusFailures::is_empty")]
     pub radius_failures: RadiusFailures,
+    /// The unlocks by operators without `accounts:manage`.
+    #[serde(default, skip_serializing_if = "RecentUnlocks::is_empty")]
+    pub help_desk_unlocks: RecentUnlocks,
 }
 
 /// An invitation that was not accepted yet.
@@ -236,6 +239,7 @@ impl Account {
             trusted_browsers: TrustedBrowsers::new(),
             app_passwords: Vec::new(),
             radius_failures: RadiusFailures::default(),
+            help_desk_unlocks: RecentUnlocks::default(),
         }
     }
 

@@ -27,6 +27,7 @@ pub mod secret;
 mod time;
 mod trusted_browser;
 pub mod typed_text;
+mod unlocks;
 mod user;
 mod user_name;
 
@@ -61,5 +62,6 @@ pub use role::{AdminToken, AdminTokenValue, Permission, Role, RoleGrant, Unknown
 pub use secret::Secret;
 pub use time::{TimeBounds, Timestamp};
 pub use trusted_browser::{TrustedBrowser, TrustedBrowsers};
+pub use unlocks::RecentUnlocks;
 pub use user::{Proof, SessionEntry, SessionOrigin, Subject, TransferState, User};
 pub use user_name::{InvalidUserName, UserName};

@@ -1,10 +1,11 @@
 //! What the help desk cannot grant.
 
-use postern_admin::{Administration, InvitationRefusal};
+use postern_admin::{AccountRefusal, Administration, InvitationRefusal, Reason};
 use postern_core::model::{Language, Role};
 use postern_identity::users::Invitee;
 
 use super::roles::operator;
+use crate::harness::accounts::{BOB, HOUR};
 use crate::harness::{ADA, ResultExt, TestApp};
 use crate::identity::user_names::portal_with_domains;
 
@@ -34,4 +35,51 @@ async fn help_desk_invites_only_at_the_organisations_domains() {
     invitations.resend(&invitee(OUTSIDER).address).await.done();
     app.portal.admin.invitations().revoke(&invitee(OUTSIDER).address).await.done();
     assert_eq!(invitations.invite_again(&OUTSIDER).await.refusal(), InvitationRefusal::OutsideAddress);
+}
+
+#[tokio::test]
+async fn help_desk_unlocks_an_account_three_times_a_day_and_an_administrator_always() {
+    let app = TestApp::open().await;
+    app.account(ADA).await;
+    app.account(BOB).await;
+    let accounts = help_desk(&app).await.accounts();
+    let (colleague, mut key) = operator(&app, "desk@example.org", Role::HelpDesk).await;
+    let until = app.now() + HOUR * 24;
+
+    for _ in 0..3 {
+        accounts.unblock(&ADA).await.done();
+    }
+    let refused = colleague.as_operator().await.expect("a role").accounts().unblock(&ADA).await;
+    assert_eq!(refused.refusal(), AccountRefusal::TooManyUnlocks { until });
+    accounts.unblock(&BOB).await.done();
+    app.portal.admin.accounts().unblock(&ADA).await.done();
+
+    app.advance(HOUR * 24);
+    let colleague = app.visitor().await.sign_in_with_passkey(&mut key).await;
+    colleague.as_operator().await.expect("a role").accounts().unblock(&ADA).await.done();
+}
+
+#[tokio::test]
+async fn help_desk_has_no_other_way_to_make_email_codes_short_again() {
+    let app = TestApp::open().await;
+    app.account(ADA).await;
+    let accounts = help_desk(&app).await.accounts();
+    for _ in 0..3 {
+        accounts.unblock(&ADA).await.done();
+    }
+    for _ in 0..2 {
+        let guesser = app.visitor().await;
+        guesser.request_sign_in(ADA).await.done();
+        let wrong = guesser.wrong_emailed_code().await;
+        for _ in 0..5 {
+            guesser.submit_sign_in_code(&wrong).await.refusal();
+        }
+    }
+
+    accounts.unblock(&ADA).await.refusal();
+    accounts.reset_factors(&ADA).await.done();
+    accounts.issue_recovery_link(&ADA).await.done();
+
+    let reasons = app.portal.admin.diagnosis().diagnose(&ADA, None, None).await.done().reasons;
+    assert!(reasons.contains(&Reason::LongerCodes), "{reasons:?}");
 }

@@ -1,0 +1,39 @@
+//! Limits how often the help desk unlocks an account. Each unlock allows new guesses, and over RADIUS a guess needs
+//! nothing else.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::Timestamp;
+
+/// How many unlocks are allowed within any [`PERIOD`].
+const MAX_UNLOCKS: usize = 3;
+
+const PERIOD: Duration = Duration::from_hours(24);
+
+/// When an account was last unlocked, oldest first.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct RecentUnlocks(Vec<Timestamp>);
+
+impl RecentUnlocks {
+    /// Returns whether nothing was counted.
+    pub const fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Counts an unlock.
+    ///
+    /// # Errors
+    /// After three within 24 hours, returns when the next one is allowed.
+    pub fn count(&mut self, now: Timestamp) -> Result<(), Timestamp> {
+        self.0.retain(|at| now.is_within(*at, PERIOD));
+        if self.0.len() >= MAX_UNLOCKS {
+            return Err(self.0[0] + PERIOD);
+        }
+
+        self.0.push(now);
+        Ok(())
+    }
+}
