@@ -21,7 +21,8 @@ pub(crate) fn routes() -> ApiRouter<Authorizer> {
 /// What to do. `accounts:support` allows all actions except these: `set-address`, `add-group`, `remove-group` and
 /// `delete` need `accounts:manage`, and the role actions `roles:manage`. Changing an account that has a role needs
 /// `roles:manage` as well. An admin token cannot `grant-role`, nor `approve-key` or `enable` for an account with a
-/// role.
+/// role. `enable` also needs `accounts:manage` for an account with a group or an outside address, and
+/// `applications:manage` for one that an access rule names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema, strum::IntoStaticStr)]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]

@@ -12,6 +12,7 @@ use postern_identity::users::{Suspension, UserEdit, address_of, tables};
 use super::error::{AccountRefusal, Result};
 use super::service::AccountService;
 use crate::error::RequestRefusal;
+use crate::privileges::Privileges;
 use crate::targets::{AccountRef, account_mut, has_confirmed_key};
 
 impl AccountService {
@@ -44,16 +45,15 @@ impl AccountService {
     /// # Errors
     ///
     /// `DisabledByDirectory`, `NotWithToken` for an account with a role, or an address that is taken.
-    /// Also fails if the account is not found, or the operator may not change it.
+    /// Also fails if the account is not found, or the operator could not grant what it has.
     pub async fn enable(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_target(SupportAccounts, account).await?.id;
 
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.targets.edit(&mut tx, id).await?;
-            if edit.user.role().is_some() {
-                self.operator.require_person()?;
-            }
+            self.check_may_enable(&mut tx, &edit).await?;
+
             let account = account_mut(&mut edit.user)?;
             if account.disabled_at.take().is_none() && account.disabled_by_directory_at().is_some() {
                 return Err(AccountRefusal::DisabledByDirectory.into());
@@ -64,6 +64,18 @@ impl AccountService {
                 return Ok(());
             }
         }
+    }
+
+    /// Checks that the operator could grant everything that the account would get back.
+    pub(crate) async fn check_may_enable(&self, tx: &mut Transaction<'_>, edit: &UserEdit<'_>) -> Result<()> {
+        let catalog = self.registry.read(tx).await?;
+        for permission in Privileges::new(&catalog).permissions_to_enable(&self.backend, edit.id, &edit.user) {
+            self.operator.require(permission)?;
+        }
+        if edit.user.role().is_some() {
+            self.operator.require_person()?;
+        }
+        Ok(())
     }
 
     /// Resumes the API keys of an account, unless an operator or the directory still has it disabled.

@@ -54,7 +54,7 @@ pub struct AccountService {
     users: Users,
     pub(super) repository: UserRepository,
     audit: AuditLog,
-    registry: Registry,
+    pub(super) registry: Registry,
     pub(super) api_keys: Arc<dyn ApiKeys>,
     pub(super) deletion: AccountDeletion,
 }

@@ -4,7 +4,7 @@ use std::net::IpAddr;
 
 use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::model::Permission::ReadAccounts;
+use postern_core::model::Permission::{self, ReadAccounts};
 use postern_core::model::{Event, EventKind, EventSource, Network};
 use postern_identity::applications::ApplicationAccess;
 use postern_identity::users::inviter_name;
@@ -15,6 +15,7 @@ use crate::error::Result;
 use crate::groups::GroupView;
 use crate::inspection::AccountView;
 use crate::invitations::has_administrators_grants;
+use crate::privileges::Privileges;
 use crate::targets::AccountRef;
 
 /// Everything about one person.
@@ -38,6 +39,8 @@ pub struct Person {
     pub inviter: Option<String>,
     /// Whether the invitation is one that only an administrator may revoke or replace.
     pub has_administrators_grants: bool,
+    /// What an operator needs to enable the account.
+    pub permissions_to_enable: Vec<Permission>,
     /// Whether an email code alone does not sign the person in.
     pub requires_second_factor: bool,
     /// Whether this is the operator's own account.
@@ -93,6 +96,7 @@ impl DiagnosisService {
             token_factors: tokens.map(|token| token.factor.to_string()).collect(),
             inviter,
             has_administrators_grants: has_administrators_grants(user),
+            permissions_to_enable: Privileges::new(&catalog).permissions_to_enable(&self.backend, found.id, user),
             requires_second_factor: assurance::requires_second_factor(user),
             is_operator: self.operator.actor().id == Some(found.id),
         })

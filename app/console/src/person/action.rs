@@ -113,6 +113,7 @@ impl PersonAction {
         let is_revoked = context.has_reason(|reason| *reason == Reason::InvitationRevoked);
         let was_invited = account.state == AccountState::Invited && !account.has_unsent_invitation;
         let may_replace_invitation = !person.has_administrators_grants || context.may(ManageAccounts);
+        let may_enable = person.permissions_to_enable.iter().all(|permission| context.may(*permission));
 
         let applies = match self {
             Self::Unblock => {
@@ -139,7 +140,7 @@ impl PersonAction {
             Self::EndSessions => account.state == AccountState::Active,
             Self::RevokeRole => account.role.is_some(),
             Self::Disable => !context.is_disabled_by(DisabledBy::Operator),
-            Self::Enable => context.is_disabled_by(DisabledBy::Operator),
+            Self::Enable => context.is_disabled_by(DisabledBy::Operator) && may_enable,
             Self::ConfirmAddress => context.proposed_address().is_some(),
             Self::Unlink => context.link().is_some(),
             Self::Delete => true,

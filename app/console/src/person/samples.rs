@@ -171,6 +171,7 @@ fn bruno() -> Person {
         token_factors: Vec::new(),
         inviter: None,
         has_administrators_grants: true,
+        permissions_to_enable: Vec::new(),
         requires_second_factor: true,
         is_operator: false,
     }

@@ -1,10 +1,12 @@
 //! What the help desk cannot grant.
 
-use postern_admin::{AccountRefusal, Administration, InvitationRefusal, Reason};
+use postern_admin::{AccountRefusal, Administration, InvitationRefusal, Reason, RequestRefusal};
+use postern_core::model::Permission::{ManageAccounts, ManageApplications, SupportAccounts};
 use postern_core::model::{Language, Role};
+use postern_identity::applications::ApplicationFields;
 use postern_identity::users::Invitee;
 
-use super::roles::operator;
+use super::roles::{operator, with_scopes};
 use crate::harness::accounts::{BOB, HOUR};
 use crate::harness::{ADA, ResultExt, TestApp};
 use crate::identity::user_names::portal_with_domains;
@@ -82,4 +84,33 @@ async fn help_desk_has_no_other_way_to_make_email_codes_short_again() {
 
     let reasons = app.portal.admin.diagnosis().diagnose(&ADA, None, None).await.done().reasons;
     assert!(reasons.contains(&Reason::LongerCodes), "{reasons:?}");
+}
+
+#[tokio::test]
+async fn enabling_needs_the_permission_to_grant_what_comes_back() {
+    let app = portal_with_domains(&["example.org"]).await;
+    let admin = &app.portal.admin;
+    let member = "member@example.org";
+    let named = "named@example.org";
+    for address in [ADA, OUTSIDER, member, named] {
+        app.account(address).await;
+    }
+    admin.groups().add_member(&member, &"finance".parse().expect("a group")).await.done();
+    let payroll = ApplicationFields {
+        name: Some("Payroll".to_owned()),
+        redirect_uris: Some(vec!["https://payroll.example.org/callback".to_owned()]),
+        who: Some(vec![named.to_owned()]),
+        ..ApplicationFields::default()
+    };
+    admin.applications().register(&payroll).await.done();
+    let help_desk = help_desk(&app).await.accounts();
+    let (boss, _) = operator(&app, "boss@example.org", Role::Administrator).await;
+
+    for (address, scope) in [(OUTSIDER, ManageAccounts), (member, ManageAccounts), (named, ManageApplications)] {
+        help_desk.disable(&address).await.done();
+        assert_eq!(help_desk.enable(&address).await.refusal(), RequestRefusal::Forbidden.into(), "{address}");
+        with_scopes(&boss, &[SupportAccounts, scope]).await.accounts().enable(&address).await.done();
+    }
+    help_desk.disable(&ADA).await.done();
+    help_desk.enable(&ADA).await.done();
 }

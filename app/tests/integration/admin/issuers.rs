@@ -238,7 +238,7 @@ async fn help_desk_neither_takes_over_nor_revives_an_invitation_of_an_administra
     let plain = |address: &str| Invitee::new(address.parse().expect("an address"), Language::English);
     admin.invitations().invite(staff(BOB)).await.done();
     admin.accounts().disable(&BOB).await.done();
-    help_desk.accounts().enable(&BOB).await.done();
+    admin.accounts().enable(&BOB).await.done();
     assert_eq!(help_desk.invitations().invite(plain(BOB)).await.refusal(), InvitationRefusal::FromAdministrator);
     assert_eq!(admin.invitations().invite(plain(BOB)).await.done().groups.len(), 1, "inviting again keeps the groups");
 

@@ -144,7 +144,8 @@ const PERSON_FORMS: &[(&str, (&str, &str), &[Role])] = &[
     ("approve-key", ("fingerprint", "1A2B-3C4D-5E6F-7A8B-9C0D"), SUPPORT),
     ("name", ("name", "Grace"), SUPPORT),
     ("change", ("action", "disable"), SUPPORT),
-    ("change", ("action", "enable"), SUPPORT),
+    // Grace is in a group.
+    ("change", ("action", "enable"), MANAGE),
     ("address", ("address", "other@example.org"), MANAGE),
     ("groups", ("group", "staff"), MANAGE),
     ("role", ("role", "auditor"), MANAGE),
