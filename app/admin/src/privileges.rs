@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use postern_core::model::Permission::{self, ManageAccounts, ManageApplications, ManageRoles, SupportAccounts};
+use postern_core::model::Permission::{self, ManageAccounts, ManageApplications, ManageRoles};
 use postern_core::model::{EmailAddress, User, UserId};
 use postern_core::rules::gate::{Member, Requirement};
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
@@ -46,17 +46,25 @@ impl<'a> Privileges<'a> {
         Self { groups: catalog.groups(), named_ids, named_addresses }
     }
 
-    /// Returns the permissions that an operator needs to enable an account.
+    /// Returns the permissions to grant what an account has, which an operator needs to enable it.
     pub fn permissions_to_enable(&self, backend: &Backend, id: UserId, user: &User) -> Vec<Permission> {
-        let mut permissions = vec![SupportAccounts];
-        let Some(row) = PersonRow::of(user) else { return permissions };
-
+        let Some(row) = PersonRow::of(user) else { return Vec::new() };
         let has_group = row.groups.iter().any(|group| !self.groups.is_deleted(*group));
         let is_colleague = row.address.parse().is_ok_and(|address: EmailAddress| !is_outside(backend, &address));
+
+        let mut permissions = Vec::new();
         permissions.extend((has_group || !is_colleague).then_some(ManageAccounts));
         permissions.extend(self.is_named(id, &row).then_some(ManageApplications));
         permissions.extend(row.has_role.then_some(ManageRoles));
         permissions
+    }
+
+    /// Returns whether an account has something that the directory cannot grant: a role, a group from an operator, or a
+    /// rule that names it.
+    pub fn exceed_directory(&self, id: UserId, row: &PersonRow) -> bool {
+        let is_from_directory = |group| row.entry.as_ref().is_some_and(|entry| entry.groups.contains(group));
+        let has_other_group = row.groups.iter().any(|it| !is_from_directory(it) && !self.groups.is_deleted(*it));
+        row.has_role || has_other_group || self.is_named(id, row)
     }
 
     fn is_named(&self, id: UserId, row: &PersonRow) -> bool {

@@ -329,7 +329,7 @@ pub fn disable(user: &mut User, now: Timestamp) {
     }
 }
 
-/// Like [`disable`] for an account that follows the directory, with a mark that only the directory lifts.
+/// Like [`disable`] for an account that follows the directory, with a mark that stays until its entry is back.
 pub fn disable_by_directory(user: &mut User, now: Timestamp) {
     revoke_on_disabling(user, now);
     if let Some(link) = user.account.as_mut().and_then(|account| account.directory.as_mut()) {

@@ -220,6 +220,8 @@ pub struct EntryProblem {
 pub enum EntryProblemKind {
     /// The account loses its mapped groups but stays enabled, because nobody else could administer the portal.
     LastAdministrator,
+    /// The entry is back, but the account has more than the directory gives, so an administrator must enable it.
+    AwaitsEnabling,
     /// The account or the address has changed during the run, or its record cannot be read.
     NotApplied,
     /// The entry has no stable id.
@@ -241,6 +243,7 @@ impl EntryProblemKind {
     pub fn message(self) -> String {
         match self {
             Self::LastAdministrator => t!("directory-problem-last-administrator"),
+            Self::AwaitsEnabling => t!("directory-problem-awaits-enabling"),
             Self::NotApplied => t!("directory-problem-not-applied"),
             Self::NoId => t!("directory-problem-no-id"),
             Self::DuplicateId => t!("directory-problem-duplicate-id"),

@@ -21,7 +21,7 @@ pub enum AccountRefusal {
     LastAdministrator,
     /// The directory sets the account's name.
     NameFromDirectory,
-    /// Only the directory has disabled the account, so no operator can enable it.
+    /// Only the directory has disabled the account, and its entry is not back.
     DisabledByDirectory,
     /// The account cannot be deleted while its entry is enabled.
     StillInDirectory,

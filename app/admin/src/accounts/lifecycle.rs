@@ -40,7 +40,7 @@ impl AccountService {
     }
 
     /// Lets a disabled account sign in again, and lifts the suspension of its API keys. Nothing else is revived. If
-    /// the directory has disabled it too, it stays disabled until the directory enables it.
+    /// its entry in the directory is disabled or missing, it stays disabled.
     ///
     /// # Errors
     ///
@@ -52,9 +52,10 @@ impl AccountService {
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.targets.edit(&mut tx, id).await?;
-            self.check_may_enable(&mut tx, &edit).await?;
+            self.check_may_enable(&edit).await?;
 
             let account = account_mut(&mut edit.user)?;
+            account.accept_return();
             if account.disabled_at.take().is_none() && account.disabled_by_directory_at().is_some() {
                 return Err(AccountRefusal::DisabledByDirectory.into());
             }
@@ -67,8 +68,8 @@ impl AccountService {
     }
 
     /// Checks that the operator could grant everything that the account would get back.
-    pub(crate) async fn check_may_enable(&self, tx: &mut Transaction<'_>, edit: &UserEdit<'_>) -> Result<()> {
-        let catalog = self.registry.read(tx).await?;
+    pub(crate) async fn check_may_enable(&self, edit: &UserEdit<'_>) -> Result<()> {
+        let catalog = self.registry.refresh().await?;
         for permission in Privileges::new(&catalog).permissions_to_enable(&self.backend, edit.id, &edit.user) {
             self.operator.require(permission)?;
         }

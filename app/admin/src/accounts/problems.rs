@@ -11,7 +11,7 @@ problem_kinds! {
     LAST_ADMINISTRATOR: CONFLICT "last-administrator" "Last administrator"
         "The change would leave the portal without an administrator.";
     DISABLED_BY_DIRECTORY: CONFLICT "disabled-by-directory" "Disabled by the directory"
-        "Only the directory can enable this account.";
+        "The account can't be enabled while its entry in the directory is disabled or missing.";
     STILL_IN_DIRECTORY: CONFLICT "still-in-directory" "Still in the directory"
         "The account can't be deleted while its entry in the directory is enabled.";
     TOO_MANY_UNLOCKS: TOO_MANY_REQUESTS "too-many-unlocks" "Too many unlocks"

@@ -155,8 +155,10 @@ impl DiagnosisService {
     ) -> Result<Findings> {
         let user = &found.user;
         if user.is_disabled() {
+            let awaits_enabling = user.account.as_ref().is_some_and(Account::awaits_enabling);
             let reasons = user.account.iter().flat_map(DisabledBy::of).map(|by| match by {
                 DisabledBy::Operator => Reason::Disabled,
+                DisabledBy::Directory if awaits_enabling => Reason::AwaitsEnabling,
                 DisabledBy::Directory => Reason::DisabledByDirectory,
             });
             return Ok(Findings { methods: Vec::new(), reasons: reasons.collect() });

@@ -15,6 +15,8 @@ pub enum Reason {
     Disabled,
     /// The directory has disabled the account, because its entry is disabled, has expired or is missing.
     DisabledByDirectory,
+    /// The entry is back in the directory, and an administrator must enable the account.
+    AwaitsEnabling,
     /// There is no account. Signing in creates one.
     NoAccount,
     /// There is no account, and the sign-up policy does not allow creating one.

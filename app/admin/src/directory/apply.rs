@@ -12,9 +12,10 @@ use postern_core::model::{
 };
 use postern_directory::plan::Change;
 use postern_directory::{ChangeKind, EntryProblemKind};
-use postern_identity::applications::Groups;
+use postern_identity::applications::{Groups, Registry};
 use postern_identity::audit::Action;
 use postern_identity::backend::Backend;
+use postern_identity::users::records::PersonRow;
 use postern_identity::users::{
     ApiKeys, Suspension, UserEdit, Users, address_factor, address_of, has_unverified_address, user_names,
 };
@@ -25,6 +26,7 @@ use crate::error::{AdminError, RequestRefusal, wraps};
 use crate::groups::{GroupRefusal, GroupService};
 use crate::invitations::InvitationService;
 use crate::operator::Operator;
+use crate::privileges::Privileges;
 use crate::targets::{Targets, account_mut, record_change};
 
 /// Why a change is not applied. The run reports it, and goes on.
@@ -51,6 +53,7 @@ pub(super) struct Applier {
     invitations: InvitationService,
     backend: Arc<Backend>,
     users: Users,
+    registry: Registry,
     api_keys: Arc<dyn ApiKeys>,
 }
 
@@ -64,6 +67,7 @@ impl Administration {
             invitations: self.invitations(),
             backend: self.dependencies.backend.clone(),
             users: self.dependencies.users.clone(),
+            registry: self.dependencies.registry.clone(),
             api_keys: self.dependencies.api_keys.clone(),
         }
     }
@@ -190,6 +194,7 @@ impl Applier {
         entry: SourceEntry,
         groups: &Groups,
     ) -> Result<()> {
+        let enables = self.enables(edit, change).await?;
         let address = address_of(&edit.user)?.ok_or(RequestRefusal::NoAccount)?;
         let account = account_mut(&mut edit.user)?;
 
@@ -221,8 +226,9 @@ impl Applier {
         let disabled_at = account.disabled_by_directory_at();
         let is_enabled = entry.is_enabled();
         account.directory = Some(Box::new(DirectoryLink { entry, disabled_at }));
-        if is_enabled && disabled_at.is_some() {
-            self.mark_enabled(tx, edit).await?;
+        if enables {
+            account.accept_return();
+            self.accounts.resume_if_enabled(tx, edit).await?;
             events.push(self.operator.event(Action::AccountEnabled));
         } else if !is_enabled && disabled_at.is_none() {
             self.mark_disabled(tx, edit).await?;
@@ -239,11 +245,26 @@ impl Applier {
         Ok(self.api_keys.suspend_keys(tx, edit.id, &edit.user, Suspension::Disabled).await?)
     }
 
-    async fn mark_enabled(&self, tx: &mut Transaction<'_>, edit: &mut UserEdit<'_>) -> Result<()> {
-        if let Some(link) = &mut account_mut(&mut edit.user)?.directory {
-            link.disabled_at = None;
+    /// Returns whether a change lifts the directory's mark. Fails if its actor could not grant what would come back.
+    async fn enables(&self, edit: &UserEdit<'_>, change: &Change<'_>) -> Result<bool> {
+        let is_marked = edit.user.account.as_ref().and_then(Account::disabled_by_directory_at).is_some();
+        if !is_marked || !change.after.is_enabled() {
+            return Ok(false);
         }
-        Ok(self.accounts.resume_if_enabled(tx, edit).await?)
+        if change.is_resolution {
+            self.accounts.check_may_enable(edit).await?;
+            return Ok(true);
+        }
+        if change.kind() != ChangeKind::Enable {
+            return Ok(false);
+        }
+
+        let catalog = self.registry.refresh().await?;
+        let row = PersonRow::of(&edit.user).ok_or(RequestRefusal::NoAccount)?;
+        if Privileges::new(&catalog).exceed_directory(edit.id, &row) {
+            return Err(ApplyRefusal::Outdated.into());
+        }
+        Ok(true)
     }
 }
 

@@ -1,7 +1,7 @@
 //! What the use cases for listing and showing accounts return. Times are RFC 3339.
 
 use postern_core::model::{Account, AdminToken, DisplayAddress, GroupName, Role};
-use postern_directory::LinkView;
+use postern_directory::{LinkStatus, LinkView};
 use postern_identity::users::AccountState;
 use postern_sso::oidc::DeviceView;
 use serde::{Deserialize, Serialize};
@@ -147,6 +147,11 @@ pub struct AccountView {
 }
 
 impl AccountView {
+    /// Returns whether the account's entry is disabled or missing, so that no operator can let the person in.
+    pub fn has_left_directory(&self) -> bool {
+        self.directory.as_ref().is_some_and(|link| link.status != LinkStatus::Enabled)
+    }
+
     /// Returns the groups that operators have given, and can take away.
     pub fn operator_groups(&self) -> impl Iterator<Item = &GroupName> {
         self.groups.iter().filter(|group| self.directory.as_ref().is_none_or(|link| !link.groups.contains(group)))

@@ -503,6 +503,7 @@ console-reason-disabled = Das Konto ist deaktiviert.
     .operator = Das Konto wurde manuell deaktiviert.
     .entry-disabled = Das Verzeichnis hat das Konto deaktiviert, weil der Eintrag deaktiviert oder abgelaufen ist. Aktivieren Sie die Person dort.
     .entry-missing = Das Verzeichnis hat das Konto deaktiviert, weil der Eintrag fehlt. Stellen Sie ihn dort wieder her, oder heben Sie die Verknüpfung auf und aktivieren Sie dann das Konto.
+    .entry-back = Der Eintrag ist wieder im Verzeichnis aktiv. Ein Administrator muss das Konto aktivieren, weil es eine Rolle oder Zugriff hat, der nicht aus dem Verzeichnis stammt.
 console-reason-invited = Die Einladung gilt bis { $time }.
 console-reason-invitation-not-sent = Es wurde noch keine Einladung gesendet.
 console-reason-invitation-expired = Die Einladung ist abgelaufen.
@@ -622,6 +623,7 @@ console-person-disable = Deaktivieren
     .directory = Das Verzeichnis hat das Konto bereits deaktiviert. Deaktivieren Sie es zusätzlich, bleibt es deaktiviert, wenn das Verzeichnis die Person wieder aktiviert.
 console-person-enable = Aktivieren
     .question = { $name } aktivieren?
+    .role = Dieses Konto hat eine Rolle und erhält wieder Zugriff auf die Konsole.
     .text = Die Person kann sich wieder anmelden, und ihre API-Schlüssel funktionieren wieder. Frühere Sitzungen und App-Passwörter bleiben ungültig.
     .invited = Die Person hat sich nie angemeldet und braucht danach eine neue Einladung.
     .done = { $name } wurde aktiviert.
@@ -987,6 +989,11 @@ console-directory-outcome = Abgeschlossen
     .interrupted = Unterbrochen
 console-directory-attention = Verzeichnis öffnen
     .last-administrator = Eine ausgeschiedene Person hat noch Zugriff
+    .returns =
+        { $count ->
+            [one] { $number } ausgeschiedene Person ist zurück im Verzeichnis und wartet auf die Aktivierung
+           *[other] { $number } ausgeschiedene Personen sind zurück im Verzeichnis und warten auf die Aktivierung
+        }
     .adoptions =
         { $count ->
             [one] { $number } Konto wartet auf die Verknüpfung mit dem Verzeichnis

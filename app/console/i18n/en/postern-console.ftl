@@ -505,6 +505,7 @@ console-reason-disabled = The account is disabled.
     .operator = An operator has disabled the account.
     .entry-disabled = The directory has disabled the account, because the entry is disabled or has expired. Enable the person there.
     .entry-missing = The directory has disabled the account, because the entry is gone. Restore it there, or unlink the account and then enable it.
+    .entry-back = The entry is back in the directory. An administrator must enable the account, because it has a role or access that the directory did not give.
 console-reason-invited = The invitation is valid until { $time }.
 console-reason-invitation-not-sent = No invitation has been sent yet.
 console-reason-invitation-expired = The invitation has expired.
@@ -624,6 +625,7 @@ console-person-disable = Disable
     .directory = The directory has disabled the account already. If you disable it too, it stays disabled when the directory enables the person again.
 console-person-enable = Enable
     .question = Enable { $name }?
+    .role = This account has a role, and gets its access to the admin console back.
     .text = They can sign in again, and their API keys work again. Earlier sessions and app passwords stay ended.
     .invited = They have never signed in, so they then need a new invitation.
     .done = { $name } was enabled.
@@ -989,6 +991,11 @@ console-directory-outcome = Completed
     .interrupted = Interrupted
 console-directory-attention = Open the directory
     .last-administrator = A leaver still has access
+    .returns =
+        { $count ->
+            [one] { $number } leaver is back in the directory, and waits to be enabled
+           *[other] { $number } leavers are back in the directory, and wait to be enabled
+        }
     .adoptions =
         { $count ->
             [one] { $number } account waits to be linked to the directory

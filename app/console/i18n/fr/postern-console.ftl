@@ -504,6 +504,7 @@ console-reason-disabled = Le compte est désactivé.
     .operator = Le compte a été désactivé manuellement.
     .entry-disabled = L’annuaire a désactivé le compte, car l’entrée est désactivée ou a expiré. Activez la personne dans l’annuaire.
     .entry-missing = L’annuaire a désactivé le compte, car l’entrée a disparu. Rétablissez-la dans l’annuaire, ou dissociez le compte puis activez-le.
+    .entry-back = L’entrée est de retour dans l’annuaire. Un administrateur doit activer le compte, car il a un rôle ou un accès qui ne vient pas de l’annuaire.
 console-reason-invited = L’invitation est valable jusqu’au { $time }.
 console-reason-invitation-not-sent = Aucune invitation n’a encore été envoyée.
 console-reason-invitation-expired = L’invitation a expiré.
@@ -623,6 +624,7 @@ console-person-disable = Désactiver
     .directory = L’annuaire a déjà désactivé le compte. Si vous le désactivez aussi, il reste désactivé quand l’annuaire réactive la personne.
 console-person-enable = Activer
     .question = Activer { $name } ?
+    .role = Ce compte a un rôle et retrouvera son accès à la console.
     .text = La personne peut se reconnecter et ses clés d’API fonctionnent à nouveau. Les anciennes sessions et les anciens mots de passe d’application ne sont pas rétablis.
     .invited = La personne ne s’est jamais connectée : il lui faudra une nouvelle invitation.
     .done = Le compte de { $name } a été activé.
@@ -988,6 +990,11 @@ console-directory-outcome = Terminée
     .interrupted = Interrompue
 console-directory-attention = Ouvrir l’annuaire
     .last-administrator = Une personne partie a encore accès
+    .returns =
+        { $count ->
+            [one] { $number } personne est de retour dans l’annuaire et attend son activation
+           *[other] { $number } personnes sont de retour dans l’annuaire et attendent leur activation
+        }
     .adoptions =
         { $count ->
             [one] { $number } compte attend d’être lié à l’annuaire

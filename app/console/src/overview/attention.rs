@@ -5,6 +5,7 @@ use std::time::Duration;
 use postern_admin::checks::{Check, Severity};
 use postern_admin::{Administrators, Overview, RejectedInvitations};
 use postern_core::model::Permission;
+use postern_directory::EntryProblemKind;
 use postern_identity::i18n::{self, Message};
 use postern_identity::users::StatusFilter;
 use postern_web::ui::prelude::*;
@@ -19,7 +20,7 @@ use crate::{Frame, paths};
 /// From this age on, the chart of a demo has a noticeable gap.
 const OLD_SAMPLE_HISTORY: Duration = Duration::from_hours(7 * 24);
 
-const MAX_NAMED_CONFLICTS: usize = 3;
+const MAX_NAMED_ENTRIES: usize = 3;
 
 struct Problem {
     icon: IconName,
@@ -37,6 +38,7 @@ pub fn panel(frame: &Frame, report: &Report) -> AnyView {
     let tasks = [
         old_sample_history(frame, &report.overview),
         rejected_invitations(frame, &report.rejected),
+        last_run.and_then(returned_leavers),
         last_run.and_then(waiting_adoptions),
         last_run.and_then(directory_conflicts),
         not_enrolled(frame, &report.overview),
@@ -112,11 +114,19 @@ fn waiting_adoptions(report: &postern_directory::Report) -> Option<Problem> {
     (count > 0 && report.hold.is_none()).then(|| directory_problem(Tone::Warning, message))
 }
 
+fn returned_leavers(report: &postern_directory::Report) -> Option<Problem> {
+    let returns: Vec<_> = report.problems.iter().filter(|it| it.kind == EntryProblemKind::AwaitsEnabling).collect();
+    let count = returns.len();
+    let title = t_count!("console-directory-attention", "returns", count = count);
+    let addresses: Vec<_> = returns.iter().filter_map(|it| it.person.address.clone()).take(MAX_NAMED_ENTRIES).collect();
+    (count > 0).then(|| directory_problem(Tone::Warning, Message::new(title, names_in_sentence(&addresses, count))))
+}
+
 fn directory_conflicts(report: &postern_directory::Report) -> Option<Problem> {
     let count = report.counts.conflicts;
     let title = t_count!("console-directory-attention", "conflicts", count = count);
     let first = report.conflicts.iter().filter_map(|conflict| conflict.person.address.clone());
-    let addresses: Vec<_> = first.take(MAX_NAMED_CONFLICTS).collect();
+    let addresses: Vec<_> = first.take(MAX_NAMED_ENTRIES).collect();
     (count > 0).then(|| directory_problem(Tone::Warning, Message::new(title, names_in_sentence(&addresses, count))))
 }
 

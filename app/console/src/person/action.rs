@@ -140,7 +140,9 @@ impl PersonAction {
             Self::EndSessions => account.state == AccountState::Active,
             Self::RevokeRole => account.role.is_some(),
             Self::Disable => !context.is_disabled_by(DisabledBy::Operator),
-            Self::Enable => context.is_disabled_by(DisabledBy::Operator) && may_enable,
+            Self::Enable => {
+                may_enable && context.has_reason(|it| matches!(it, Reason::Disabled | Reason::AwaitsEnabling))
+            }
             Self::ConfirmAddress => context.proposed_address().is_some(),
             Self::Unlink => context.link().is_some(),
             Self::Delete => true,
@@ -214,7 +216,7 @@ impl PersonAction {
             Self::EndSessions => t!("console-person-end-sessions", "done", name = name),
             Self::RevokeRole => t!("console-person-revoke-role", "done", name = name),
             Self::Disable => t!("console-person-disable", "done", name = name),
-            Self::Enable if account.disabled_by.contains(&DisabledBy::Directory) => {
+            Self::Enable if account.has_left_directory() => {
                 t!("console-person-enable", "done-still-disabled", name = name)
             }
             Self::Enable => t!("console-person-enable", "done", name = name),

@@ -129,11 +129,12 @@ fn question(context: &PersonContext, action: PersonAction, item: &str) -> Option
         }
         PersonAction::Enable => {
             let text = match account.last_used_at {
-                _ if context.is_disabled_by(DisabledBy::Directory) => t!("console-person-enable", "directory"),
+                _ if account.has_left_directory() => t!("console-person-enable", "directory"),
                 Some(_) => t!("console-person-enable", "text"),
                 None => t!("console-person-enable", "invited"),
             };
-            (t!("console-person-enable", "question", name = name), None, vec![Some(text)])
+            let role = account.role.map(|_| t!("console-person-enable", "role"));
+            (t!("console-person-enable", "question", name = name), role, vec![Some(text)])
         }
         PersonAction::Delete => (
             t!("console-person-delete", "question", name = name),

@@ -123,6 +123,7 @@ fn describe(reason: &Reason, context: &PersonContext) -> String {
             t!("console-reason-disabled", "entry-missing")
         }
         Reason::DisabledByDirectory => t!("console-reason-disabled", "entry-disabled"),
+        Reason::AwaitsEnabling => t!("console-reason-disabled", "entry-back"),
         Reason::NoAccount | Reason::SignUpClosed | Reason::AddressReserved | Reason::MailboxDisabled => {
             t!("admin-refusal-no-account")
         }

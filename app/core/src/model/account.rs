@@ -263,6 +263,18 @@ impl Account {
         self.directory.as_ref()?.disabled_at
     }
 
+    /// Returns whether the account's entry is back, and the directory has left it to an operator to enable the account.
+    pub fn awaits_enabling(&self) -> bool {
+        self.directory.as_ref().is_some_and(|link| link.disabled_at.is_some() && link.entry.is_enabled())
+    }
+
+    /// Lifts the directory's mark, if the entry is enabled.
+    pub fn accept_return(&mut self) {
+        if let Some(link) = self.directory.as_mut().filter(|link| link.entry.is_enabled()) {
+            link.disabled_at = None;
+        }
+    }
+
     /// Returns the entry of the directory that the account follows.
     pub fn source_entry(&self) -> Option<&SourceEntry> {
         self.directory.as_ref().map(|link| &link.entry)

@@ -9,7 +9,8 @@ use super::{EmailAddress, GroupId, Timestamp};
 pub struct DirectoryLink {
     /// The entry as it was last applied.
     pub entry: SourceEntry,
-    /// When the directory disabled the account. An operator's mark is separate, and neither lifts the other.
+    /// When the directory disabled the account. An operator's mark is separate, and the directory never lifts it. An
+    /// operator can lift this one only while the entry is enabled.
     pub disabled_at: Option<Timestamp>,
 }
 

@@ -12,6 +12,7 @@ const DIGEST_BYTES: usize = 16;
 
 /// What a plan needs to know about an account.
 #[derive(Clone, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct KnownAccount {
     pub id: UserId,
     /// Normalised.
@@ -22,6 +23,10 @@ pub struct KnownAccount {
     /// Whether the account has signed in, and has an address that it has not verified.
     pub has_unverified_address: bool,
     pub has_role: bool,
+    /// Whether it has something that the directory cannot grant, so that only an operator can enable it.
+    pub is_privileged: bool,
+    /// Whether its entry came back in an earlier run, and no operator has enabled or disabled it.
+    pub has_undecided_return: bool,
     /// All its groups.
     pub groups: Vec<GroupName>,
     /// The entry that it follows.
@@ -73,9 +78,15 @@ impl Change<'_> {
         let Some(before) = self.before().filter(|before| before.id == self.after.id) else { return ChangeKind::Adopt };
         match (before.is_enabled(), self.after.is_enabled()) {
             (true, false) => ChangeKind::Disable,
-            (false, true) => ChangeKind::Enable,
+            (false, true) if !self.is_privileged_return() => ChangeKind::Enable,
             _ => ChangeKind::Update,
         }
+    }
+
+    /// Returns whether a leaver's entry is back, but the account stays disabled.
+    pub(super) fn is_privileged_return(&self) -> bool {
+        let is_return = self.after.is_enabled() && self.before().is_some_and(|before| !before.is_enabled());
+        is_return && self.account.is_some_and(|account| account.is_privileged)
     }
 
     fn leaves(&self) -> impl Iterator<Item = &GroupName> {
@@ -86,7 +97,9 @@ impl Change<'_> {
     pub(super) fn takes_access(&self) -> bool {
         match self.kind() {
             ChangeKind::Disable => true,
-            ChangeKind::Update => self.after.is_enabled() && self.leaves().next().is_some(),
+            ChangeKind::Update => {
+                self.after.is_enabled() && !self.is_privileged_return() && self.leaves().next().is_some()
+            }
             ChangeKind::Adopt | ChangeKind::Enable | ChangeKind::Create => false,
         }
     }

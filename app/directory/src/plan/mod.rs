@@ -115,6 +115,9 @@ impl<'a> Plan<'a> {
         if let Some(address) = change.after.proposed_address(&account.address) {
             self.proposals.push(Proposal { person: change.person(), address: address.to_string() });
         }
+        if change.is_privileged_return() || (account.has_undecided_return && change.after.is_enabled()) {
+            self.problems.push(EntryProblem { kind: EntryProblemKind::AwaitsEnabling, person: change.person() });
+        }
         if change.after != *before {
             self.changes.push(change);
         }

@@ -42,6 +42,8 @@ fn local(name: &str) -> KnownAccount {
         display_name: None,
         has_unverified_address: false,
         has_role: false,
+        is_privileged: false,
+        has_undecided_return: false,
         groups: Vec::new(),
         entry: None,
     }

@@ -58,6 +58,9 @@ pub struct PersonRow {
     /// See [`has_unverified_address`].
     #[serde(default)]
     pub has_unverified_address: bool,
+    /// Whether its entry is back, and no operator has enabled or disabled the account.
+    #[serde(default)]
+    pub has_undecided_return: bool,
     /// The entry of the directory that the account follows. Its texts keep their case.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub entry: Option<Box<SourceEntry>>,
@@ -91,6 +94,7 @@ impl PersonRow {
             created_at: account.created_at,
             last_sign_in: Timestamp::from_millis(last_sign_in - last_sign_in.rem_euclid(MILLIS_PER_DAY)),
             has_unverified_address: has_unverified_address(user),
+            has_undecided_return: account.awaits_enabling() && account.disabled_at.is_none(),
             entry: account.source_entry().cloned().map(Box::new),
         })
     }

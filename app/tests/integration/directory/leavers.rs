@@ -59,6 +59,36 @@ async fn leaver_loses_all_access_and_returning_revives_none() {
 }
 
 #[tokio::test]
+async fn leaver_who_has_more_than_the_directory_gives_is_enabled_only_by_an_operator() {
+    for privilege in ["role", "group", "rule"] {
+        let app = TestApp::open().await;
+        let admin = &app.portal.admin;
+        let directory = follow_ada_and_bob(&app).await;
+        match privilege {
+            "role" => admin.accounts().grant_role(&ADA, Role::Auditor, None).await.done(),
+            "group" => {
+                admin.groups().add_member(&ADA, &"board".parse().expect("a group")).await.done();
+            }
+            _ => register(&app, &[Client { who: Some(ADA), ..NOTES }]).await,
+        }
+        set_disabled(&app, &directory, "ada", true).await;
+
+        set_disabled(&app, &directory, "ada", false).await;
+        directory.edit("ada", |entry| entry.display_name = Some("Another name".to_owned()));
+        let report = app.confirm_directory().await;
+        assert_eq!(problems(&report), [(EntryProblemKind::AwaitsEnabling, "ada")], "{privilege}");
+        assert!(is_disabled(&app, ADA).await, "{privilege}");
+
+        admin.accounts().disable(&ADA).await.done();
+        assert_eq!(problems(&app.sync_directory().await), [], "{privilege}");
+
+        admin.accounts().enable(&ADA).await.done();
+        assert_eq!(problems(&app.sync_directory().await), [], "{privilege}");
+        assert!(!is_disabled(&app, ADA).await, "{privilege}");
+    }
+}
+
+#[tokio::test]
 async fn api_keys_are_suspended_while_either_mark_is_set() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;

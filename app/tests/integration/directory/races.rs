@@ -167,3 +167,19 @@ async fn account_that_is_unlinked_meanwhile_is_not_disabled() {
     assert_eq!(problems(&run.finish().await), [(EntryProblemKind::NotApplied, "bob")]);
     assert!(!is_disabled(&app, BOB).await);
 }
+
+#[tokio::test]
+async fn leaver_who_gets_a_role_during_the_run_is_not_enabled() {
+    let app = TestApp::open().await;
+    let directory = follow_ada_and_bob(&app).await;
+    directory.edit("bob", |entry| entry.is_disabled = true);
+    app.sync_directory().await;
+    directory.edit("ada", |entry| entry.is_disabled = true);
+    directory.edit("bob", |entry| entry.is_disabled = false);
+
+    let run = PausedRun::begin(&app).await;
+    app.portal.admin.accounts().grant_role(&BOB, Role::Auditor, None).await.done();
+
+    assert_eq!(problems(&run.finish().await), [(EntryProblemKind::NotApplied, "bob")]);
+    assert!(is_disabled(&app, BOB).await);
+}

@@ -133,7 +133,17 @@ impl Model {
         let result = self.expect_leaver(index).await;
         self.directory.entries.edit(&id, |entry| entry.is_disabled = false);
         self.confirm_directory().await;
-        result
+        result?;
+
+        let account = self.account().await;
+        let is_privileged = self.role_keys.is_some() || account.groups.iter().any(|it| it.as_str() != MAPPED_GROUP);
+        assert_eq!(
+            account.state == AccountState::Disabled,
+            is_privileged,
+            "G7, G8: the directory gives back exactly what it can grant"
+        );
+        self.app.portal.admin.accounts().enable(&self.address).await.done();
+        Some(())
     }
 
     /// Gives a new entry of the attacker the owner's names and one of her addresses, before or after it has an account.

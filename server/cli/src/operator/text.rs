@@ -356,6 +356,9 @@ fn refused_application(ApplicationVerdict { name, access, .. }: &ApplicationVerd
 fn reason_text(reason: &Reason) -> String {
     match reason {
         Reason::Disabled => "the account is disabled. Run `postern accounts enable`.".to_owned(),
+        Reason::AwaitsEnabling => {
+            "the entry is back in the directory. If the person has returned, run `postern accounts enable`.".to_owned()
+        }
         Reason::DisabledByDirectory => {
             "the directory has disabled the account. Enable the person there, or unlink the account first.".to_owned()
         }

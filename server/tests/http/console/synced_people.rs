@@ -111,6 +111,22 @@ async fn operator_can_add_and_lift_only_their_own_mark_of_disabling() {
 }
 
 #[tokio::test]
+async fn returned_leaver_with_a_role_needs_attention_and_is_enabled_after_a_warning() {
+    let mut portal = Portal::open().await;
+    portal.app.services().admin.accounts().grant_role(&GRACE, Role::Auditor, None).await.expect("a role");
+    portal.sync([Entry { is_disabled: true, ..graces_entry() }]).await;
+    portal.sync([graces_entry()]).await;
+    assert!(portal.administrator.open("/admin").await.text().contains("1 leaver is back in the directory"));
+
+    let question = portal.ask("enable").await.expect("a link");
+    assert!(question.text().contains("This account has a role"), "{}", question.text());
+    let page = portal.administrator.submit(&question, CHANGE, &[]).await;
+
+    assert!(page.text().contains("Grace Hopper was enabled."), "{}", page.text());
+    assert_eq!(portal.account().await.disabled_by, []);
+}
+
+#[tokio::test]
 async fn deletion_is_explained_while_the_entry_is_enabled_and_offered_afterwards() {
     let mut portal = Portal::open().await;
     let page = portal.ask("delete").await.expect("a link");

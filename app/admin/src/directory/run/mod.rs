@@ -148,7 +148,7 @@ impl DirectoryRun {
         }
         let entries = Entries::new(entries);
         let catalog = self.service.registry.refresh().await?;
-        let accounts = self.known_accounts(catalog.groups()).await?;
+        let accounts = self.known_accounts(&catalog).await?;
         let mut plan = self.plan(&entries, &accounts, catalog.groups()).await?;
         let is_preview = self.request == DirectoryRequest::Preview;
         run.outcome = if is_preview { plan.outcome() } else { self.confirm_and_apply(&mut plan).await? };
