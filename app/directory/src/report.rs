@@ -45,6 +45,8 @@ pub enum Hold {
     Empty,
     /// More than 5 people, and more than a tenth, would be disabled or lose a group.
     MassChange,
+    /// As many leavers would be enabled again.
+    MassReturn,
 }
 
 impl Hold {

@@ -29,6 +29,9 @@ pub fn health_text(status: &DirectoryStatus, program: &str) -> String {
         Health::NotConfirmed => {
             format!("no account follows the directory until the first run is confirmed; run {review}")
         }
+        Health::Held if status.hold == Some(Hold::MassReturn) => {
+            format!("a run is held. {} Run {review}", hold_text(Hold::MassReturn))
+        }
         Health::Held => {
             let reason = status.hold.map_or("", hold_text);
             format!("a run is held, so leavers may still have access. {reason} Run {review}")
@@ -53,6 +56,9 @@ pub const fn hold_text(hold: Hold) -> &'static str {
              ldap.bind_dn may read."
         }
         Hold::MassChange => "More than a tenth of the people would lose access. Check that this is intended.",
+        Hold::MassReturn => {
+            "Many leavers would be enabled again. Check ldap.user_filter, and what ldap.bind_dn may read."
+        }
     }
 }
 

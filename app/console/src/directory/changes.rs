@@ -18,7 +18,7 @@ pub fn waiting_panel(frame: &Frame, report: &Report, invites: bool) -> Option<An
     let (tone, Message { title, text }) = match report.hold {
         None => (Tone::Neutral, message!("console-directory-adoptions")),
         Some(hold @ Hold::FirstRun) => (Tone::Neutral, hold_reason(hold)),
-        Some(hold @ (Hold::Empty | Hold::MassChange)) => (Tone::Negative, hold_reason(hold)),
+        Some(hold @ (Hold::Empty | Hold::MassChange | Hold::MassReturn)) => (Tone::Negative, hold_reason(hold)),
     };
 
     let lists = lists_by_kind(&report.waiting, counts, omitted);

@@ -36,6 +36,7 @@ pub fn hold_reason(hold: Hold) -> Message {
         Hold::FirstRun => message!("console-directory-first-run"),
         Hold::Empty => message!("console-directory-empty"),
         Hold::MassChange => message!("console-directory-mass-change"),
+        Hold::MassReturn => message!("console-directory-mass-return"),
     }
 }
 

@@ -322,6 +322,21 @@ fn losses_are_held_above_five_people_and_a_tenth() {
 }
 
 #[test]
+fn many_returns_are_held_whatever_else_is() {
+    for (returns, leavers, hold, waiting) in
+        [(5, 1, None, 0), (6, 1, Some(Hold::MassReturn), 6), (6, 7, Some(Hold::MassChange), 13)]
+    {
+        let mut case = Case::company(20);
+        for account in &mut case.accounts[..returns] {
+            account.entry.as_mut().expect("an entry").status = EntryStatus::Disabled;
+        }
+        case.entries.truncate(20 - leavers);
+
+        assert_eq!((case.report().hold, case.waiting().len()), (hold, waiting));
+    }
+}
+
+#[test]
 fn joiner_and_explicit_leaver_do_not_wait_behind_a_hold() {
     let mut case = Case::company(20);
     case.entries = vec![disabled("p0"), entry("ada")];
