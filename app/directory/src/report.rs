@@ -220,7 +220,9 @@ pub struct EntryProblem {
 #[serde(rename_all = "kebab-case")]
 #[schema(as = DirectoryProblemKind)]
 pub enum EntryProblemKind {
-    /// The account loses its mapped groups but stays enabled, because nobody else could administer the portal.
+    /// The directory has disabled the account, and nobody else can administer the portal.
+    NoAdministrator,
+    /// The entry of the last administrator is missing. The account loses its mapped groups, but stays enabled.
     LastAdministrator,
     /// The entry is back, but the account has more than the directory gives, so an administrator must enable it.
     AwaitsEnabling,
@@ -244,6 +246,7 @@ impl EntryProblemKind {
     /// Returns what is wrong and what helps, in the current language.
     pub fn message(self) -> String {
         match self {
+            Self::NoAdministrator => t!("directory-problem-no-administrator"),
             Self::LastAdministrator => t!("directory-problem-last-administrator"),
             Self::AwaitsEnabling => t!("directory-problem-awaits-enabling"),
             Self::NotApplied => t!("directory-problem-not-applied"),
@@ -267,9 +270,10 @@ pub struct Proposal {
 }
 
 impl Report {
-    /// Returns the leaver who stays enabled as the last administrator, if there is one.
-    pub fn enabled_leaver(&self) -> Option<&EntryProblem> {
-        self.problems.iter().find(|problem| problem.kind == EntryProblemKind::LastAdministrator)
+    /// Returns the last administrator if they have left, whether or not their account is disabled.
+    pub fn departed_administrator(&self) -> Option<&EntryProblem> {
+        let kinds = [EntryProblemKind::NoAdministrator, EntryProblemKind::LastAdministrator];
+        self.problems.iter().find(|problem| kinds.contains(&problem.kind))
     }
 
     /// Sets `counts` from the lists.

@@ -184,7 +184,7 @@ impl Sources {
         let service = self.admin.directory();
         let Some(status) = service.status().await.map_err(admin_error)? else { return Ok(Vec::new()) };
         let report = service.report().await.map_err(admin_error)?;
-        Ok(vec![directory::judge(&status, report.as_ref().and_then(Report::enabled_leaver), self.program)])
+        Ok(vec![directory::judge(&status, report.as_ref().and_then(Report::departed_administrator), self.program)])
     }
 
     async fn check_applications(&self) -> Result<Vec<Finding>> {

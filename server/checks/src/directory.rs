@@ -4,15 +4,15 @@ use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, Finding};
 use postern_directory::{DirectoryStatus, EntryProblem, Health, Hold};
 
-/// `enabled_leaver` is the leaver whom the latest run has left enabled as the last administrator.
-pub(crate) fn judge(status: &DirectoryStatus, enabled_leaver: Option<&EntryProblem>, program: &str) -> Finding {
+/// `departed_administrator` is the last administrator, if the latest run has found that they have left.
+pub(crate) fn judge(status: &DirectoryStatus, departed_administrator: Option<&EntryProblem>, program: &str) -> Finding {
     let severity = match status.health {
         Health::Ok => Good,
         Health::NotConfirmed => Advice,
         Health::Held | Health::Failing | Health::Overdue => Problem,
     };
 
-    match enabled_leaver {
+    match departed_administrator {
         Some(leaver) if severity != Problem => Check::DirectoryRuns.finding(Problem, leaver_text(leaver)),
         _ => Check::DirectoryRuns.finding(severity, health_text(status, program)),
     }

@@ -118,7 +118,7 @@ impl Applier {
         }
     }
 
-    /// The last administrator stays enabled, but loses the directory's groups and the applications that those open.
+    /// A last administrator whose entry is missing stays enabled, but loses the directory's groups.
     async fn apply_without_disabling(&self, change: &Change<'_>) -> Result<(), InternalError> {
         let mut change = change.clone();
         change.after.status = EntryStatus::Enabled;
@@ -231,16 +231,23 @@ impl Applier {
             self.accounts.resume_if_enabled(tx, edit).await?;
             events.push(self.operator.event(Action::AccountEnabled));
         } else if !is_enabled && disabled_at.is_none() {
-            self.mark_disabled(tx, edit).await?;
+            self.mark_disabled(tx, edit, change.after.status).await?;
             events.push(self.operator.event(Action::AccountDisabled));
         }
 
         Ok(events.into_iter().try_for_each(|event| record_change(edit, event.into()))?)
     }
 
-    async fn mark_disabled(&self, tx: &mut Transaction<'_>, edit: &mut UserEdit<'_>) -> Result<()> {
-        // This holds for the command line too, which may be linking the entry.
-        require_other_administrator(tx, edit).await?;
+    async fn mark_disabled(
+        &self,
+        tx: &mut Transaction<'_>,
+        edit: &mut UserEdit<'_>,
+        status: EntryStatus,
+    ) -> Result<()> {
+        // A missing entry may be due to a wrong filter, which must not lock everybody out of the console.
+        if status == EntryStatus::Missing {
+            require_other_administrator(tx, edit).await?;
+        }
         assurance::disable_by_directory(&mut edit.user, tx.now);
         Ok(self.api_keys.suspend_keys(tx, edit.id, &edit.user, Suspension::Disabled).await?)
     }

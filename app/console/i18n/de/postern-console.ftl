@@ -990,7 +990,7 @@ console-directory-outcome = Abgeschlossen
     .failed = Fehlgeschlagen
     .interrupted = Unterbrochen
 console-directory-attention = Verzeichnis öffnen
-    .last-administrator = Eine ausgeschiedene Person hat noch Zugriff
+    .last-administrator = Der letzte Administrator ist ausgeschieden
     .returns =
         { $count ->
             [one] { $number } ausgeschiedene Person ist zurück im Verzeichnis und wartet auf die Aktivierung

@@ -992,7 +992,7 @@ console-directory-outcome = Completed
     .failed = Failed
     .interrupted = Interrupted
 console-directory-attention = Open the directory
-    .last-administrator = A leaver still has access
+    .last-administrator = The last administrator has left
     .returns =
         { $count ->
             [one] { $number } leaver is back in the directory, and waits to be enabled

@@ -991,7 +991,7 @@ console-directory-outcome = Terminée
     .failed = Échec
     .interrupted = Interrompue
 console-directory-attention = Ouvrir l’annuaire
-    .last-administrator = Une personne partie a encore accès
+    .last-administrator = Le dernier administrateur est parti
     .returns =
         { $count ->
             [one] { $number } personne est de retour dans l’annuaire et attend son activation

@@ -99,7 +99,7 @@ fn directory_problem(tone: Tone, message: Message) -> Problem {
 fn directory_runs(report: &Report, tone: Tone) -> Vec<Problem> {
     let Some(directory) = &report.directory else { return Vec::new() };
     let health = health_problem(&directory.status).map(|(_, message)| message);
-    let leaver = directory.report.as_ref().and_then(postern_directory::Report::enabled_leaver);
+    let leaver = directory.report.as_ref().and_then(postern_directory::Report::departed_administrator);
     let leaver =
         leaver.map(|it| Message::new(t!("console-directory-attention", "last-administrator"), it.kind.message()));
 

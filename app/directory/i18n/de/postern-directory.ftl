@@ -23,6 +23,7 @@ directory-conflict-unverified-address = Das Konto mit dieser Adresse hat sie nic
 directory-conflict-address-taken = Das Konto mit dieser Adresse ist mit einem anderen Eintrag verknüpft. Korrigieren Sie die Adresse im Verzeichnis oder heben Sie diese Verknüpfung auf.
 directory-conflict-address-reserved = Diese Adresse ist für das Konto reserviert, das sie hatte. Geben Sie die Adresse frei oder geben Sie dem Eintrag eine andere.
 directory-problem-last-administrator = Diese ausgeschiedene Person ist der letzte Administrator, deshalb bleibt das Konto aktiv. Vergeben Sie die Rolle an eine andere Person und bestätigen Sie deren Schlüssel.
+directory-problem-no-administrator = Das Verzeichnis hat den letzten Administrator deaktiviert. Führen Sie auf dem Server „postern accounts role grant ACCOUNT administrator --key FINGERPRINT“ aus, oder führen Sie „postern setup-link“ aus und verwenden Sie eine andere Adresse.
 directory-problem-awaits-enabling = Der Eintrag ist zurück, aber das Konto bleibt deaktiviert: Es hat eine Rolle oder Zugriff, der nicht aus dem Verzeichnis stammt. Aktivieren Sie das Konto, wenn die Person wirklich zurückgekehrt ist, und deaktivieren Sie es andernfalls.
 directory-problem-not-applied = Die Änderung ließ sich nicht anwenden, zum Beispiel weil sich das Konto während des Abgleichs geändert hat. Der nächste Abgleich versucht es erneut.
 directory-problem-no-id = Der Eintrag hat keine feste ID. Prüfen Sie ldap.kind und ob ldap.bind_dn entryUUID oder objectGUID lesen darf.

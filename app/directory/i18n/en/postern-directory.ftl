@@ -23,6 +23,7 @@ directory-conflict-unverified-address = The account with this address has not ve
 directory-conflict-address-taken = The account with this address is linked to another entry. Correct the address in the directory, or unlink that account.
 directory-conflict-address-reserved = This address is reserved for the account that had it. Release the address, or give the entry another one.
 directory-problem-last-administrator = This leaver is the last administrator, so the account stays enabled. Grant the role to someone else and confirm their key.
+directory-problem-no-administrator = The directory has disabled the last administrator. On the server, run “postern accounts role grant ACCOUNT administrator --key FINGERPRINT”, or run “postern setup-link” and use another address.
 directory-problem-awaits-enabling = The entry is back, but the account stays disabled: it has a role or access that the directory did not give. Enable the account if the person has really returned, and otherwise disable it.
 directory-problem-not-applied = The change could not be applied, for example because the account changed during the run. The next run tries again.
 directory-problem-no-id = The entry has no stable ID. Check ldap.kind, and that ldap.bind_dn may read entryUUID or objectGUID.

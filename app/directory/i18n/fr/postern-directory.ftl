@@ -23,6 +23,7 @@ directory-conflict-unverified-address = Le compte qui a cette adresse ne l’a p
 directory-conflict-address-taken = Le compte qui a cette adresse est lié à une autre entrée. Corrigez l’adresse dans l’annuaire ou dissociez ce compte.
 directory-conflict-address-reserved = Cette adresse est réservée au compte qui l’avait. Libérez l’adresse ou attribuez-en une autre à l’entrée.
 directory-problem-last-administrator = Cette personne est partie mais reste le dernier administrateur, son compte reste donc actif. Attribuez le rôle à une autre personne et confirmez sa clé.
+directory-problem-no-administrator = L’annuaire a désactivé le dernier administrateur. Sur le serveur, exécutez « postern accounts role grant ACCOUNT administrator --key FINGERPRINT », ou exécutez « postern setup-link » et utilisez une autre adresse.
 directory-problem-awaits-enabling = L’entrée est de retour, mais le compte reste désactivé : il a un rôle ou un accès qui ne vient pas de l’annuaire. Activez le compte si la personne est vraiment revenue, sinon désactivez-le.
 directory-problem-not-applied = La modification n’a pas pu être appliquée, par exemple parce que le compte a changé pendant la synchronisation. La prochaine synchronisation réessaiera.
 directory-problem-no-id = L’entrée n’a pas d’identifiant stable. Vérifiez ldap.kind, et que ldap.bind_dn peut lire entryUUID ou objectGUID.

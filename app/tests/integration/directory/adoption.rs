@@ -165,13 +165,13 @@ async fn disabled_entry_disables_the_account_that_it_adopts() {
 }
 
 #[tokio::test]
-async fn linking_a_disabled_entry_does_not_disable_the_last_administrator() {
+async fn linking_a_disabled_entry_disables_even_the_last_administrator() {
     let app = TestApp::open().await;
     operator(&app, CAROL, Role::Administrator).await;
     let directory = follow_ada_and_bob(&app).await;
     directory.add(Entry { is_disabled: true, ..FakeDirectory::entry("carol", CAROL, &[]) });
     assert_eq!(app.run_directory(link("carol", CAROL)).await.run.outcome, Outcome::Completed);
-    assert!(!is_disabled(&app, CAROL).await);
+    assert!(is_disabled(&app, CAROL).await);
 }
 
 #[tokio::test]

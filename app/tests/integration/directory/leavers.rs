@@ -181,7 +181,7 @@ async fn both_marks_survive_a_restore() {
 }
 
 #[tokio::test]
-async fn last_administrator_stays_enabled_until_there_is_another_but_loses_groups() {
+async fn missing_last_administrator_stays_enabled_until_there_is_another_but_loses_groups() {
     let app = TestApp::open().await;
     let (ada, _) = operator(&app, ADA, Role::Administrator).await;
     let directory = follow_ada_and_bob(&app).await;
@@ -201,13 +201,31 @@ async fn last_administrator_stays_enabled_until_there_is_another_but_loses_group
 }
 
 #[tokio::test]
-async fn one_of_two_administrators_who_leave_in_one_run_stays_enabled() {
+async fn one_of_two_administrators_who_go_missing_in_one_run_stays_enabled() {
     let app = TestApp::open().await;
     let directory = follow_ada_and_bob(&app).await;
     for (id, address) in [("ada", ADA), ("bob", BOB)] {
         operator(&app, address, Role::Administrator).await;
-        directory.edit(id, |entry| entry.is_disabled = true);
+        directory.remove(id);
     }
+    directory.add(FakeDirectory::entry("carol", "carol@example.org", &[]));
     assert_eq!(problems(&app.sync_directory().await), [(EntryProblemKind::LastAdministrator, "bob")]);
     assert_eq!(count_disabled(&app).await, 1);
+}
+
+#[tokio::test]
+async fn last_administrator_whose_entry_says_so_is_disabled_and_reported_until_there_is_another() {
+    let app = TestApp::open().await;
+    let directory = follow_ada_and_bob(&app).await;
+    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+
+    directory.edit("ada", |entry| entry.expires_at = Some(app.now()));
+    for _ in 0..2 {
+        assert_eq!(problems(&app.sync_directory().await), [(EntryProblemKind::NoAdministrator, "ada")]);
+    }
+    assert!(is_disabled(&app, ADA).await && ada.as_operator().await.is_err());
+    assert!(app.try_issue_setup_link().await.is_some());
+
+    operator(&app, BOB, Role::Administrator).await;
+    assert_eq!(problems(&app.sync_directory().await), []);
 }

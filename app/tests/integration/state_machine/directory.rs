@@ -2,6 +2,7 @@
 //! owner's account enabled.
 
 use postern_admin::{AccountView, DirectoryRequest};
+use postern_core::model::EntryStatus;
 use postern_directory::{ChangeKind, Entry};
 use postern_identity::users::AccountState;
 use postern_sign_in::SignInOutcome;
@@ -114,13 +115,13 @@ impl Model {
     }
 
     /// Does the run after the owner's entry was disabled or deleted. Succeeds if that has disabled her account.
-    async fn expect_leaver(&mut self, index: Index) -> Option<()> {
+    async fn expect_leaver(&mut self, status: EntryStatus, index: Index) -> Option<()> {
         self.confirm_directory().await;
         let is_disabled = self.account().await.state == AccountState::Disabled;
         assert_eq!(
             is_disabled,
-            self.role_keys.is_none(),
-            "G6, G8: a leaver is disabled, except the last administrator"
+            status == EntryStatus::Disabled || self.role_keys.is_none(),
+            "G6, G8: a leaver is disabled, except a last administrator who is only missing"
         );
         is_disabled.then_some(())?;
         Box::pin(self.expect_disabled(index)).await;
@@ -130,10 +131,9 @@ impl Model {
     async fn disable_entry(&mut self, index: Index) -> Option<()> {
         let id = self.followed_entry().await;
         self.directory.entries.edit(&id, |entry| entry.is_disabled = true);
-        let result = self.expect_leaver(index).await;
+        self.expect_leaver(EntryStatus::Disabled, index).await?;
         self.directory.entries.edit(&id, |entry| entry.is_disabled = false);
         self.confirm_directory().await;
-        result?;
 
         let account = self.account().await;
         let is_privileged = self.role_keys.is_some() || account.groups.iter().any(|it| it.as_str() != MAPPED_GROUP);
@@ -187,7 +187,7 @@ impl Model {
         let addresses = vec![index.get(&self.owners_addresses()).clone()];
         let deleted = self.directory.entries.remove(&id);
         self.directory.entries.add(Entry { id: Some(format!("forged{}", self.step)), addresses, ..deleted });
-        let result = self.expect_leaver(index).await;
+        let result = self.expect_leaver(EntryStatus::Missing, index).await;
         self.add_owners_entry().await;
         Box::pin(self.act(Actor::Attacker, Action::SignIn, index)).await;
         result

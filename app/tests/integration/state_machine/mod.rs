@@ -21,7 +21,7 @@ use proptest::sample::{Index, select};
 use proptest::strategy::ValueTree as _;
 use proptest::test_runner::{RngSeed, TestRunner};
 
-use self::event::{Action, Actor, Event, Threat};
+use self::event::{Action, Actor, DirectoryEvent, Event, Threat};
 use self::model::Model;
 use super::harness::accounts::HOUR;
 
@@ -100,6 +100,14 @@ async fn security_guarantees_hold_through_each_directory_event() {
     let events: Vec<_> = events.map(|event| (event, any_index())).collect();
     let successes = Box::pin(run(Threat::MailboxOnly, &[Action::AddTotp], 0, &events)).await;
     assert_eq!(successes.len(), events.len(), "{successes:?}");
+}
+
+#[tokio::test]
+async fn security_guarantees_hold_when_an_administrator_leaves_and_returns() {
+    let index = any::<Index>().new_tree(&mut TestRunner::deterministic()).expect("an index").current();
+    let events = [Event::OperatorGrantsRole, Event::Directory(DirectoryEvent::DisablesOwner)];
+    let successes = Box::pin(run(Threat::MailboxOnly, &[Action::AddKey], 0, &events.map(|it| (it, index)))).await;
+    assert_eq!(successes, events);
 }
 
 #[test]

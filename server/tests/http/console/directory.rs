@@ -263,7 +263,7 @@ async fn conflict_is_resolved_on_a_page_that_names_entry_and_account() {
 
     portal.directory.set_entries([entry(BRUNO, &[])]);
     assert_says(&portal.run("sync").await, "This leaver is the last administrator");
-    assert_eq!(portal.needs_attention().await, ["A leaver still has access"]);
+    assert_eq!(portal.needs_attention().await, ["The last administrator has left"]);
 }
 
 #[tokio::test]

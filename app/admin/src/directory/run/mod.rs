@@ -1,5 +1,6 @@
 //! A directory run: read, plan, apply, and remember the result.
 
+mod administrators;
 mod background;
 mod confirmation;
 mod planning;
@@ -10,9 +11,7 @@ use postern_core::engine::InternalError;
 use postern_core::model::EmailAddress;
 use postern_core::model::Permission::ManageAccounts;
 use postern_directory::plan::{Entries, Plan};
-use postern_directory::{
-    ActiveRun, EntryProblem, EntryProblemKind, Failure, Hold, Outcome, Progress, Report, Run, RunKind,
-};
+use postern_directory::{ActiveRun, EntryProblem, Failure, Hold, Outcome, Progress, Report, Run, RunKind};
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 
@@ -152,6 +151,7 @@ impl DirectoryRun {
         let mut plan = self.plan(&entries, &accounts, catalog.groups()).await?;
         let is_preview = self.request == DirectoryRequest::Preview;
         run.outcome = if is_preview { plan.outcome() } else { self.confirm_and_apply(&mut plan).await? };
+        plan.problems.extend(self.lost_administrator(&accounts).await?);
         let report = plan.into_report(is_preview);
         run.counts = report.counts;
         Ok(Some(report))
@@ -176,10 +176,7 @@ impl DirectoryRun {
     }
 
     fn has_failed_to_link(&self, applied: &Plan<'_>) -> bool {
-        let DirectoryRequest::Link { entry, .. } = &self.request else { return false };
-        // The last administrator is linked, but not disabled.
-        let is_linked = |it: &EntryProblem| it.kind == EntryProblemKind::LastAdministrator && it.person.entry == *entry;
-        !applied.changes.iter().any(|change| change.is_resolution) && !applied.problems.iter().any(is_linked)
+        matches!(self.request, DirectoryRequest::Link { .. }) && !applied.changes.iter().any(|it| it.is_resolution)
     }
 
     /// Applies the changes one after the other. One that cannot be applied is moved to the plan's problems.
