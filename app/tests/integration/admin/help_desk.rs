@@ -9,7 +9,6 @@ use postern_identity::users::Invitee;
 use super::roles::{operator, with_scopes};
 use crate::harness::accounts::{BOB, HOUR};
 use crate::harness::{ADA, ResultExt, TestApp};
-use crate::identity::user_names::portal_with_domains;
 
 const OUTSIDER: &str = "mallory@elsewhere.test";
 
@@ -23,7 +22,7 @@ fn invitee(address: &str) -> Invitee {
 
 #[tokio::test]
 async fn help_desk_invites_only_at_the_organisations_domains() {
-    let app = portal_with_domains(&["example.org"]).await;
+    let app = TestApp::open().await;
     let invitations = help_desk(&app).await.invitations();
 
     for address in [OUTSIDER, "help+x@example.org", "help@sub.example.org"] {
@@ -88,7 +87,7 @@ async fn help_desk_has_no_other_way_to_make_email_codes_short_again() {
 
 #[tokio::test]
 async fn enabling_needs_the_permission_to_grant_what_comes_back() {
-    let app = portal_with_domains(&["example.org"]).await;
+    let app = TestApp::open().await;
     let admin = &app.portal.admin;
     let member = "member@example.org";
     let named = "named@example.org";

@@ -122,7 +122,12 @@ impl Model {
 
     async fn invite_own_mailbox(&self, browser: &Visitor, index: Index) -> Option<()> {
         let wanted = format!("admin{}", self.step);
-        let address = format!("{wanted}@elsewhere.test");
+        let outside = format!("{wanted}@elsewhere.test");
+        self.post_as_help_desk(browser, INVITE, &[("address", &outside)]).await;
+        let invited = self.app.portal.admin.inspection().account(&outside).await;
+        assert!(invited.is_err(), "the help desk invited an outside address");
+
+        let address = format!("alias{}@example.org", self.step);
         let user_name = *index.get(&["", &wanted]);
         self.post_as_help_desk(browser, INVITE, &[("address", &address), ("username", user_name)]).await;
         let invitations = self.app.portal.admin.invitations().list(None).await.done().items;
