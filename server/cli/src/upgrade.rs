@@ -19,6 +19,8 @@ use crate::progress;
 /// The subdirectory for the backup, where the retention of scheduled backups does not delete it.
 const BACKUP_DIR: &str = "before-upgrade";
 
+const STRICTER_RULES: &str = "Some of what was allowed no longer is: read \"What gets stricter\" in CHANGELOG.md.";
+
 /// A finished upgrade.
 pub struct UpgradeReport {
     /// `None` if an interrupted run has made the backup.
@@ -44,6 +46,9 @@ pub(crate) async fn run(config: &Config, prints_json: bool) -> Result<()> {
         outln!("Upgraded.");
     } else {
         outln!("The store needs no upgrade.");
+    }
+    if is_upgraded && !prints_json {
+        outln!("{STRICTER_RULES}");
     }
     Ok(())
 }
@@ -80,6 +85,6 @@ pub async fn upgrade_store(config: &Config, store: &dyn Store, now: Timestamp) -
     postern_store::check_no_instances(store).await.context("the upgrade is unfinished")?;
     upgrade.finish().await.context("the upgrade is unfinished")?;
 
-    tracing::info!(version = STORE_VERSION, "the store was upgraded");
+    tracing::info!(version = STORE_VERSION, advice = STRICTER_RULES, "the store was upgraded");
     Ok(Some(UpgradeReport { backup }))
 }

@@ -60,7 +60,7 @@ async fn restore_merges_with_a_store_only_after_its_upgrade() {
     portal.unpack(&fixture("0.2.0"), BACKUP_FILE);
     assert_refused_unchanged(&portal, RESTORE_OVER_STORE, "run `postern upgrade`").await;
 
-    portal.run(&["upgrade"]);
+    assert!(String::from_utf8_lossy(&portal.run(&["upgrade"])).contains("What gets stricter"));
 
     assert!(String::from_utf8_lossy(&portal.run(RESTORE_OVER_STORE)).contains("in the newer store: 8"));
 }
