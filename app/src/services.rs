@@ -105,7 +105,9 @@ impl Services {
         let factors = second_factors(&methods);
         let repository = UserRepository::new(backend.clone());
         let people = People::new(backend.clone());
-        let users = Users::new(backend.clone(), repository.clone(), audit.clone(), emails.clone(), factors.clone());
+        let rules = Arc::new(registry.clone());
+        let users =
+            Users::new(backend.clone(), repository.clone(), audit.clone(), emails.clone(), factors.clone(), rules);
         let notes = Notes::new(backend.clone());
         let email_codes = EmailCodes::new(users.clone());
         let clients =

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use postern_core::engine::{InternalError, RecordKey, records};
-use postern_core::model::{GroupId, Timestamp, User};
+use postern_core::model::{EnrolmentWindow, GroupId, Timestamp, User};
 use postern_core::port::{Content, Entropy, Key, LoadedRecord, Revision, StoredValue};
 use postern_core::seal::Sealer;
 use postern_identity::applications::Application;
@@ -15,7 +15,8 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 /// All migrations, oldest first. Until the last one is released, a change of the layout adds its step there.
-pub const MIGRATIONS: &[Migration] = &[Migration { from: 7, release: "0.2.0", steps: &[BIND_APP_PASSWORDS] }];
+pub const MIGRATIONS: &[Migration] =
+    &[Migration { from: 7, release: "0.2.0", steps: &[BIND_APP_PASSWORDS, OPEN_ENROLMENT_WINDOWS] }];
 
 /// The version of the stored data that this binary reads and writes.
 pub const STORE_VERSION: u32 = MIGRATIONS[MIGRATIONS.len() - 1].from + 1;
@@ -134,6 +135,21 @@ fn bind_app_passwords(data: &mut Dataset<'_>) -> Result<(), InternalError> {
             password.applications = stored.collect();
         }
         data.put(&RecordKey::of(key, User::MAX_BYTES), &user)?;
+    }
+    Ok(())
+}
+
+/// Gives existing accounts time to add a required second factor or a first key.
+const OPEN_ENROLMENT_WINDOWS: Step = Step { uses: |key| key.name() == USER, apply: open_enrolment_windows };
+
+fn open_enrolment_windows(data: &mut Dataset<'_>) -> Result<(), InternalError> {
+    for (key, mut user) in data.read::<User>(|key| key.name() == USER) {
+        if let Some(account) = &mut user.account
+            && account.enrolment_window == EnrolmentWindow::default()
+        {
+            account.enrolment_window = EnrolmentWindow::starting_at(data.now);
+            data.put(&RecordKey::of(key, User::MAX_BYTES), &user)?;
+        }
     }
     Ok(())
 }

@@ -101,10 +101,8 @@ fn needed_strength(action: AccountAction, user: &User) -> FactorStrength {
         AccountAction::AddFactor | AccountAction::Manage => None,
         AccountAction::RemoveFactor(id) => user.any_factor(id).map(strength).max(review_strength(id)),
         AccountAction::KeepFactor(id) => review_strength(id),
-        AccountAction::ApproveKey
-        | AccountAction::ChangeAddress
-        | AccountAction::ConfirmProposedAddress
-        | AccountAction::Delete => Some(required),
+        AccountAction::ApproveKey => Some(FactorStrength::Key),
+        AccountAction::ChangeAddress | AccountAction::ConfirmProposedAddress | AccountAction::Delete => Some(required),
         AccountAction::CreateAppPassword(level) => Some(FactorStrength::for_level(level)),
     };
     needed.unwrap_or_default().max(required.min(FactorStrength::Code))
@@ -135,8 +133,31 @@ pub fn authorize(
     })
 }
 
+/// Returns whether a new security key waits for approval, unless an approved key or a recovery link authorises it.
+/// `needs_level_3` says whether a level 3 rule admits the account.
+///
+/// The first key is trusted on first use only within the enrolment window, or while it opens nothing that a code does not.
+pub fn new_key_needs_approval(user: &User, needs_level_3: bool, now: Timestamp) -> bool {
+    let is_first = user.account.is_none() || required_strength(user) < FactorStrength::Key;
+    !is_first || (needs_level_3 && user.is_enrolment_window_closed(now))
+}
+
+/// Like [`add_factor`] for a security key, which [may have to wait for approval](new_key_needs_approval).
+pub fn add_key(
+    user: &mut User,
+    mut key: FactorRecord,
+    authorized_by: FactorStrength,
+    needs_level_3: bool,
+    actor: SessionHandle,
+    now: Timestamp,
+) -> FactorStrength {
+    key.provenance.needs_approval =
+        authorized_by < FactorStrength::Key && new_key_needs_approval(user, needs_level_3, now);
+    add_factor(user, key, authorized_by, actor, now)
+}
+
 /// Adds or replaces a confirmed factor and returns its assurance level. Adding the account's first second factor
-/// revokes all sessions except `actor`.
+/// revokes all sessions except `actor`. A security key counts as approved: use [`add_key`] for one that may not be.
 pub fn add_factor(
     user: &mut User,
     mut factor: FactorRecord,
@@ -148,8 +169,6 @@ pub fn add_factor(
     let required = required_strength(user);
     if user.account.is_some() {
         factor.provenance.authorized_by = authorized_by;
-        factor.provenance.needs_approval =
-            factor.kind == security_key::KIND && required == FactorStrength::Key && authorized_by < FactorStrength::Key;
         if required == FactorStrength::Mail {
             revoke_access(user, Some(actor));
         }

@@ -137,13 +137,17 @@ impl SignIn {
     ///
     /// # Errors
     ///
-    /// Fails if the code is wrong or expired, with [`Refusal::SignUpClosed`] if the address may not sign up, and with
-    /// [`Refusal::InvitationExpired`] if its account is invited, but no longer validly.
+    /// Fails if the code is wrong or expired, with [`Refusal::SignUpClosed`] if the address may not sign up, with
+    /// [`Refusal::InvitationExpired`] if its account is invited, but no longer validly, and with
+    /// [`Refusal::EnrolmentWindowClosed`] if it has not added a required second factor in time.
     pub async fn verify_email_code(&self, context: &SessionContext, code: &Code) -> Result<SignInOutcome> {
         let outcome = match self.email_codes.consume(context, Purpose::SignIn, code).await {
             Ok(address) => {
                 let outcome = self.sign_in(context, address.clone()).await;
-                if let Err(UseCaseError::Refused(Refusal::AccountDisabled | Refusal::InvitationExpired)) = outcome {
+                if let Err(UseCaseError::Refused(
+                    Refusal::AccountDisabled | Refusal::InvitationExpired | Refusal::EnrolmentWindowClosed,
+                )) = outcome
+                {
                     self.users.count_failure(context, &EMAIL, Some(&address));
                 }
                 outcome
@@ -238,6 +242,8 @@ impl SignIn {
         }
         if is_recovery {
             assurance::redeem_recovery_link(user, tx.now);
+        } else if self.users.has_missed_enrolment(user, tx.now) {
+            return Err(Refusal::EnrolmentWindowClosed.into());
         }
 
         self.users.open_session(user, context, &new_session, effects)?;

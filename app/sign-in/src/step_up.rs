@@ -53,7 +53,7 @@ async fn load_page() -> UiResult {
             confirmed_step(form)
         }
         form => {
-            let has_unapproved_key = state.enrolled().any(|factor| factor.provenance.needs_approval);
+            let has_unapproved_key = state.user().has_unapproved_key();
             let challenge = load_challenge(&request, &sign_in, &state, &kinds).await?;
             challenge_step(form.as_ref(), has_unapproved_key && kinds == [security_key::KIND], challenge)
         }

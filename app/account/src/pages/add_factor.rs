@@ -90,9 +90,9 @@ async fn load_page() -> UiResult {
     // A fresh code is enough to add a key, so no step-up with an approved key will come first.
     let has_fresh_code =
         assurance::fresh_strength(state.user(), state.session.handle, state.now) == Some(FactorStrength::Code);
-    let needs_approval = assurance::required_strength(state.user()) == FactorStrength::Key
+    let needs_approval = accounts.users.new_key_needs_approval(state.session.user, state.user(), state.now)
         && (has_fresh_code || !has_key)
-        && !state.must_enrol;
+        && !assurance::is_recovering(state.user(), state.session.handle, state.now);
 
     let card = AddFactorCard {
         page,

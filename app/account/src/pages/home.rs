@@ -45,7 +45,7 @@ async fn load_page() -> UiResult {
         note: flash_note(&flash, codes_left, state.now),
         suggestion: accounts.suggestion(&state, &applications).await?,
         applications,
-        has_unapproved_key: state.enrolled().any(|factor| factor.provenance.needs_approval),
+        has_unapproved_key: state.user().has_unapproved_key(),
         tools: tools(site.features(), site.walkthrough(), true),
         support: site.support.clone(),
         passkeys: SecurityKeys::new(accounts.users.clone()).passkey_details(&state)?,

@@ -74,7 +74,8 @@ async fn load_page() -> UiResult {
         // Without a second factor, a step-up asks for an email code, which cannot be lost.
         is_confirmed: !state.has_second_factor() || accounts.users.check_may_manage(&request.context, &state).is_ok(),
         has_fresh_key,
-        new_key_needs_approval: !has_fresh_key && assurance::required_strength(state.user()) == FactorStrength::Key,
+        new_key_needs_approval: !has_fresh_key
+            && accounts.users.new_key_needs_approval(state.session.user, state.user(), state.now),
         devices,
         app_passwords: list_app_passwords(&account.app_passwords),
         support: request.app.support.clone(),

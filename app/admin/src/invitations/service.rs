@@ -5,8 +5,8 @@ use std::sync::Arc;
 use postern_core::engine::{Paged, Transaction};
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
 use postern_core::model::{
-    Account, EmailAddress, FactorRecord, GroupId, GroupName, MAX_MEMBERSHIPS, PendingInvitation, Refusal, User, UserId,
-    UserName,
+    Account, EmailAddress, EnrolmentWindow, FactorRecord, GroupId, GroupName, MAX_MEMBERSHIPS, PendingInvitation,
+    Refusal, User, UserId, UserName,
 };
 use postern_core::rules::limits;
 use postern_identity::applications::{Groups, Registry};
@@ -322,8 +322,8 @@ impl InvitationService {
         Ok(edit.zip(invitation).ok_or(InvitationRefusal::NotFound)?)
     }
 
-    /// Gives an account an invitation that lasts from now on, with its email and its audit event. The links in earlier
-    /// emails become void.
+    /// Gives an account an invitation and an enrolment window that last from now on, with the email and the audit event.
+    /// The links in earlier emails become void.
     pub(crate) async fn send_invitation(
         &self,
         tx: &mut Transaction<'_>,
@@ -338,6 +338,7 @@ impl InvitationService {
         let ticket = InvitationTicket { user: edit.id, nonce: self.backend.entropy.id() };
         let link = self.backend.seal_link(INVITATION, &tables::invitation_ticket(), &ticket)?;
         let account = account_mut(&mut edit.user)?;
+        account.enrolment_window = EnrolmentWindow::starting_at(now);
         let link_nonce = Some(ticket.nonce);
         account.invitation =
             Some(PendingInvitation { expires_at, link_nonce, is_rejected: false, is_unsent: false, ..invitation });

@@ -7,8 +7,8 @@ use serde_bytes::ByteBuf;
 
 use super::{
     ActionCounts, AdminToken, AppPassword, ChangeHistory, ChangeNumber, DeviceHandle, DeviceId, DirectoryLink,
-    EmailAddress, FactorId, FactorRecord, FactorState, FactorStrength, GroupId, Issuer, Language, RadiusFailures,
-    RecentUnlocks, RoleGrant, SourceEntry, TimeBounds, Timestamp, TrustedBrowsers, UserName, secret,
+    EmailAddress, EnrolmentWindow, FactorId, FactorRecord, FactorState, FactorStrength, GroupId, Issuer, Language,
+    RadiusFailures, RecentUnlocks, RoleGrant, SourceEntry, TimeBounds, Timestamp, TrustedBrowsers, UserName, secret,
 };
 
 /// The maximum number of known browsers per account. The least recently seen is evicted first.
@@ -40,6 +40,9 @@ pub struct Account {
     /// Set until the first sign-in of somebody who was invited.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub invitation: Option<PendingInvitation>,
+    /// When the first factor and the first key can be added without an operator.
+    #[serde(default)]
+    pub enrolment_window: EnrolmentWindow,
     /// When an operator disabled the account. See also [`Self::disabled_since`].
     pub disabled_at: Option<Timestamp>,
     /// Set if the account follows an entry of the directory.
@@ -136,8 +139,8 @@ pub struct PendingInvitation {
 }
 
 impl PendingInvitation {
-    /// How long an invitation is valid.
-    pub(crate) const LIFETIME: Duration = Duration::from_hours(7 * 24);
+    /// How long an invitation is valid: as long as the enrolment window that it opens.
+    pub(crate) const LIFETIME: Duration = EnrolmentWindow::LENGTH;
 
     /// Returns the invitation of a joiner from the directory. It admits nobody until it is sent.
     pub const fn unsent(now: Timestamp) -> Self {
@@ -205,12 +208,13 @@ impl FormerAddress {
 }
 
 impl Account {
-    /// Creates an account, with `now` as both its creation and last sign-in time.
+    /// Creates an account, with `now` as both its creation and last sign-in time, and an open enrolment window.
     pub fn new(user_name: UserName, language: Language, now: Timestamp) -> Self {
         Self {
             user_name,
             display_name: None,
             invitation: None,
+            enrolment_window: EnrolmentWindow::starting_at(now),
             disabled_at: None,
             directory: None,
             role: None,

@@ -118,6 +118,8 @@ pub enum Refusal {
     AccountDisabled,
     /// The account has never signed in, and its invitation has expired or was revoked.
     InvitationExpired,
+    /// The portal requires a second factor, and the account has not added one within its enrolment window.
+    EnrolmentWindowClosed,
     /// The portal offers this only to people who are signed in.
     AccountRequired,
     /// Only an operator can make this change to the account.
@@ -190,7 +192,7 @@ impl Refusal {
             Self::TooManyChallenges { .. } => "too-many-challenges",
             Self::TooManyRenewals { .. } | Self::TooManyChanges { .. } => "too-many-requests",
             Self::StepUp { .. } => "step-up",
-            Self::SecondFactorNeeded | Self::LastUsableFactor => "second-factor-needed",
+            Self::SecondFactorNeeded | Self::LastUsableFactor | Self::EnrolmentWindowClosed => "second-factor-needed",
             Self::ApprovedKeyNeeded => "approved-key-needed",
             Self::Suspended => "suspended",
             Self::AddressOfAccount => "address-of-account",

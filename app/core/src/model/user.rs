@@ -146,6 +146,16 @@ impl User {
         self.invitation().is_some()
     }
 
+    /// Returns whether this is an account whose [enrolment window](super::EnrolmentWindow) has closed.
+    pub fn is_enrolment_window_closed(&self, now: Timestamp) -> bool {
+        self.account.as_ref().is_some_and(|account| !account.enrolment_window.is_open(now))
+    }
+
+    /// Returns whether a usable security key is waiting for approval.
+    pub fn has_unapproved_key(&self) -> bool {
+        self.factors.iter().any(|factor| factor.provenance.needs_approval)
+    }
+
     /// Returns whether the account has the role of an administrator, and is enabled.
     pub fn is_administrator(&self) -> bool {
         !self.is_disabled() && self.role().is_some_and(|grant| grant.role == Role::Administrator)

@@ -87,8 +87,13 @@ impl Simulation {
             entropy: Arc::clone(&portal.entropy),
         };
         let backend = Arc::new(Backend {
-            // A demo bypasses the email queue, from which `OfflineStore` takes the emails.
-            settings: Settings { is_demo: false, ..portal.settings.clone() },
+            settings: Settings {
+                // A demo bypasses the email queue, from which `OfflineStore` takes the emails.
+                is_demo: false,
+                // Some people sign in for weeks without one.
+                require_second_factor: false,
+                ..portal.settings.clone()
+            },
             store: store.clone(),
             clock,
             entropy: Arc::clone(&portal.entropy),

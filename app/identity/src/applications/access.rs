@@ -57,7 +57,7 @@ impl Principal {
             is_disabled: user.is_disabled(),
             mailbox_verified_at: email.and_then(|email| email.last_used_at),
             has_second_factor,
-            has_unapproved_key: user.factors.iter().any(|factor| factor.provenance.needs_approval),
+            has_unapproved_key: user.has_unapproved_key(),
             has_authenticator: !code_kinds(user).is_empty(),
             locked_applications: account.radius_failures.locked().map(str::to_owned).collect(),
             minimum_level: minimum_level(has_second_factor, settings),

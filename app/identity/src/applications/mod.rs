@@ -9,6 +9,7 @@
 //! | `groups` | the groups, by id and by name |
 //! | `catalog`, `registry` | all of that at one moment, and keeping it current on every instance |
 //! | `access` | whether an account can open an application, and why |
+//! | `level_3` | which accounts and groups need a passkey |
 //! | `warnings` | settings that work, but may not be meant |
 //! | `monitor` | each application's last request and last refusals |
 //! | `tables` | what is stored |
@@ -20,6 +21,7 @@ mod catalog;
 mod declarations;
 mod fields;
 mod groups;
+mod level_3;
 mod monitor;
 mod openid;
 mod proxy;

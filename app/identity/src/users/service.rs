@@ -16,6 +16,7 @@ use tokio::sync::Notify;
 use super::activity::ActivityLog;
 use super::edit::{Derived, UserEdit};
 use super::effects::{Effects, Recorders};
+use super::level_3_rules::Level3Rules;
 use super::records::FollowUp;
 use super::repository::UserRepository;
 use super::state::{Privileges, SessionState, check_session};
@@ -36,6 +37,7 @@ pub struct Users {
     pub(super) factors: Factors,
     pub(super) repository: UserRepository,
     pub(super) recorders: Arc<Recorders>,
+    pub(super) level_3_rules: Arc<dyn Level3Rules>,
     follow_up_queued: Arc<Notify>,
 }
 
@@ -46,10 +48,11 @@ impl Users {
         audit: AuditLog,
         emails: EmailQueue,
         factors: Factors,
+        level_3_rules: Arc<dyn Level3Rules>,
     ) -> Self {
         let activity = ActivityLog::new(Arc::clone(&backend));
         let recorders = Arc::new(Recorders { backend: Arc::clone(&backend), activity, audit, emails });
-        Self { backend, factors, repository, recorders, follow_up_queued: Arc::default() }
+        Self { backend, factors, repository, recorders, level_3_rules, follow_up_queued: Arc::default() }
     }
 
     /// Returns the backend. This and the next two are for kinds of factor, which are constructed before the store is
@@ -132,6 +135,7 @@ impl Users {
         let UserEdit { id, mut user, effects, session, before, restored_since } = edit;
         let mut expires_at = session.map(|(_, expires_at)| expires_at);
         if let Some(account) = &mut user.account {
+            self.open_window_for_new_groups(account, &before, tx.now);
             account.last_active_at = Some(tx.time_bounds().latest);
             expires_at = None;
             let timeouts = self.backend.settings.session_timeouts;
@@ -349,8 +353,8 @@ impl Users {
     /// anonymous users are always authorised, because their data expires within an hour.
     ///
     /// # Errors
-    /// Fails if the action is reserved for operators, the account must first add a second factor, or the account policy
-    /// refuses it or asks for a step-up. Refuses anonymous users if the walkthrough is closed to them.
+    /// Fails if the action is reserved for operators, the account must first add a second factor or is too late for that,
+    /// or the account policy refuses it or asks for a step-up. Refuses anonymous users if the walkthrough is closed to them.
     pub fn authorize(
         &self,
         action: AccountAction,
@@ -366,6 +370,9 @@ impl Users {
         }
         if action != AccountAction::AddFactor && self.lacks_second_factor(user) {
             return Err(Refusal::SecondFactorNeeded);
+        }
+        if self.has_missed_enrolment(user, now) && !assurance::is_recovering(user, context.session.handle, now) {
+            return Err(Refusal::EnrolmentWindowClosed);
         }
         assurance::authorize(action, user, context.session.handle, now)
     }

@@ -161,7 +161,7 @@ async fn step_up(
     if required_strength != FactorStrength::Key {
         return Ok(Reply::redirect(Page::ADD_FACTOR));
     }
-    if !state.enrolled().any(|factor| factor.provenance.needs_approval) {
+    if !state.user().has_unapproved_key() {
         return Ok(Reply::redirect(Page::ADD_PASSKEY));
     }
     let link = (t!("gate-show-key"), Page::SECURITY);

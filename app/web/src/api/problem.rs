@@ -322,6 +322,7 @@ impl ToProblem for Refusal {
             }
             Self::SendTooSoon { until } => wait(kind::TOO_MANY_SENDS, until, "An email was sent a moment ago."),
             Self::TooManySends { until, limit } => wait(kind::TOO_MANY_SENDS, until, describe_limit(*limit)),
+            Self::EnrolmentWindowClosed => new(kind::SECOND_FACTOR_NEEDED, "Ask an operator for a recovery link."),
             Self::ApprovedKeyNeeded => new(kind::APPROVED_KEY_NEEDED, "Ask an operator to approve a key."),
             Self::Suspended => new(kind::SUSPENDED, "Review suspended factors on the Security page."),
             Self::LastUsableFactor => new(kind::SECOND_FACTOR_NEEDED, "Add another factor first."),

@@ -136,6 +136,7 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
             t!("refusal-too-many-changes"),
             t!("refusal-too-many-changes", "text", duration = time::duration(secs(until))),
         )),
+        Refusal::EnrolmentWindowClosed => NoteView::refused(message!("refusal-window-closed", contact = contact())),
         Refusal::InvitationExpired => NoteView::refused(message!("refusal-invitation-expired", contact = contact())),
         Refusal::StepUp { .. } => NoteView::wait(message!("refusal-step-up")),
         Refusal::SecondFactorNeeded => NoteView::refused(message!("account-second-factor-needed")),

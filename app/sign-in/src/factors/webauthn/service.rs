@@ -144,7 +144,8 @@ impl SecurityKeys {
             let handle = context.session.handle;
             let before = Privileges::for_session(user, handle, effects.now);
             let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), effects.now);
-            let strength = assurance::add_factor(user, key, authorized_by, handle, effects.now);
+            let needs_level_3 = self.users.needs_level_3(context.session.user, user);
+            let strength = assurance::add_key(user, key, authorized_by, needs_level_3, handle, effects.now);
             if user.account.is_some() {
                 user.record_proof(handle, Proof::new(id, strength, effects.now));
             }

@@ -30,6 +30,7 @@ fn logged_error_code_matches_problem_type() {
         Refusal::TooManyRenewals { until },
         Refusal::TooManyChanges { until },
         Refusal::InvitationExpired,
+        Refusal::EnrolmentWindowClosed,
         Refusal::StepUp { with: vec![FactorKind::new("totp")] },
         Refusal::SecondFactorNeeded,
         Refusal::ApprovedKeyNeeded,
