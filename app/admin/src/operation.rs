@@ -18,11 +18,11 @@ pub(crate) fn routes() -> ApiRouter<Authorizer> {
     routes!(change_account)
 }
 
-/// What to do. `accounts:support` allows all actions except these: `set-address`, `add-group`, `remove-group` and
-/// `delete` need `accounts:manage`, and the role actions `roles:manage`. Changing an account that has a role needs
-/// `roles:manage` as well. An admin token cannot `grant-role`, nor `approve-key` or `enable` for an account with a
-/// role. `enable` also needs `accounts:manage` for an account with a group or an outside address, and
-/// `applications:manage` for one that an access rule names.
+/// What to do. `accounts:support` allows all actions except these: `set-address`, `add-group`, `remove-group`,
+/// `open-enrolment` and `delete` need `accounts:manage`, and the role actions `roles:manage`.
+/// Changing an account that has a role needs `roles:manage` as well. An admin token cannot `grant-role`, nor
+/// `approve-key` or `enable` for an account with a role. `enable` also needs `accounts:manage` for an account with a
+/// group or an outside address, and `applications:manage` for one that an access rule names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema, strum::IntoStaticStr)]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
@@ -33,6 +33,7 @@ pub enum OperationKind {
     ResetFactors,
     RemoveFactor,
     ApproveKey,
+    OpenEnrolment,
     RecoveryLink,
     AssignToken,
     SetName,
@@ -99,6 +100,7 @@ impl Administration {
             OperationKind::ResetFactors => self.accounts().reset_factors(account).await?,
             OperationKind::RemoveFactor => self.accounts().remove_factor(account, parse(value, "factor")?).await?,
             OperationKind::ApproveKey => self.accounts().approve_key(account, value).await?,
+            OperationKind::OpenEnrolment => self.accounts().open_enrolment_window(account).await?,
             OperationKind::AssignToken => self.hardware_tokens().assign(value, Some(account)).await?,
             OperationKind::SetName => self.accounts().set_display_name(account, value).await?,
             OperationKind::SetAddress => self.accounts().set_address(account, &parse(value, "address")?).await?,

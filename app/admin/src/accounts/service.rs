@@ -8,7 +8,7 @@ use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::Permission::{self, ManageAccounts, SupportAccounts};
 use postern_core::model::{
-    DeviceHandle, EmailAddress, FactorId, PendingInvitation, RecoveryLink, Refusal, Secret, User,
+    DeviceHandle, EmailAddress, EnrolmentWindow, FactorId, PendingInvitation, RecoveryLink, Refusal, Secret, User,
 };
 use postern_core::rules::limits;
 use postern_identity::applications::Registry;
@@ -180,6 +180,22 @@ impl AccountService {
             effects.audit.push(event.detail(format_args!("{} ({})", key.name, key.id)));
         }
         Ok(if was_approved { AccountChange::KeyConfirmed(key.name) } else { AccountChange::KeyApproved(key.name) })
+    }
+
+    /// Opens the account's [`EnrolmentWindow`] anew. That approves no waiting key, and changes nothing for an account that
+    /// has had an approved one. No email is sent, because it would tell a reader of the mailbox when to act.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the account is not found, or the operator may not manage it.
+    pub async fn open_enrolment_window(&self, account: AccountRef<'_>) -> Result<()> {
+        let id = self.targets.find_target(ManageAccounts, account).await?.id;
+        self.targets
+            .update_account(id, |UserEdit { user, effects, .. }| {
+                account_mut(user)?.enrolment_window = EnrolmentWindow::starting_at(effects.now);
+                Ok(self.operator.event(Action::EnrolmentWindowOpened).into())
+            })
+            .await
     }
 
     /// Returns a link that, together with an email code, lets the owner enrol new factors. The link is single-use,

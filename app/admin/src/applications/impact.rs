@@ -7,6 +7,7 @@ use postern_core::engine::InternalError;
 use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::{Timestamp, UserId};
 use postern_core::rules::gate::{Method, Requirement, Rules, Target};
+use postern_core::rules::level::PASSKEY;
 use postern_identity::applications::{AccessVerdict, Application, Groups, Principal, ProxyConnection};
 use postern_identity::users::AccountState;
 use postern_identity::users::records::PersonRow;
@@ -118,6 +119,11 @@ impl ApplicationService {
 }
 
 impl Impact {
+    /// Returns whether somebody has to add a passkey or a security key.
+    pub const fn needs_passkeys(&self) -> bool {
+        self.needed_level == PASSKEY
+    }
+
     fn add_restrictions(
         &mut self,
         id: UserId,

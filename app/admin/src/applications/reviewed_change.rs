@@ -1,4 +1,4 @@
-//! Saves a change to an application that an operator has reviewed, and reminds those who have to add a factor.
+//! Saves a change to an application that an operator has reviewed, and helps those who have to add a factor.
 
 use postern_core::metrics;
 use postern_core::model::Permission::ManageApplications;
@@ -22,6 +22,8 @@ pub struct ReviewedChange<'a> {
     pub start: Option<LevelStart<'a>>,
     /// Whether to email those who have to add a factor.
     pub sends_reminders: bool,
+    /// Whether to open their enrolment windows.
+    pub opens_enrolment: bool,
 }
 
 /// When a stricter level starts to apply.
@@ -42,20 +44,25 @@ pub struct ChangeReport {
     pub announced_level: Option<UpcomingLevel>,
     pub reminders_sent: usize,
     pub reminders_failed: usize,
+    /// How many enrolment windows were opened, if that was asked for.
+    pub windows_opened: Option<usize>,
 }
 
 impl ApplicationService {
-    /// Saves a change if it still does what its preview has shown. A reminder that fails is only counted.
+    /// Saves a change if it still does what its preview has shown. A reminder or a window that fails is only counted.
     ///
     /// # Errors
     /// As [`Self::change_as_previewed`], and `Invalid` if a stricter level has no start.
     pub async fn save_reviewed_change(&self, application: &str, change: ReviewedChange<'_>) -> Result<ChangeReport> {
         self.operator.require(ManageApplications)?;
-        let ReviewedChange { mut settings, version, digest, start, sends_reminders } = change;
+        let ReviewedChange { mut settings, version, digest, start, sends_reminders, opens_enrolment } = change;
         let before = self.get(application).await?.application;
         // These are the people of the review. The change itself leaves out those for whom its date is not new.
-        let impact =
-            if sends_reminders { self.preview_change(&before.id, &settings).await?.impact } else { Impact::default() };
+        let impact = if sends_reminders || opens_enrolment {
+            self.preview_change(&before.id, &settings).await?.impact
+        } else {
+            Impact::default()
+        };
 
         let raises_level = settings.level.is_some_and(|level| level > before.level);
         if raises_level {
@@ -74,14 +81,17 @@ impl ApplicationService {
             starts_at: announced_level.map(|upcoming| upcoming.from),
         };
         let people = impact.need_factor.items;
-        let reminders_sent = self.send_reminders(&people, &reminder).await;
+        let windows_opened = if opens_enrolment { Some(self.open_enrolment_windows(&people).await) } else { None };
+        let recipients = if sends_reminders { people.as_slice() } else { &[] };
+        let reminders_sent = self.send_reminders(recipients, &reminder).await;
 
         Ok(ChangeReport {
             has_raised_level: after.level > before.level,
             application: after,
             announced_level,
             reminders_sent,
-            reminders_failed: people.len() - reminders_sent,
+            reminders_failed: recipients.len() - reminders_sent,
+            windows_opened,
         })
     }
 
@@ -99,5 +109,21 @@ impl ApplicationService {
             }
         }
         sent
+    }
+
+    /// Returns how many windows were opened, and treats failures as [`Self::send_reminders`] does.
+    async fn open_enrolment_windows(&self, people: &[AffectedPerson]) -> usize {
+        let mut opened = 0;
+        for person in people {
+            match self.accounts.open_enrolment_window(&person.id).await {
+                Ok(()) => opened += 1,
+                Err(AdminError::Refused(_)) => {}
+                Err(AdminError::InternalError(error)) => {
+                    metrics::best_effort::<()>("enrolment window", Err(error));
+                    break;
+                }
+            }
+        }
+        opened
     }
 }

@@ -18,6 +18,7 @@ use serde_json::json;
 
 use super::error::{ApplicationRefusal, MAX_APPLICATIONS, Result};
 use super::views::{ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView, ConnectionKind};
+use crate::accounts::AccountService;
 use crate::administration::Administration;
 use crate::digest::plan_digest;
 use crate::email::EmailService;
@@ -30,6 +31,7 @@ use crate::targets::{AccountRef, Targets};
 pub struct ApplicationService {
     pub(super) operator: Operator,
     pub(super) targets: Targets,
+    pub(super) accounts: AccountService,
     pub(super) email_service: EmailService,
     pub(super) backend: Arc<Backend>,
     pub(super) repository: UserRepository,
@@ -46,6 +48,7 @@ impl Administration {
         ApplicationService {
             operator: self.operator().clone(),
             targets: self.targets(),
+            accounts: self.accounts(),
             email_service: self.email(),
             backend: self.dependencies.backend.clone(),
             repository: self.dependencies.repository.clone(),

@@ -20,6 +20,7 @@ use crate::targets::AccountRef;
 
 /// Everything about one person.
 #[derive(Clone, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct Person {
     pub account: AccountView,
     pub sign_in: Findings,
@@ -43,6 +44,8 @@ pub struct Person {
     pub permissions_to_enable: Vec<Permission>,
     /// Whether an email code alone does not sign the person in.
     pub requires_second_factor: bool,
+    /// Whether the enrolment window has closed before the person added the second factor that the portal requires.
+    pub has_missed_enrolment: bool,
     /// Whether this is the operator's own account.
     pub is_operator: bool,
 }
@@ -98,6 +101,7 @@ impl DiagnosisService {
             has_administrators_grants: has_administrators_grants(user),
             permissions_to_enable: Privileges::new(&catalog).permissions_to_enable(&self.backend, found.id, user),
             requires_second_factor: assurance::requires_second_factor(user),
+            has_missed_enrolment: self.users.has_missed_enrolment(user, now),
             is_operator: self.operator.actor().id == Some(found.id),
         })
     }

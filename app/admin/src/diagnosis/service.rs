@@ -61,7 +61,7 @@ pub struct DiagnosisService {
     pub(super) groups: GroupService,
     pub(super) inspection: InspectionService,
     pub(super) backend: Arc<Backend>,
-    users: Users,
+    pub(super) users: Users,
     repository: UserRepository,
     pub(super) activity: ActivityLog,
     emails: EmailQueue,
@@ -206,22 +206,31 @@ impl DiagnosisService {
     async fn examine_factors(&self, found: &FoundAccount) -> Result<Findings, InternalError> {
         let user = &found.user;
         let mut reasons = Vec::new();
+        let has_missed_enrolment = self.users.has_missed_enrolment(user, self.backend.now());
         let mut methods = if assurance::requires_second_factor(user) {
             self.check_second_factors(found, &mut reasons).await?
+        } else if has_missed_enrolment {
+            reasons.push(Reason::EnrolmentMissed);
+            Vec::new()
         } else {
             vec![SignInMethod::EmailCode]
         };
 
         if let Some(until) = self.recovery_link_expiry(found).await? {
             methods.push(SignInMethod::RecoveryLink);
-            reasons.retain(|reason| *reason != Reason::RecoveryLinkNeeded);
+            reasons.retain(|reason| !matches!(reason, Reason::RecoveryLinkNeeded | Reason::EnrolmentMissed));
             reasons.push(Reason::RecoveryLinkIssued { until });
         }
+
+        let lacks_first_key = assurance::required_strength(user) < FactorStrength::Key && !user.has_unapproved_key();
+        let needs_approval =
+            !methods.is_empty() && self.users.new_key_needs_approval(found.id, user, self.backend.now());
         let others = [
             (self.was_key_refused_as_clone(found).await?, Reason::KeyCloned),
             (user.suspended().next().is_some(), Reason::FactorsSuspended),
             (!user.has_proved_address(), Reason::AddressNotVerified),
-            (self.users.lacks_second_factor(user), Reason::SecondFactorNeeded),
+            (self.users.lacks_second_factor(user) && !has_missed_enrolment, Reason::SecondFactorNeeded),
+            (lacks_first_key && needs_approval, Reason::FirstKeyNeedsApproval),
             (user.role().is_some() && !has_confirmed_key(user), Reason::RoleKeyNeeded),
         ];
         reasons.extend(others.into_iter().filter_map(|(applies, reason)| applies.then_some(reason)));
@@ -257,7 +266,7 @@ impl DiagnosisService {
             WorkingFactors::of(user, self.users.factors(), &relying_party.id, reasons);
         if records.is_empty() {
             reasons.push(Reason::RecoveryLinkNeeded);
-        } else if assurance::required_strength(user) == FactorStrength::Key
+        } else if (assurance::required_strength(user) == FactorStrength::Key || user.has_unapproved_key())
             && !records.iter().any(|record| assurance::strength(record) == FactorStrength::Key)
         {
             reasons.push(Reason::ApprovedKeyNeeded);

@@ -43,6 +43,10 @@ pub enum Reason {
     FactorsSuspended,
     /// Assurance level 3 requires a usable, approved security key, which the account lacks.
     ApprovedKeyNeeded,
+    /// A level 3 rule admits the account, which has added no key within its enrolment window.
+    FirstKeyNeedsApproval,
+    /// The portal requires a second factor, and the account has added none within its enrolment window.
+    EnrolmentMissed,
     /// The email address is reserved because it used to belong to an account with a second factor.
     AddressReserved,
     /// An email rate limit blocks new codes until the given time.

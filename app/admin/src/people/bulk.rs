@@ -3,9 +3,10 @@
 
 use std::collections::{HashMap, HashSet};
 
+use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::model::Permission::{self, ManageAccounts, ManageRoles, ReadAccounts, SupportAccounts};
-use postern_core::model::{Group, GroupName, User, UserId};
+use postern_core::model::{FactorStrength, Group, GroupName, User, UserId};
 use postern_identity::users::{FoundAccount, address_of};
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoEnumIterator as _};
@@ -33,6 +34,7 @@ pub enum BulkAction {
     SendInvitation,
     ResendInvitation,
     RevokeInvitation,
+    OpenEnrolment,
 }
 
 impl BulkAction {
@@ -45,6 +47,7 @@ impl BulkAction {
             Self::RevokeInvitation => "revoke-invitation",
             Self::Remind => "remind",
             Self::Disable => "disable",
+            Self::OpenEnrolment => "open-enrolment",
         }
     }
 
@@ -53,7 +56,7 @@ impl BulkAction {
     }
 
     pub const fn permission(self) -> Permission {
-        if self.needs_group() { ManageAccounts } else { SupportAccounts }
+        if self.needs_group() || matches!(self, Self::OpenEnrolment) { ManageAccounts } else { SupportAccounts }
     }
 }
 
@@ -76,12 +79,16 @@ pub enum Skip {
     AlreadyDisabled,
     /// The person has signed in, so there is no invitation any more.
     Accepted,
+    /// The person has never signed in.
+    NotAccepted,
     /// The invitation was revoked, or has ended with its sender's role.
     Revoked,
     /// The person has been sent an invitation before.
     AlreadySent,
     /// The person has never been sent an invitation.
     NotSent,
+    /// The person has had an approved key, so an enrolment window would allow nothing.
+    HasHadKey,
     /// Operators who disabled themselves could not finish the action.
     OwnAccount,
     /// The account has a role, and the operator may not manage roles.
@@ -233,6 +240,7 @@ impl PeopleService {
             }
             BulkAction::RevokeInvitation => self.invitations.revoke(&address?).await?,
             BulkAction::Remind => self.email_service.remind(&id, &Reminder::SECOND_FACTOR).await?,
+            BulkAction::OpenEnrolment => self.accounts.open_enrolment_window(&id).await?,
             BulkAction::Disable => self.accounts.disable(&id).await?,
         }
         Ok(None)
@@ -273,6 +281,11 @@ impl PeopleService {
             }
             BulkAction::Remind => {
                 Reminder::SECOND_FACTOR.check(user).err().map(|refusal| Skip::Refused(refusal.into()))
+            }
+            BulkAction::OpenEnrolment if user.is_disabled() => Some(Skip::AlreadyDisabled),
+            BulkAction::OpenEnrolment if user.is_invited() => Some(Skip::NotAccepted),
+            BulkAction::OpenEnrolment => {
+                (assurance::required_strength(user) == FactorStrength::Key).then_some(Skip::HasHadKey)
             }
             // An account that only the directory has disabled would be enabled again with its entry.
             BulkAction::Disable if account.disabled_at.is_some() => Some(Skip::AlreadyDisabled),

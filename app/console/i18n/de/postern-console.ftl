@@ -381,6 +381,19 @@ console-bulk-remind =
            *[other] Eine Erinnerung an { $count } Personen ist unterwegs.
         }
     .result = Erinnerung unterwegs
+console-open-enrolment = Einrichtungsfrist geben
+    .question =
+        { $count ->
+            [one] { $count } Person eine neue Einrichtungsfrist geben?
+           *[other] { $count } Personen eine neue Einrichtungsfrist geben?
+        }
+    .text = { $days } Tage lang lässt sich erstmals ein zweiter Faktor oder Passkey ohne Freigabe hinzufügen. Das kann auch, wer an die Codes der Person gelangt. Es wird keine E-Mail gesendet.
+    .summary =
+        { $count ->
+            [one] { $count } Person hat eine neue Einrichtungsfrist.
+           *[other] { $count } Personen haben eine neue Einrichtungsfrist.
+        }
+    .result = Frist gegeben
 console-bulk-disable =
     .question =
         { $count ->
@@ -412,6 +425,8 @@ console-bulk-skipped =
     .directory-group = Die Mitgliedschaft stammt aus dem Verzeichnis.
     .already-sent = Wurde bereits eingeladen.
     .not-sent = Wurde noch nicht eingeladen.
+    .not-accepted = Hat die Einladung noch nicht angenommen.
+    .has-had-key = Hatte bereits einen freigegebenen Schlüssel.
 console-bulk-remaining = Noch ausstehend: { $count }. Damit können Sie nach diesem Schritt fortfahren.
 console-bulk-nothing-to-do = Für diese Personen würde sich nichts ändern.
 console-bulk-nothing-changed = Es wurde nichts geändert.
@@ -520,6 +535,8 @@ console-reason-damaged = Die gespeicherten Daten von „{ $method }“ sind besc
 console-reason-other-host = „{ $method }“ funktioniert nur unter dem früheren Host des Portals, { $host }.
 console-reason-cloned = Ein Schlüssel wurde abgelehnt, weil es eine Kopie geben könnte. Ersetzen Sie ihn.
 console-reason-approved-key = Anwendungen, die einen Passkey verlangen, bleiben geschlossen, bis ein neuer Schlüssel hinzugefügt und freigegeben ist.
+console-reason-first-key = Eine Anwendung verlangt einen Passkey. Die Einrichtungsfrist ist abgelaufen, daher braucht der erste eine Freigabe.
+console-reason-enrolment-missed = Die Person hat nicht rechtzeitig einen zweiten Faktor hinzugefügt. Sie braucht einen Link zur Wiederherstellung oder eine neue Einrichtungsfrist.
 console-reason-role-key = Die Rolle gilt erst, wenn ein Schlüssel für sie bestätigt ist.
 console-reason-address-not-verified = Ein Betreiber hat diese Adresse eingetragen. Anwendungen öffnen sich erst, wenn die Person einen dorthin gesendeten Code eingibt.
 console-reason-second-factor = Das Portal verlangt einen zweiten Faktor, den die Person zuerst hinzufügen muss.
@@ -717,6 +734,9 @@ console-person-approve-key = Schlüssel freigeben
     .with-role = Ein freigegebener Schlüssel öffnet die Anwendungen, die einen Passkey verlangen. Er wird auch für die Rolle der Person bestätigt.
     .hint = Bitten Sie { $name }, ihn vorzulesen. Die Seite „Sicherheit“ zeigt ihn, sobald der Schlüssel hinzugefügt oder geprüft wurde.
     .done = Der Schlüssel von { $name } wurde freigegeben.
+console-person-open-enrolment =
+    .question = { $name } eine neue Einrichtungsfrist geben?
+    .done = { $name } hat eine neue Einrichtungsfrist.
 
 ## Console: email and settings
 
@@ -1372,6 +1392,9 @@ console-access-remind = { $count ->
    *[other] E-Mail an die { $number } Personen senden, die nicht bereit sind
     }
 console-access-remind-first = E-Mail an die ersten { $count } Personen senden, die nicht bereit sind
+console-access-enrol = Ersten Passkey in den nächsten { $days } Tagen ohne Freigabe annehmen
+    .hint = Auch wer Codes per Phishing erbeutet, könnte einen hinzufügen. Andernfalls geben Sie jeden ersten Passkey frei, sobald die Stufe gilt.
+console-access-first-passkey = Der erste Passkey braucht dann eine Freigabe, außer die Person ist neu oder Sie geben ihr unter „Personen“ eine Einrichtungsfrist.
 console-access-announced = { $level ->
     [3] { $name } verlangt ab dem { $day } einen Passkey.
    *[other] { $name } verlangt ab dem { $day } einen zweiten Faktor.
@@ -1494,6 +1517,7 @@ console-event-command-run = { $actor } hat den Befehl { $name } ausgeführt.
 console-event-factor-added = { $actor } hat die Anmeldemethode { $name } hinzugefügt.
 console-event-factor-anomaly = Ein Schlüssel von { $subject } kann jetzt synchronisiert werden, oder sein Signaturzähler ist nicht gestiegen.
 console-event-factor-approved = { $actor } hat einen Schlüssel von { $subject } freigegeben ({ $name }).
+console-event-factor-enrolment-opened = { $actor } hat { $subject } eine neue Einrichtungsfrist gegeben.
 console-event-own-factor-approved = { $actor } hat einen eigenen Schlüssel freigegeben ({ $name }).
 console-event-factor-cloned = Ein Schlüssel von { $subject } ({ $name }) wurde abgelehnt, weil es möglicherweise eine Kopie gibt.
 console-event-factor-locked = Die Anmeldung als { $subject } mit { $method } wurde nach zu vielen Fehlversuchen gesperrt.

@@ -383,6 +383,19 @@ console-bulk-remind =
            *[other] A reminder is on its way to { $count } people.
         }
     .result = Reminder on its way
+console-open-enrolment = Open enrolment window
+    .question =
+        { $count ->
+            [one] Open the enrolment window of { $count } person?
+           *[other] Open the enrolment windows of { $count } people?
+        }
+    .text = For { $days } days, they can add a missing second factor or their first passkey without approval. So can anybody who gets hold of their codes. No email is sent.
+    .summary =
+        { $count ->
+            [one] The enrolment window of { $count } person is open.
+           *[other] The enrolment windows of { $count } people are open.
+        }
+    .result = Window opened
 console-bulk-disable =
     .question =
         { $count ->
@@ -414,6 +427,8 @@ console-bulk-skipped =
     .directory-group = The directory puts them in this group.
     .already-sent = Has been sent an invitation already.
     .not-sent = Has not been sent an invitation yet.
+    .not-accepted = Has not accepted the invitation yet.
+    .has-had-key = Has already had an approved key.
 console-bulk-remaining = Still to follow: { $count }. You can continue with them after this step.
 console-bulk-nothing-to-do = This would change nothing for these people.
 console-bulk-nothing-changed = Nothing was changed.
@@ -522,6 +537,8 @@ console-reason-damaged = The stored data of “{ $method }” is damaged. Remove
 console-reason-other-host = “{ $method }” works only at the portal’s former host, { $host }.
 console-reason-cloned = A key was refused because there may be a copy of it. Replace the key.
 console-reason-approved-key = Applications that need a passkey stay closed until a new key is added and approved.
+console-reason-first-key = An application needs a passkey. Their enrolment window has closed, so their first one will need approval.
+console-reason-enrolment-missed = They did not add a second factor in time. They need a recovery link or a new enrolment window.
 console-reason-role-key = Their role works only once a key is confirmed for it.
 console-reason-address-not-verified = An operator set this address. No application opens until the person enters an email code sent to it.
 console-reason-second-factor = The portal requires a second factor, which they must add first.
@@ -719,6 +736,9 @@ console-person-approve-key = Approve key
     .with-role = An approved key opens the applications that need a passkey. It is also confirmed for the person’s role.
     .hint = Ask { $name } to read it to you. Their Security page shows it once they have added or verified the key.
     .done = The key of { $name } was approved.
+console-person-open-enrolment =
+    .question = Open the enrolment window of { $name }?
+    .done = The enrolment window of { $name } is open.
 
 ## Console: email and settings
 
@@ -1374,6 +1394,9 @@ console-access-remind = { $count ->
    *[other] Email the { $number } people who are not ready
     }
 console-access-remind-first = Email the first { $count } people who are not ready
+console-access-enrol = Accept their first passkey without approval for the next { $days } days
+    .hint = Somebody who phishes their codes could add one too. Otherwise, once the level applies, you approve each first passkey.
+console-access-first-passkey = A first passkey then needs approval, unless the person is new or you open their enrolment window under People.
 console-access-announced = { $level ->
     [3] { $name } needs a passkey from { $day }.
    *[other] { $name } needs a second factor from { $day }.
@@ -1496,6 +1519,7 @@ console-event-command-run = { $actor } ran the command { $name }.
 console-event-factor-added = { $actor } added the sign-in method { $name }.
 console-event-factor-anomaly = A key of { $subject } can now be synced, or its signature counter did not increase.
 console-event-factor-approved = { $actor } approved a key of { $subject } ({ $name }).
+console-event-factor-enrolment-opened = { $actor } opened the enrolment window of { $subject }.
 console-event-own-factor-approved = { $actor } approved one of their keys ({ $name }).
 console-event-factor-cloned = A key of { $subject } ({ $name }) was refused, because there may be a copy of it.
 console-event-factor-locked = Signing in as { $subject } with { $method } was locked after too many failed attempts.

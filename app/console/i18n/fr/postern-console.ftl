@@ -382,6 +382,19 @@ console-bulk-remind =
            *[other] Un rappel est en cours d’envoi à { $count } personnes.
         }
     .result = Rappel en cours d’envoi
+console-open-enrolment = Accorder un délai de configuration
+    .question =
+        { $count ->
+            [one] Accorder un délai de configuration à { $count } personne ?
+           *[other] Accorder un délai de configuration à { $count } personnes ?
+        }
+    .text = Pendant { $days } jours, le premier ajout d’un second facteur ou d’une clé d’accès se fait sans approbation, y compris par quiconque obtient les codes de la personne. Aucun e-mail n’est envoyé.
+    .summary =
+        { $count ->
+            [one] { $count } personne a un nouveau délai de configuration.
+           *[other] { $count } personnes ont un nouveau délai de configuration.
+        }
+    .result = Délai accordé
 console-bulk-disable =
     .question =
         { $count ->
@@ -413,6 +426,8 @@ console-bulk-skipped =
     .directory-group = L’appartenance à ce groupe provient de l’annuaire.
     .already-sent = Une invitation lui a déjà été envoyée.
     .not-sent = Aucune invitation ne lui a encore été envoyée.
+    .not-accepted = N’a pas encore accepté l’invitation.
+    .has-had-key = A déjà eu une clé approuvée.
 console-bulk-remaining = Il en reste { $count }. Vous pourrez continuer après cette étape.
 console-bulk-nothing-to-do = Cela ne changerait rien pour ces personnes.
 console-bulk-nothing-changed = Rien n’a été modifié.
@@ -521,6 +536,8 @@ console-reason-damaged = Les données de « { $method } » sont endommagées. 
 console-reason-other-host = « { $method } » ne fonctionne que sur l’ancien hôte du portail, { $host }.
 console-reason-cloned = Une clé a été refusée, car il en existe peut-être une copie. Remplacez-la.
 console-reason-approved-key = Les applications qui exigent une clé d’accès restent fermées jusqu’à l’ajout et l’approbation d’une nouvelle clé.
+console-reason-first-key = Une application exige une clé d’accès. Le délai de configuration est écoulé : la première devra être approuvée.
+console-reason-enrolment-missed = Aucun second facteur n’a été ajouté à temps : il faut un lien de récupération ou un nouveau délai de configuration.
 console-reason-role-key = Son rôle ne fonctionnera qu’avec une clé confirmée.
 console-reason-address-not-verified = Un administrateur a saisi cette adresse. Aucune application ne s’ouvre avant la saisie d’un code envoyé à celle-ci.
 console-reason-second-factor = Le portail exige un second facteur, que la personne doit d’abord ajouter.
@@ -718,6 +735,9 @@ console-person-approve-key = Approuver une clé
     .with-role = Une clé approuvée ouvre les applications qui exigent une clé d’accès. Elle est aussi confirmée pour le rôle de la personne.
     .hint = Demandez à { $name } de vous la lire. Sa page « Sécurité » l’affiche dès que la clé a été ajoutée ou vérifiée.
     .done = La clé de { $name } a été approuvée.
+console-person-open-enrolment =
+    .question = Accorder un délai de configuration à { $name } ?
+    .done = { $name } a un nouveau délai de configuration.
 
 ## Console: email and settings
 
@@ -1373,6 +1393,9 @@ console-access-remind = { $count ->
    *[other] Écrire aux { $number } personnes qui ne sont pas prêtes
     }
 console-access-remind-first = Écrire aux { $count } premières personnes qui ne sont pas prêtes
+console-access-enrol = Accepter leur première clé d’accès sans approbation pendant les { $days } prochains jours
+    .hint = Quiconque obtient leurs codes par hameçonnage pourrait aussi en ajouter une. Sinon, dès que le niveau s’applique, vous approuvez chaque première clé.
+console-access-first-passkey = Une première clé doit alors être approuvée, sauf si la personne est nouvelle ou si vous lui accordez un délai de configuration sous Personnes.
 console-access-announced = { $level ->
     [3] { $name } exigera une clé d’accès à partir du { $day }.
    *[other] { $name } exigera un second facteur à partir du { $day }.
@@ -1495,6 +1518,7 @@ console-event-command-run = { $actor } a exécuté la commande { $name }.
 console-event-factor-added = { $actor } a ajouté la méthode de connexion { $name }.
 console-event-factor-anomaly = Une clé de { $subject } est désormais synchronisable, ou son compteur de signatures n’a pas augmenté.
 console-event-factor-approved = { $actor } a approuvé une clé de { $subject } ({ $name }).
+console-event-factor-enrolment-opened = { $actor } a accordé un délai de configuration à { $subject }.
 console-event-own-factor-approved = { $actor } a approuvé une de ses clés ({ $name }).
 console-event-factor-cloned = Une clé de { $subject } ({ $name }) a été refusée, car il en existe peut-être une copie.
 console-event-factor-locked = La connexion au compte de { $subject } avec { $method } a été bloquée après trop de tentatives infructueuses.

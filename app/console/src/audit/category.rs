@@ -87,6 +87,7 @@ impl Category {
             | Action::HardwareTokenWithdrawn
             | Action::RecoveryCodesRenewed
             | Action::RecoveryLinkIssued
+            | Action::EnrolmentWindowOpened
             | Action::ReminderSent => Self::Methods,
             Action::AccountDeleted
             | Action::AccountDisabled
@@ -163,6 +164,7 @@ pub fn mark(action: Action) -> (IconName, Tone) {
     let category = Category::of(action);
     match action {
         Action::FactorAdded => (IconName::Key, Tone::Positive),
+        Action::EnrolmentWindowOpened => (IconName::Clock, Tone::Warning),
         Action::InvitationSent | Action::ReminderSent | Action::TestEmailSent => (IconName::Mail, Tone::Neutral),
         Action::FactorsReset | Action::RecoveryLinkIssued => (IconName::LifeBuoy, Tone::Warning),
         Action::AccountReported

@@ -132,6 +132,7 @@ fn template(event: &AuditEvent) -> String {
         Action::RecoveryLinkIssued => with_slots!("console-event-recovery-link-issued", actor, subject),
         Action::RecoveryLinkRedeemed => with_slots!("console-event-recovery-link-redeemed", subject),
         Action::RefreshTokenReused => with_slots!("console-event-refresh-token-reused", subject, application),
+        Action::EnrolmentWindowOpened => with_slots!("console-event-factor-enrolment-opened", actor, subject),
         Action::ReminderSent => with_slots!("console-event-reminder-sent", actor, subject),
         Action::RoleGranted => with_slots!("console-event-role-granted", actor, subject, role),
         Action::RoleKeyConfirmed => with_slots!("console-event-role-key-confirmed", actor, subject),

@@ -135,9 +135,11 @@ pub fn content(Proposal { action, group, groups, preview, query }: Proposal) -> 
     hidden.extend(affected.iter().map(|entry| (field!(ChangePeople.person), entry.id.to_string())));
 
     let kind = match action {
-        BulkAction::AddToGroup | BulkAction::SendInvitation | BulkAction::ResendInvitation | BulkAction::Remind => {
-            Kind::Filled
-        }
+        BulkAction::AddToGroup
+        | BulkAction::SendInvitation
+        | BulkAction::ResendInvitation
+        | BulkAction::Remind
+        | BulkAction::OpenEnrolment => Kind::Filled,
         BulkAction::RemoveFromGroup | BulkAction::RevokeInvitation | BulkAction::Disable => Kind::Danger,
     };
     let choice = needs_choice.then(|| group_field(action, groups, &list_query));

@@ -1,6 +1,7 @@
 //! What the pages say about each action on several people.
 
 use postern_admin::{BulkAction, Skip};
+use postern_core::model::EnrolmentWindow;
 use postern_core::rules::limits::INVITATION_LIFETIME;
 
 /// Returns the label of the button.
@@ -13,6 +14,7 @@ pub fn label(action: BulkAction) -> String {
         BulkAction::RevokeInvitation => t!("console-person-revoke-invitation"),
         BulkAction::Remind => t!("console-person-remind"),
         BulkAction::Disable => t!("console-person-disable"),
+        BulkAction::OpenEnrolment => t!("console-open-enrolment"),
     }
 }
 
@@ -30,6 +32,7 @@ pub fn question(action: BulkAction, group: &str, count: usize) -> String {
         BulkAction::RevokeInvitation => t!("console-bulk-revoke", "question", count = count),
         BulkAction::Remind => t!("console-bulk-remind", "question", count = count),
         BulkAction::Disable => t!("console-bulk-disable", "question", count = count),
+        BulkAction::OpenEnrolment => t!("console-open-enrolment", "question", count = count),
     }
 }
 
@@ -44,6 +47,7 @@ pub fn consequence(action: BulkAction) -> String {
         BulkAction::RevokeInvitation => t!("console-bulk-revoke", "text"),
         BulkAction::Remind => t!("console-bulk-remind", "text"),
         BulkAction::Disable => t!("console-bulk-disable", "text"),
+        BulkAction::OpenEnrolment => t!("console-open-enrolment", "text", days = EnrolmentWindow::DAYS),
     }
 }
 
@@ -59,6 +63,7 @@ pub fn summary(action: BulkAction, group: &str, count: usize) -> String {
         BulkAction::RevokeInvitation => t!("console-bulk-revoke", "summary", count = count),
         BulkAction::Remind => t!("console-bulk-remind", "summary", count = count),
         BulkAction::Disable => t!("console-bulk-disable", "summary", count = count),
+        BulkAction::OpenEnrolment => t!("console-open-enrolment", "summary", count = count),
     }
 }
 
@@ -71,6 +76,7 @@ pub fn result(action: BulkAction) -> String {
         BulkAction::RevokeInvitation => t!("console-bulk-revoke", "result"),
         BulkAction::Remind => t!("console-bulk-remind", "result"),
         BulkAction::Disable => t!("console-bulk-disable", "result"),
+        BulkAction::OpenEnrolment => t!("console-open-enrolment", "result"),
     }
 }
 
@@ -84,6 +90,8 @@ pub fn reason(skip: &Skip) -> String {
         Skip::Revoked => t!("console-bulk-skipped", "revoked"),
         Skip::AlreadySent => t!("console-bulk-skipped", "already-sent"),
         Skip::NotSent => t!("console-bulk-skipped", "not-sent"),
+        Skip::NotAccepted => t!("console-bulk-skipped", "not-accepted"),
+        Skip::HasHadKey => t!("console-bulk-skipped", "has-had-key"),
         Skip::OwnAccount => t!("console-bulk-skipped", "own-account"),
         Skip::HasRole => t!("console-bulk-skipped", "has-role"),
         Skip::Refused(refusal) => refusal.message(),

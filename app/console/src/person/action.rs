@@ -20,6 +20,7 @@ pub enum PersonAction {
     Unblock,
     RemindOfFactor,
     RemindOfPasskey,
+    OpenEnrolment,
     SendInvitation,
     ResendInvitation,
     InviteAgain,
@@ -45,6 +46,7 @@ impl PersonAction {
             Self::Unblock => "unblock",
             Self::RemindOfFactor => "remind",
             Self::RemindOfPasskey => "remind-passkey",
+            Self::OpenEnrolment => "open-enrolment",
             Self::SendInvitation => "send-invitation",
             Self::ResendInvitation => "resend-invitation",
             Self::InviteAgain => "invite-again",
@@ -69,18 +71,26 @@ impl PersonAction {
     pub const fn permission(self) -> Permission {
         match self {
             Self::RevokeRole => ManageRoles,
-            Self::ConfirmAddress | Self::Unlink | Self::Delete => ManageAccounts,
+            Self::OpenEnrolment | Self::ConfirmAddress | Self::Unlink | Self::Delete => ManageAccounts,
             _ => SupportAccounts,
         }
     }
 
     pub const fn is_destructive(self) -> bool {
         use PersonAction::{
-            Enable, InviteAgain, RemindOfFactor, RemindOfPasskey, ResendInvitation, SendInvitation, Unblock,
+            Enable, InviteAgain, OpenEnrolment, RemindOfFactor, RemindOfPasskey, ResendInvitation, SendInvitation,
+            Unblock,
         };
         !matches!(
             self,
-            Unblock | RemindOfFactor | RemindOfPasskey | SendInvitation | ResendInvitation | InviteAgain | Enable
+            Unblock
+                | OpenEnrolment
+                | RemindOfFactor
+                | RemindOfPasskey
+                | SendInvitation
+                | ResendInvitation
+                | InviteAgain
+                | Enable
         )
     }
 
@@ -88,6 +98,7 @@ impl PersonAction {
         match self {
             Self::Unblock => t!("console-person-unlock"),
             Self::RemindOfFactor | Self::RemindOfPasskey => t!("console-person-remind"),
+            Self::OpenEnrolment => t!("console-open-enrolment"),
             Self::SendInvitation => t!("console-person-send"),
             Self::ResendInvitation => t!("console-person-resend"),
             Self::InviteAgain => t!("console-person-invite-again"),
@@ -130,6 +141,9 @@ impl PersonAction {
             }
             Self::RemindOfFactor => best_method == Some(&SignInMethod::EmailCode),
             Self::RemindOfPasskey => best_method == Some(&SignInMethod::SecondFactor) && !context.has_key(),
+            Self::OpenEnrolment => {
+                context.has_reason(|reason| matches!(reason, Reason::EnrolmentMissed | Reason::FirstKeyNeedsApproval))
+            }
             Self::SendInvitation => account.has_unsent_invitation,
             Self::ResendInvitation => was_invited && !is_revoked,
             Self::InviteAgain => is_revoked && may_replace_invitation,
@@ -182,6 +196,7 @@ impl PersonAction {
             Self::RemindOfFactor => admin.email().remind(&id, &Reminder::SECOND_FACTOR).await?,
             Self::RemindOfPasskey => admin.email().remind(&id, &Reminder::PASSKEY).await?,
             Self::SendInvitation | Self::ResendInvitation => admin.invitations().resend(&address()?).await.map(drop)?,
+            Self::OpenEnrolment => admin.accounts().open_enrolment_window(&id).await?,
             Self::InviteAgain => admin.invitations().invite_again(&id).await.map(drop)?,
             Self::RevokeInvitation => admin.invitations().revoke(&address()?).await?,
             Self::RemoveFactor => admin.accounts().remove_factor(&id, parse(item, "factor")?).await?,
@@ -207,6 +222,7 @@ impl PersonAction {
         match self {
             Self::Unblock => t!("console-person-unlock", "done", name = name),
             Self::RemindOfFactor | Self::RemindOfPasskey => t!("console-person-remind", "done", address = address),
+            Self::OpenEnrolment => t!("console-person-open-enrolment", "done", name = name),
             Self::SendInvitation => t!("console-person-send", "done", address = address),
             Self::ResendInvitation | Self::InviteAgain => t!("console-person-resend", "done", address = address),
             Self::RevokeInvitation => t!("console-person-revoke-invitation", "done", name = name),

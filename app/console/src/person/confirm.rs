@@ -1,6 +1,7 @@
 //! The page that asks before a change to a person, and says what it would do to them.
 
 use postern_admin::{AccountRefusal, Administration, DisabledBy, FactorView, RequestRefusal, Result};
+use postern_core::model::EnrolmentWindow;
 use postern_directory::LinkStatus;
 use postern_identity::users::AccountState;
 use postern_web::ui::prelude::*;
@@ -81,6 +82,11 @@ fn question(context: &PersonContext, action: PersonAction, item: &str) -> Option
         PersonAction::RemoveFactor => return Some(factor_removal(context, context.factor(item)?)),
         PersonAction::ConfirmAddress => return address_confirmation(context, item),
         PersonAction::Unlink => return Some(unlinking(context)),
+        PersonAction::OpenEnrolment => (
+            t!("console-person-open-enrolment", "question", name = name),
+            None,
+            vec![Some(t!("console-open-enrolment", "text", days = EnrolmentWindow::DAYS))],
+        ),
         PersonAction::ResetFactors => (
             t!("console-person-reset-factors", "question", name = name),
             Some(t!("console-person-locked-out", name = name)),

@@ -113,6 +113,7 @@ fn actions(context: &PersonContext) -> AnyView {
         PersonAction::RevokeRole.link(context),
         key::offers_approval(context)
             .then(|| NavLink::new(t!("console-person-approve-key"), context.url(paths::PERSON_KEY))),
+        PersonAction::OpenEnrolment.link(context),
         PersonAction::ResetFactors.link(context),
         disable,
         PersonAction::Unlink.link(context),

@@ -21,7 +21,8 @@ pub fn routes() -> Routes {
 
 pub fn is_offered(context: &PersonContext) -> bool {
     let person = &context.person;
-    let can_be_locked_out = person.account.state == AccountState::Active && person.requires_second_factor;
+    let is_mailbox_enough = !person.requires_second_factor && !person.has_missed_enrolment;
+    let can_be_locked_out = person.account.state == AccountState::Active && !is_mailbox_enough;
     can_be_locked_out && !person.is_operator && context.may(SupportAccounts)
 }
 

@@ -173,6 +173,7 @@ fn bruno() -> Person {
         has_administrators_grants: true,
         permissions_to_enable: Vec::new(),
         requires_second_factor: true,
+        has_missed_enrolment: false,
         is_operator: false,
     }
 }

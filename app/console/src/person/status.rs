@@ -63,6 +63,7 @@ const fn is_obstacle(reason: &Reason) -> bool {
             | Reason::SecondFactorNeeded
             | Reason::NoRecoveryCodeLeft
             | Reason::ApprovedKeyNeeded
+            | Reason::FirstKeyNeedsApproval
             | Reason::RoleKeyNeeded
             | Reason::AddressNotVerified
     )
@@ -146,6 +147,8 @@ fn describe(reason: &Reason, context: &PersonContext) -> String {
         Reason::KeyForOtherHost { name, host } => t!("console-reason-other-host", method = name, host = host),
         Reason::KeyCloned => t!("console-reason-cloned"),
         Reason::ApprovedKeyNeeded => t!("console-reason-approved-key"),
+        Reason::FirstKeyNeedsApproval => t!("console-reason-first-key"),
+        Reason::EnrolmentMissed => t!("console-reason-enrolment-missed"),
         Reason::RoleKeyNeeded => t!("console-reason-role-key"),
         Reason::AddressNotVerified => t!("console-reason-address-not-verified"),
         Reason::SecondFactorNeeded => t!("console-reason-second-factor"),

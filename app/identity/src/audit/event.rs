@@ -91,6 +91,7 @@ actions! {
     FactorAdded "factor.added",
     FactorAnomaly "factor.anomaly",
     FactorApproved "factor.approved",
+    EnrolmentWindowOpened "factor.enrolment_opened",
     FactorCloned "factor.cloned",
     FactorLocked "factor.locked",
     FactorRemoved "factor.removed",

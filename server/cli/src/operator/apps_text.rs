@@ -11,6 +11,9 @@ use postern_identity::applications::{ApplicationFields, Source, Warning};
 use super::apps::{format_path_rule, format_seconds};
 use super::text::{lines, list, sanitize, table};
 
+const FIRST_KEYS: &str = "Once level 3 applies, a person's first passkey needs approval. To waive that for 7 days, run \
+                          `postern accounts open-enrolment ACCOUNT`.\n";
+
 const SHOWN_ONCE: &str = "Store the secret now. It cannot be shown again.";
 
 pub fn applications(applications: &[ApplicationView]) -> String {
@@ -83,6 +86,9 @@ pub fn change(ApplicationChange { application, impact, saved, .. }: &Application
     ];
 
     let mut notes = Vec::new();
+    if impact.needs_passkeys() {
+        notes.push(FIRST_KEYS.to_owned());
+    }
     if impact.may_need_email_code.total > 0 {
         notes.push(people(
             "Need an email code, unless they have entered one within 90 days",

@@ -208,6 +208,7 @@ mod tests {
             ("accounts why", ADA, json!({ "account": ADA, "from": null })),
             ("accounts why", "ada@example.org --from 192.0.2.7", json!({ "account": ADA, "from": "192.0.2.7" })),
             ("accounts unblock", ADA, json!(ADA)),
+            ("accounts open-enrolment", ADA, json!(ADA)),
             ("accounts reset-factors", ADA, json!(ADA)),
             ("accounts end-sessions", ADA, json!(ADA)),
             ("accounts delete", ADA, json!(ADA)),

@@ -107,6 +107,9 @@ pub enum AccountsCommand {
         /// The key's fingerprint, as shown on the user's Security page
         fingerprint: String,
     },
+    /// Gives 7 days to add a first factor or key without approval
+    #[command(after_help = examples(&["accounts open-enrolment ada@example.org"]))]
+    OpenEnrolment(Account),
     /// Removes one second factor and ends the sessions that used it
     #[command(after_help = examples(&["accounts remove-factor ada@example.org p9Qmdm3yT0mXcJ9mUuVZ1g"]))]
     RemoveFactor {

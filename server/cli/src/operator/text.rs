@@ -390,6 +390,12 @@ fn reason_text(reason: &Reason) -> String {
         Reason::FactorsSuspended => {
             "factors are suspended after a report. The owner reviews them on the Security page.".to_owned()
         }
+        Reason::EnrolmentMissed => {
+            "no second factor was added in time. Run `postern accounts recovery-link` or `open-enrolment`.".to_owned()
+        }
+        Reason::FirstKeyNeedsApproval => {
+            "a first key would need approval for level 3, unless you run `postern accounts open-enrolment`.".to_owned()
+        }
         Reason::ApprovedKeyNeeded => {
             "level 3 needs an approved key. Run `postern accounts approve-key` once the owner has added one.".to_owned()
         }

@@ -66,7 +66,8 @@ async fn invalid_filter_is_named_on_the_list() {
 #[tokio::test]
 async fn each_role_is_offered_only_its_own_actions() {
     let support = ["remind", "disable", "resend-invitation", "revoke-invitation"];
-    let all = ["add-group", "remind", "disable", "remove-group", "resend-invitation", "revoke-invitation"];
+    let all =
+        ["add-group", "remind", "disable", "remove-group", "resend-invitation", "revoke-invitation", "open-enrolment"];
     for (role, actions) in [(Role::Administrator, &all[..]), (Role::HelpDesk, &support), (Role::Auditor, &[])] {
         let (app, mut browser) = portal(role).await;
         let page = browser.open("/admin/people").await;

@@ -29,7 +29,8 @@ const MAX_AGES: [Duration; 5] = [
 /// Returns the fields `everyone`, `group` (repeated) and `level` for a new application, as `flash` echoes them.
 pub fn initial_fields(groups: Vec<GroupView>, flash: &FlashMessage) -> AnyView {
     let level = flash.echoed("level").and_then(|level| level.parse().ok()).unwrap_or(DEFAULT_LEVEL);
-    (initial_who(groups, flash), level_field(Some(level), None, |_| None)).into_any()
+    let detail = |level| (level == level::PASSKEY).then(|| t!("console-access-first-passkey"));
+    (initial_who(groups, flash), level_field(Some(level), None, detail)).into_any()
 }
 
 /// Like [`initial_fields`], with the one level that RADIUS has.

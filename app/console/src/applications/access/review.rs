@@ -6,6 +6,7 @@ use postern_admin::{
     AdminError, AdminRefusal, Administration, ApplicationRefusal, ChangeReport, LevelStart, RequestRefusal, Result,
     ReviewedChange,
 };
+use postern_core::model::EnrolmentWindow;
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::InvalidField;
 use postern_web::ui::flash::truncate_fields;
@@ -119,11 +120,14 @@ fn form(frame: &Frame, review: &Review) -> AnyView {
     let title = if review.raises_level() { t!("console-access-when") } else { t!("console-access-at-once") };
     let start = review.raises_level().then(|| start_fields(frame, review));
     let remind = remind_field(frame, review);
+    let enrol = review.impact.needs_passkeys().then(|| enrolment_field(frame));
     let hidden =
         vec![(field!(SaveAccess.draft), review.draft.query()), (field!(SaveAccess.digest), review.digest.clone())];
     let cancel = application_url(&review.before.id);
     view! {
-        <Panel title is_padded=true><Form action=SaveAccess::PATH hidden label kind cancel>{start}{remind}</Form></Panel>
+        <Panel title is_padded=true>
+            <Form action=SaveAccess::PATH hidden label kind cancel>{start}{remind}{enrol}</Form>
+        </Panel>
     }
     .into_any()
 }
@@ -168,9 +172,18 @@ fn remind_field(frame: &Frame, review: &Review) -> Option<AnyView> {
     Some(view! { <Checkbox name label checked /> }.into_any())
 }
 
+/// Is never checked in advance, because it lets phished codes reach level 3 for a while.
+fn enrolment_field(frame: &Frame) -> AnyView {
+    let name = field!(SaveAccess.enrol);
+    let label = t!("console-access-enrol", days = EnrolmentWindow::DAYS);
+    let hint = t!("console-access-enrol", "hint");
+    let checked = frame.flash.echoed(name).is_some_and(|value| !value.is_empty());
+    view! { <Checkbox name label hint checked /> }.into_any()
+}
+
 /// Has no summary for a step-up, which returns to the review instead: the draft is in its URL.
 #[server(prefix = "/forms", endpoint = "admin/applications/access", protocol = HtmlForm)]
-async fn save_access(draft: Input, digest: Input, start: Input, date: Input, remind: Input) -> UiResult {
+async fn save_access(draft: Input, digest: Input, start: Input, date: Input, remind: Input, enrol: Input) -> UiResult {
     let draft = Draft::parse(draft.text()).ok_or(UiError::BadRequest)?;
     let level_start = match start.text() {
         NOW => Some(LevelStart::Now),
@@ -178,7 +191,7 @@ async fn save_access(draft: Input, digest: Input, start: Input, date: Input, rem
         _ => None,
     };
 
-    let refusal = match save(&draft, digest.text(), level_start, remind.is_checked()).await {
+    let refusal = match save(&draft, digest.text(), level_start, remind.is_checked(), enrol.is_checked()).await {
         Ok(report) => return Ok(done(paths::APPLICATION, describe_report(&report, draft.change)).for_id(&draft.id)),
         Err(AdminError::Refused(refusal @ AdminRefusal::Application(ApplicationRefusal::ChangedMeanwhile))) => {
             return Ok(Reply::flash(refusal, paths::APPLICATION).for_id(&draft.id));
@@ -195,7 +208,7 @@ async fn save_access(draft: Input, digest: Input, start: Input, date: Input, rem
 
     // A draft can be longer than an echoed field, so it returns in the URL, also after a step-up.
     let version = Input::from(draft.version.as_str());
-    let echoed = [("version", version), ("start", start), ("date", date), ("remind", remind)];
+    let echoed = [("version", version), ("start", start), ("date", date), ("remind", remind), ("enrol", enrol)];
     let echoed = echoed.map(|(name, value)| (name.into(), value.text().to_owned()));
     let echoed = truncate_fields(echoed.into());
     let form =
@@ -209,13 +222,14 @@ async fn save(
     digest: &str,
     start: Option<LevelStart<'_>>,
     sends_reminders: bool,
+    opens_enrolment: bool,
 ) -> Result<ChangeReport> {
     let admin = authorize().await?;
     admin.operator().require(ManageApplications)?;
     let application = admin.applications().get(&draft.id).await?.application;
     let settings = draft.settings(&admin, &application).await?;
-    let change = ReviewedChange { settings, version: &draft.version, digest, start, sends_reminders };
-    Ok(admin.applications().save_reviewed_change(&application.id, change).await?)
+    let change = ReviewedChange { settings, version: &draft.version, digest, start, sends_reminders, opens_enrolment };
+    Ok(Box::pin(admin.applications().save_reviewed_change(&application.id, change)).await?)
 }
 
 fn describe_report(report: &ChangeReport, kind: ChangeKind) -> String {
@@ -231,6 +245,7 @@ fn describe_report(report: &ChangeReport, kind: ChangeKind) -> String {
     let sent = report.reminders_sent;
     let failed = report.reminders_failed;
     let mut sentences = vec![outcome];
+    sentences.extend(report.windows_opened.map(|count| t!("console-open-enrolment", "summary", count = count)));
     sentences.extend((sent > 0).then(|| t_count!("console-access-reminded", count = sent)));
     sentences.extend((failed > 0).then(|| t_count!("console-access-not-reminded", count = failed)));
     sentences.join(" ")

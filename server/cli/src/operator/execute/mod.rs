@@ -197,6 +197,7 @@ async fn accounts(
         Command::RecoveryLink(account) => {
             Output::new(&admin.accounts().issue_recovery_link(&account.name).await?, text::recovery_link)
         }
+        Command::OpenEnrolment(account) => done(admin.accounts().open_enrolment_window(&account.name).await?),
         Command::ApproveKey { account, fingerprint } => {
             done(admin.accounts().approve_key(&account.name, &fingerprint).await?)
         }
