@@ -98,7 +98,7 @@ pub use invitations::{
 };
 pub use operation::{AccountOperation, OperationKind};
 pub use operator::Operator;
-pub use overview::{Administrators, Overview, OverviewService, Totals};
+pub use overview::{Administrators, Overview, OverviewService, Totals, WaitingKeys};
 pub use people::{
     BulkAction, BulkEntry, BulkPreview, BulkRefusal, BulkResults, ListedPerson, MAX_BULK, PeopleList, PeopleService,
     Selection, Skip,

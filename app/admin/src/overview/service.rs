@@ -21,7 +21,7 @@ use crate::operator::Operator;
 use crate::targets::has_confirmed_key;
 use crate::upkeep::Upkeep;
 
-/// How many people without a second factor are named.
+/// How many of the people who need attention are named.
 const MAX_NAMED: usize = 3;
 
 pub struct Overview {
@@ -30,6 +30,7 @@ pub struct Overview {
     pub coverage: Coverage,
     /// The first names in the list of people without a second factor.
     pub not_enrolled: Vec<String>,
+    pub waiting_keys: WaitingKeys,
     pub administrators: Administrators,
     /// How many applications admit people only at level 3 now.
     pub passkey_applications: usize,
@@ -37,6 +38,14 @@ pub struct Overview {
     pub is_checklist_hidden: bool,
     /// The day on which the history of the demo's sample company ends.
     pub last_sample_day: Option<Timestamp>,
+}
+
+/// The active people who have a key that is waiting for approval.
+#[derive(Default)]
+pub struct WaitingKeys {
+    pub people: usize,
+    /// The first of their names.
+    pub names: Vec<String>,
 }
 
 /// The enabled accounts that have the role of administrator.
@@ -118,6 +127,7 @@ impl OverviewService {
             days: self.audit.daily_counts().await?,
             coverage: self.people.coverage().await?,
             not_enrolled: self.repository.load_accounts(&not_enrolled.ids).await?.iter().map(name).collect(),
+            waiting_keys: self.waiting_keys().await?,
             administrators: self.administrators().await?,
             passkey_applications: catalog.applications().filter(|it| it.requirement.level == level::PASSKEY).count(),
             audit_usage: self.audit.usage().await?,
@@ -136,6 +146,13 @@ impl OverviewService {
         let now = self.backend.now();
         self.backend.records.put(&tables::checklist_hidden(), &(), None, now).await?;
         Ok(())
+    }
+
+    async fn waiting_keys(&self) -> Result<WaitingKeys> {
+        let filter = AccountFilter { status: Some(StatusFilter::KeyWaiting), ..AccountFilter::default() };
+        let page = self.people.page(&filter, AccountOrder::Name.into(), None, MAX_NAMED).await?;
+        let names = self.repository.load_accounts(&page.ids).await?.iter().map(name).collect();
+        Ok(WaitingKeys { people: page.total, names })
     }
 
     async fn administrators(&self) -> Result<Administrators> {

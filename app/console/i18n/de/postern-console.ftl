@@ -239,6 +239,11 @@ console-problem-not-enrolled =
        *[other] { $number } Personen haben keinen zweiten Faktor
     }
     .action = Erinnerung senden
+console-problem-waiting-keys =
+    { $count ->
+        [one] { $number } Person hat einen Schlüssel, der auf Freigabe wartet
+       *[other] { $number } Personen haben einen Schlüssel, der auf Freigabe wartet
+    }
 console-problem-administrator = Es gibt nur einen Administrator
     .text = Geht sein Schlüssel verloren, hilft nur die Kommandozeile.
     .choose = Weiteren ernennen
@@ -269,6 +274,7 @@ console-people-status =
     .not-enrolled = Kein zweiter Faktor
     .has-role = Hat eine Rolle
     .rejected = Einladung abgelehnt
+    .key-waiting = Schlüssel wartet auf Freigabe
 console-people-in-group = Gruppe: { $name }
 console-people-at-level = Stufe: { $name }
 console-people-sort = Nach Name

@@ -241,6 +241,11 @@ console-problem-not-enrolled =
        *[other] { $number } people have no second factor
     }
     .action = Send a reminder
+console-problem-waiting-keys =
+    { $count ->
+        [one] { $number } person has a key waiting for approval
+       *[other] { $number } people have a key waiting for approval
+    }
 console-problem-administrator = There is only one administrator
     .text = If they lose their key, only the command line can help.
     .choose = Choose another
@@ -271,6 +276,7 @@ console-people-status =
     .not-enrolled = No second factor
     .has-role = Has a role
     .rejected = Invitation rejected
+    .key-waiting = Key waiting for approval
 console-people-in-group = Group: { $name }
 console-people-at-level = Level: { $name }
 console-people-sort = Sort by name

@@ -240,6 +240,11 @@ console-problem-not-enrolled =
        *[other] { $number } personnes n’ont pas de second facteur
     }
     .action = Envoyer un rappel
+console-problem-waiting-keys =
+    { $count ->
+        [one] { $number } personne a une clé à approuver
+       *[other] { $number } personnes ont une clé à approuver
+    }
 console-problem-administrator = Il n’y a qu’un administrateur
     .text = Si sa clé est perdue, il ne reste que la ligne de commande.
     .choose = En choisir un autre
@@ -270,6 +275,7 @@ console-people-status =
     .not-enrolled = Sans second facteur
     .has-role = A un rôle
     .rejected = Invitation rejetée
+    .key-waiting = Clé à approuver
 console-people-in-group = Groupe : { $name }
 console-people-at-level = Niveau : { $name }
 console-people-sort = Trier par nom

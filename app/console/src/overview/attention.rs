@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use postern_admin::checks::{Check, Severity};
-use postern_admin::{Administrators, Overview, RejectedInvitations};
+use postern_admin::{Administrators, Overview, RejectedInvitations, WaitingKeys};
 use postern_core::model::Permission;
 use postern_directory::EntryProblemKind;
 use postern_identity::i18n::{self, Message};
@@ -37,6 +37,7 @@ pub fn panel(frame: &Frame, report: &Report) -> AnyView {
     let last_run = report.directory.as_ref().and_then(|directory| directory.report.as_ref());
     let tasks = [
         old_sample_history(frame, &report.overview),
+        waiting_keys(&report.overview.waiting_keys),
         rejected_invitations(frame, &report.rejected),
         last_run.and_then(returned_leavers),
         last_run.and_then(waiting_adoptions),
@@ -137,6 +138,19 @@ fn old_sample_history(frame: &Frame, overview: &Overview) -> Option<Problem> {
         tone: Tone::Warning,
         message: message!("console-problem-sample-history", day = i18n::time::day(last_day)),
         action: Some(NavLink::new(t!("sample-company-reset"), Page::SAMPLE_RESET.path())),
+    })
+}
+
+fn waiting_keys(waiting: &WaitingKeys) -> Option<Problem> {
+    let count = waiting.people;
+    (count > 0).then(|| Problem {
+        icon: IconName::Key,
+        tone: Tone::Warning,
+        message: Message::new(
+            t_count!("console-problem-waiting-keys", count = count),
+            names_in_sentence(&waiting.names, count),
+        ),
+        action: Some(NavLink::new(t!("console-overview-show-people"), people_url(StatusFilter::KeyWaiting))),
     })
 }
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use postern_admin::checks::{Check, Severity};
 use postern_admin::status_api::BackupStatus;
-use postern_admin::{Administrators, Overview, RejectedInvitations};
+use postern_admin::{Administrators, Overview, RejectedInvitations, WaitingKeys};
 use postern_core::model::Role;
 use postern_identity::audit::{DailyCounts, Usage};
 use postern_identity::users::Coverage;
@@ -49,6 +49,7 @@ fn empty() -> Report {
         days: (0..3).rev().map(|ago| (at() - DAY * ago, DailyCounts::default())).collect(),
         coverage: Coverage::default(),
         not_enrolled: Vec::new(),
+        waiting_keys: WaitingKeys::default(),
         administrators: Administrators { with_key: 0, without_key: None },
         passkey_applications: 0,
         audit_usage: Usage { max_bytes: 1_000, ..Usage::default() },
@@ -71,6 +72,7 @@ fn troubled() -> Report {
         days: (0..3).rev().map(day).collect(),
         coverage: Coverage { with_key: 31, with_code: 13, not_enrolled: 4, invited: 3, disabled: 1 },
         not_enrolled: vec!["Chloé Martin".into(), "Felix Brandt".into(), "hugo".into()],
+        waiting_keys: WaitingKeys { people: 1, names: vec!["Carmen Ruiz".into()] },
         administrators: Administrators { with_key: 1, without_key: None },
         passkey_applications: 1,
         audit_usage: Usage { bytes: 790, change_bytes: 100, max_bytes: 1_000, ..Usage::default() },

@@ -22,7 +22,7 @@ pub fn filters(query: &ListQuery, counts: &StatusCounts, groups: &[GroupView]) -
     let mut first = vec![all.current(query.status.is_empty())];
     first.extend(statuses(&[StatusFilter::ACTIVE, StatusFilter::INVITED]));
     let second = statuses(&[StatusFilter::DISABLED, StatusFilter::NotEnrolled]);
-    let rare = statuses(&[StatusFilter::Rejected, StatusFilter::HasRole]);
+    let rare = statuses(&[StatusFilter::Rejected, StatusFilter::KeyWaiting, StatusFilter::HasRole]);
 
     let levels = level_choices(query);
     let groups = group_choices(query, groups);
@@ -52,6 +52,7 @@ fn status_label(status: StatusFilter) -> String {
         StatusFilter::NotEnrolled => t!("console-people-status", "not-enrolled"),
         StatusFilter::DISABLED => t!("console-people-status", "disabled"),
         StatusFilter::HasRole => t!("console-people-status", "has-role"),
+        StatusFilter::KeyWaiting => t!("console-people-status", "key-waiting"),
         StatusFilter::Rejected => t!("console-people-status", "rejected"),
     }
 }

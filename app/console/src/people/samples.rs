@@ -115,7 +115,7 @@ fn people() -> PeopleList {
         next: Some("cursor".to_owned()),
         total: 52,
         offset: 0,
-        counts: StatusCounts { all: 52, by_status: [2, 49, 3, 1, 1, 1] },
+        counts: StatusCounts { all: 52, by_status: [2, 49, 3, 1, 1, 1, 0] },
     }
 }
 

@@ -76,7 +76,7 @@ impl Principal {
             is_disabled: row.standing.state == AccountState::Disabled,
             mailbox_verified_at: Some(now),
             has_second_factor,
-            has_unapproved_key: false,
+            has_unapproved_key: row.has_unapproved_key,
             has_authenticator: has_second_factor,
             locked_applications: Vec::new(),
             minimum_level: minimum_level(has_second_factor, settings),

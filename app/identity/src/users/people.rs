@@ -31,6 +31,8 @@ pub enum StatusFilter {
     HasRole,
     /// Invited, and the mail server has rejected the invitation.
     Rejected,
+    /// Active, and with a security key that is waiting for approval.
+    KeyWaiting,
 }
 
 impl StatusFilter {
@@ -38,8 +40,15 @@ impl StatusFilter {
     pub const ACTIVE: Self = Self::State(AccountState::Active);
     pub const DISABLED: Self = Self::State(AccountState::Disabled);
 
-    pub const ALL: [Self; 6] =
-        [Self::INVITED, Self::ACTIVE, Self::NotEnrolled, Self::DISABLED, Self::HasRole, Self::Rejected];
+    pub const ALL: [Self; 7] = [
+        Self::INVITED,
+        Self::ACTIVE,
+        Self::NotEnrolled,
+        Self::DISABLED,
+        Self::HasRole,
+        Self::Rejected,
+        Self::KeyWaiting,
+    ];
 
     pub const fn name(self) -> &'static str {
         match self {
@@ -47,6 +56,7 @@ impl StatusFilter {
             Self::NotEnrolled => "not-enrolled",
             Self::HasRole => "has-role",
             Self::Rejected => "rejected",
+            Self::KeyWaiting => "key-waiting",
         }
     }
 
@@ -57,6 +67,7 @@ impl StatusFilter {
             Self::NotEnrolled => state == AccountState::Active && strongest == FactorStrength::Mail,
             Self::HasRole => row.has_role,
             Self::Rejected => state == AccountState::Invited && row.is_rejected,
+            Self::KeyWaiting => state == AccountState::Active && row.has_unapproved_key,
         }
     }
 }

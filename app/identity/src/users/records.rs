@@ -45,6 +45,9 @@ pub struct PersonRow {
     pub groups: Vec<GroupId>,
     pub standing: Standing,
     pub has_role: bool,
+    /// Whether a security key is waiting for approval.
+    #[serde(default)]
+    pub has_unapproved_key: bool,
     /// Whether the account has an invitation that was neither accepted nor revoked.
     pub has_invitation: bool,
     /// Whether the mail server has rejected that invitation.
@@ -83,6 +86,7 @@ impl PersonRow {
             groups: account.groups.clone(),
             standing: standing(user),
             has_role: account.role.is_some(),
+            has_unapproved_key: user.has_unapproved_key(),
             has_invitation: invitation.is_some(),
             is_rejected: invitation.is_some_and(|invitation| invitation.is_rejected),
             invited_by: invitation
