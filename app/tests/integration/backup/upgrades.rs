@@ -7,7 +7,7 @@ use std::sync::Arc;
 use futures::TryStreamExt as _;
 use postern_backup::{Dataset, MIGRATIONS, Migration, OpenError, Restorer, STORE_VERSION, Step, Upgrade, version_key};
 use postern_core::engine::{InternalError, KIB, RecordKey, records};
-use postern_core::model::{Secret, Timestamp, User};
+use postern_core::model::{EnrolmentWindow, Secret, Timestamp, User};
 use postern_core::port::{Key, PORTAL_SLOT, Store as _};
 use postern_core::rules::settling::Settling;
 use postern_core::seal::Sealer;
@@ -110,6 +110,27 @@ async fn upgrade(store: &MemoryStore, now: Timestamp) -> Result<(), Box<dyn Erro
 #[test]
 fn migrations_lead_from_0_2_0_to_this_version_without_a_gap() {
     assert!(MIGRATIONS.iter().map(|migration| migration.from).eq(7..STORE_VERSION));
+}
+
+#[tokio::test]
+async fn upgrade_from_0_2_0_opens_the_enrolment_window_of_an_account() {
+    let app = TestApp::open().await;
+    let records = &app.portal.backend.records;
+    let key = tables::user(app.account(ADA).await.context.session.user);
+    let (mut user, _) = records.load(&key, app.now()).await.expect("a store").expect("a user");
+    user.account.as_mut().expect("an account").enrolment_window = EnrolmentWindow::default();
+    records.put(&key, &user, None, app.now()).await.expect("a store");
+    app.store.put(version_key(), b"7".to_vec(), None, app.now()).await.expect("a store");
+    app.advance(HOUR);
+
+    let entropy = Arc::new(SeededEntropy::new(9));
+    let found = Upgrade::find(&*app.store, MIGRATIONS, &masters(&[1]), None, entropy, app.now()).await;
+    let mut upgrade = found.expect("a store").expect("an outdated store");
+    upgrade.begin().await.expect("a store");
+    upgrade.finish().await.expect("an upgrade");
+
+    let (user, _) = records.load(&key, app.now()).await.expect("a store").expect("a user");
+    assert_eq!(user.account.expect("an account").enrolment_window, EnrolmentWindow::starting_at(app.now()));
 }
 
 #[tokio::test]

@@ -12,7 +12,7 @@ use postern_demo::sample_company::{CompanyRefusal, UseCaseError};
 use postern_identity::applications::ApplicationFields;
 use postern_identity::backend::Settings;
 use postern_identity::users::Invitee;
-use postern_testing::MemoryStore;
+use postern_testing::{Authenticator, MemoryStore};
 use serde_json::Value;
 
 use crate::harness::restore::{back_up, restore_over};
@@ -236,7 +236,7 @@ async fn own_records_keep_their_names_and_survive_a_reset_with_the_sample_groups
 }
 
 #[tokio::test]
-async fn employee_signs_in_without_browser_trust_and_after_a_month() {
+async fn employee_signs_in_without_browser_trust_and_adds_a_passkey_after_a_month() {
     let app = TestApp::with(Settings { browser_trust: None, require_second_factor: true, ..demo_settings() }).await;
     let company = &app.portal.sample_company;
     let employee = company.employee().await.expect("an employee");
@@ -245,6 +245,9 @@ async fn employee_signs_in_without_browser_trust_and_after_a_month() {
     visitor.context.session = company.sign_in(&visitor.context, &employee).await.expect("a session").session;
     assert_eq!(visitor.context.session.user, employee.id);
     assert_eq!(visitor.level().await, 2);
+
+    visitor.register(&mut Authenticator::new(1)).await;
+    assert_eq!(visitor.level().await, 3);
 }
 
 #[tokio::test]

@@ -6,6 +6,7 @@ mod audit_values;
 mod commits;
 mod digest;
 mod dump;
+mod enrolment_window;
 mod hardware_tokens;
 mod logs;
 mod network_windows;

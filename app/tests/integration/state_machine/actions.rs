@@ -157,7 +157,9 @@ impl Model {
         assert!(has_access(&self.app, &tokens).await, "a new access token works");
         let level = reported_level(&tokens);
         assert!(level >= grant.client.level, "{} admitted level {level}", grant.client.id);
-        if grant.user == Actor::Attacker && self.threat == Threat::RelayedCodes && self.first_key == Some(Actor::Owner)
+        if grant.user == Actor::Attacker
+            && self.threat == Threat::RelayedCodes
+            && self.first_key != Some(Actor::Attacker)
         {
             assert!(level < 3, "G2: relayed codes got an ID token of level 3");
         }
@@ -236,6 +238,7 @@ impl Model {
                 })?;
                 accepted(portal.accounts.approve_key(context, &self.fingerprint(at).await?).await)?;
                 assert!(!is_g2_violated, "G2: the attacker approved a key");
+                assert!(self.first_key.is_some(), "G2: codes approved a first key");
                 self.record_approval(at);
             }
             Action::CreateAppPassword => {
@@ -316,12 +319,12 @@ impl Model {
         let is_shown_as_approved =
             self.account().await.factors.iter().any(|it| it.id == id.to_string() && !it.needs_approval);
         let is_approved_key = action == Action::AddKey && is_shown_as_approved;
-        if action == Action::AddKey {
-            self.first_key.get_or_insert(actor);
-        }
         let recovery = self
             .recovery
             .filter(|(session, at, _)| *session == context.session.handle && self.app.now() <= *at + STEP_UP_WINDOW);
+        if action == Action::AddKey {
+            self.record_new_key(actor, is_approved_key, recovery.is_some());
+        }
         self.credentials.push(Credential {
             id,
             device,

@@ -128,6 +128,10 @@ impl Model {
                 self.record_approval(at);
                 self.role_keys.iter_mut().for_each(|keys| keys.push(self.credentials[at].id));
             }
+            Event::OperatorOpensEnrolmentWindow => {
+                portal.admin.accounts().open_enrolment_window(&address).await.done();
+                self.window_opened_at = self.app.now();
+            }
             Event::OperatorDisables => {
                 portal.admin.accounts().disable(&address).await.done();
                 self.expect_disabled(index).await;

@@ -69,6 +69,7 @@ pub enum Event {
     OperatorResets,
     OperatorRemoves,
     OperatorApproves,
+    OperatorOpensEnrolmentWindow,
     OperatorSetsAddress,
     /// Disables the account, lets both actors try to get in, and enables it again.
     OperatorDisables,
@@ -231,7 +232,7 @@ const ACTIONS: [(Action, u32); 24] = [
 const SCENARIOS: [Action; 5] =
     [Action::Keep, Action::Approve, Action::RestoreAddress, Action::CreateAdminToken, Action::ChangeInConsole];
 
-const ENVIRONMENT: [(Event, u32); 37] = [
+const ENVIRONMENT: [(Event, u32); 38] = [
     (Event::Wait(Duration::from_mins(11)), 3),
     (Event::Wait(Duration::from_mins(65)), 3),
     (Event::Wait(Duration::from_hours(6 * 24)), 3),
@@ -240,6 +241,7 @@ const ENVIRONMENT: [(Event, u32); 37] = [
     (Event::OperatorResets, 2),
     (Event::OperatorRemoves, 3),
     (Event::OperatorApproves, 3),
+    (Event::OperatorOpensEnrolmentWindow, 2),
     (Event::OperatorSetsAddress, 3),
     (Event::OperatorDisables, 3),
     (Event::OperatorGrantsRole, 8),

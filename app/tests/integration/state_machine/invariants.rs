@@ -58,7 +58,7 @@ impl Model {
         let Some(state) = accepted(self.app.portal.users.load_session_state(&self.browsers[1].context).await) else {
             return;
         };
-        if self.threat == Threat::RelayedCodes && self.first_key == Some(Actor::Owner) {
+        if self.threat == Threat::RelayedCodes && self.first_key != Some(Actor::Attacker) {
             assert!(state.level.number() < 3, "G2: relayed codes reached level 3");
         }
         if matches!(self.app.portal.totp.status(&state).done(), TotpStatus::Pending(_)) {

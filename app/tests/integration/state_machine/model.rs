@@ -143,8 +143,10 @@ pub struct Model {
     /// Session, time and model step of the last account recovery. Factors enrolled during it are dated to that step.
     pub recovery: Option<(SessionHandle, Timestamp, usize)>,
     pub backup: Option<Snapshot>,
-    /// Who registered the first security key, which is trusted on first use. Reset when no approved key remains.
+    /// Whose security key was approved first. Reset when no approved key remains.
     pub first_key: Option<Actor>,
+    /// When the enrolment window was opened last. [`PAYROLL`] admits everybody, so the first key always depends on it.
+    pub window_opened_at: Timestamp,
     /// Whether the run has ended because the account or its last second factor was deliberately removed.
     pub is_finished: bool,
 }
@@ -152,6 +154,7 @@ pub struct Model {
 impl Model {
     pub async fn new(threat: Threat) -> Self {
         let app = TestApp::open().await;
+        let window_opened_at = app.now();
         let mut invitation_links = Vec::new();
         for _ in 0..2 {
             app.portal
@@ -204,6 +207,7 @@ impl Model {
             recovery: None,
             backup: None,
             first_key: None,
+            window_opened_at,
             is_finished: false,
         }
     }
@@ -344,6 +348,15 @@ impl Model {
     pub async fn fingerprint(&self, at: usize) -> Option<String> {
         let id = self.credentials[at].id.to_string();
         self.account().await.factors.into_iter().find(|it| it.id == id)?.fingerprint
+    }
+
+    /// Checks that a first key is approved exactly if it was added within the enrolment window or a recovery.
+    pub fn record_new_key(&mut self, actor: Actor, is_approved: bool, is_recovery: bool) {
+        if self.first_key.is_none() {
+            let is_in_window = self.app.now() < self.window_opened_at + HOUR * 24 * 7;
+            assert_eq!(is_approved, is_in_window || is_recovery, "G2: the approval of a first key");
+            self.first_key = is_approved.then_some(actor);
+        }
     }
 
     pub fn record_approval(&mut self, at: usize) {

@@ -82,6 +82,9 @@ impl Model {
                 self.stored.is_member = !self.stored.is_member;
                 if self.stored.is_member {
                     admin.groups().add_member(&self.address, &group).await.done();
+                    if self.stored.who == Who::Group && self.stored.level == PAYROLL.level {
+                        self.window_opened_at = self.app.now();
+                    }
                 } else {
                     admin.groups().remove_member(&self.address, &group).await.done();
                 }

@@ -1,7 +1,7 @@
 //! Changing who may open an application: the forms, their review, and saving it.
 
-use postern_admin::GroupFields;
-use postern_core::model::{Language, Role};
+use postern_admin::{GroupFields, Reason};
+use postern_core::model::{EnrolmentWindow, Language, Role};
 use postern_identity::applications::ApplicationFields;
 use postern_identity::users::Invitee;
 use postern_testing::Authenticator;
@@ -138,6 +138,28 @@ async fn stricter_level_without_a_future_date_is_refused_rather_than_applied_at_
     assert!(!page.text().contains("reminder"));
     let settings = console.settings().await;
     assert_eq!((&settings["level"], &settings["level_from"]), (&json!(3), &Value::Null));
+}
+
+#[tokio::test]
+async fn level_3_opens_enrolment_windows_by_choice_and_not_by_its_reminders() {
+    for (choice, stays_closed) in [(("remind", "yes"), true), (("enrol", "yes"), false)] {
+        let mut console = Console::open().await;
+        let services = console.app.services();
+        let grace = services.admin.inspection().account(&GRACE).await.expect("Grace").id.parse().expect("an id");
+        let closing = services.users.update_account(grace, |user, _| {
+            user.account.as_mut().expect("an account").enrolment_window = EnrolmentWindow::default();
+            Ok(())
+        });
+        closing.await.expect("a closed window");
+
+        let review = console.review_overview(&[("level", "3")]).await;
+        assert!(review.text().contains("Accept their first passkey without approval"));
+        console.save(&review, &[("start", "now"), choice]).await;
+
+        let diagnosis = console.app.services().admin.diagnosis();
+        let reasons = diagnosis.diagnose(&GRACE, None, None).await.expect("a diagnosis").reasons;
+        assert_eq!(reasons.contains(&Reason::FirstKeyNeedsApproval), stays_closed, "{choice:?}");
+    }
 }
 
 #[tokio::test]

@@ -97,7 +97,10 @@ async fn row_menu_does_not_offer_help_desk_to_revoke_an_administrators_invitatio
 #[tokio::test]
 async fn row_menu_does_not_offer_operators_to_disable_themselves() {
     let (app, mut browser) = portal(Role::Administrator).await;
-    assert_eq!(row_actions(&app, &mut browser, GRACE).await, ["Add to group", "Send reminder", "Disable"]);
+    assert_eq!(
+        row_actions(&app, &mut browser, GRACE).await,
+        ["Add to group", "Send reminder", "Disable", "Open enrolment window"]
+    );
     assert_eq!(row_actions(&app, &mut browser, ADA).await, ["Add to group"]);
 }
 

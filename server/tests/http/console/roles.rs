@@ -95,6 +95,7 @@ const FORMS: &[(&str, Fields<'_>, &[Role])] = &[
     ("people/change", &[("action", "resend-invitation")], SUPPORT),
     ("people/change", &[("action", "revoke-invitation")], SUPPORT),
     ("people/change", &[("action", "remind")], SUPPORT),
+    ("people/change", &[("action", "open-enrolment")], MANAGE),
     ("people/change", &[("action", "disable")], SUPPORT),
     ("release-address", &[("address", "old@example.org")], MANAGE),
     ("hardware-tokens/import", &[("file", "TK2,3132333435363738393031323334353637383931")], MANAGE),
