@@ -56,10 +56,11 @@ impl ClientSlot {
 
     /// Changes the client by compare-and-set. Returns `None` if it does not exist.
     pub async fn update<T>(&self, change: impl Fn(&mut Client) -> Result<T, ClientRefusal>) -> Result<Option<T>> {
-        let mut update = self.backend.records.update(&self.key, self.backend.now());
-        while let Some(mut client) = update.load().await? {
+        let mut tx = self.backend.begin();
+        while let Some(mut client) = tx.get(&self.key).await? {
             let result = change(&mut client)?;
-            if update.write(&client, expires_at(&client)).await?.is_done() {
+            self.put(&mut tx, &client)?;
+            if tx.commit().await?.is_done() {
                 return Ok(Some(result));
             }
         }

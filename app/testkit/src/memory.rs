@@ -8,8 +8,8 @@ use async_trait::async_trait;
 use postern_core::model::Timestamp;
 use postern_core::port::{
     Commit, Content, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT,
-    NewJob, Operation, Order, RecordChange, Revision, Scan, Scope, Store, StoreError, StoredValue, Tally, Window,
-    WriteOutcome,
+    NewJob, Operation, Order, RecordChange, Reservation, ReservationId, Revision, Scan, Scope, Store, StoreError,
+    StoredValue, Tally, Window, WriteOutcome,
 };
 use postern_core::rules::settling::SettledTime;
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
@@ -321,6 +321,11 @@ impl Store for MemoryStore {
             return Ok(WriteOutcome::Conflict);
         }
         Ok(WriteOutcome::Done(rows.apply(commit, self.time_bounds(now).earliest)))
+    }
+
+    /// The reservation ends at once, because tests that use this store decide the order of commits themselves.
+    async fn reserve(&self, _: Vec<Key>) -> Result<Reservation> {
+        Ok(Reservation::new(ReservationId(0), ()))
     }
 
     async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<WriteOutcome<()>> {

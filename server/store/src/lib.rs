@@ -8,6 +8,7 @@ mod instances;
 mod marker;
 mod open_store;
 mod redis;
+mod reservations;
 mod timed;
 
 pub use self::embedded::{Change, ChangeLog, EmbeddedStore, JoinOnDrop, install_panic_hook};

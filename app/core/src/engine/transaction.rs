@@ -9,12 +9,20 @@ use super::outcome::InternalError;
 use super::record_key::RecordKey;
 use super::records::{MAX_WRITE_ATTEMPTS, Records};
 use crate::model::{TimeBounds, Timestamp};
-use crate::port::{Commit, Durability, Expect, Key, LogEntry, NewJob, Operation, RecordChange, WriteOutcome};
+use crate::port::{
+    Commit, Durability, Expect, IDENTITY, Key, LogEntry, NewJob, Operation, RecordChange, Reservation, WriteOutcome,
+};
+
+/// How often a transaction tries without a reservation. Ordinary races, such as a double click, are over by then.
+const OPTIMISTIC_ATTEMPTS: u32 = 3;
 
 type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
 
 /// Collects changes to records of one [placement](Key::placement), and commits them if nothing that was read has
 /// changed meanwhile. After a conflict it is empty again, and the caller starts over.
+///
+/// A transaction on identity data that keeps conflicting [reserves](crate::port::Store::reserve) what it has read for
+/// its next attempt. Otherwise a session could hold off its own revocation by writing faster.
 ///
 /// ```text
 /// let mut tx = Transaction::new(records, now);
@@ -38,12 +46,13 @@ pub struct Transaction<'a> {
     commit: Commit,
     after_commit: Vec<Task>,
     conflicts: u32,
+    reservation: Option<Reservation>,
 }
 
 impl<'a> Transaction<'a> {
     /// Begins a transaction. This does not call the store.
     pub fn new(records: &'a Records, now: Timestamp) -> Self {
-        Self { now, records, commit: Commit::default(), after_commit: Vec::new(), conflicts: 0 }
+        Self { now, records, commit: Commit::default(), after_commit: Vec::new(), conflicts: 0, reservation: None }
     }
 
     /// Returns the time of the transaction with its bounds.
@@ -130,13 +139,25 @@ impl<'a> Transaction<'a> {
     /// Fails if the store is unavailable, and with [`InternalError::Contended`] at conflict number
     /// [`MAX_WRITE_ATTEMPTS`].
     pub async fn commit(&mut self) -> Result<WriteOutcome, InternalError> {
-        let commit = std::mem::take(&mut self.commit);
+        let reservation = self.reservation.take();
+        let commit =
+            Commit { reservation: reservation.as_ref().map(Reservation::id), ..std::mem::take(&mut self.commit) };
         let tasks = std::mem::take(&mut self.after_commit);
+        let keys_to_reserve =
+            if self.conflicts + 1 < OPTIMISTIC_ATTEMPTS { Vec::new() } else { reservable_keys(&commit) };
 
         let outcome = self.records.store.commit(commit, self.now).await?;
+        drop(reservation);
+
         if outcome.is_conflict() {
             self.conflicts += 1;
-            return if self.conflicts < MAX_WRITE_ATTEMPTS { Ok(outcome) } else { Err(InternalError::Contended) };
+            if self.conflicts >= MAX_WRITE_ATTEMPTS {
+                return Err(InternalError::Contended);
+            }
+            if !keys_to_reserve.is_empty() {
+                self.reservation = Some(self.records.store.reserve(keys_to_reserve).await?);
+            }
+            return Ok(outcome);
         }
 
         for task in tasks {
@@ -172,4 +193,10 @@ impl<'a> Transaction<'a> {
             }),
         }
     }
+}
+
+/// Returns the records of identity data on which a commit depends.
+fn reservable_keys(commit: &Commit) -> Vec<Key> {
+    let conditions = commit.records.iter().filter(|change| change.expect != Expect::Anything);
+    conditions.map(|change| &change.key).filter(|key| key.placement() == IDENTITY).cloned().collect()
 }

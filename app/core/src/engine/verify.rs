@@ -106,9 +106,9 @@ pub async fn verify<D: VerificationContext>(
 
     let counter_key = context.attempts_key(kind);
     let store = &*context.records().store;
-    let mut conflicts = 0;
+    let mut tx = Transaction::new(context.records(), now);
     while let Some(loaded) = stored {
-        let outcome = verify_and_consume(context, factor, &loaded, submission, next, now).await;
+        let outcome = verify_and_consume(context, factor, &loaded, submission, next, &mut tx).await;
         match refund_on_error(store, &counter_key, attempt, outcome, now).await? {
             Outcome::Passed(passed) => return Ok(passed),
             Outcome::NotEnrolled => break,
@@ -117,12 +117,7 @@ pub async fn verify<D: VerificationContext>(
                 return Err(Refusal::Cloned { factor: id }.into());
             }
             Outcome::Conflict => {
-                conflicts += 1;
-                let loaded: Result<_, UseCaseError<D::Refusal>> = if conflicts < MAX_WRITE_ATTEMPTS {
-                    store.load(context.user_key(), now).await.map_err(UseCaseError::from)
-                } else {
-                    Err(InternalError::Contended.into())
-                };
+                let loaded = store.load(context.user_key(), now).await.map_err(UseCaseError::<D::Refusal>::from);
                 stored = refund_on_error(store, &counter_key, attempt, loaded, now).await?;
             }
         }
@@ -199,8 +194,9 @@ async fn verify_and_consume<D: VerificationContext>(
     stored: &LoadedRecord,
     submission: &Submission<'_>,
     next: NextAttempt,
-    now: Timestamp,
+    tx: &mut Transaction<'_>,
 ) -> Result<Outcome<D::Output>, UseCaseError<D::Refusal>> {
+    let now = tx.now;
     let mut user = context.decrypt_user(stored)?;
     let prior_state = context.admit(&user, now).map_err(UseCaseError::Refused)?;
 
@@ -233,10 +229,9 @@ async fn verify_and_consume<D: VerificationContext>(
     consume(record, state, now);
     let verified = Verified { id, name, kind: factor.kind(), confirmed_now, notice };
 
-    let mut tx = Transaction::new(context.records(), now);
     tx.expect(context.user_key(), Expect::Revision(stored.revision));
     tx.reset_attempts(context.attempts_key(&factor.kind()));
-    let passed = context.accept(user, prior_state, &verified, &mut tx).await?;
+    let passed = context.accept(user, prior_state, &verified, tx).await?;
     if tx.commit().await?.is_conflict() {
         return Ok(Outcome::Conflict);
     }

@@ -2,6 +2,7 @@
 
 use async_trait::async_trait;
 
+use super::reservation::Reservation;
 use super::store::{
     Commit, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, Result, Scan,
     Scope, Store, StoredValue, Tally, Window, WriteOutcome,
@@ -65,6 +66,7 @@ forwarded! {
     load_each(keys: &[Key], now: Timestamp) -> Vec<Option<LoadedRecord>>;
     range(range: &IndexRange, now: Timestamp) -> Vec<(String, LoadedRecord)>;
     commit(commit: Commit, now: Timestamp) -> WriteOutcome;
+    reserve(keys: Vec<Key>) -> Reservation;
     delete(key: &Key, expect: Expect, now: Timestamp) -> WriteOutcome<()>;
     take(key: &Key, now: Timestamp) -> Option<Vec<u8>>;
     attempt(count: &Key, policy: &Policy, record: &Key, now: Timestamp) -> (Attempt, Option<LoadedRecord>);

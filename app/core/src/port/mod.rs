@@ -2,6 +2,7 @@
 //! expensive work. Their implementations are in `server/`, those for tests in `app/testkit`.
 
 mod decorator;
+mod reservation;
 mod sessions;
 mod status;
 mod store;
@@ -12,6 +13,7 @@ use async_trait::async_trait;
 use crate::model::{Email, Timestamp};
 
 pub use decorator::{STORE_OPERATIONS, StoreDecorator};
+pub use reservation::{Reservation, ReservationId};
 pub use sessions::{HashedSessionId, SessionRecords};
 pub use status::{MailServer, StoreMemory, StoreStatus};
 pub use store::{

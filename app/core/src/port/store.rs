@@ -20,6 +20,7 @@ use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 use strum::EnumIter;
 
+use super::reservation::{Reservation, ReservationId};
 use crate::model::{TimeBounds, Timestamp};
 use crate::rules::settling::SettledTime;
 use crate::rules::throttle::{Attempt, Policy, ThrottleState};
@@ -203,6 +204,14 @@ pub struct RecordChange {
     pub operation: Operation,
 }
 
+impl RecordChange {
+    /// Returns whether this waits while somebody else has [reserved](Store::reserve) the record.
+    pub fn respects_reservations(&self) -> bool {
+        let is_conditional_write = self.expect != Expect::Anything && !matches!(self.operation, Operation::Check);
+        is_conditional_write && self.key.placement() == IDENTITY
+    }
+}
+
 impl From<Write> for RecordChange {
     fn from(Write { key, expect, value, expires_at }: Write) -> Self {
         Self { key, expect, operation: Operation::Put { value, expires_at } }
@@ -240,6 +249,8 @@ pub struct Commit {
     pub jobs: Vec<NewJob>,
     /// Whether the commit waits for the disk.
     pub durability: Durability,
+    /// The caller's own [reservation](Store::reserve), for which the commit does not wait.
+    pub reservation: Option<ReservationId>,
 }
 
 impl Commit {
@@ -622,6 +633,12 @@ pub trait Store: Send + Sync + 'static {
     /// Applies all of a commit if its conditions hold, and otherwise nothing. Also fails, without a change, if the commit
     /// is [invalid](Commit::validate). A commit that only deletes records succeeds even if Redis is full.
     async fn commit(&self, commit: Commit, now: Timestamp) -> Result<WriteOutcome>;
+
+    /// Reserves records of identity data: other commits that would change one under a condition wait until the
+    /// reservation ends. There is one reservation at a time, and callers wait for their turn, which always comes.
+    ///
+    /// This only orders commits, and replaces no condition. So a store may end a reservation whose holder has stalled.
+    async fn reserve(&self, keys: Vec<Key>) -> Result<Reservation>;
 
     /// Commits a single record.
     async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome> {

@@ -4,12 +4,14 @@ mod backend;
 mod file;
 mod operations;
 mod panics;
+mod reservation;
 mod scan;
 mod tables;
 mod writer;
 
 use std::fmt::Display;
 use std::io::Write as _;
+use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -18,7 +20,7 @@ use async_trait::async_trait;
 use postern_core::model::Timestamp;
 use postern_core::port::{
     Commit, Count, Durability, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob,
-    PORTAL_SLOT, Scan, Scope, Store, StoredValue, Tally, Window, WriteOutcome,
+    PORTAL_SLOT, Reservation, Scan, Scope, Store, StoredValue, Tally, Window, WriteOutcome,
 };
 use postern_core::rules::settling::SettledTime;
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
@@ -26,6 +28,7 @@ use redb::ReadTransaction;
 
 use self::file::{DataFile, IN_USE, blocking};
 pub use self::panics::install_panic_hook;
+use self::reservation::CurrentReservation;
 use self::scan::EmbeddedScan;
 pub use self::tables::Change;
 use self::tables::{ENTRIES, LAST_COMMIT, LogRange, ROWS, ReadRows as _, RowValue, Tables, WindowTimes};
@@ -33,6 +36,7 @@ pub use self::writer::ChangeLog;
 pub use self::writer::JoinOnDrop;
 use self::writer::Writer;
 use super::error::{OpenError, Result, report_quarantined_job, store_error};
+use super::reservations::ReservationQueue;
 
 const FILE_NAME: &str = "postern.redb";
 
@@ -50,6 +54,8 @@ pub struct EmbeddedStore {
     /// Whether a request has written since the last call of [`was_idle`](Self::was_idle).
     was_written: AtomicBool,
     settled_time: SettledTime,
+    reservations: ReservationQueue,
+    current_reservation: CurrentReservation,
 }
 
 impl EmbeddedStore {
@@ -106,7 +112,14 @@ impl EmbeddedStore {
         let file = DataFile::open(&path).map_err(|error| open_error(&error))?;
         let file = Arc::new(file);
         let writer = Writer::start(file.clone()).map_err(|error| open_error(&error))?;
-        Ok(Self { writer, file, was_written: AtomicBool::new(false), settled_time: SettledTime::default() })
+        Ok(Self {
+            writer,
+            file,
+            was_written: AtomicBool::new(false),
+            settled_time: SettledTime::default(),
+            reservations: ReservationQueue::default(),
+            current_reservation: CurrentReservation::default(),
+        })
     }
 
     /// Closes a store that may be damaged, without writing to it. Leaks memory, so it is only for commands.
@@ -222,6 +235,23 @@ impl EmbeddedStore {
         self.was_written.fetch_or(key.slot() != PORTAL_SLOT, Ordering::Relaxed);
     }
 
+    /// Applies a commit, or hands it back if somebody else has reserved one of its records.
+    async fn try_commit(&self, commit: Commit, now: Timestamp) -> Result<ControlFlow<WriteOutcome, Commit>> {
+        let time = self.time_bounds(now);
+        let reservation = self.current_reservation.clone();
+        let operation = move |tables: &mut Tables<'_>| {
+            if reservation.blocks(&commit) {
+                return Ok(ControlFlow::Continue(commit));
+            }
+            let outcome = match commit.durability {
+                Durability::Immediate => tables.commit(commit, time),
+                Durability::Deferred => tables.defer(|tables| tables.commit(commit, time)),
+            };
+            outcome.map(ControlFlow::Break)
+        };
+        self.writer.run(operation).await
+    }
+
     async fn take_if(&self, key: Key, expect: Expect, now: Timestamp) -> Result<Option<Vec<u8>>> {
         // Check with a read first, to avoid queueing a write for a missing record.
         if self.load(&key, now).await?.is_none() {
@@ -278,16 +308,31 @@ impl Store for EmbeddedStore {
 
     async fn commit(&self, commit: Commit, now: Timestamp) -> Result<WriteOutcome> {
         commit.validate()?;
-        let time = self.time_bounds(now);
-        if commit.durability == Durability::Deferred {
-            return self.writer.run(move |tables| tables.defer(|tables| tables.commit(commit, time))).await;
+        if commit.durability == Durability::Immediate {
+            match commit.records.first() {
+                Some(change) => self.mark_written(&change.key),
+                None => self.was_written.store(true, Ordering::Relaxed),
+            }
         }
 
-        match commit.records.first() {
-            Some(change) => self.mark_written(&change.key),
-            None => self.was_written.store(true, Ordering::Relaxed),
+        let mut attempt = self.try_commit(commit, now).await?;
+        loop {
+            match attempt {
+                ControlFlow::Break(outcome) => return Ok(outcome),
+                ControlFlow::Continue(commit) => {
+                    // Nobody else has a reservation during this one.
+                    let _turn = self.reserve(Vec::new()).await?;
+                    attempt = self.try_commit(commit, now).await?;
+                }
+            }
         }
-        self.writer.run(move |tables| tables.commit(commit, time)).await
+    }
+
+    async fn reserve(&self, keys: Vec<Key>) -> Result<Reservation> {
+        let reservation = self.reservations.reserve(self.current_reservation.clone(), keys).await?;
+        // The writer's current batch may have passed the check already. The caller must read what that writes.
+        self.writer.run(|_| Ok(())).await?;
+        Ok(reservation)
     }
 
     async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<WriteOutcome<()>> {

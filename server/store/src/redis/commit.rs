@@ -63,5 +63,12 @@ pub(super) fn encode(
     args.push(arg(commit.resets.len()));
     keys.extend(commit.resets.iter().map(|count| names.name(Kind::Count, count)));
     keys.extend(bookmark.map(|_| names.commit_counter()));
+
+    if commit.records.iter().any(RecordChange::respects_reservations) {
+        keys.push(names.reservation());
+        args.push(commit.reservation.map_or_else(|| "none".into(), |id| arg(id.0)));
+    } else {
+        args.push("".into());
+    }
     (keys, args)
 }

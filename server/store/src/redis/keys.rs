@@ -3,6 +3,7 @@
 //! - `postern:{identity}/owner:kind:name` for identity data,
 //! - `postern:{identity}:queue:name` for the job queue,
 //! - `postern:{identity}:commits` for the commit counter,
+//! - `postern:{identity}:reservation` and `postern:{identity}:reservation-queue` while transactions contend,
 //! - `postern:{slot}:kind:name` for everything else.
 
 use std::borrow::Cow;
@@ -86,6 +87,16 @@ impl KeyNames {
     /// Returns the key that counts the commits to identity data.
     pub(super) fn commit_counter(&self) -> String {
         format!("{}{{{IDENTITY}}}:commits", self.prefix)
+    }
+
+    /// Returns the key that lists the reserved records.
+    pub(super) fn reservation(&self) -> String {
+        format!("{}{{{IDENTITY}}}:reservation", self.prefix)
+    }
+
+    /// Returns the key that lists the requests for a reservation.
+    pub(super) fn reservation_queue(&self) -> String {
+        format!("{}{{{IDENTITY}}}:reservation-queue", self.prefix)
     }
 
     /// Returns an unused key in the hash slot of `name`, which may be that of a session.

@@ -14,6 +14,7 @@ mod keys;
 mod node;
 mod pool;
 mod replication;
+mod reservation;
 mod rollback;
 mod router;
 mod scan;
@@ -37,7 +38,7 @@ use futures::future::{join, try_join_all};
 use postern_core::model::Timestamp;
 use postern_core::port::{
     Commit, Content, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT,
-    NewJob, Order, Revision, Scan, Scope, Store, StoreError, StoredValue, Tally, Window, WriteOutcome,
+    NewJob, Order, Reservation, Revision, Scan, Scope, Store, StoreError, StoredValue, Tally, Window, WriteOutcome,
 };
 use postern_core::rules::settling::SettledTime;
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
@@ -59,9 +60,13 @@ pub use self::sessions::RedisSessions;
 pub use self::settings::RedisSettings;
 pub use self::tls::without_tls;
 use super::error::{OpenError, Result, report_quarantined_job, store_error};
+use super::reservations::ReservationQueue;
 
 /// Maximum number of expired jobs removed per lease script call, to avoid blocking Redis for long.
 const MAX_EXPIRED_JOBS_PER_CALL: u32 = 100;
+
+/// The reply of `commit.lua` if somebody else has reserved a record.
+const RESERVED: i64 = -1;
 
 /// A store backed by Redis 6.2 or later.
 #[derive(Clone, Debug)]
@@ -72,6 +77,7 @@ pub struct RedisStore {
     wait_replicas: u32,
     bookmark: Arc<Bookmark>,
     settled_time: SettledTime,
+    reservations: ReservationQueue,
 }
 
 /// When a command counts as done.
@@ -111,6 +117,7 @@ impl RedisStore {
             wait_replicas: settings.wait_replicas,
             bookmark: Arc::new(Bookmark::new(random().map_err(unusable)?)),
             settled_time: SettledTime::default(),
+            reservations: ReservationQueue::default(),
         };
         store.nodes().await.unwrap_or_default().iter().try_for_each(NodeInfo::check_at_startup).map_err(unusable)?;
         Ok(store)
@@ -311,11 +318,23 @@ impl Store for RedisStore {
         let (keys, args) = commit::encode(&self.names, &commit, revision, bookmark, self.time_bounds(now));
         let (keys, args) = self.fenced(keys, args).await?;
 
-        let number: u64 = self.eval(&scripts::COMMIT, &keys, &args, Ack::Replicas).await.map_err(to_store_error)?;
+        let try_commit = || self.eval::<i64>(&scripts::COMMIT, &keys, &args, Ack::Replicas);
+        let mut reply = try_commit().await.map_err(to_store_error)?;
+        while reply == RESERVED {
+            // Nobody else has a reservation during this one.
+            let _turn = self.reserve(Vec::new()).await?;
+            reply = try_commit().await.map_err(to_store_error)?;
+        }
+
+        let number = u64::try_from(reply).map_err(|_| unexpected_reply())?;
         if let Some(bookmark) = bookmark {
             bookmark.confirm(number);
         }
         Ok(if number > 0 { WriteOutcome::Done(revision) } else { WriteOutcome::Conflict })
+    }
+
+    async fn reserve(&self, keys: Vec<Key>) -> Result<Reservation> {
+        self.reservations.reserve(self.clone(), keys).await
     }
 
     async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<WriteOutcome<()>> {

@@ -12,6 +12,8 @@ macro_rules! script {
 
 pub(super) static COMMIT: LazyLock<Script> =
     script!("fence.lua", "record.lua", "log.lua", "job.lua", "counter.lua", "commit.lua");
+pub(super) static RESERVE: LazyLock<Script> = script!("reserve.lua");
+pub(super) static RELEASE: LazyLock<Script> = script!("release.lua");
 pub(super) static DELETE: LazyLock<Script> = script!("fence.lua", "record.lua", "delete.lua");
 pub(super) static POSITIONS: LazyLock<Script> = script!("positions.lua");
 pub(super) static ATTEMPT: LazyLock<Script> = script!("attempt.lua");

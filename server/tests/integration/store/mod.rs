@@ -9,5 +9,6 @@ mod outage;
 mod redis;
 mod redis_tls;
 mod replication;
+mod reservations;
 mod session_fixture;
 mod sessions;

@@ -1,12 +1,23 @@
--- Implements `Store::commit`. Returns 0 on a conflict, and otherwise the number of a counted commit, or 1.
+-- Implements `Store::commit`. Returns 0 on a conflict, -1 if somebody else has reserved a record, and otherwise the
+-- number of a counted commit, or 1.
 -- ARGV starts with now, the earliest time (see `TimeBounds`) and the caller's bookmark. That is '' unless the commit is
--- counted, in which case its confirmed value follows, and the commit counter is the last key.
+-- counted, in which case its confirmed value follows, and the commit counter follows the keys of the lists.
 -- Four lists follow, each after its length, whose items take these KEYS and ARGV in turn:
 --   records: the key; the condition; 'check', 'put' or 'delete'. For a put, the record and its TTL or ''. Except for
 --            a check, '1' with the index's key and the position if the key is ordered, and otherwise '0'.
 --   jobs:    the schedule's key; the last id's key; the key prefix of jobs; the due time; expiry and value; the TTL.
 --   entries: the log's key; the entry; the last index to keep; the TTL or ''.
 --   resets:  the counter's key.
+-- If the commit respects reservations, ARGV ends with the id of the caller's own or 'none', and the reservation (see
+-- `reserve.lua`) follows all other KEYS. Otherwise ARGV ends with ''.
+local own_reservation = table.remove(ARGV)
+local reservation = own_reservation ~= '' and table.remove(KEYS)
+
+local function is_reserved_by_another(key)
+  local holder = reservation and redis.call('HGET', reservation, key)
+  return holder and holder ~= own_reservation
+end
+
 local keys_read, args_read = 0, 0
 
 local function next_key()
@@ -40,6 +51,9 @@ for i = 1, tonumber(next_arg()) do
     return 0
   end
   local operation = next_arg()
+  if expected ~= '*' and operation ~= 'check' and is_reserved_by_another(key) then
+    return -1
+  end
   local is_put = operation == 'put'
   local record = {key = key, operation = operation, value = is_put and next_arg(), ttl = is_put and next_arg()}
   if operation ~= 'check' and next_arg() == '1' then

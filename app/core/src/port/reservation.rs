@@ -1,0 +1,24 @@
+//! The handle that [`Store::reserve`](super::Store::reserve) returns.
+
+/// Identifies a [`Reservation`] among those of all processes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ReservationId(pub u64);
+
+/// Makes other writers of some records wait, until it is dropped or its lease ends.
+#[must_use = "dropping a reservation ends it"]
+pub struct Reservation {
+    id: ReservationId,
+    _guard: Box<dyn Send + Sync>,
+}
+
+impl Reservation {
+    /// Wraps a `guard` that ends the reservation when it is dropped.
+    pub fn new(id: ReservationId, guard: impl Send + Sync + 'static) -> Self {
+        Self { id, _guard: Box::new(guard) }
+    }
+
+    /// Returns the id that the holder's commit must carry.
+    pub const fn id(&self) -> ReservationId {
+        self.id
+    }
+}

@@ -1,0 +1,39 @@
+//! Reservations across processes. Each process has at most one request in the queue, so they take turns.
+//!
+//! Nothing here waits for replicas: a failover that loses a reservation costs its holder one more attempt.
+
+use std::time::Duration;
+
+use async_trait::async_trait;
+use postern_core::metrics;
+use postern_core::port::{Key, ReservationId};
+
+use super::codec::arg;
+use super::keys::Kind;
+use super::{RedisStore, scripts};
+use crate::error::Result;
+use crate::reservations::{LEASE, ReservationTable};
+
+/// How often a process asks whether its turn has come. A turn takes a few round trips.
+const POLL_INTERVAL: Duration = Duration::from_millis(2);
+
+#[async_trait]
+impl ReservationTable for RedisStore {
+    async fn acquire(&self, id: ReservationId, keys: Vec<Key>) -> Result<()> {
+        let names = vec![self.names.reservation_queue(), self.names.reservation()];
+        let mut args = vec![arg(id.0), arg(LEASE.as_millis())];
+        args.extend(keys.iter().map(|key| arg(self.names.name(Kind::Record, key))));
+
+        while self.run::<i64>(&scripts::RESERVE, names.clone(), args.clone()).await? == 0 {
+            tokio::time::sleep(POLL_INTERVAL).await;
+        }
+        Ok(())
+    }
+
+    async fn release(&self, id: ReservationId) {
+        let names = vec![self.names.reservation_queue(), self.names.reservation()];
+        let released = self.run::<i64>(&scripts::RELEASE, names, vec![arg(id.0)]).await;
+        // Otherwise it ends with its lease.
+        metrics::best_effort("release of a reservation", released);
+    }
+}
