@@ -157,6 +157,8 @@ pub enum Failure {
     Read(ReadError),
     /// Postern's own store has failed, and the log says how. The next run completes this one.
     Store,
+    /// An account could not be disabled or removed from a group. The report names it, and the rest was applied.
+    AccessNotEnded,
 }
 
 impl Failure {
@@ -165,6 +167,7 @@ impl Failure {
         match self {
             Self::Read(error) => error.message(),
             Self::Store => t!("directory-failure-store"),
+            Self::AccessNotEnded => t!("directory-failure-access-not-ended"),
         }
     }
 }

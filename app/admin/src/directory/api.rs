@@ -75,7 +75,7 @@ impl DirectoryRunFields {
 #[derive(Serialize, ToSchema)]
 struct DirectoryRunResult {
     run: Run,
-    /// With complete lists. Null after a test or a failure.
+    /// With complete lists. Null after a test, or a failure that has stopped the run.
     report: Option<Report>,
     /// Why the run has failed, and which setting helps.
     error: Option<String>,

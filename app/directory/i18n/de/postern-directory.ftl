@@ -15,6 +15,7 @@ directory-read-disconnected = Die Verbindung zum Verzeichnis ist abgebrochen. We
 directory-read-malformed-answer = Die Antwort des Servers ist kein gültiges LDAP. Prüfen Sie Host und Port in ldap.url.
 directory-read-refused = Das Verzeichnis hat eine Anfrage abgelehnt. Prüfen Sie die Rechte von ldap.bind_dn und das Protokoll des Servers.
 directory-read-with-detail = { $message } Details: { $detail }
+directory-failure-access-not-ended = Eine Person ließ sich nicht deaktivieren oder aus einer Gruppe entfernen und hat möglicherweise noch Zugriff. Sie steht bei den Problemen des Abgleichs. Der nächste Abgleich versucht es erneut.
 directory-failure-store = Der Datenspeicher von Postern ist während des Abgleichs ausgefallen. Der Grund steht im Log. Der nächste Abgleich setzt die Arbeit fort.
 directory-conflict-has-role = Das Konto mit dieser Adresse hat eine Rolle. Verknüpfen Sie beide nur, wenn der Eintrag dieselbe Person ist.
 directory-conflict-recreated = Das Konto mit dieser Adresse gehörte zu einem Eintrag, den es nicht mehr gibt. Verknüpfen Sie beide nur, wenn der neue Eintrag dieselbe Person ist. Das Konto behält seine Anmeldemethoden.

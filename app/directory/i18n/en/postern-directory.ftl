@@ -15,6 +15,7 @@ directory-read-disconnected = The connection to the directory broke off. If that
 directory-read-malformed-answer = The server’s answer is not valid LDAP. Check the host and port in ldap.url.
 directory-read-refused = The directory refused a request. Check the rights of ldap.bind_dn, and the server’s log.
 directory-read-with-detail = { $message } Details: { $detail }
+directory-failure-access-not-ended = Somebody could not be disabled or removed from a group, and may still have access. The run’s problems say who. The next run tries again.
 directory-failure-store = Postern’s store failed during the run. The log says why. The next run continues where this one stopped.
 directory-conflict-has-role = The account with this address has a role. Link them only if the entry is the same person.
 directory-conflict-recreated = The account with this address belonged to an entry that is gone. Link them only if the new entry is the same person. The account keeps its sign-in methods.

@@ -15,6 +15,7 @@ directory-read-disconnected = La connexion à l’annuaire a été interrompue. 
 directory-read-malformed-answer = La réponse du serveur n’est pas du LDAP valide. Vérifiez l’hôte et le port dans ldap.url.
 directory-read-refused = L’annuaire a refusé une requête. Vérifiez les droits de ldap.bind_dn et le journal du serveur.
 directory-read-with-detail = { $message } Détails : { $detail }
+directory-failure-access-not-ended = Une personne n’a pas pu être désactivée ou retirée d’un groupe, et a peut-être encore accès. Elle figure dans les problèmes de la synchronisation. La prochaine synchronisation réessaiera.
 directory-failure-store = Le stockage de Postern a échoué pendant la synchronisation. Le journal en indique la cause. La prochaine synchronisation reprendra le travail.
 directory-conflict-has-role = Le compte qui a cette adresse a un rôle. Ne les liez que si l’entrée désigne la même personne.
 directory-conflict-recreated = Le compte qui a cette adresse appartenait à une entrée qui n’existe plus. Ne les liez que si la nouvelle entrée désigne la même personne. Le compte conserve ses méthodes de connexion.

@@ -94,7 +94,7 @@ impl Change<'_> {
     }
 
     /// Returns whether it disables an account or takes a group from one that is enabled.
-    pub(super) fn takes_access(&self) -> bool {
+    pub fn takes_access(&self) -> bool {
         match self.kind() {
             ChangeKind::Disable => true,
             ChangeKind::Update => {

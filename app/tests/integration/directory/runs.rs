@@ -4,9 +4,12 @@ use std::collections::BTreeMap;
 
 use postern_admin::{DirectoryRefusal, DirectoryRequest};
 use postern_core::port::Key;
-use postern_directory::{Entry, Failure, Health, Outcome};
+use postern_directory::{Entry, EntryProblemKind, Failure, Health, Outcome};
+use postern_identity::users::tables;
 
-use super::{GROUPS, add_people, connect, count_accounts, follow_ada_and_bob, status};
+use super::{
+    BOB, GROUPS, account, add_people, connect, count_accounts, follow_ada_and_bob, is_disabled, problems, status,
+};
 use crate::harness::accounts::{MILLISECOND, email_account};
 use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp, concurrently};
@@ -118,4 +121,22 @@ async fn run_fails_while_the_list_of_people_is_rebuilt_after_a_restore() {
     app.portal.maintenance.rebuild_if_needed().await.done();
     app.sync_directory().await;
     assert_eq!(count_accounts(&app).await, 3);
+}
+
+#[tokio::test]
+async fn run_that_cannot_disable_a_leaver_fails_and_disables_the_others() {
+    let app = TestApp::open().await;
+    let directory = follow_ada_and_bob(&app).await;
+    let key = tables::user(account(&app, ADA).await.id.parse().expect("an id")).untyped();
+    app.portal.backend.store.put(key, b"damaged".to_vec(), None, app.now()).await.expect("a store");
+    for id in ["ada", "bob"] {
+        directory.edit(id, |entry| entry.is_disabled = true);
+    }
+
+    let result = app.run_directory(DirectoryRequest::Sync).await;
+
+    assert_eq!((result.run.outcome, result.run.failure), (Outcome::Failed, Some(Failure::AccessNotEnded)));
+    assert_eq!(problems(&result.report.expect("a report")), [(EntryProblemKind::NotApplied, "ada")]);
+    assert_eq!(status(&app).await.consecutive_failures, 1);
+    assert!(is_disabled(&app, BOB).await);
 }

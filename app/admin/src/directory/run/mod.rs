@@ -11,7 +11,9 @@ use postern_core::engine::InternalError;
 use postern_core::model::EmailAddress;
 use postern_core::model::Permission::ManageAccounts;
 use postern_directory::plan::{Entries, Plan};
-use postern_directory::{ActiveRun, EntryProblem, Failure, Hold, Outcome, Progress, Report, Run, RunKind};
+use postern_directory::{
+    ActiveRun, EntryProblem, EntryProblemKind, Failure, Hold, Outcome, Progress, Report, Run, RunKind,
+};
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 
@@ -52,7 +54,7 @@ impl DirectoryRequest {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RunResult {
     pub run: Run,
-    /// With complete lists. Null after a test or a failure.
+    /// With complete lists. Null after a test, or a failure that has stopped the run.
     pub report: Option<Report>,
 }
 
@@ -150,15 +152,19 @@ impl DirectoryRun {
         let accounts = self.known_accounts(&catalog).await?;
         let mut plan = self.plan(&entries, &accounts, catalog.groups()).await?;
         let is_preview = self.request == DirectoryRequest::Preview;
-        run.outcome = if is_preview { plan.outcome() } else { self.confirm_and_apply(&mut plan).await? };
+        if is_preview {
+            run.outcome = plan.outcome();
+        } else {
+            self.confirm_and_apply(&mut plan, run).await?;
+        }
         plan.problems.extend(self.lost_administrator(&accounts).await?);
         let report = plan.into_report(is_preview);
         run.counts = report.counts;
         Ok(Some(report))
     }
 
-    /// Applies what needs no confirmation, and what the operator has confirmed.
-    async fn confirm_and_apply(&self, plan: &mut Plan<'_>) -> Result<Outcome, InternalError> {
+    /// Applies what needs no confirmation, and what the operator has confirmed. Sets the outcome of `run`.
+    async fn confirm_and_apply(&self, plan: &mut Plan<'_>, run: &mut Run) -> Result<(), InternalError> {
         let confirmation = self.record_confirmation(plan).await?;
         if confirmation == Confirmation::Valid {
             plan.confirm();
@@ -166,32 +172,44 @@ impl DirectoryRun {
         if !plan.hold.is_some_and(Hold::holds_everything) {
             self.service.as_directory.create_mapped_groups(&plan.new_groups).await?;
         }
-        self.apply(plan).await?;
-        Ok(match confirmation {
+
+        if let Some(failure) = self.apply(plan).await? {
+            run.fail(failure);
+            return Ok(());
+        }
+        run.outcome = match confirmation {
             _ if self.has_failed_to_link(plan) => Outcome::ChangedSincePreview,
             Confirmation::Outdated => Outcome::ChangedSincePreview,
             Confirmation::Valid => Outcome::Completed,
             Confirmation::Absent => plan.outcome(),
-        })
+        };
+        Ok(())
     }
 
     fn has_failed_to_link(&self, applied: &Plan<'_>) -> bool {
         matches!(self.request, DirectoryRequest::Link { .. }) && !applied.changes.iter().any(|it| it.is_resolution)
     }
 
-    /// Applies the changes one after the other. One that cannot be applied is moved to the plan's problems.
-    async fn apply(&self, plan: &mut Plan<'_>) -> Result<(), InternalError> {
+    /// Applies the changes one after the other. One that cannot be applied is moved to the plan's problems, and fails
+    /// the run if it would have taken access away.
+    async fn apply(&self, plan: &mut Plan<'_>) -> Result<Option<Failure>, InternalError> {
         let invites = self.active.settings().invites;
         self.active.progress.send_modify(|progress| progress.total = Some(plan.changes.len()));
+
+        let mut failure = None;
         for change in std::mem::take(&mut plan.changes) {
             let actor = if change.is_resolution { &self.service.as_operator } else { &self.service.as_directory };
-            match actor.apply_directory_change(&change, invites).await? {
+            let problem = actor.apply_directory_change(&change, invites).await?;
+            if problem == Some(EntryProblemKind::NotApplied) && change.takes_access() {
+                failure = Some(Failure::AccessNotEnded);
+            }
+            match problem {
                 None => plan.changes.push(change),
                 Some(kind) => plan.problems.push(EntryProblem { kind, person: change.person() }),
             }
             self.active.finish_change().await;
         }
-        Ok(())
+        Ok(failure)
     }
 }
 
