@@ -449,7 +449,50 @@ impl Account {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::{FactorKind, Secret};
+    use crate::model::{FactorKind, Secret, User};
+
+    /// Does not compile after a field is added. If that field gives access, add a `CredentialKind` for it.
+    const _: fn(User, RoleGrant, Account) = |user, role, account| {
+        let User { factors: _, sessions: _, account: _, subject: _ } = user;
+        let RoleGrant { role: _, confirmed_keys: _, tokens: _ } = role;
+        let Account {
+            // These hold or validate credentials.
+            invitation: _,
+            role: _,
+            hardware_tokens: _,
+            recovery_link: _,
+            sign_in_epoch: _,
+            trust_epoch: _,
+            signed_out_devices: _,
+            changes: _,
+            trusted_browsers: _,
+            app_passwords: _,
+            // These do not.
+            user_name: _,
+            display_name: _,
+            enrolment_window: _,
+            disabled_at: _,
+            directory: _,
+            address_history: _,
+            created_at: _,
+            last_sign_in: _,
+            last_active_at: _,
+            language: _,
+            required_strength: _,
+            has_had_second_factor: _,
+            was_offered_passkey: _,
+            passkey_suggestion_dismissed_at: _,
+            suspended: _,
+            removed_credentials: _,
+            has_grants: _,
+            groups: _,
+            actions: _,
+            former_addresses: _,
+            devices: _,
+            radius_failures: _,
+            help_desk_unlocks: _,
+        } = account;
+    };
 
     fn account() -> Account {
         Account::new("ada".parse().expect("a name"), Language::English, Timestamp::from_secs(0))

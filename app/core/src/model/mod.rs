@@ -12,6 +12,7 @@ mod client;
 mod client_options;
 mod code;
 mod context;
+mod credential;
 mod directory;
 mod email;
 mod enrolment_window;
@@ -46,6 +47,7 @@ pub use client::{
 pub use client_options::ClientOptions;
 pub use code::{Code, CodeError};
 pub use context::{Browser, BrowserName, IdRotation, Network, PendingSignIn, Session, SessionContext, SessionKind};
+pub use credential::CredentialKind;
 pub use directory::{DirectoryLink, EntryStatus, SourceEntry};
 pub use email::{Email, EmailKind};
 pub use enrolment_window::EnrolmentWindow;

@@ -1,0 +1,249 @@
+//! The rows: how each kind of credential is issued and used.
+
+use postern_core::model::{CredentialKind, Role};
+use postern_testing::Authenticator;
+use reqwest::Method;
+use serde_json::{Value, json};
+use tempfile::NamedTempFile;
+use testkit::account::{
+    ADA, GRACE, emailed_link, forms, new_recovery_codes, pass_email_step, pending_sign_in, signed_in,
+};
+use testkit::app::{Backend, TestApp};
+use testkit::browser::{Browser, TestResponse};
+use testkit::phone::Phone;
+use testkit::radius::{RadiusClient, Verdict};
+use testkit::service::Service;
+use testkit::visit::enrol_totp;
+
+use crate::admin::roles::{call, create_token, operator_with_key};
+use crate::sso::gate::app_passwords;
+use crate::sso::gate::flow::{self, ProxyFamily, auth_request, portal_path, send};
+use crate::sso::oidc::client::{ALL_SCOPES, Client, HOUR, Tokens, settings};
+
+const WIKI: &str = "https://wiki.example.org/";
+/// In the domain that shares its gate cookie.
+const SHOP: &str = "https://shop.example.net/";
+const INVITEE: &str = "alan.turing@example.org";
+
+pub const RECOVER: &str = "/forms/recover";
+
+pub const fn row_heading(kind: CredentialKind) -> &'static str {
+    match kind {
+        CredentialKind::Session => "Session",
+        CredentialKind::GateCookie => "Gate cookie",
+        CredentialKind::SharedGateCookie => "Shared gate cookie",
+        CredentialKind::AppPassword => "App password",
+        CredentialKind::AuthorizationCode => "Authorization code",
+        CredentialKind::AccessToken => "Access token",
+        CredentialKind::RefreshToken => "Refresh token",
+        CredentialKind::NativeRefreshToken => "Refresh token of a native program",
+        CredentialKind::AdminToken => "Admin token",
+        CredentialKind::ApiKey => "API key",
+        CredentialKind::IssuedInvitation => "Invitation for somebody else",
+        CredentialKind::IssuedRecoveryLink => "Recovery link for somebody else",
+        CredentialKind::RecoveryLink => "Recovery link",
+        CredentialKind::PendingSignIn => "Unfinished sign-in",
+        CredentialKind::TrustedBrowser => "Trusted browser",
+        CredentialKind::Passkey => "Passkey",
+        CredentialKind::OneTimeCode => "One-time code",
+        CredentialKind::RadiusCode => "One-time code over RADIUS",
+        CredentialKind::RecoveryCode => "Recovery code",
+    }
+}
+
+/// A portal in which Ada, an administrator, has one credential of each kind.
+pub struct Credentials {
+    pub app: TestApp,
+    /// Ada's current address.
+    pub address: &'static str,
+    /// The trusted browser that has obtained the credentials, after proving the authenticator app and the passkey.
+    pub device: Browser,
+    pub other_device: Browser,
+    pub recovery_link: String,
+    gate_cookie: String,
+    shared_gate_cookie: String,
+    app_password: String,
+    web_application: Client,
+    authorization_code: String,
+    tokens: Tokens,
+    program: Client,
+    program_tokens: Tokens,
+    admin_token: String,
+    api_client: Service,
+    issued_invitation: String,
+    issued_recovery_link: String,
+    pending_sign_in: Browser,
+    passkey: Authenticator,
+    phone: Phone,
+    radius: RadiusClient,
+    recovery_code: String,
+    _rules: NamedTempFile,
+}
+
+impl Credentials {
+    pub async fn issue(backend: Backend) -> Self {
+        let variables = [("POSTERN_GATE_COOKIE_DOMAINS", "example.net"), ("POSTERN_RADIUS_ADDRESS", "127.0.0.1:0")];
+        let (app, rules) = flow::open(backend, &variables).await;
+        let web_application = Client::register(&app, settings("Notes")).await;
+        let program = Client::register_program(&app, settings("Command line")).await;
+
+        let (mut other_device, mut passkey) = operator_with_key(&app, Some(Role::Administrator)).await;
+        let phone = enrol_totp(&app, &mut other_device).await;
+        let recovery_code = new_recovery_codes(&mut other_device).await.remove(0);
+        let recovery_link = app.services().admin.accounts().issue_recovery_link(&ADA).await.expect("a link");
+
+        let mut device = pending_sign_in(&app, ADA).await;
+        device.post_form(forms::TOTP, &[("code", &next_code(&app, &phone)), ("trust", "yes")]).await;
+        prove_key(&mut device, &mut passkey, "/security-keys/authentication").await.expect(200);
+
+        Self {
+            address: ADA,
+            recovery_link: recovery_link.url.expose().replace(&app.origin, ""),
+            gate_cookie: fetch_gate_cookie(&app, &mut device, WIKI).await,
+            shared_gate_cookie: fetch_gate_cookie(&app, &mut device, SHOP).await,
+            app_password: app_passwords::read_password(&app_passwords::create(&mut device, "wiki.example.org").await),
+            tokens: web_application.sign_in(&mut device, &[ALL_SCOPES]).await,
+            program_tokens: program.sign_in_public(&mut device).await,
+            authorization_code: web_application.code(&mut device, &[]).await,
+            admin_token: create_token(&mut device, Role::Administrator).await,
+            api_client: Service::register(&app.api_client(), &app.mail, ADA).await,
+            issued_invitation: issue_invitation(&app, &mut device).await,
+            issued_recovery_link: issue_recovery_link(&app, &mut device).await,
+            pending_sign_in: pending_sign_in(&app, ADA).await,
+            radius: radius_client(&app).await,
+            app,
+            device,
+            other_device,
+            web_application,
+            program,
+            passkey,
+            phone,
+            recovery_code,
+            _rules: rules,
+        }
+    }
+
+    /// Uses a credential, and returns whether it was accepted. Those that sign in advance the clock, so they come last.
+    pub async fn works(&mut self, kind: CredentialKind) -> bool {
+        let app = &self.app;
+        match kind {
+            CredentialKind::Session => has_session(&mut self.device.clone()).await,
+            CredentialKind::GateCookie => is_accepted(&ask_gate(app, WIKI, &self.gate_cookie).await),
+            CredentialKind::SharedGateCookie => is_accepted(&ask_gate(app, SHOP, &self.shared_gate_cookie).await),
+            CredentialKind::AppPassword => {
+                let request = auth_request(app, &app.browser(), ProxyFamily::Forwarded, "GET", WIKI);
+                is_accepted(&send(request.bearer_auth(&self.app_password)).await)
+            }
+            CredentialKind::AuthorizationCode => {
+                is_accepted(&self.web_application.redeem(&self.authorization_code, &[]).await)
+            }
+            CredentialKind::AccessToken => is_accepted(&self.web_application.userinfo(&self.tokens.access).await),
+            CredentialKind::RefreshToken => is_accepted(&self.web_application.refresh(&self.tokens.refresh).await),
+            CredentialKind::NativeRefreshToken => {
+                is_accepted(&self.program.refresh(&self.program_tokens.refresh).await)
+            }
+            CredentialKind::AdminToken => {
+                is_accepted(&call(app, &self.admin_token, &Method::GET, "/groups", &Value::Null).await)
+            }
+            CredentialKind::ApiKey => is_accepted(&self.api_client.post("/totp", json!({ "label": "Ada" })).await),
+            CredentialKind::IssuedInvitation => {
+                app.browser().open(&self.issued_invitation).await.has_form("/forms/invitation")
+            }
+            CredentialKind::IssuedRecoveryLink => {
+                app.browser().open(&self.issued_recovery_link).await.has_form(RECOVER)
+            }
+            CredentialKind::RecoveryLink => app.browser().open(&self.recovery_link).await.has_form(RECOVER),
+            CredentialKind::PendingSignIn => {
+                self.pending_sign_in.open("/sign-in").await.text().contains("Confirm with a second method")
+            }
+            CredentialKind::TrustedBrowser => {
+                let mut browser = app.browser();
+                browser.set_device_id(self.device.device().expect("a device cookie"));
+                has_session(&mut self.after_email_step(browser).await).await
+            }
+            CredentialKind::Passkey => {
+                is_accepted(&prove_key(&mut app.browser(), &mut self.passkey, "/passkeys/authentication").await)
+            }
+            CredentialKind::OneTimeCode => {
+                let browser = self.after_email_step(app.browser()).await;
+                completes_sign_in(browser, forms::TOTP, &next_code(app, &self.phone)).await
+            }
+            CredentialKind::RadiusCode => {
+                self.radius.log_in(self.address, &next_code(app, &self.phone)).await == Verdict::Accept
+            }
+            CredentialKind::RecoveryCode => {
+                let browser = self.after_email_step(app.browser()).await;
+                completes_sign_in(browser, forms::RECOVERY, &self.recovery_code).await
+            }
+        }
+    }
+
+    async fn after_email_step(&self, mut browser: Browser) -> Browser {
+        // Past the hourly limit of codes.
+        self.app.advance(HOUR);
+        pass_email_step(&self.app, &mut browser, self.address).await;
+        browser
+    }
+}
+
+/// An error or a rate limit does not show that a credential has ended.
+#[track_caller]
+fn is_accepted(response: &TestResponse) -> bool {
+    assert!(response.status < 500 && response.status != 429, "{response:?}");
+    response.status == 200
+}
+
+async fn has_session(browser: &mut Browser) -> bool {
+    is_accepted(&browser.get("/account").await)
+}
+
+async fn completes_sign_in(mut browser: Browser, form: &str, code: &str) -> bool {
+    browser.post_form(form, &[("code", code)]).await;
+    has_session(&mut browser).await
+}
+
+fn next_code(app: &TestApp, phone: &Phone) -> String {
+    app.advance(30);
+    phone.code_at(app.unix_time())
+}
+
+async fn prove_key(browser: &mut Browser, key: &mut Authenticator, route: &str) -> TestResponse {
+    let options = browser.api_post(route, json!({})).await.expect(200);
+    let assertion = key.get(&options, &browser.origin, |_| {});
+    browser.api(Method::PUT, route, assertion).await
+}
+
+async fn ask_gate(app: &TestApp, url: &str, cookie: &str) -> TestResponse {
+    let request = auth_request(app, &app.browser(), ProxyFamily::Forwarded, "GET", url);
+    send(request.header("accept", "text/html").header("cookie", cookie)).await
+}
+
+/// Goes through the exchange, and returns the gate cookie as `name=value`.
+async fn fetch_gate_cookie(app: &TestApp, browser: &mut Browser, url: &str) -> String {
+    let cookie_of = |response: &TestResponse| response.cookies()[0].split(';').next().expect("a cookie").to_owned();
+
+    let redirect = ask_gate(app, url, "other=1").await;
+    let page = browser.get(&portal_path(&redirect)).await;
+    let exchange = page.location().or_else(|| page.attribute("main a", "href")).expect("a way back");
+    cookie_of(&ask_gate(app, &exchange, &cookie_of(&redirect)).await)
+}
+
+async fn issue_invitation(app: &TestApp, browser: &mut Browser) -> String {
+    let page = browser.open("/admin/people/invite").await;
+    browser.submit(&page, "/forms/admin/invitations/invite", &[("address", INVITEE)]).await;
+    emailed_link(app, INVITEE, "invited").await
+}
+
+async fn issue_recovery_link(app: &TestApp, browser: &mut Browser) -> String {
+    signed_in(app, GRACE).await;
+    let id = app.services().admin.inspection().account(&GRACE).await.expect("an account").id;
+    let page = browser.post_form("/forms/admin/person/recover", &[("id", &id)]).await;
+    page.texts("#secret").pop().expect("a link").replace(&app.origin, "")
+}
+
+async fn radius_client(app: &TestApp) -> RadiusClient {
+    let fields = json!({ "name": "SSH", "radius_clients": ["127.0.0.1"], "who": ["everyone"] });
+    let fields = serde_json::from_value(fields).expect("settings");
+    let registered = app.services().admin.applications().register(&fields).await.expect("valid settings");
+    RadiusClient::connect(app.radius.expect("a listener"), registered.secret.expect("a secret").expose()).await
+}

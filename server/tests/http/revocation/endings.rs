@@ -1,0 +1,146 @@
+//! The columns: the ways of ending access.
+
+use postern_admin::DirectoryRequest;
+use postern_directory::{Entry, Outcome};
+use strum::VariantArray;
+use testkit::account::{ADA, SECURITY, codes_sent_to, emailed_link, factor_id, forms, wait_for_code};
+use testkit::app::TestApp;
+use testkit::browser::Browser;
+use testkit::fake_directory::{FakeDirectory, entry};
+
+use super::credentials::{Credentials, RECOVER};
+
+const NEW_ADDRESS: &str = "ada.lovelace@example.org";
+
+#[derive(Clone, Copy, Debug, VariantArray)]
+pub enum Ending {
+    SignOut,
+    SignOutDevice,
+    SignOutOthers,
+    SignOutCopies,
+    ChangeAddress,
+    RemovePasskey,
+    Report,
+    Recover,
+    EndSessions,
+    RemoveFactor,
+    ResetFactors,
+    SetAddress,
+    RevokeRole,
+    Disable,
+    DisableInDirectory,
+    DisableAndEnable,
+    Delete,
+}
+
+impl Ending {
+    pub const fn column_heading(self) -> &'static str {
+        match self {
+            Self::SignOut => "Sign out",
+            Self::SignOutDevice => "Sign out the device",
+            Self::SignOutOthers => "Sign out all other devices",
+            Self::SignOutCopies => "The same, on the device",
+            Self::ChangeAddress => "Change the address",
+            Self::RemovePasskey => "Remove the passkey",
+            Self::Report => "This wasn't me",
+            Self::Recover => "Use a recovery link",
+            Self::EndSessions => "`end-sessions`",
+            Self::RemoveFactor => "`remove-factor`",
+            Self::ResetFactors => "`reset-factors`",
+            Self::SetAddress => "`set-address`",
+            Self::RevokeRole => "`role revoke`",
+            Self::Disable => "Disable",
+            Self::DisableInDirectory => "Disable in the directory",
+            Self::DisableAndEnable => "Disable, then enable",
+            Self::Delete => "Delete",
+        }
+    }
+
+    /// Leaves the cookies of `credentials.device` as they are, like a thief's copy.
+    pub async fn apply(self, credentials: &mut Credentials) {
+        let Credentials { app, address, device, other_device, recovery_link, .. } = credentials;
+        let accounts = app.services().admin.accounts();
+        match self {
+            Self::SignOut => post(&mut device.clone(), forms::SIGN_OUT, &[]).await,
+            Self::SignOutDevice => sign_out_other_browser(app, other_device).await,
+            Self::SignOutOthers => post(other_device, forms::END_OTHERS, &[]).await,
+            Self::SignOutCopies => post(&mut device.clone(), forms::END_OTHERS, &[]).await,
+            Self::ChangeAddress => {
+                *address = NEW_ADDRESS;
+                post(other_device, forms::ADDRESS_SEND, &[("address", NEW_ADDRESS)]).await;
+                post(other_device, forms::ADDRESS_CHECK, &[("code", &wait_for_code(app, NEW_ADDRESS, 0).await)]).await;
+            }
+            Self::RemovePasskey => {
+                let id = factor_id(other_device, "security-key").await;
+                post(other_device, forms::REMOVE, &[("factor", &id)]).await;
+            }
+            Self::Report => report_first_factor(app).await,
+            Self::Recover => recover(app, recovery_link).await,
+            Self::EndSessions => accounts.end_all_sessions(&ADA).await.expect("an account"),
+            Self::RemoveFactor => {
+                let id = factor_id(other_device, "totp").await.parse().expect("an id");
+                accounts.remove_factor(&ADA, id).await.expect("a factor");
+            }
+            Self::ResetFactors => accounts.reset_factors(&ADA).await.expect("an account"),
+            Self::SetAddress => {
+                *address = NEW_ADDRESS;
+                accounts.set_address(&ADA, &NEW_ADDRESS.parse().expect("an address")).await.expect("an account");
+            }
+            Self::RevokeRole => accounts.revoke_role(&ADA).await.expect("a role"),
+            Self::Disable => accounts.disable(&ADA).await.expect("an account"),
+            Self::DisableInDirectory => disable_in_directory(app).await,
+            Self::DisableAndEnable => {
+                accounts.disable(&ADA).await.expect("an account");
+                accounts.enable(&ADA).await.expect("an account");
+            }
+            Self::Delete => accounts.delete(&ADA).await.expect("an account"),
+        }
+    }
+}
+
+async fn post(browser: &mut Browser, form: &str, fields: &[(&str, &str)]) {
+    let response = browser.post_form(form, fields).await;
+    assert_eq!(response.status, 303, "{form}: {}", response.text());
+}
+
+/// The page also lists the native program, which has no session.
+async fn sign_out_other_browser(app: &TestApp, browser: &mut Browser) {
+    let services = app.services();
+    let found = services.repository.find_by_address(&ADA.parse().expect("an address"), services.backend.now()).await;
+    let sessions = found.expect("a store").expect("an account").user.sessions;
+    let mut browsers = sessions.into_iter().filter_map(|session| Some(session.origin?.device.to_string()));
+
+    let listed = browser.open(SECURITY).await.attributes("input[name='device']", "value");
+    let device = browsers.find(|device| listed.contains(device)).expect("another browser");
+    post(browser, forms::SIGN_OUT_DEVICE, &[("device", &device)]).await;
+}
+
+async fn report_first_factor(app: &TestApp) {
+    let mut browser = app.browser();
+    let page = browser.open(&emailed_link(app, ADA, "A sign-in method was added").await).await;
+    browser.submit(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
+}
+
+async fn recover(app: &TestApp, link: &str) {
+    let mut browser = app.browser();
+    let earlier_codes = codes_sent_to(app, ADA).len();
+    let page = browser.open(link).await;
+    let page = browser.submit(&page, RECOVER, &[]).await;
+    browser.submit(&page, forms::CHECK, &[("code", &wait_for_code(app, ADA, earlier_codes).await)]).await;
+}
+
+async fn disable_in_directory(app: &TestApp) {
+    let directory = FakeDirectory::connect(&app.services().directory, &[]);
+    let service = app.services().admin.directory();
+    let ada = entry(ADA, &[]);
+    directory.set_entries([ada.clone(), entry("joiner@example.org", &[])]);
+    let link =
+        DirectoryRequest::Link { entry: ada.id.clone().expect("an id"), address: ADA.parse().expect("an address") };
+    for request in [DirectoryRequest::Preview, DirectoryRequest::ConfirmPrinted, link] {
+        Box::pin(service.run(request)).await.expect("a run");
+    }
+
+    directory.set_entries([Entry { is_disabled: true, ..ada }]);
+    let result = Box::pin(service.run(DirectoryRequest::Sync)).await.expect("a run");
+    assert_eq!(result.run.outcome, Outcome::Completed);
+}
