@@ -5,18 +5,24 @@
 use std::collections::BTreeMap;
 
 use postern_core::engine::{InternalError, RecordKey, records};
-use postern_core::model::{EnrolmentWindow, GroupId, Timestamp, User};
+use postern_core::model::{EmailAddress, EnrolmentWindow, GroupId, Timestamp, User};
 use postern_core::port::{Content, Entropy, Key, LoadedRecord, Revision, StoredValue};
+use postern_core::rules::gate::Member;
+use postern_core::rules::sign_up::AllowListEntry;
 use postern_core::seal::Sealer;
-use postern_identity::applications::Application;
 use postern_identity::applications::tables::is_application;
+use postern_identity::applications::{self, Application};
 use postern_identity::users::tables::USER;
+use postern_identity::users::{self, address_of, last_written};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 /// All migrations, oldest first. Until the last one is released, a change of the layout adds its step there.
-pub const MIGRATIONS: &[Migration] =
-    &[Migration { from: 7, release: "0.2.0", steps: &[BIND_APP_PASSWORDS, OPEN_ENROLMENT_WINDOWS] }];
+pub const MIGRATIONS: &[Migration] = &[Migration {
+    from: 7,
+    release: "0.2.0",
+    steps: &[BIND_APP_PASSWORDS, OPEN_ENROLMENT_WINDOWS, NAME_ACCOUNTS_BY_ID],
+}];
 
 /// The version of the stored data that this binary reads and writes.
 pub const STORE_VERSION: u32 = MIGRATIONS[MIGRATIONS.len() - 1].from + 1;
@@ -162,4 +168,42 @@ pub fn pending_migrations(version: u32) -> Option<&'static [Migration]> {
 
     let first = MIGRATIONS.iter().position(|migration| migration.from == version)?;
     Some(&MIGRATIONS[first..])
+}
+
+fn is_user(key: &Key) -> bool {
+    key.name() == users::tables::USER
+}
+
+/// Replaces each address in a stored rule with the account that has it. One without an account is removed, because it
+/// may be a leaver's.
+const NAME_ACCOUNTS_BY_ID: Step = Step { uses: |key| is_user(key) || is_application(key), apply: name_accounts_by_id };
+
+fn name_accounts_by_id(data: &mut Dataset<'_>) -> Result<(), InternalError> {
+    let mut accounts = data.read::<User>(is_user);
+    accounts.retain(|(_, user)| user.account.is_some());
+    // A restore can leave two accounts with one address. As in a rebuild, the one that is in use has it.
+    accounts.sort_by_key(|(_, user)| (!user.is_disabled(), last_written(user)));
+    let owner = |(key, user): &(Key, User)| Some((address_of(user).ok()??.normalized(), users::tables::owner(key)?));
+    let owners: BTreeMap<_, _> = accounts.iter().filter_map(owner).collect();
+
+    for (_, mut application) in data.read::<Application<GroupId>>(is_application) {
+        let before = application.clone();
+        for members in application.member_lists_mut() {
+            members.retain_mut(|member| {
+                let Member::Listed(AllowListEntry::Address(address)) = member else { return true };
+                let Some(id) = owners.get(address.as_str()) else {
+                    let address = address.parse().ok().as_ref().map(EmailAddress::masked);
+                    tracing::warn!(application = before.name, address, "removed an address that no account has");
+                    return false;
+                };
+                *member = Member::Account(*id);
+                true
+            });
+        }
+
+        if application != before {
+            data.put(&applications::tables::application(&application.id), &application)?;
+        }
+    }
+    Ok(())
 }

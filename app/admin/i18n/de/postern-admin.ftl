@@ -74,6 +74,7 @@ admin-refusal-other = Die Anfrage wurde abgelehnt ({ $code }).
 application-radius-client-taken = Die Quelladresse { $client } gehört zur Anwendung { $name }.
 admin-application-read-only = Diese Anwendung ist in einer Konfigurationsdatei oder durch die Demo festgelegt und lässt sich hier nicht ändern.
 admin-refusal-no-application = Diese Anwendung gibt es nicht.
+admin-refusal-unknown-address = Kein Konto hat die Adresse { $address }. Laden Sie die Person zuerst ein.
 admin-refusal-application-name = Eine andere Anwendung hat diesen Namen.
 admin-refusal-gate-needs-https = Eine Anwendung hinter einem Proxy braucht wegen des Cookies einen public_origin mit https. Für die Entwicklung gibt es „postern dev-cert“.
 admin-refusal-no-secret = Diese Anwendung hat kein Secret.

@@ -74,6 +74,7 @@ admin-refusal-other = The request was refused ({ $code }).
 application-radius-client-taken = The source address { $client } belongs to the application { $name }.
 admin-application-read-only = This application is defined in a configuration file or by the demo, and cannot be changed here.
 admin-refusal-no-application = There is no such application.
+admin-refusal-unknown-address = No account has the address { $address }. Invite the person first.
 admin-refusal-application-name = Another application has this name.
 admin-refusal-gate-needs-https = An application behind a proxy needs a public_origin with https, because of the gate’s cookie. For development, see “postern dev-cert”.
 admin-refusal-no-secret = This application has no secret.

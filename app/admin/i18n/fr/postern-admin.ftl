@@ -74,6 +74,7 @@ admin-refusal-other = La requête a été refusée ({ $code }).
 application-radius-client-taken = L’adresse source { $client } appartient à l’application { $name }.
 admin-application-read-only = Cette application est définie dans un fichier de configuration ou par la démo, et ne peut pas être modifiée ici.
 admin-refusal-no-application = Cette application n’existe pas.
+admin-refusal-unknown-address = Aucun compte n’a l’adresse { $address }. Invitez d’abord cette personne.
 admin-refusal-application-name = Une autre application porte ce nom.
 admin-refusal-gate-needs-https = Une application derrière un proxy exige un public_origin en https, à cause du cookie. Pour le développement, voir « postern dev-cert ».
 admin-refusal-no-secret = Cette application n’a pas de secret.

@@ -24,6 +24,8 @@ pub enum ApplicationRefusal {
     NameTaken,
     TooMany,
     Invalid(InvalidField),
+    /// No account has this address, which is an entry of `who`.
+    UnknownAddress(String),
     InvalidHost {
         host: String,
         problem: HostProblem,
@@ -60,6 +62,9 @@ impl ApplicationRefusal {
             Self::NameTaken => t!("admin-refusal-application-name"),
             Self::TooMany => t!("admin-refusal-too-many-applications", count = MAX_APPLICATIONS),
             Self::Invalid(field) => invalid_because(field.name(), &field.expectation()),
+            Self::UnknownAddress(address) => {
+                invalid_because("who", &t!("admin-refusal-unknown-address", address = address))
+            }
             Self::InvalidHost { host, problem } => invalid_because("hosts", &problem.describe(host)),
             Self::RadiusClientTaken { client, name } => {
                 invalid_because("radius_clients", &t!("application-radius-client-taken", client = client, name = name))
@@ -82,7 +87,9 @@ impl ToProblem for ApplicationRefusal {
             Self::ReadOnly => APPLICATION_READ_ONLY,
             Self::NameTaken => APPLICATION_NAME_TAKEN,
             Self::TooMany => TOO_MANY_APPLICATIONS,
-            Self::Invalid(_) | Self::InvalidHost { .. } | Self::RadiusClientTaken { .. } => BAD_SETTING,
+            Self::Invalid(_) | Self::UnknownAddress(_) | Self::InvalidHost { .. } | Self::RadiusClientTaken { .. } => {
+                BAD_SETTING
+            }
             Self::GateNeedsHttps => HTTPS_REQUIRED,
             Self::NoSecret => NO_SECRET,
             Self::PreviousSecretExists => PREVIOUS_SECRET_EXISTS,

@@ -3,6 +3,7 @@
 pub(crate) mod api;
 mod error;
 mod impact;
+mod named_accounts;
 pub(crate) mod problems;
 mod profile;
 mod reviewed_change;

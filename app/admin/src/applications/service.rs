@@ -69,9 +69,15 @@ impl ApplicationService {
     pub async fn list(&self) -> Result<Vec<ApplicationView>> {
         self.operator.require(ReadAccounts)?;
         let catalog = self.registry.refresh().await?;
-        let ids: Vec<&str> = catalog.applications().map(|application| application.id.as_str()).collect();
+        let applications: Vec<&Application> = catalog.applications().collect();
+        let ids: Vec<&str> = applications.iter().map(|application| application.id.as_str()).collect();
         let last_requests = self.monitor.last_requests(&ids).await?;
-        Ok(catalog.applications().zip(last_requests).map(|(it, at)| self.view(&catalog, it, at)).collect())
+
+        let mut views = Vec::new();
+        for (application, last_request) in applications.into_iter().zip(last_requests) {
+            views.push(self.view(&catalog, application, last_request).await?);
+        }
+        Ok(views)
     }
 
     /// Returns an application. Here and below, `application` is an id or a name.
@@ -107,10 +113,11 @@ impl ApplicationService {
     /// Registers an application under a new id.
     ///
     /// # Errors
-    /// Fails if the operator may not manage accounts, a field is invalid, a group is unknown, or the name or a host is
-    /// not available.
+    /// Fails if the operator may not manage applications, a field is invalid, a group or an address is unknown, or the
+    /// name or a host is not available.
     pub async fn register(&self, fields: &ApplicationFields) -> Result<ApplicationCredentials> {
         self.operator.require(ManageApplications)?;
+        let fields = self.resolve_addresses(fields).await?;
         let id = HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>());
         let secret = if fields.radius_clients.is_some() {
             Some(self.new_shared_secret())
@@ -144,6 +151,7 @@ impl ApplicationService {
         self.operator.require(ReadAccounts)?;
         let catalog = self.registry.refresh().await?;
         let current = find_stored(&catalog, application)?;
+        let fields = self.resolve_addresses(fields).await?;
         let changed = fields.change(current, self.backend.now()).map_err(ApplicationRefusal::Invalid)?;
         self.check_application(&catalog, &changed, Some(current))?;
         self.describe_change(&catalog, current, &changed).await
@@ -175,7 +183,7 @@ impl ApplicationService {
     /// Like [`Self::change_version`], after a preview that had this [digest](ApplicationChange::digest).
     ///
     /// # Errors
-    /// Also `ChangedSincePreview`, if the change would admit other groups or addresses than in the preview.
+    /// Also `ChangedSincePreview`, if the change would admit other groups or accounts than in the preview.
     pub async fn change_as_previewed(
         &self,
         application: &str,
@@ -202,6 +210,7 @@ impl ApplicationService {
             if version.is_some_and(|shown| shown != ApplicationFields::from(current).version()) {
                 return Err(ApplicationRefusal::ChangedMeanwhile.into());
             }
+            let fields = self.resolve_addresses(fields).await?;
             let changed = fields.change(current, tx.now).map_err(ApplicationRefusal::Invalid)?;
             let stored = self.check_application(&catalog, &changed, Some(current))?;
             let change = ApplicationChange { saved: true, ..self.describe_change(&catalog, current, &changed).await? };
@@ -229,8 +238,8 @@ impl ApplicationService {
     /// Gives an application a new secret. The previous one works until it is [removed](Self::remove_previous_secret).
     ///
     /// # Errors
-    /// Fails if the operator may not manage accounts, or the application is not in the store, has no secret, or still
-    /// has a previous one.
+    /// Fails if the operator may not manage applications, or the application is not in the store, has no secret, or
+    /// still has a previous one.
     pub async fn replace_secret(&self, application: &str) -> Result<ApplicationCredentials> {
         let replace = |connection: &mut Connection| match connection {
             Connection::OpenId(openid) if !openid.is_public() && openid.previous_secret.is_none() => {
@@ -252,7 +261,7 @@ impl ApplicationService {
     /// Ends the secret that an application had before its current one.
     ///
     /// # Errors
-    /// Fails if the operator may not manage accounts, or the application is not in the store or has no such secret.
+    /// Fails if the operator may not manage applications, or the application is not in the store or has no such secret.
     pub async fn remove_previous_secret(&self, application: &str) -> Result<()> {
         let remove = |connection: &mut Connection| {
             let removed = match connection {
@@ -292,7 +301,7 @@ impl ApplicationService {
     /// Removes an application. Its OpenID Connect tokens end, and no rule of its own covers its hosts any more.
     ///
     /// # Errors
-    /// Fails if the operator may not manage accounts, or the application is not in the store.
+    /// Fails if the operator may not manage applications, or the application is not in the store.
     pub async fn remove(&self, application: &str) -> Result<()> {
         self.operator.require(ManageApplications)?;
 
@@ -315,7 +324,7 @@ impl ApplicationService {
     /// `drop_old`, they sign at once and all others are withdrawn.
     ///
     /// # Errors
-    /// Fails if the operator may not manage accounts.
+    /// Fails if the operator may not manage applications.
     pub async fn rotate_signing_keys(&self, drop_old: bool) -> Result<Timestamp> {
         self.operator.require(ManageApplications)?;
         Ok(self.provider.rotate_keys(drop_old, self.operator.event(Action::SigningKeysRotated)).await?)
@@ -383,11 +392,16 @@ impl ApplicationService {
 
     async fn load_view(&self, catalog: &Catalog, application: &Application) -> Result<ApplicationView> {
         let last_request = self.monitor.last_requests(&[&application.id]).await?.pop().flatten();
-        Ok(self.view(catalog, application, last_request))
+        self.view(catalog, application, last_request).await
     }
 
-    fn view(&self, catalog: &Catalog, application: &Application, last_request: Option<Timestamp>) -> ApplicationView {
-        ApplicationView {
+    async fn view(
+        &self,
+        catalog: &Catalog,
+        application: &Application,
+        last_request: Option<Timestamp>,
+    ) -> Result<ApplicationView> {
+        Ok(ApplicationView {
             id: application.id.clone(),
             name: application.name.clone(),
             client_id: application.openid().map(|_| application.id.clone()),
@@ -401,7 +415,8 @@ impl ApplicationService {
             last_request_at: last_request.map(Timestamp::rfc3339),
             warnings: catalog.warnings(application, &self.backend.settings),
             settings: application.into(),
-        }
+            addresses: self.addresses(application).await?,
+        })
     }
 
     fn application_event(&self, action: Action, application: &Application) -> AuditEvent {

@@ -1,6 +1,9 @@
 //! What the use cases for applications return. Times are RFC 3339.
 
-use postern_core::model::{Secret, Timestamp};
+use std::collections::BTreeMap;
+
+use postern_core::model::{Secret, Timestamp, UserId};
+use postern_core::rules::gate::Member;
 use postern_identity::applications::{ApplicationFields, RefusedRequest, Source, UpcomingLevel, Warning};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -36,9 +39,18 @@ pub struct ApplicationView {
     #[schema(value_type = Vec<Object>)]
     pub warnings: Vec<Warning>,
     pub settings: ApplicationFields,
+    /// The current address of each account that the settings name as `account:id`, by id. A deleted one is missing.
+    #[schema(value_type = BTreeMap<String, String>)]
+    pub addresses: BTreeMap<UserId, String>,
 }
 
 impl ApplicationView {
+    /// Returns the address of the account that an entry of `who` names by its id, unless it was deleted.
+    pub fn address_of(&self, entry: &str) -> Option<&str> {
+        let Ok(Member::Account(id)) = entry.parse::<Member>() else { return None };
+        self.addresses.get(&id).map(String::as_str)
+    }
+
     /// Returns the stricter level that has been announced.
     pub fn upcoming_level(&self) -> Option<UpcomingLevel> {
         let from = Timestamp::parse_day_or_time(self.settings.level_from.as_deref()?).ok()?;

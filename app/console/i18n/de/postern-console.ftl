@@ -1285,6 +1285,7 @@ console-access-invited = { $count ->
 console-access-everyone = Alle mit Konto
 console-access-domain = Alle bei { $domain }
 console-access-nobody = Niemand
+console-access-deleted-account = Gelöschtes Konto
 console-access-anyone = Alle
     .hint = Öffentlich, ohne Anmeldung.
 console-access-add-person = Person hinzufügen

@@ -1287,6 +1287,7 @@ console-access-invited = { $count ->
 console-access-everyone = Everyone with an account
 console-access-domain = Everyone at { $domain }
 console-access-nobody = Nobody
+console-access-deleted-account = Deleted account
 console-access-anyone = Anyone
     .hint = Public, without a sign-in.
 console-access-add-person = Add a person

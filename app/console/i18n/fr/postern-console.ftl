@@ -1286,6 +1286,7 @@ console-access-invited = { $count ->
 console-access-everyone = Tous les comptes
 console-access-domain = Tout le domaine { $domain }
 console-access-nobody = Aucune personne
+console-access-deleted-account = Compte supprimé
 console-access-anyone = Tout le monde
     .hint = Public, sans connexion.
 console-access-add-person = Ajouter une personne

@@ -155,7 +155,7 @@ fn row(frame: &Frame, application: &ApplicationView) -> Vec<AnyView> {
         view! { <span class="with-badges">{link}{source}{warning}</span> }.into_any(),
         view! { <bdi>{address(application)}</bdi> }.into_any(),
         kind_name(application.connection).into_any(),
-        who_tags(application.settings.who.as_deref().unwrap_or_default()),
+        who_tags(application, application.settings.who.as_deref().unwrap_or_default()),
         view! { <Level level=application.level /> }.into_any(),
         view! { <TimeOrNever at=application.last_request_at.clone() now=frame.now /> }.into_any(),
     ]

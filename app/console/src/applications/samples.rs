@@ -1,5 +1,7 @@
 //! The pages of applications with fixture data.
 
+use std::collections::BTreeMap;
+
 use postern_admin::{
     AccountPage, AdmittedPeople, AdmittedPerson, ApplicationCredentials, ApplicationProfile, ApplicationView,
     ConnectionKind, ConnectionSettings, NamedPerson, PortalAddress, RadiusServer, RefusalView,
@@ -139,6 +141,7 @@ fn forge() -> ApplicationView {
             redirect_uris: Some(vec!["https://forge.example.org/callback".into()]),
             ..ApplicationFields::default()
         },
+        addresses: BTreeMap::new(),
     }
 }
 

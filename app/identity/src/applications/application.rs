@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::openid::OpenIdConnection;
-use super::proxy::ProxyConnection;
+use super::proxy::{PathAccess, ProxyConnection};
 use super::radius::RadiusConnection;
 use crate::audit::AuditedApplication;
 
@@ -118,6 +118,19 @@ impl<G> Application<G> {
             Connection::Radius(radius) => Connection::Radius(radius.clone()),
         };
         self.with(self.requirement.map_groups(convert), connection)
+    }
+
+    /// Returns whom the application admits, followed by the lists of those path rules that have their own.
+    pub fn member_lists_mut(&mut self) -> Vec<&mut Vec<Member<G>>> {
+        let mut lists = vec![&mut self.requirement.members];
+        if let Connection::ReverseProxy(proxy) = &mut self.connection {
+            for rule in &mut proxy.paths {
+                if let PathAccess::Restricted { members: Some(members), .. } = &mut rule.access {
+                    lists.push(members);
+                }
+            }
+        }
+        lists
     }
 
     pub const fn openid(&self) -> Option<&OpenIdConnection> {

@@ -50,7 +50,8 @@ pub struct ApplicationFields {
     pub description: Option<String>,
     /// Where people open the application. Default: the root of its first host or redirect URI.
     pub url: Option<String>,
-    /// Who is admitted: `group:name`, addresses, `@domain` or `everyone`. Default: nobody.
+    /// Who is admitted: `group:name`, `account:id`, `@domain` or `everyone`. An address is stored as the account that
+    /// has it. Default: nobody.
     pub who: Option<Vec<String>>,
     /// The minimum level, 1 to 3. Default: 2.
     pub level: Option<u8>,
@@ -204,6 +205,12 @@ impl ApplicationFields {
     /// Returns a hash of the settings, by which a form says which ones it has shown.
     pub fn version(&self) -> String {
         BASE64URL_NOPAD.encode(&Sha256::digest(serde_json::json!(self).to_string())[..12])
+    }
+
+    /// Returns the entries of `who`, including those of the path rules.
+    pub fn who_entries_mut(&mut self) -> impl Iterator<Item = &mut String> {
+        let of_paths = self.paths.iter_mut().flatten().flat_map(|rule| &mut rule.who);
+        self.who.iter_mut().chain(of_paths).flatten()
     }
 
     /// Returns a new application. `secret` is that of a confidential client, or the shared secret of RADIUS.

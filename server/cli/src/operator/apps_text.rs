@@ -23,7 +23,7 @@ pub fn applications(applications: &[ApplicationView]) -> String {
             sanitize(&application.name),
             application.client_id.clone().unwrap_or_else(|| "-".to_owned()),
             level(application),
-            sanitize(&who(&application.settings)),
+            sanitize(&who(&with_addresses(application))),
             source(application.source).to_owned(),
             list(hosts.as_deref().or(redirect_uris.as_deref()).or(radius_clients.as_deref()).unwrap_or_default()),
         ]
@@ -41,7 +41,7 @@ pub fn details(ApplicationDetails { application, refusals }: &ApplicationDetails
 }
 
 fn settings(application: &ApplicationView) -> String {
-    let settings = &application.settings;
+    let settings = &with_addresses(application);
     let connection = match application.connection {
         ConnectionKind::OpenId if settings.public == Some(true) => "OpenID Connect, public client",
         ConnectionKind::OpenId => "OpenID Connect",
@@ -160,6 +160,17 @@ pub fn renamed_group(group: &GroupView) -> String {
 
 fn warnings(warnings: &[Warning]) -> String {
     lines(warnings.iter().map(|warning| format!("Warning: {}", warning.describe())))
+}
+
+/// Returns the settings as an operator would type them, with each account as its address.
+fn with_addresses(application: &ApplicationView) -> ApplicationFields {
+    let mut settings = application.settings.clone();
+    for entry in settings.who_entries_mut() {
+        if let Some(address) = application.address_of(entry) {
+            address.clone_into(entry);
+        }
+    }
+    settings
 }
 
 fn who(settings: &ApplicationFields) -> String {

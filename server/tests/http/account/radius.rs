@@ -21,11 +21,11 @@ const UNLOCK: &str = "/forms/account/unlock-application";
 const HEADING: &str = "Connect to VPN";
 
 /// Returns a portal with the application "VPN", and a client of it.
-async fn portal(who: &str) -> (TestApp, RadiusClient) {
+async fn portal() -> (TestApp, RadiusClient) {
     let app = TestApp::with(Backend::Embedded, &[("POSTERN_RADIUS_ADDRESS", "127.0.0.1:0")]).await;
     let fields = ApplicationFields {
         name: Some("VPN".into()),
-        who: Some(vec![who.into()]),
+        who: Some(vec!["everyone".into()]),
         radius_clients: Some(vec!["127.0.0.1".into()]),
         ..ApplicationFields::default()
     };
@@ -58,8 +58,11 @@ async fn guess(app: &TestApp, client: &RadiusClient, owner: &Owner, times: usize
 
 #[tokio::test]
 async fn tile_says_how_to_connect_only_to_those_who_are_admitted() {
-    let (app, client) = portal(ADA).await;
+    let (app, client) = portal().await;
     let mut ada = Owner::sign_up(&app, ADA).await;
+    let only_ada = ApplicationFields { who: Some(vec![ADA.into()]), ..ApplicationFields::default() };
+    app.services().admin.applications().change("VPN", &only_ada).await.expect("a change");
+
     let page = open_tile(&mut ada.browser, "How to connect").await;
     assert!(page.text().contains("Each code works once") && !page.has_form(UNLOCK), "{}", page.text());
     let user_name = &page.texts("main dd code")[0];
@@ -73,7 +76,7 @@ async fn tile_says_how_to_connect_only_to_those_who_are_admitted() {
 
 #[tokio::test]
 async fn tile_leads_a_passkey_user_to_an_authenticator_app_and_back() {
-    let (app, _) = portal("everyone").await;
+    let (app, _) = portal().await;
     let mut browser = signed_in(&app, ADA).await;
     add_key(&mut browser, &mut Authenticator::new(1)).await;
     new_recovery_codes(&mut browser).await;
@@ -89,7 +92,7 @@ async fn tile_leads_a_passkey_user_to_an_authenticator_app_and_back() {
 
 #[tokio::test]
 async fn tile_leads_to_an_email_code_if_the_address_is_not_proved() {
-    let (app, client) = portal("everyone").await;
+    let (app, client) = portal().await;
     let mut key = Authenticator::new(1);
     let mut browser = signed_in(&app, ADA).await;
     add_key(&mut browser, &mut key).await;
@@ -117,7 +120,7 @@ async fn tile_leads_to_an_email_code_if_the_address_is_not_proved() {
 
 #[tokio::test]
 async fn owner_unlocks_an_application_after_a_step_up() {
-    let (app, client) = portal("everyone").await;
+    let (app, client) = portal().await;
     let mut ada = Owner::sign_up(&app, ADA).await;
     guess(&app, &client, &ada, FAILURES_FOR_LOCKOUT).await;
     assert_eq!(emailed_link(&app, ADA, "An application is locked").await, "/account");
@@ -147,7 +150,7 @@ async fn owner_unlocks_an_application_after_a_step_up() {
 
 #[tokio::test]
 async fn activity_and_export_say_why_an_attempt_was_refused() {
-    let (app, client) = portal("everyone").await;
+    let (app, client) = portal().await;
     let mut ada = Owner::sign_up(&app, ADA).await;
     let code = ada.next_code(&app);
     assert_eq!(client.log_in(ADA, &code).await, Verdict::Accept);

@@ -211,7 +211,8 @@ async fn search_keeps_the_choices_and_offers_people_and_a_domain() {
     assert!(review.text().contains("People who lose access"));
     console.save(&review, &[("start", "now")]).await;
     let settings = console.settings().await;
-    assert_eq!(settings["who"], json!(["group:it", "@example.net", GRACE]));
+    assert_eq!(settings["who"], json!(["group:it", "@example.net", format!("account:{grace}")]));
+    assert!(console.overview().await.text().contains(GRACE));
     assert_eq!(settings["level"], 2);
 }
 

@@ -296,7 +296,7 @@ async fn directory_runs_keep_failing(check: Check) {
 
 async fn radius_is_turned_off(check: Check) {
     let postern = installation(&[("POSTERN_RADIUS_ADDRESS", "127.0.0.1:0")]).await;
-    succeed(&postern, "apps add SSH --radius-client 192.0.2.7 --who ada@example.org");
+    succeed(&postern, "apps add SSH --radius-client 192.0.2.7 --who @example.org");
     let mut postern = start_healthy(postern, check).await;
 
     restart_with(&mut postern, "POSTERN_RADIUS_ADDRESS", "");

@@ -70,7 +70,7 @@ async fn secret_is_replaced_and_never_shown_again() {
 #[tokio::test]
 async fn doctor_lists_the_exception_for_the_message_authenticator_until_it_is_taken_back() {
     let postern = portal().await;
-    let add = "apps add SSH --radius-client 192.0.2.7 --who ada@example.org --allow-missing-message-authenticator";
+    let add = "apps add SSH --radius-client 192.0.2.7 --who @example.org --allow-missing-message-authenticator";
     expect(&postern, add, 0, &["Warning:", "Message-Authenticator"]);
     expect(&postern, "apps update SSH --description Servers", 0, &["Message-Authenticator optional"]);
     let found = findings(&postern, &[]);

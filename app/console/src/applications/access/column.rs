@@ -99,7 +99,7 @@ fn can_meet(coverage: LevelCoverage, level: u8) -> Option<String> {
 }
 
 fn facts(application: &ApplicationView, coverage: LevelCoverage) -> AnyView {
-    let who = who_tags(application.settings.who.as_deref().unwrap_or_default());
+    let who = who_tags(application, application.settings.who.as_deref().unwrap_or_default());
     let level = if application.connection == ConnectionKind::Radius {
         radius_level()
     } else {

@@ -58,7 +58,7 @@ pub struct Draft {
     pub everyone: bool,
     pub group: Vec<String>,
     pub domain: Vec<String>,
-    /// The positions of the addresses that stay in the saved list.
+    /// The positions of the people who stay in the saved list.
     pub keep: Vec<usize>,
     /// The ids of the people to add.
     pub person: Vec<String>,
@@ -126,7 +126,7 @@ impl Draft {
                 Entry::Everyone => self.everyone = true,
                 Entry::Group(name) => self.group.push(name.to_owned()),
                 Entry::Domain(domain) => self.domain.push(domain.to_owned()),
-                Entry::Address(_) => self.keep.push(position),
+                Entry::Address(_) | Entry::Account(_) => self.keep.push(position),
             }
         }
         self
@@ -204,7 +204,7 @@ impl Draft {
         if people.len() < self.person.len() {
             return Err(RequestRefusal::NoAccount.into());
         }
-        who.extend(people.into_iter().map(|person| person.address.ascii_address));
+        who.extend(people.iter().map(|person| Entry::Account(&person.id).to_string()));
         if who.len() > MAX_MEMBERS {
             return Err(ApplicationRefusal::Invalid(InvalidField::Who).into());
         }

@@ -90,7 +90,7 @@ fn warnings(Review { before, after, impact, .. }: &Review) -> Vec<String> {
 /// Lists what changes besides the level and the path rules.
 fn settings(review: &Review) -> Option<AnyView> {
     let Review { before, after, .. } = review;
-    let who = |it: &ApplicationView| who_tags(it.settings.who.as_deref().unwrap_or_default());
+    let who = |it: &ApplicationView| who_tags(it, it.settings.who.as_deref().unwrap_or_default());
     let fresh = |it: &ApplicationView| match it.settings.fresh.map(Duration::from_secs) {
         Some(max_age) => t!("console-access-after", age = age(max_age)).into_any(),
         None => t!("console-access-fresh", "never").into_any(),

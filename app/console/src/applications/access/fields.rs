@@ -11,7 +11,7 @@ use postern_identity::applications::{ApplicationFields, DEFAULT_LEVEL, InvalidFi
 use postern_web::ui::prelude::*;
 
 use super::draft::{ChangeKind, Draft, NO_FRESHNESS_LIMIT};
-use super::words::{Entry, age};
+use super::words::{Entry, age, entry_label};
 use crate::components::{
     CheckboxChip, Fieldset, GroupPicker, Hidden, PersonPicker, RadioCard, Section, Select, find_people,
 };
@@ -118,8 +118,13 @@ pub fn who_fields(
     let mut chips = vec![everyone_chip(draft.everyone)];
     chips.extend(draft.domain.iter().map(|domain| domain_chip(domain, true)));
     for (position, entry) in draft.saved_who(application).iter().enumerate() {
-        if let Entry::Address(address) = Entry::of(entry) {
-            chips.push(chip("keep", position.to_string(), address.to_owned(), draft.keep.contains(&position)));
+        if let Entry::Address(_) | Entry::Account(_) = Entry::of(entry) {
+            chips.push(chip(
+                "keep",
+                position.to_string(),
+                entry_label(application, entry),
+                draft.keep.contains(&position),
+            ));
         }
     }
     chips.extend(added.into_iter().map(|person| chip("person", person.id, person.address.address, true)));

@@ -1,5 +1,7 @@
 //! The pages for path rules and reviews, with fixture data.
 
+use std::collections::BTreeMap;
+
 use postern_admin::{
     AccountPage, AccountSummary, AdminRefusal, AffectedPeople, AffectedPerson, ApplicationView, ConnectionKind,
     GroupView, Impact, LevelCoverage, RequestRefusal,
@@ -87,6 +89,7 @@ fn wiki() -> ApplicationView {
             paths: Some(vec![public_rule(), admin_rule]),
             ..ApplicationFields::default()
         },
+        addresses: BTreeMap::new(),
     }
 }
 

@@ -18,6 +18,8 @@ pub enum Entry<'a> {
     Group(&'a str),
     Domain(&'a str),
     Address(&'a str),
+    /// By its id.
+    Account(&'a str),
 }
 
 impl<'a> Entry<'a> {
@@ -26,7 +28,7 @@ impl<'a> Entry<'a> {
             (Some(name), _) => Self::Group(name),
             (_, Some(domain)) => Self::Domain(domain),
             _ if text == "everyone" => Self::Everyone,
-            _ => Self::Address(text),
+            _ => text.strip_prefix("account:").map_or(Self::Address(text), Self::Account),
         }
     }
 
@@ -35,6 +37,7 @@ impl<'a> Entry<'a> {
             Self::Everyone => t!("console-access-everyone"),
             Self::Domain(domain) => t!("console-access-domain", domain = domain),
             Self::Group(text) | Self::Address(text) => text.to_owned(),
+            Self::Account(_) => t!("console-access-deleted-account"),
         }
     }
 }
@@ -46,16 +49,22 @@ impl fmt::Display for Entry<'_> {
             Self::Group(name) => write!(f, "group:{name}"),
             Self::Domain(domain) => write!(f, "@{domain}"),
             Self::Address(address) => f.write_str(address),
+            Self::Account(id) => write!(f, "account:{id}"),
         }
     }
 }
 
+/// Describes an entry of `who`. An account is shown by the address that it has now.
+pub fn entry_label(application: &ApplicationView, entry: &str) -> String {
+    application.address_of(entry).map_or_else(|| Entry::of(entry).label(), str::to_owned)
+}
+
 /// Shows the `who` of an application's settings.
-pub fn who_tags(who: &[String]) -> AnyView {
+pub fn who_tags(application: &ApplicationView, who: &[String]) -> AnyView {
     if who.is_empty() {
         return t!("console-access-nobody").into_any();
     }
-    let names: Vec<String> = who.iter().map(|entry| Entry::of(entry).label()).collect();
+    let names: Vec<String> = who.iter().map(|entry| entry_label(application, entry)).collect();
     view! { <Tags names /> }.into_any()
 }
 
@@ -93,7 +102,7 @@ pub fn rules_table(application: &ApplicationView, is_editable: bool) -> AnyView 
         if rule.public {
             cells.extend([t!("console-access-anyone").into_any(), no_sign_in()]);
         } else {
-            cells.push(who_tags(rule.who.as_deref().unwrap_or(own_who)));
+            cells.push(who_tags(application, rule.who.as_deref().unwrap_or(own_who)));
             cells.push(level_and_age(rule.level.unwrap_or(application.level), rule.fresh.or(settings.fresh)));
         }
         cells.extend(is_editable.then(|| edit_link(application, position, &rule.path)));
@@ -103,7 +112,7 @@ pub fn rules_table(application: &ApplicationView, is_editable: bool) -> AnyView 
 
     let rest = if rows.is_empty() { t!("console-access-all-paths") } else { t!("console-access-other-paths") };
     let rest = view! { <span class="quiet">{rest}</span> }.into_any();
-    let mut last = vec![rest, who_tags(own_who), level_and_age(application.level, settings.fresh)];
+    let mut last = vec![rest, who_tags(application, own_who), level_and_age(application.level, settings.fresh)];
     last.extend(is_editable.then(|| ().into_any()));
     rows.push(last);
 

@@ -7,6 +7,7 @@ mod files;
 mod groups;
 mod impact;
 mod level_start;
+mod named_accounts;
 mod proxy;
 mod refusals;
 mod warnings;

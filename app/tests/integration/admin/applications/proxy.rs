@@ -107,11 +107,12 @@ async fn application_can_be_public_except_for_some_paths_but_not_as_a_whole() {
     let root = json!({ "path": "/", "public": true });
     let refusal = add(&app, json!({ "paths": [root] })).await.refusal();
     assert_eq!(refusal, ApplicationRefusal::Invalid(InvalidField::RuleForAllPaths));
+    let carol = member(&app, CAROL, &[]).await;
     add(&app, json!({ "who": [CAROL], "paths": [{ "path": "/admin" }, root] })).await.done();
     assert_eq!(request_as_stranger(&app, "GET", "/news").await, ADMITTED);
     assert_eq!(request_as_stranger(&app, "GET", "/news/../admin").await, NEEDS_SIGN_IN);
     assert_eq!(open(&member(&app, BOB, &[]).await, &wiki("/admin")).await, NOT_LISTED);
-    assert_eq!(open(&member(&app, CAROL, &[]).await, &wiki("/admin")).await, ADMITTED);
+    assert_eq!(open(&carol, &wiki("/admin")).await, ADMITTED);
 }
 
 #[tokio::test]

@@ -49,7 +49,7 @@ async fn unknown_name_looks_like_a_wrong_code() {
 #[tokio::test]
 async fn excluded_account_looks_like_a_wrong_code_and_keeps_its_code() {
     let (ssh, ada, phone) = ssh_and_ada().await;
-    let vpn = Client::add(&ssh.app, "VPN", "192.0.2.2", json!({ "who": [CAROL] })).await;
+    let vpn = Client::add(&ssh.app, "VPN", "192.0.2.2", json!({ "who": ["@elsewhere.test"] })).await;
     assert_treated_as_a_wrong_code(&vpn, ADA, &phone.code(ssh.app.now())).await;
     assert_eq!(refusals(&ada).await, ["not_allowed"]);
     assert_eq!(ssh.log_in_with(&phone).await, Accept);

@@ -160,6 +160,7 @@ async fn no_name_but_localhost_leads_a_logout_to_a_local_address() {
 async fn refresh_does_not_outlive_rights() {
     let (app, _, mut ada) = portal().await;
     create_group(&app, "staff").await;
+    let mut grace = signed_in(&app, GRACE).await;
     let fields = ApplicationFields { who: Some(vec!["group:staff".into(), GRACE.into()]), ..settings("Notes") };
     let client = Client::register(&app, fields).await;
     let admin = &app.services().admin;
@@ -167,7 +168,7 @@ async fn refresh_does_not_outlive_rights() {
     let staff = staff.expect("a group name");
     admin.groups().add_member(&ADA, &staff).await.expect("an account");
     let member = client.sign_in(&mut ada, &[ALL_SCOPES]).await;
-    let listed = client.sign_in(&mut signed_in(&app, GRACE).await, &[ALL_SCOPES]).await;
+    let listed = client.sign_in(&mut grace, &[ALL_SCOPES]).await;
     admin.groups().remove_member(&ADA, &staff).await.expect("an account");
     client.assert_revoked(&member).await;
     let listed = client.renew(&listed).await;

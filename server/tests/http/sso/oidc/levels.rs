@@ -204,6 +204,7 @@ async fn who_admits_addresses_domains_and_groups() {
     let admin = &app.services().admin;
     admin.groups().add_member(&ADA, &"staff".parse().expect("a group name")).await.expect("an account");
     create_group(&app, "payroll").await;
+    signed_in(&app, GRACE).await;
     for (who, is_admitted) in [
         (ADA, true),
         ("@example.org", true),

@@ -220,6 +220,7 @@ async fn stricter_settings_stop_tokens_at_once_and_send_logouts_at_the_next_star
     let receiver = LogoutReceiver::start().await;
     let mut client = Client::register(&app, receiver.settings("Notes")).await;
     let tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
+    signed_in(&app, GRACE).await;
     app.services().upkeep.catch_up().await.expect("a store");
     for stricter in [
         ApplicationFields { level: Some(2), ..receiver.settings("Notes") },
