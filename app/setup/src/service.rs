@@ -13,7 +13,7 @@ use postern_core::factor::security_key::{
 };
 use postern_core::model::{
     Account, EmailAddress, EventKind, EventSource, FactorRecord, FactorStrength, KeyResponseError, Proof, Refusal,
-    Role, RoleGrant, Secret, SessionContext, SessionEntry, User, UserId,
+    Role, RoleGrant, Secret, SessionContext, SessionEntry, User, UserId, UserName,
 };
 use postern_identity::audit::{Action, Actor, AuditLog};
 use postern_identity::backend::Backend;
@@ -166,7 +166,9 @@ impl Setup {
         let mut tx = self.backend.begin();
         loop {
             let link = self.valid_link(&mut tx, new.ticket.expose()).await?;
-            let user_name = user_names::generate(&self.backend, &mut tx, new.id, address, true).await?;
+            // The first administrator is no guest, whatever the domain.
+            let wanted = UserName::derive(address, None);
+            let user_name = user_names::generate_from(&self.backend, &mut tx, new.id, Some(wanted.as_str())).await?;
             let mut account = Account::new(user_name, context.browser.language, now);
             account.display_name = Some(name.clone());
             account.role =

@@ -11,6 +11,7 @@ use postern_core::engine::{InternalError, Records, Result};
 use postern_core::factor::{hotp, totp};
 use postern_core::model::{Code, Email, EmailAddress, FactorRecord, Refusal, Session, SessionContext, Timestamp, User};
 use postern_core::port::{Clock, JobId, LeasedJob, NewJob, Store};
+use postern_core::rules::sign_up::AllowListEntry;
 use postern_identity::applications::Monitor;
 use postern_identity::backend::{Backend, Settings};
 use postern_identity::deletion::AccountDeletion;
@@ -25,6 +26,7 @@ use postern_sign_in::factors::webauthn::SecurityKeys;
 use postern_sign_in::{SignIn, SignInOutcome};
 use postern_sso::oidc::Provider;
 
+use super::company::DOMAIN;
 use super::offline_store::OfflineStore;
 
 /// The services that a simulation calls.
@@ -92,6 +94,8 @@ impl Simulation {
                 is_demo: false,
                 // Some people sign in for weeks without one.
                 require_second_factor: false,
+                // Guests would get random user names.
+                domains: vec![AllowListEntry::Domain(DOMAIN.to_owned())],
                 ..portal.settings.clone()
             },
             store: store.clone(),

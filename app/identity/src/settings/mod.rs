@@ -50,7 +50,7 @@ crate::settings! {
         pub sign_up: SignUp = setting("sign_up", "open", parse::sign_up).allow_array(),
         pub features: Features = features::section(),
         /// Your organisation's email domains, besides those in `sign_up`. People there get a user name from their
-        /// address. Others get a random one, unless an administrator invites them.
+        /// address. Others get a random one, unless an administrator chooses it.
         pub domains: Vec<AllowListEntry> = list("accounts.domains", parse::email_domain),
         /// Whether people may change their own email address. Default: true with open sign-up, otherwise false.
         pub allow_address_change: bool = features::self_service("accounts.allow_address_change"),

@@ -24,8 +24,8 @@ pub async fn is_available(
 }
 
 /// Returns an available name for the account `id`. Applications trust user names, so it is derived from the address
-/// only if the organisation vouches for the person, by an administrator's invitation or by its domain. Otherwise it is
-/// random.
+/// only at one of the organisation's domains. Otherwise it is random, so that a guest never gets a colleague's name. A
+/// portal that lists no domain cannot tell guests apart, and relies on an administrator's invitation instead.
 ///
 /// # Errors
 /// Fails if the store is unavailable, the index entry of a name is unreadable, or every name that is tried is taken.
@@ -36,12 +36,13 @@ pub async fn generate(
     address: &EmailAddress,
     is_invited_by_administrator: bool,
 ) -> Result<UserName, InternalError> {
-    let is_vouched_for = is_invited_by_administrator || is_at_own_domain(backend, address);
+    let lists_no_domain = backend.settings.domains.is_empty() && backend.settings.sign_up.domains().next().is_none();
+    let is_vouched_for = (lists_no_domain && is_invited_by_administrator) || is_at_own_domain(backend, address);
     let name = |suffix| if is_vouched_for { UserName::derive(address, suffix) } else { random(backend) };
     first_available(backend, tx, id, name).await
 }
 
-/// Returns an available name that is derived from the one in a directory, or a random one if it has none.
+/// Returns an available name that is derived from `wanted`, or a random one without it.
 ///
 /// # Errors
 /// Fails if the store is unavailable, the index entry of a name is unreadable, or every name that is tried is taken.

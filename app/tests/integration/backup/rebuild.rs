@@ -89,7 +89,8 @@ async fn invited_account_loses_a_user_name_that_an_active_account_has() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     let address = "bob@example.com".parse().expect("an address");
-    admin.invitations().invite(Invitee::new(address, Language::English)).await.done();
+    let invitee = Invitee { user_name: "bob".parse().ok(), ..Invitee::new(address, Language::English) };
+    admin.invitations().invite(invitee).await.done();
     let id: UserId = admin.inspection().account(&"bob").await.done().id.parse().expect("an id");
     let earlier = back_up(&app.portal, app.now()).await;
     admin.invitations().revoke(&"bob@example.com".parse().expect("an address")).await.done();

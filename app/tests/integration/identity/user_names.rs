@@ -54,6 +54,16 @@ async fn only_addresses_at_the_organisations_domains_give_short_names() {
 }
 
 #[tokio::test]
+async fn guest_whom_an_administrator_invites_does_not_get_the_name_of_a_colleague() {
+    let app = portal_with_domains(&["example.org"]).await;
+
+    let guest = app.portal.admin.invitations().invite(invitee(GRACE)).await.done();
+
+    assert!(is_random(&guest.user_name), "{}", guest.user_name);
+    assert_eq!(sign_up(&app, "grace@example.org").await, "grace");
+}
+
+#[tokio::test]
 async fn help_desk_cannot_choose_a_user_name() {
     let app = portal_with_domains(&["example.net"]).await;
     let help_desk = help_desk(&app).await;
@@ -74,7 +84,7 @@ async fn resending_does_not_vouch_for_anybody() {
 
 #[tokio::test]
 async fn help_desk_can_resend_an_administrators_invitation_but_not_alter_it() {
-    let app = TestApp::open().await;
+    let app = portal_with_domains(&["elsewhere.test"]).await;
     let help_desk = help_desk(&app).await;
     let address = invitee(GRACE).address;
     app.portal
