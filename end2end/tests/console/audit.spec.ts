@@ -23,7 +23,7 @@ test("export who opened an application last month", { tag: "@slow" }, async ({ a
     await choose("Application", "Wiki");
     await choose("Kind of event", "Applications opened");
     await admin.click(admin.button("Apply"));
-    await expect(admin.main.getByRole("listitem")).toContainText(["Carmen Ruiz opened Wiki.", "Bruno Keller opened Wiki."]);
+    await expect(admin.main.getByRole("listitem")).toContainText(["Carmen Ruiz (carmen) opened Wiki.", "Bruno Keller (bruno) opened Wiki."]);
     await admin.openMenu(admin.button("Export"));
     return admin.download(admin.button("CSV"));
   });

@@ -128,7 +128,7 @@ test.describe(() => {
     await test.step("the audit log says who opened the application", async () => {
       await admin.followLink("Audit log");
       await admin.filter({ search: "files", action: "opened" });
-      await expect(admin.main.getByRole("listitem")).toContainText([`Person 1 opened ${WIKI}.`, `Person 1 opened ${WIKI}.`]);
+      await expect(admin.main.getByRole("listitem")).toContainText([`Person 1 (person1) opened ${WIKI}.`, `Person 1 (person1) opened ${WIKI}.`]);
       await admin.submit("audit/verify");
       await admin.expectMessage("The audit log is intact");
     });

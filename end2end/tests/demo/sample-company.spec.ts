@@ -20,7 +20,7 @@ test("employee opens two applications, steps up and finds that in the console, w
   await expect(heading).toHaveText("Overview");
   await expect(page.getByText("3 people have no second factor")).toBeVisible();
   await page.getByRole("link", { name: "Audit log" }).first().click();
-  await expect(page.getByText(/Zoë Martin opened Payroll/).first()).toBeVisible();
+  await expect(page.getByText(/Zoë Martin \(zoe\) opened Payroll/).first()).toBeVisible();
 
   await page.getByRole("link", { name: "Sample company" }).click();
   await page.getByRole("link", { name: "Reset the sample company" }).click();

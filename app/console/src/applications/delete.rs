@@ -69,7 +69,7 @@ pub fn view(frame: Frame, application: &ApplicationView, people: AdmittedPeople)
 }
 
 fn affected(id: &str, AdmittedPeople { items, total, .. }: AdmittedPeople) -> Option<AnyView> {
-    let names: Vec<_> = items.into_iter().take(MAX_NAMED).map(|admitted| admitted.person.name().to_owned()).collect();
+    let names: Vec<_> = items.into_iter().take(MAX_NAMED).map(|admitted| admitted.address).collect();
     let all = (total > names.len())
         .then(|| view! { <ButtonLink label=t!("console-show-all") href=Tab::People.url(id) kind=Kind::Quiet /> });
     let title = t_count!("console-app-delete-people", count = total);

@@ -5,7 +5,7 @@ use postern_core::model::Timestamp;
 use postern_core::rules::level;
 use postern_web::ui::prelude::*;
 
-use crate::components::{EmptyLine, Items, Panel, TimeOrNever, person_url, section_link};
+use crate::components::{EmptyLine, Items, Panel, TimeOrNever, person_mention, section_link};
 
 pub struct RefusedRequest {
     pub request: RefusalView,
@@ -45,9 +45,7 @@ fn row(RefusedRequest { request, person }: RefusedRequest, now: Timestamp) -> An
         None => view! { <span lang="en">{request.description}</span> }.into_any(),
     };
     let who = match (person, request.account) {
-        (Some(person), _) => {
-            view! { <a href=person_url(&person.id.to_string())><bdi>{person.name().to_owned()}</bdi></a> }.into_any()
-        }
+        (Some(person), _) => view! { <span>{person_mention(&person)}</span> }.into_any(),
         (None, Some(user_name)) => view! { <span>{user_name}</span> }.into_any(),
         (None, None) => view! { <code>{request.error}</code> }.into_any(),
     };

@@ -3,7 +3,7 @@
 //! A message is formatted with the names of its arguments between [`SLOT`]s, which are then replaced by links and bold
 //! text. So nothing that people have typed passes through a message, where it could imitate a slot.
 
-use postern_admin::{AuditEntry, NamedPerson};
+use postern_admin::AuditEntry;
 use postern_core::factor::{email_code, hotp, recovery_codes, security_key, totp};
 use postern_core::model::FactorKind;
 use postern_identity::audit::detail::{SAMPLE_RESET, is_expiry, parse_new_level, parse_renaming};
@@ -11,7 +11,7 @@ use postern_identity::audit::{Action, ActorKind, AuditEvent};
 use postern_identity::i18n::{self, SLOT};
 use postern_web::ui::prelude::*;
 
-use crate::components::{application_url, person_url};
+use crate::components::{application_url, person_mention};
 
 /// Formats a message with a slot for each of these arguments.
 macro_rules! with_slots {
@@ -169,7 +169,7 @@ fn fill(slot: &str, entry: &AuditEntry) -> AnyView {
         "actor" => actor(entry),
         "subject" => {
             let recorded = event.subject.as_ref().map(|subject| subject.user_name.clone());
-            entry.subject.as_ref().map_or_else(|| bold(recorded.or(address)), person)
+            entry.subject.as_ref().map_or_else(|| bold(recorded.or(address)), person_mention)
         }
         "application" => match &entry.application {
             Some(application) => link(application_url(&application.id), application.name.clone()),
@@ -191,7 +191,7 @@ fn actor(entry: &AuditEntry) -> AnyView {
     let actor = &entry.event.actor;
     match actor.kind {
         ActorKind::Session | ActorKind::AppPassword | ActorKind::AdminToken | ActorKind::Radius => {
-            entry.actor.as_ref().map_or_else(|| bold(actor.name.clone()), person)
+            entry.actor.as_ref().map_or_else(|| bold(actor.name.clone()), person_mention)
         }
         ActorKind::CommandLine => {
             let [before, after] = i18n::split_at_slot(&t!("console-event-by-command", name = SLOT));
@@ -219,10 +219,6 @@ fn method(kind: Option<&FactorKind>) -> String {
 
 fn detail(event: &AuditEvent) -> &str {
     event.detail.as_deref().unwrap_or_default()
-}
-
-fn person(person: &NamedPerson) -> AnyView {
-    link(person_url(&person.id.to_string()), person.name().to_owned())
 }
 
 fn link(href: String, name: String) -> AnyView {

@@ -1,5 +1,6 @@
 //! Small things that stand in a line of text or in a cell.
 
+use postern_admin::NamedPerson;
 use postern_core::model::Timestamp;
 use postern_identity::i18n;
 use postern_identity::users::AccountState;
@@ -65,6 +66,16 @@ pub fn PersonLink(
 ) -> impl IntoView {
     let avatar = view! { <Avatar name=name.clone() /> };
     view! { <a class="named" class:invited=is_invited href=person_url(&id)>{avatar}<bdi>{name}</bdi></a> }.into_any()
+}
+
+/// Links to a person within a sentence. People choose their display name, so it is followed by their user name.
+pub fn person_mention(person: &NamedPerson) -> AnyView {
+    let href = person_url(&person.id.to_string());
+    let name = person.name().to_owned();
+    let user_name = person.display_name.is_some().then(|| format!("({})", person.user_name));
+    let user_name = user_name.map(|text| view! { " "<span class="quiet">{text}</span> });
+
+    view! { <a href=href><bdi>{name}</bdi></a>{user_name} }.into_any()
 }
 
 /// An application's monogram and name, as a link to its page.

@@ -77,7 +77,7 @@ fn confirmation(group: GroupView, members: Vec<AccountSummary>) -> AnyView {
     let member = |person: AccountSummary| {
         let name = person.name().to_owned();
         let is_invited = person.state == AccountState::Invited;
-        view! { <li><PersonLink id=person.id name is_invited /></li> }
+        view! { <li><PersonLink id=person.id name is_invited />" "<span class="quiet">{person.user_name}</span></li> }
     };
     let effects = if members.is_empty() {
         view! { <p>{t!("console-delete-group", "unused")}</p> }.into_any()

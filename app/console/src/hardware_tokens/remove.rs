@@ -73,7 +73,7 @@ async fn summarize_delete(form: DeleteToken) -> UiResult<ActionSummary> {
 }
 
 pub fn take_back_view(frame: Frame, serial: String, assignee: TokenAssignee) -> AnyView {
-    let TokenAssignee { id, name, is_invited, has_confirmed, has_other_factor, .. } = assignee;
+    let TokenAssignee { id, user_name, name, is_invited, has_confirmed, has_other_factor, .. } = assignee;
     let title = t!("console-take-back-token", "question", serial = serial.as_str());
     let effect = if has_confirmed {
         t!("console-take-back-token", "confirmed")
@@ -87,7 +87,7 @@ pub fn take_back_view(frame: Frame, serial: String, assignee: TokenAssignee) -> 
     view! {
         <ConsolePage frame title>
             <Confirmation action=TakeBack::PATH hidden label cancel=LIST.path()>
-                <p><PersonLink id name is_invited /></p>
+                <p><PersonLink id name is_invited />" "<span class="quiet">{user_name}</span></p>
                 <p>{effect}</p>
                 {warning}
             </Confirmation>

@@ -101,7 +101,7 @@ async fn application_is_added_changed_and_deleted_with_audit_events() {
     app.advance(1);
     let question = follow(&mut browser, &page, "delete").await;
     assert_shows(&question, "2 people lose access");
-    assert_eq!(question.texts(".tags li"), ["ada.byron", "grace.hopper"]);
+    assert_eq!(question.texts(".tags li"), [ADA, GRACE]);
     assert_shows(&browser.submit(&question, REMOVE, &[]).await, "Wiki was deleted.");
     assert_error(&new.userinfo(&tokens.access).await, 401, "invalid_token");
     assert_error(&new.refresh(&tokens.refresh).await, 401, "invalid_client");

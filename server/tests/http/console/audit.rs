@@ -35,7 +35,7 @@ async fn sentence_links_to_a_person_until_the_account_is_deleted() {
     let path = format!("/admin/audit?account={id}&action=account.disabled");
 
     let page = browser.open(&path).await;
-    assert_eq!(sentences(&page), ["root (command line) disabled the account of Grace <b>Hopper."]);
+    assert_eq!(sentences(&page), ["root (command line) disabled the account of Grace <b>Hopper (grace.hopper)."]);
     assert_eq!(page.attributes(".event > p a", "href"), [format!("/admin/people/person?id={id}")]);
     assert_eq!(page.texts("[name=account] [selected]"), ["Grace <b>Hopper (grace.hopper)"]);
 
