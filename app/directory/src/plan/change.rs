@@ -147,11 +147,14 @@ impl Change<'_> {
     }
 }
 
-/// Returns a hash of what these changes do to access. It leaves out names and the addresses in entries: those need no
-/// confirmation in any other run, and whoever edits their own entry could keep changing them to void every confirmation.
+/// Returns a hash of what these changes do to access. That includes the address of a new account, whose reader gets it.
+/// It leaves out display names and proposed addresses: whoever edits their own entry could keep changing those, to void
+/// the confirmation that takes their access.
 pub(super) fn digest(changes: &[Change<'_>]) -> String {
-    let effect = |Change { account, after, .. }: &Change<'_>| {
-        json!([account.map(|account| account.id.to_string()), after.id, after.status, after.groups]).to_string()
+    let effect = |change: &Change<'_>| {
+        let Change { account, after, .. } = change;
+        let owner = account.map(|account| account.id.to_string()).or_else(|| change.address());
+        json!([owner, after.id, after.status, after.groups]).to_string()
     };
     let mut effects: Vec<String> = changes.iter().map(effect).collect();
     effects.sort();

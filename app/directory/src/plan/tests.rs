@@ -366,13 +366,21 @@ fn stored_report_is_shortened_but_counts_everything() {
 
 #[test]
 fn person_in_a_held_plan_cannot_void_its_confirmation_by_editing_their_entry() {
-    let mut mass_change = Case::company(20);
-    mass_change.entries.iter_mut().for_each(|entry| entry.groups.clear());
-    let first_run = Case { accounts: Vec::new(), is_first_run: true, ..Case::company(20) };
-    for mut case in [mass_change, first_run] {
-        let digest = case.report().digest.expect("a hold");
-        case.entries[0].display_name = Some("Another name".to_owned());
-        case.entries[0].addresses = vec![address("zoe")];
-        assert_eq!(case.report().digest, Some(digest));
-    }
+    let mut case = Case::company(20);
+    case.entries.iter_mut().for_each(|entry| entry.groups.clear());
+    let digest = case.report().digest.expect("a hold");
+
+    case.entries[0].display_name = Some("Another name".to_owned());
+    case.entries[0].addresses = vec![address("zoe")];
+    case.entries[0].user_name = Some("zoe".to_owned());
+
+    assert_eq!(case.report().digest, Some(digest));
+}
+
+#[test]
+fn confirmation_covers_the_address_of_a_new_account_but_not_its_display_name() {
+    let digest = |entry| Case { is_first_run: true, ..Case::new([entry], []) }.report().digest;
+
+    assert_ne!(digest(impostor("ada", "eve")), digest(entry("ada")));
+    assert_eq!(digest(Entry { display_name: Some("Ada".to_owned()), ..entry("ada") }), digest(entry("ada")));
 }
