@@ -254,6 +254,18 @@ impl Accounts {
             .await
     }
 
+    /// Returns what the owner enters as a name over RADIUS: their login name, or their address if they have none or the
+    /// directory has given it to somebody else.
+    pub(crate) async fn radius_name(&self, state: &SessionState) -> Result<String> {
+        if let Some(name) = state.account().ok_or(Refusal::NoSession)?.login_name()
+            && let Some((holder, _)) = self.repository.find_by_login(name, state.now).await?
+            && holder.id == state.session.user
+        {
+            return Ok(name.to_owned());
+        }
+        Ok(state.address()?.ok_or(Refusal::NoSession)?.normalized())
+    }
+
     /// Sets the name by which applications address the owner. A blank name removes it.
     ///
     /// # Errors

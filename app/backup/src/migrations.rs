@@ -21,7 +21,7 @@ use serde::de::DeserializeOwned;
 pub const MIGRATIONS: &[Migration] = &[Migration {
     from: 7,
     release: "0.2.0",
-    steps: &[BIND_APP_PASSWORDS, OPEN_ENROLMENT_WINDOWS, NAME_ACCOUNTS_BY_ID],
+    steps: &[BIND_APP_PASSWORDS, OPEN_ENROLMENT_WINDOWS, NAME_ACCOUNTS_BY_ID, KEEP_LOGIN_NAMES],
 }];
 
 /// The version of the stored data that this binary reads and writes.
@@ -203,6 +203,23 @@ fn name_accounts_by_id(data: &mut Dataset<'_>) -> Result<(), InternalError> {
 
         if application != before {
             data.put(&applications::tables::application(&application.id), &application)?;
+        }
+    }
+    Ok(())
+}
+
+/// Lets each linked account go on answering to its user name over RADIUS. The next directory run drops those names that
+/// are not the entry's.
+const KEEP_LOGIN_NAMES: Step = Step { uses: is_user, apply: keep_login_names };
+
+fn keep_login_names(data: &mut Dataset<'_>) -> Result<(), InternalError> {
+    for (key, mut user) in data.read::<User>(is_user) {
+        if let Some(id) = users::tables::owner(&key)
+            && let Some(account) = &mut user.account
+            && let Some(link) = account.directory.as_mut().filter(|link| link.login_name.is_none())
+        {
+            link.login_name = Some(account.user_name.to_string());
+            data.put(&users::tables::user(id), &user)?;
         }
     }
     Ok(())

@@ -122,6 +122,7 @@ pub(super) fn link() -> LinkView {
         dn: "uid=bruno,ou=people,dc=example,dc=org".into(),
         status: LinkStatus::Enabled,
         sets_name: true,
+        login_name: Some("bkeller".into()),
         groups: vec!["staff".parse().expect("a group")],
         proposed_address: None,
     }

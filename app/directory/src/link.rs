@@ -18,6 +18,8 @@ pub struct LinkView {
     pub status: LinkStatus,
     /// Whether the directory sets the account's name, so that it is read-only.
     pub sets_name: bool,
+    /// The name to which the account answers over RADIUS. Null if the entry has none, or it has yet to be confirmed.
+    pub login_name: Option<String>,
     /// Those of the account's groups that the directory gives, sorted. Operators cannot remove them.
     #[schema(value_type = Vec<String>)]
     pub groups: Vec<GroupName>,
@@ -52,6 +54,7 @@ impl LinkView {
             dn: entry.dn.clone(),
             status,
             sets_name: account.has_name_from_directory(),
+            login_name: account.directory_login_name().map(str::to_owned),
             groups: groups.names(&entry.groups),
             proposed_address: proposed_address(user).map(DisplayAddress::from),
         })

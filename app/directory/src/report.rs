@@ -76,6 +76,8 @@ pub struct ChangeCounts {
     pub update: usize,
     pub enable: usize,
     pub create: usize,
+    #[serde(default)]
+    pub login_name: usize,
 }
 
 impl ChangeCounts {
@@ -87,6 +89,7 @@ impl ChangeCounts {
             update: count(ChangeKind::Update),
             enable: count(ChangeKind::Enable),
             create: count(ChangeKind::Create),
+            login_name: count(ChangeKind::LoginName),
         }
     }
 
@@ -98,13 +101,14 @@ impl ChangeCounts {
             (ChangeKind::Update, self.update),
             (ChangeKind::Enable, self.enable),
             (ChangeKind::Create, self.create),
+            (ChangeKind::LoginName, self.login_name),
         ];
         kinds.into_iter().filter(|(_, count)| *count > 0)
     }
 
     /// Returns the number of changes of all kinds.
     pub const fn total(self) -> usize {
-        self.disable + self.adopt + self.update + self.enable + self.create
+        self.disable + self.adopt + self.update + self.enable + self.create + self.login_name
     }
 }
 
@@ -142,6 +146,17 @@ pub struct PlannedChange {
     pub is_renamed: bool,
     /// The address that the directory proposes from now on.
     pub proposed_address: Option<String>,
+    /// The account's new name over RADIUS. A change of the kind `login-name` without one drops the old name.
+    pub login_name: Option<String>,
+    /// The address of the account that loses that name.
+    pub login_name_holder: Option<String>,
+}
+
+impl PlannedChange {
+    /// Returns whether the account stops answering to the name that its entry had.
+    pub fn drops_login_name(&self) -> bool {
+        self.kind == ChangeKind::LoginName && self.login_name.is_none()
+    }
 }
 
 /// The main effect of a change, in the order in which a run applies them.
@@ -159,6 +174,8 @@ pub enum ChangeKind {
     Enable,
     /// A joiner gets an invited account.
     Create,
+    /// The name to which the account answers over RADIUS changes.
+    LoginName,
 }
 
 /// An entry that gets no account, because of the address in `person`.
@@ -238,8 +255,9 @@ pub enum EntryProblemKind {
     NoAddress,
     /// The name is not used.
     InvalidName,
-    /// The account has, or will get, another user name than the entry. It follows the entry all the same.
-    DifferentUserName,
+    /// Another entry has the same user name, so the account does not answer to it over RADIUS.
+    #[serde(alias = "different-user-name")]
+    LoginNameUnavailable,
 }
 
 impl EntryProblemKind {
@@ -255,7 +273,7 @@ impl EntryProblemKind {
             Self::TooManyGroups => t!("directory-problem-too-many-groups"),
             Self::NoAddress => t!("directory-problem-no-address"),
             Self::InvalidName => t!("directory-problem-invalid-name"),
-            Self::DifferentUserName => t!("directory-problem-different-user-name"),
+            Self::LoginNameUnavailable => t!("directory-problem-login-name"),
         }
     }
 }

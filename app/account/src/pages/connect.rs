@@ -44,7 +44,7 @@ struct Connect {
 async fn load_page() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let state = request.state().await?;
-    let account = state.account().ok_or(Refusal::NoSession)?;
+    let user_name = accounts.radius_name(&state).await?;
     let Some(application) = find_application(&accounts, &state, &query("id").unwrap_or_default()).await? else {
         return Ok(Reply::redirect(Page::ACCOUNT));
     };
@@ -57,7 +57,7 @@ async fn load_page() -> UiResult {
     let title = t!("connect-heading", name = &application.name);
     let connect = Connect {
         application,
-        user_name: account.user_name.to_string(),
+        user_name,
         note: flash_note(&flash, codes_left, state.now),
         add_app_url: back.append_to(Page::ADD_APP.path()),
     };

@@ -10,14 +10,14 @@ use postern_core::model::{
     Account, DirectoryLink, EntryStatus, FactorRecord, GroupId, GroupName, MAX_MEMBERSHIPS, PendingInvitation,
     SourceEntry, User,
 };
-use postern_directory::plan::Change;
+use postern_directory::plan::{Change, LoginNameChange};
 use postern_directory::{ChangeKind, EntryProblemKind};
 use postern_identity::applications::{Groups, Registry};
 use postern_identity::audit::Action;
 use postern_identity::backend::Backend;
 use postern_identity::users::records::PersonRow;
 use postern_identity::users::{
-    ApiKeys, Suspension, UserEdit, Users, address_factor, address_of, has_unverified_address, user_names,
+    ApiKeys, Suspension, UserEdit, Users, address_factor, address_of, has_unverified_address, tables, user_names,
 };
 
 use crate::accounts::{AccountRefusal, AccountService, require_other_administrator};
@@ -152,6 +152,59 @@ impl Applier {
         }
     }
 
+    /// Like [`Self::apply_directory_change`], for a login name.
+    pub(super) async fn apply_login_name(
+        &self,
+        change: &LoginNameChange,
+    ) -> Result<Option<EntryProblemKind>, InternalError> {
+        match Box::pin(self.commit_login_name(change)).await {
+            Ok(()) => Ok(None),
+            Err(error) => skip_account(error).map(|()| Some(EntryProblemKind::NotApplied)),
+        }
+    }
+
+    async fn commit_login_name(&self, change: &LoginNameChange) -> Result<()> {
+        let LoginNameChange { person, name, .. } = change;
+        let account = person.account.as_ref().or(person.address.as_ref()).ok_or(RequestRefusal::NoAccount)?;
+        let id = self.targets.find_id(account).await?;
+
+        let mut tx = self.backend.begin();
+        loop {
+            // A leaver keeps their name until somebody else gets it.
+            if let Some(name) = name
+                && let Some(holder) = tx.get(&tables::login_name(&self.backend.lookup, name)).await?
+                && let Some(edit) = self.users.edit(&mut tx, holder).await?
+            {
+                self.save_login_name(&mut tx, edit, None).await?;
+            }
+
+            let mut edit = self.targets.edit(&mut tx, id).await?;
+            if account_mut(&mut edit.user)?.source_entry().is_none_or(|entry| entry.id != person.entry) {
+                return Err(ApplyRefusal::Outdated.into());
+            }
+            self.save_login_name(&mut tx, edit, name.as_deref()).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
+    }
+
+    async fn save_login_name(
+        &self,
+        tx: &mut Transaction<'_>,
+        mut edit: UserEdit<'_>,
+        name: Option<&str>,
+    ) -> Result<()> {
+        let link = account_mut(&mut edit.user)?.directory.as_mut().ok_or(ApplyRefusal::Outdated)?;
+        let old = std::mem::replace(&mut link.login_name, name.map(str::to_owned));
+
+        let event = match name {
+            Some(name) => self.operator.event(Action::DirectoryNameGiven).detail(name),
+            None => self.operator.event(Action::DirectoryNameDropped).detail(old.unwrap_or_default()),
+        };
+        Ok(self.targets.save(tx, edit, event.into()).await?)
+    }
+
     /// Begins the account of a joiner. Nobody can sign in to it until its invitation is sent.
     async fn create_joiner(&self, tx: &mut Transaction<'_>, change: &Change<'_>) -> Result<UserEdit<'_>> {
         self.operator.authorise_again(tx).await?;
@@ -204,7 +257,7 @@ impl Applier {
                 events.push(self.operator.event(Action::DirectoryAccountAdded).address(&address).detail(&entry.dn));
             }
             ChangeKind::Adopt => events.push(self.operator.event(Action::DirectoryLinked).detail(&entry.dn)),
-            ChangeKind::Disable | ChangeKind::Update | ChangeKind::Enable => {}
+            ChangeKind::Disable | ChangeKind::Update | ChangeKind::Enable | ChangeKind::LoginName => {}
         }
 
         if entry.display_name.is_some() && entry.display_name != account.display_name {
@@ -225,7 +278,11 @@ impl Applier {
 
         let disabled_at = account.disabled_by_directory_at();
         let is_enabled = entry.is_enabled();
-        account.directory = Some(Box::new(DirectoryLink { entry, disabled_at }));
+        let login_name = match change.kind() {
+            ChangeKind::Create | ChangeKind::Adopt => change.login_name.clone(),
+            _ => account.directory_login_name().map(str::to_owned),
+        };
+        account.directory = Some(Box::new(DirectoryLink { entry, disabled_at, login_name }));
         if enables {
             account.accept_return();
             self.accounts.resume_if_enabled(tx, edit).await?;

@@ -660,6 +660,7 @@ console-person-delete = Konto löschen
     .impossible = Das Konto von { $name } kann noch nicht gelöscht werden
 console-from-directory = Aus dem Verzeichnis
 console-person-directory = Verzeichnis
+    .login-name = Anmeldename
     .entry = Eintrag
     .id = Eintrags-ID
     .enabled = Aktiv
@@ -848,6 +849,8 @@ console-directory-mass-return = Ungewöhnlich viele ausgeschiedene Personen wür
     .text = Sie bleiben deaktiviert, bis ein Administrator die Änderungen bestätigt. Ist es ein Fehler, korrigieren Sie das Verzeichnis, ldap.user_filter oder die Leserechte von ldap.bind_dn.
 console-directory-adoptions = Bestehende Konten passen zu Einträgen im Verzeichnis
     .text = Prüfen Sie, ob jeder Eintrag dieselbe Person ist. Ein verknüpftes Konto erhält Namen und Gruppen seines Eintrags und wird mit ihm deaktiviert.
+console-directory-login-names = Anmeldenamen warten auf Bestätigung
+    .text = Über RADIUS öffnen die Codes einer Person das Unix- oder VPN-Konto mit ihrem Anmeldenamen. Prüfen Sie, ob jeder Name wirklich ihr gehört.
 console-directory-outdated = Die Bestätigung wurde nicht angewendet
     .text = Das Verzeichnis oder die Konten haben sich seit der Vorschau geändert. Prüfen Sie, was jetzt wartet, und bestätigen Sie erneut.
 console-directory-link-outdated = Der Eintrag wurde nicht verknüpft
@@ -949,7 +952,15 @@ console-directory-count =
             [one] { $number } Neuzugang
            *[other] { $number } Neuzugänge
         }
+    .login-name =
+        { $count ->
+            [one] { $number } Anmeldename
+           *[other] { $number } Anmeldenamen
+        }
 console-directory-effect = Verliert jeden Zugriff
+    .login-name = Erhält den Anmeldenamen { $name }
+    .login-name-dropped = Verliert den alten Anmeldenamen
+    .login-name-holder = { $address } verliert diesen Namen
     .missing = Im Verzeichnis nicht mehr gefunden
     .disabled = Im Verzeichnis deaktiviert
     .enabled = Im Verzeichnis wieder aktiv
@@ -1581,6 +1592,8 @@ console-event-address-proposed = { $actor } hat für { $subject } die Adresse { 
 console-event-directory-account-added = { $actor } hat ein Konto für { $subject } angelegt.
 console-event-directory-confirmed = { $actor } hat Änderungen aus dem Verzeichnis bestätigt.
 console-event-directory-linked = { $actor } hat { $subject } mit dem Eintrag { $name } verknüpft.
+console-event-directory-name-dropped = { $actor } hat { $subject } den Anmeldenamen { $name } entzogen.
+console-event-directory-name-given = { $actor } hat { $subject } den Anmeldenamen { $name } gegeben.
 console-event-directory-unlinked = { $actor } hat die Verknüpfung von { $subject } mit dem Verzeichnis aufgehoben.
 console-event-by-directory = Das Verzeichnis
 console-event-by-command = { $name } (Kommandozeile)

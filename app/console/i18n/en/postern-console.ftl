@@ -662,6 +662,7 @@ console-person-delete = Delete account
     .impossible = The account of { $name } cannot be deleted yet
 console-from-directory = From the directory
 console-person-directory = Directory
+    .login-name = Login name
     .entry = Entry
     .id = Entry ID
     .enabled = Enabled
@@ -850,6 +851,8 @@ console-directory-mass-return = Unusually many leavers would get access again
     .text = They stay disabled until an administrator confirms the changes. If it is a mistake, correct the directory, ldap.user_filter or what ldap.bind_dn may read.
 console-directory-adoptions = Existing accounts match entries of the directory
     .text = Check that each entry is the same person. A linked account gets its entry’s name and groups, and is disabled with it.
+console-directory-login-names = Login names wait for confirmation
+    .text = Over RADIUS, a person’s codes open the Unix or VPN account with their login name. Check that each name is really theirs.
 console-directory-outdated = The confirmation was not applied
     .text = The directory or the accounts have changed since the preview. Check what is waiting now, and confirm again.
 console-directory-link-outdated = The entry was not linked
@@ -951,7 +954,15 @@ console-directory-count =
             [one] { $number } joiner
            *[other] { $number } joiners
         }
+    .login-name =
+        { $count ->
+            [one] { $number } login name
+           *[other] { $number } login names
+        }
 console-directory-effect = Loses all access
+    .login-name = Gets the login name { $name }
+    .login-name-dropped = Loses the old login name
+    .login-name-holder = { $address } loses this name
     .missing = No longer found in the directory
     .disabled = Disabled in the directory
     .enabled = Enabled in the directory again
@@ -1583,6 +1594,8 @@ console-event-address-proposed = { $actor } proposed the address { $address } fo
 console-event-directory-account-added = { $actor } added an account for { $subject }.
 console-event-directory-confirmed = { $actor } confirmed changes from the directory.
 console-event-directory-linked = { $actor } linked { $subject } to the entry { $name }.
+console-event-directory-name-dropped = { $actor } removed the login name { $name } from { $subject }.
+console-event-directory-name-given = { $actor } gave { $subject } the login name { $name }.
 console-event-directory-unlinked = { $actor } unlinked { $subject } from the directory.
 console-event-by-directory = The directory
 console-event-by-command = { $name } (command line)

@@ -661,6 +661,7 @@ console-person-delete = Supprimer le compte
     .impossible = Le compte de { $name } ne peut pas encore être supprimé
 console-from-directory = Provient de l’annuaire
 console-person-directory = Annuaire
+    .login-name = Nom de connexion
     .entry = Entrée
     .id = ID de l’entrée
     .enabled = Active
@@ -849,6 +850,8 @@ console-directory-mass-return = Un nombre inhabituel de personnes parties retrou
     .text = Leurs comptes restent désactivés jusqu’à ce qu’un administrateur confirme les modifications. S’il s’agit d’une erreur, corrigez l’annuaire, ldap.user_filter ou les droits de lecture de ldap.bind_dn.
 console-directory-adoptions = Des comptes existants correspondent à des entrées de l’annuaire
     .text = Vérifiez que chaque entrée désigne la même personne. Un compte lié reçoit le nom et les groupes de son entrée, et est désactivé avec elle.
+console-directory-login-names = Des noms de connexion attendent une confirmation
+    .text = Via RADIUS, les codes d’une personne ouvrent le compte Unix ou VPN qui porte son nom de connexion. Vérifiez que chaque nom est bien le sien.
 console-directory-outdated = La confirmation n’a pas été appliquée
     .text = L’annuaire ou les comptes ont changé depuis l’aperçu. Vérifiez ce qui est maintenant en attente et confirmez à nouveau.
 console-directory-link-outdated = L’entrée n’a pas été liée
@@ -950,7 +953,15 @@ console-directory-count =
             [one] { $number } arrivée
            *[other] { $number } arrivées
         }
+    .login-name =
+        { $count ->
+            [one] { $number } nom de connexion
+           *[other] { $number } noms de connexion
+        }
 console-directory-effect = Perd tout accès
+    .login-name = Reçoit le nom de connexion { $name }
+    .login-name-dropped = Perd son ancien nom de connexion
+    .login-name-holder = { $address } perd ce nom
     .missing = Introuvable dans l’annuaire
     .disabled = Entrée désactivée dans l’annuaire
     .enabled = Entrée de nouveau active dans l’annuaire
@@ -1582,6 +1593,8 @@ console-event-address-proposed = { $actor } a proposé l’adresse { $address } 
 console-event-directory-account-added = { $actor } a ajouté un compte pour { $subject }.
 console-event-directory-confirmed = { $actor } a confirmé des modifications de l’annuaire.
 console-event-directory-linked = { $actor } a lié { $subject } à l’entrée { $name }.
+console-event-directory-name-dropped = { $actor } a retiré le nom de connexion { $name } à { $subject }.
+console-event-directory-name-given = { $actor } a attribué le nom de connexion { $name } à { $subject }.
 console-event-directory-unlinked = { $actor } a dissocié { $subject } de l’annuaire.
 console-event-by-directory = L’annuaire
 console-event-by-command = { $name } (ligne de commande)

@@ -103,6 +103,8 @@ impl Category {
             | Action::DirectoryAccountAdded
             | Action::DirectoryConfirmed
             | Action::DirectoryLinked
+            | Action::DirectoryNameDropped
+            | Action::DirectoryNameGiven
             | Action::DirectoryUnlinked
             | Action::InvitationRevoked
             | Action::InvitationSent => Self::Accounts,

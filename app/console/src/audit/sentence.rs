@@ -89,6 +89,8 @@ fn template(event: &AuditEvent) -> String {
         Action::DirectoryAccountAdded => with_slots!("console-event-directory-account-added", actor, subject),
         Action::DirectoryConfirmed => with_slots!("console-event-directory-confirmed", actor),
         Action::DirectoryLinked => with_slots!("console-event-directory-linked", actor, subject, name),
+        Action::DirectoryNameDropped => with_slots!("console-event-directory-name-dropped", actor, subject, name),
+        Action::DirectoryNameGiven => with_slots!("console-event-directory-name-given", actor, subject, name),
         Action::DirectoryUnlinked => with_slots!("console-event-directory-unlinked", actor, subject),
         Action::EventsDropped if is_expiry(detail(event)) => t!("console-event-events-expired"),
         Action::EventsDropped if detail(event) == SAMPLE_RESET => t!("console-event-sample-reset"),

@@ -16,6 +16,7 @@ pub fn waiting_panel(frame: &Frame, report: &Report, invites: bool) -> Option<An
     let digest = report.digest.as_deref()?;
     let counts = report.counts.waiting;
     let (tone, Message { title, text }) = match report.hold {
+        None if counts.adopt == 0 => (Tone::Neutral, message!("console-directory-login-names")),
         None => (Tone::Neutral, message!("console-directory-adoptions")),
         Some(hold @ Hold::FirstRun) => (Tone::Neutral, hold_reason(hold)),
         Some(hold @ (Hold::Empty | Hold::MassChange | Hold::MassReturn)) => (Tone::Negative, hold_reason(hold)),
@@ -97,7 +98,7 @@ fn item(change: &PlannedChange) -> AnyView {
 
 /// Says what the person gains or loses.
 fn effects(change: &PlannedChange) -> Vec<String> {
-    let PlannedChange { joins, leaves, proposed_address, .. } = change;
+    let PlannedChange { joins, leaves, proposed_address, login_name, login_name_holder, .. } = change;
     let effects = [
         change.is_missing.then(|| t!("console-directory-effect", "missing")),
         change.is_disabled.then(|| t!("console-directory-effect", "disabled")),
@@ -107,6 +108,9 @@ fn effects(change: &PlannedChange) -> Vec<String> {
         (!joins.is_empty()).then(|| t!("console-directory-effect", "joins", groups = joins.join(", "))),
         change.is_renamed.then(|| t!("console-directory-effect", "renamed")),
         proposed_address.as_deref().map(|address| t!("console-directory-proposed", address = address)),
+        change.drops_login_name().then(|| t!("console-directory-effect", "login-name-dropped")),
+        login_name.as_deref().map(|name| t!("console-directory-effect", "login-name", name = name)),
+        login_name_holder.as_deref().map(|it| t!("console-directory-effect", "login-name-holder", address = it)),
     ];
     effects.into_iter().flatten().collect()
 }

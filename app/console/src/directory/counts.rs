@@ -15,5 +15,6 @@ pub fn count_in_words(kind: ChangeKind, count: usize) -> String {
         ChangeKind::Update => t_count!("console-directory-count", count = count),
         ChangeKind::Enable => t_count!("console-directory-count", "enable", count = count),
         ChangeKind::Create => t_count!("console-directory-count", "create", count = count),
+        ChangeKind::LoginName => t_count!("console-directory-count", "login-name", count = count),
     }
 }

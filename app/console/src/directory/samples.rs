@@ -92,6 +92,8 @@ fn change(kind: ChangeKind, person: Person) -> PlannedChange {
         leaves: Vec::new(),
         is_renamed: false,
         proposed_address: None,
+        login_name: None,
+        login_name_holder: None,
     }
 }
 

@@ -41,6 +41,7 @@ pub fn panel(frame: &Frame, report: &Report) -> AnyView {
         rejected_invitations(frame, &report.rejected),
         last_run.and_then(returned_leavers),
         last_run.and_then(waiting_adoptions),
+        last_run.and_then(waiting_login_names),
         last_run.and_then(directory_conflicts),
         not_enrolled(frame, &report.overview),
         single_administrator(frame, &report.overview.administrators),
@@ -121,6 +122,11 @@ fn returned_leavers(report: &postern_directory::Report) -> Option<Problem> {
     let title = t_count!("console-directory-attention", "returns", count = count);
     let addresses: Vec<_> = returns.iter().filter_map(|it| it.person.address.clone()).take(MAX_NAMED_ENTRIES).collect();
     (count > 0).then(|| directory_problem(Tone::Warning, Message::new(title, names_in_sentence(&addresses, count))))
+}
+
+fn waiting_login_names(report: &postern_directory::Report) -> Option<Problem> {
+    let is_waiting = report.counts.waiting.login_name > 0 && report.hold.is_none();
+    is_waiting.then(|| directory_problem(Tone::Warning, message!("console-directory-login-names")))
 }
 
 fn directory_conflicts(report: &postern_directory::Report) -> Option<Problem> {

@@ -18,10 +18,14 @@ pub fn section(context: &PersonContext) -> Option<AnyView> {
     };
     let dn = distinguished_name(&link.dn);
     let id = link.entry_id.clone();
+    let login_name = link.login_name.clone().map(|text| {
+        view! { <Fact name=t!("console-person-directory", "login-name")><code>{text}</code></Fact> }
+    });
     let section = view! {
         <Section title=t!("console-person-directory")>
             <Facts>
                 <Fact name=t!("console-person-directory", "entry")>{dn}</Fact>
+                {login_name}
                 <Fact name=t!("console-status")>{status}</Fact>
                 <Fact name=t!("console-person-directory", "id")><code>{id}</code></Fact>
             </Facts>

@@ -284,6 +284,17 @@ impl Account {
         self.directory.as_ref().map(|link| &link.entry)
     }
 
+    /// Returns the login name that the directory gives.
+    pub fn directory_login_name(&self) -> Option<&str> {
+        self.directory.as_ref()?.login_name.as_deref()
+    }
+
+    /// Returns the name by which RADIUS clients know the account. With a directory, that is not the user name, which
+    /// stays when the entry is renamed.
+    pub fn login_name(&self) -> Option<&str> {
+        if self.directory.is_some() { self.directory_login_name() } else { Some(self.user_name.as_str()) }
+    }
+
     /// Returns whether the directory sets the display name, so that nobody else can.
     pub fn has_name_from_directory(&self) -> bool {
         self.source_entry().is_some_and(|entry| entry.display_name.is_some())

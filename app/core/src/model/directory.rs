@@ -12,6 +12,9 @@ pub struct DirectoryLink {
     /// When the directory disabled the account. An operator's mark is separate, and the directory never lifts it. An
     /// operator can lift this one only while the entry is enabled.
     pub disabled_at: Option<Timestamp>,
+    /// The entry's user name in ASCII lower case, unless it has none or an administrator has yet to confirm it.
+    #[serde(default)]
+    pub login_name: Option<String>,
 }
 
 /// What the directory says about a person. `G` names a group: by its id when stored, and by its name in a plan.

@@ -38,12 +38,17 @@ impl UserName {
         let mut name = text.parse::<Self>().map_or_else(|_| words.join("."), String::from);
         name.truncate(MAX_CHARS - suffix.len());
         let name = name.trim_end_matches(is_separator);
-        Self(format!("{}{suffix}", if name.is_empty() || PRIVILEGED.contains(&name) { "user" } else { name }))
+        Self(format!("{}{suffix}", if name.is_empty() || Self::is_privileged(name) { "user" } else { name }))
     }
 
     /// Returns a name that nobody can choose or predict, such as `user-3fa91c0b77e2`.
     pub fn random(bytes: [u8; 6]) -> Self {
         Self(format!("user-{}", HEXLOWER.encode(&bytes)))
+    }
+
+    /// Returns whether applications give rights to a name, given in lower case.
+    pub fn is_privileged(name: &str) -> bool {
+        PRIVILEGED.contains(&name)
     }
 
     /// Returns the name.

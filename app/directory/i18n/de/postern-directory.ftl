@@ -32,4 +32,4 @@ directory-problem-duplicate-id = Ein anderer Eintrag hat dieselbe ID, deshalb we
 directory-problem-too-many-groups = Ein Konto kann höchstens in 32 Gruppen sein, deshalb fehlen einige. Ordnen Sie in ldap.groups weniger Gruppen zu.
 directory-problem-no-address = Der Eintrag hat keine gültige E-Mail-Adresse. Tragen Sie eine ein, prüfen Sie, ob ldap.bind_dn mail lesen darf, oder schließen Sie den Eintrag mit ldap.user_filter aus.
 directory-problem-invalid-name = Der Name ist zu lang oder enthält unzulässige Zeichen und wird deshalb nicht verwendet.
-directory-problem-different-user-name = Der Benutzername in Postern weicht von uid oder sAMAccountName des Eintrags ab. Eine RADIUS-Anmeldung mit dem Namen des Eintrags schlägt fehl oder prüft den Code einer anderen Person. Benennen Sie den Eintrag um oder laden Sie die Person vor ihrer ersten Anmeldung erneut mit dem Benutzernamen des Eintrags ein.
+directory-problem-login-name = RADIUS-Anmeldungen mit uid oder sAMAccountName des Eintrags erreichen dieses Konto nicht. Geben Sie dem Eintrag einen Namen, den kein anderer Eintrag hat.

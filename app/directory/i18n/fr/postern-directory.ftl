@@ -32,4 +32,4 @@ directory-problem-duplicate-id = Une autre entrée a le même identifiant, les d
 directory-problem-too-many-groups = Un compte peut appartenir à 32 groupes au plus, certains sont donc omis. Associez moins de groupes dans ldap.groups.
 directory-problem-no-address = L’entrée n’a pas d’adresse e-mail valide. Ajoutez-en une, vérifiez que ldap.bind_dn peut lire mail, ou excluez l’entrée avec ldap.user_filter.
 directory-problem-invalid-name = Le nom est trop long ou contient des caractères non autorisés, il n’est donc pas utilisé.
-directory-problem-different-user-name = Le nom d’utilisateur dans Postern diffère de l’uid ou du sAMAccountName de l’entrée. Une connexion RADIUS sous le nom de l’entrée échoue, ou vérifie le code d’une autre personne. Renommez l’entrée ou, avant sa première connexion, invitez de nouveau la personne avec le nom d’utilisateur de l’entrée.
+directory-problem-login-name = Les connexions RADIUS sous l’uid ou le sAMAccountName de l’entrée n’atteignent pas ce compte. Donnez à l’entrée un nom qu’aucune autre entrée ne porte.

@@ -18,6 +18,8 @@ pub struct KnownAccount {
     /// Normalised.
     pub address: String,
     pub user_name: String,
+    /// The login name that the directory gives.
+    pub login_name: Option<String>,
     /// In lower case.
     pub display_name: Option<String>,
     /// Whether the account has signed in, and has an address that it has not verified.
@@ -59,6 +61,8 @@ pub struct Change<'a> {
     pub after: SourceEntry<GroupName>,
     /// What a joiner's user name is derived from.
     pub user_name: Option<String>,
+    /// The login name with which a joiner or an adopted account begins.
+    pub login_name: Option<String>,
     /// A joiner's language.
     pub language: Option<Language>,
     /// Whether it carries out a [`Resolution`].
@@ -100,7 +104,7 @@ impl Change<'_> {
             ChangeKind::Update => {
                 self.after.is_enabled() && !self.is_privileged_return() && self.leaves().next().is_some()
             }
-            ChangeKind::Adopt | ChangeKind::Enable | ChangeKind::Create => false,
+            ChangeKind::Adopt | ChangeKind::Enable | ChangeKind::Create | ChangeKind::LoginName => false,
         }
     }
 
@@ -143,6 +147,37 @@ impl Change<'_> {
             leaves: self.leaves().map(ToString::to_string).collect(),
             is_renamed: name.is_some() && self.account.is_some_and(|account| account.display_name != name),
             proposed_address: proposed.filter(is_new).map(ToString::to_string),
+            login_name: self.login_name.clone().filter(|name| self.account.is_some_and(|it| it.user_name != *name)),
+            login_name_holder: None,
+        }
+    }
+}
+
+/// Gives an account the login name of its entry, or drops its old one. It is separate from the account's [`Change`],
+/// because either may have to wait while the other must not.
+#[derive(Clone, Debug)]
+pub struct LoginNameChange {
+    /// Has no account for a joiner of the same run.
+    pub person: Person,
+    /// `None` drops the name.
+    pub name: Option<String>,
+    /// The address of the account that answers to the name so far.
+    pub(super) holder: Option<String>,
+}
+
+impl LoginNameChange {
+    pub(super) fn describe(&self) -> PlannedChange {
+        PlannedChange {
+            kind: ChangeKind::LoginName,
+            person: self.person.clone(),
+            is_disabled: false,
+            is_missing: false,
+            joins: Vec::new(),
+            leaves: Vec::new(),
+            is_renamed: false,
+            proposed_address: None,
+            login_name: self.name.clone(),
+            login_name_holder: self.holder.clone(),
         }
     }
 }
@@ -150,13 +185,14 @@ impl Change<'_> {
 /// Returns a hash of what these changes do to access. That includes the address of a new account, whose reader gets it.
 /// It leaves out display names and proposed addresses: whoever edits their own entry could keep changing those, to void
 /// the confirmation that takes their access.
-pub(super) fn digest(changes: &[Change<'_>]) -> String {
+pub(super) fn digest(changes: &[Change<'_>], names: &[LoginNameChange]) -> String {
     let effect = |change: &Change<'_>| {
-        let Change { account, after, .. } = change;
+        let Change { account, after, login_name, .. } = change;
         let owner = account.map(|account| account.id.to_string()).or_else(|| change.address());
-        json!([owner, after.id, after.status, after.groups]).to_string()
+        json!([owner, after.id, after.status, after.groups, login_name]).to_string()
     };
     let mut effects: Vec<String> = changes.iter().map(effect).collect();
+    effects.extend(names.iter().map(|it| json!([it.person.entry, it.person.address, it.name]).to_string()));
     effects.sort();
     HEXLOWER.encode(&Sha256::digest(effects.concat())[..DIGEST_BYTES])
 }

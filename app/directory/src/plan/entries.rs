@@ -3,7 +3,7 @@
 use std::collections::hash_map::Entry as Slot;
 use std::collections::{HashMap, HashSet};
 
-use postern_core::model::{EmailAddress, GroupName, Language, SourceEntry, Timestamp, UserName};
+use postern_core::model::{EmailAddress, GroupName, Language, SourceEntry, Timestamp};
 use postern_identity::users::checked_display_name;
 
 use super::change::KnownAccount;
@@ -64,15 +64,10 @@ impl CheckedEntry {
         self.addresses.iter().find(|address| address.normalized() == account.address).or(self.addresses.first())
     }
 
-    /// Returns whether the entry has a user name other than `name`, ignoring case.
-    pub fn has_other_user_name(&self, name: &str) -> bool {
-        self.user_name.as_ref().is_some_and(|own| !own.eq_ignore_ascii_case(name))
-    }
-
-    /// Returns whether a new account cannot get the entry's user name, because it is invalid, privileged or `taken`.
-    pub fn has_unavailable_user_name(&self, taken: &HashSet<&str>) -> bool {
-        let closest = self.user_name.as_ref().map(|name| UserName::derive_from(name, None));
-        closest.is_some_and(|name| self.has_other_user_name(name.as_str()) || taken.contains(name.as_str()))
+    /// Returns the name by which RADIUS clients know the person. An address only ever names the account that has it.
+    pub fn login_name(&self) -> Option<String> {
+        let name = self.user_name.as_ref().filter(|name| !name.is_empty() && !name.contains('@'))?;
+        Some(name.to_ascii_lowercase())
     }
 
     pub fn person(&self, account: Option<&KnownAccount>) -> Person {
@@ -146,6 +141,11 @@ impl Entries {
             }
             None => Presence::Missing,
         }
+    }
+
+    /// Returns the entries that are enabled, in no particular order.
+    pub(super) fn enabled(&self, now: Timestamp) -> impl Iterator<Item = &CheckedEntry> {
+        self.by_id.values().filter(move |entry| entry.is_enabled(now))
     }
 
     /// Returns the entries that no account follows, in no particular order.

@@ -6,6 +6,7 @@
 mod change;
 mod entries;
 mod hold;
+mod login_names;
 mod matching;
 #[cfg(test)]
 mod tests;
@@ -14,13 +15,14 @@ use std::collections::HashSet;
 
 use postern_core::model::{EmailAddress, EntryStatus, GroupName, MAX_MEMBERSHIPS, SourceEntry, Timestamp, UserId};
 
-pub use change::{Change, KnownAccount, Resolution};
+pub use change::{Change, KnownAccount, LoginNameChange, Resolution};
 pub use entries::Entries;
 
 use super::report::{Conflict, EntryProblem, EntryProblemKind, Hold, Proposal, Report};
 use super::runs::Outcome;
 use entries::{CheckedEntry, Presence};
 use hold::HoldPolicy;
+use login_names::LoginNames;
 use matching::{Decision, Matcher};
 
 /// What the portal knows before a run.
@@ -43,6 +45,10 @@ pub struct Plan<'a> {
     pub changes: Vec<Change<'a>>,
     /// What an administrator must confirm, in the same order.
     pub waiting: Vec<Change<'a>>,
+    /// The changes of login names that need no confirmation. They are applied last.
+    pub names: Vec<LoginNameChange>,
+    /// Those that an administrator must confirm.
+    pub waiting_names: Vec<LoginNameChange>,
     pub hold: Option<Hold>,
     /// The mapped groups to create.
     pub new_groups: Vec<GroupName>,
@@ -63,26 +69,32 @@ pub fn plan<'a>(entries: &Entries, situation: &Situation<'a>) -> Plan<'a> {
     let mut plan =
         Plan { new_groups: situation.missing_groups.clone(), problems: entries.problems.clone(), ..Plan::default() };
     let matcher = Matcher::new(entries, situation);
-    let user_names = situation.accounts.iter().map(|account| account.user_name.as_str()).collect();
+    let names = LoginNames::new(entries, situation.accounts, situation.now);
     for entry in entries.unlinked(situation.accounts) {
-        plan.admit(entry, &matcher, &user_names, situation.now);
+        plan.admit(entry, &matcher, &names, situation.now);
     }
     let adopted = plan.changes.iter().filter_map(|change| change.account);
     let adopted: HashSet<UserId> = adopted.map(|account| account.id).collect();
     for account in situation.accounts.iter().filter(|account| !adopted.contains(&account.id)) {
         plan.follow(account, entries, situation.now);
+        plan.follow_login_name(account, entries, &names, situation.now);
     }
     plan.sort();
     let changes = std::mem::take(&mut plan.changes);
     let policy = HoldPolicy::new(&changes, entries, situation);
     plan.hold = policy.hold;
     (plan.waiting, plan.changes) = changes.into_iter().partition(|change| policy.must_wait(change));
+
+    // Otherwise people could void the confirmation of a hold by renaming their entry, or get a name along with it.
+    if plan.hold.is_some_and(|hold| hold != Hold::FirstRun) {
+        plan.waiting_names.clear();
+    }
     plan
 }
 
 impl<'a> Plan<'a> {
-    /// Plans for an entry that no account follows. `user_names` are those of all accounts.
-    fn admit(&mut self, entry: &CheckedEntry, matcher: &Matcher<'a, '_>, user_names: &HashSet<&str>, now: Timestamp) {
+    /// Plans for an entry that no account follows.
+    fn admit(&mut self, entry: &CheckedEntry, matcher: &Matcher<'a, '_>, names: &LoginNames<'_>, now: Timestamp) {
         match matcher.decide(entry) {
             Decision::Ignore => {}
             Decision::NoAddress => self.add_problem(EntryProblemKind::NoAddress, entry, None),
@@ -92,12 +104,22 @@ impl<'a> Plan<'a> {
                 self.conflicts.push(Conflict { kind, person });
             }
             Decision::Link { address, account, is_resolution } => {
-                if account.is_none() && entry.has_unavailable_user_name(user_names) {
-                    self.add_problem(EntryProblemKind::DifferentUserName, entry, None);
+                let login_name =
+                    entry.login_name().filter(|name| entry.is_enabled(now) && names.is_free_for(name, account));
+                if login_name.is_none() {
+                    self.request_login_name(entry, account, names, now);
                 }
+
                 let after = self.source_entry(entry, Some(address), account, now);
                 let user_name = entry.user_name.clone();
-                self.changes.push(Change { account, after, user_name, language: entry.language, is_resolution });
+                self.changes.push(Change {
+                    account,
+                    after,
+                    user_name,
+                    login_name,
+                    language: entry.language,
+                    is_resolution,
+                });
             }
         }
     }
@@ -111,7 +133,14 @@ impl<'a> Plan<'a> {
             // A missing address must not keep the rest from being applied, or people could escape by deleting theirs.
             Presence::Found(entry) => self.source_entry(entry, entry.address_for(account), Some(account), now),
         };
-        let change = Change { account: Some(account), after, user_name: None, language: None, is_resolution: false };
+        let change = Change {
+            account: Some(account),
+            after,
+            user_name: None,
+            login_name: None,
+            language: None,
+            is_resolution: false,
+        };
         if let Some(address) = change.after.proposed_address(&account.address) {
             self.proposals.push(Proposal { person: change.person(), address: address.to_string() });
         }
@@ -121,6 +150,39 @@ impl<'a> Plan<'a> {
         if change.after != *before {
             self.changes.push(change);
         }
+    }
+
+    /// Drops the old name of a renamed entry at once, because the directory may give it to somebody else.
+    fn follow_login_name(&mut self, account: &KnownAccount, entries: &Entries, names: &LoginNames<'_>, now: Timestamp) {
+        let Some(Presence::Found(entry)) = account.entry.as_ref().map(|followed| entries.find(followed)) else {
+            return;
+        };
+        if account.login_name == entry.login_name() {
+            return;
+        }
+
+        if account.login_name.is_some() {
+            self.names.push(LoginNameChange { person: entry.person(Some(account)), name: None, holder: None });
+        }
+        self.request_login_name(entry, Some(account), names, now);
+    }
+
+    /// Asks an administrator to confirm the name of an enabled entry.
+    fn request_login_name(
+        &mut self,
+        entry: &CheckedEntry,
+        account: Option<&KnownAccount>,
+        names: &LoginNames<'_>,
+        now: Timestamp,
+    ) {
+        let Some(name) = entry.login_name().filter(|_| entry.is_enabled(now)) else { return };
+        if names.is_shared(&name) {
+            self.add_problem(EntryProblemKind::LoginNameUnavailable, entry, account);
+            return;
+        }
+
+        let holder = names.holder(&name).map(|holder| holder.address.clone());
+        self.waiting_names.push(LoginNameChange { person: entry.person(account), name: Some(name), holder });
     }
 
     /// Returns what an account is to keep of an entry, and reports what it cannot use.
@@ -134,12 +196,10 @@ impl<'a> Plan<'a> {
         let is_enabled = entry.is_enabled(now);
         let groups = groups_within_limit(&entry.groups, account);
 
-        let has_other_user_name = account.is_some_and(|account| entry.has_other_user_name(&account.user_name));
         let problems = [
             (EntryProblemKind::NoAddress, address.is_none()),
             (EntryProblemKind::InvalidName, entry.has_invalid_name),
             (EntryProblemKind::TooManyGroups, groups.len() < entry.groups.len()),
-            (EntryProblemKind::DifferentUserName, has_other_user_name),
         ];
         for (kind, applies) in problems {
             if applies && is_enabled {
@@ -164,6 +224,8 @@ impl<'a> Plan<'a> {
     /// Makes the plan independent of the order of the entries and the accounts.
     fn sort(&mut self) {
         self.changes.sort_by_cached_key(Change::sort_key);
+        self.names.sort_by_cached_key(|it| it.person.address.clone());
+        self.waiting_names.sort_by_cached_key(|it| it.person.address.clone());
         self.conflicts.sort_by_cached_key(|it| (it.kind, it.person.address.clone(), it.person.dn.clone()));
         self.problems.sort_by_cached_key(|it| (it.kind, it.person.dn.clone()));
         self.proposals.sort_by_cached_key(|it| it.person.address.clone());
@@ -171,18 +233,24 @@ impl<'a> Plan<'a> {
 
     /// Returns a hash of the changes that are waiting, or `None` if there are none.
     pub fn digest(&self) -> Option<String> {
-        (!self.waiting.is_empty()).then(|| change::digest(&self.waiting))
+        (self.waiting_count() > 0).then(|| change::digest(&self.waiting, &self.waiting_names))
+    }
+
+    /// Returns how many changes are waiting.
+    pub const fn waiting_count(&self) -> usize {
+        self.waiting.len() + self.waiting_names.len()
     }
 
     /// Returns whether resolving a conflict is all that a first run does.
     pub fn is_first_run_with_only_a_resolution(&self) -> bool {
-        self.hold == Some(Hold::FirstRun) && self.waiting.is_empty() && !self.changes.is_empty()
+        self.hold == Some(Hold::FirstRun) && self.waiting_count() == 0 && !self.changes.is_empty()
     }
 
     /// Releases the changes that are waiting. A search that finds nobody still needs attention, so that hold stays.
     pub fn confirm(&mut self) {
         self.changes.append(&mut self.waiting);
         self.changes.sort_by_cached_key(Change::sort_key);
+        self.names.append(&mut self.waiting_names);
         self.hold = self.hold.filter(|hold| *hold == Hold::Empty);
     }
 
@@ -207,6 +275,8 @@ impl<'a> Plan<'a> {
             proposals: self.proposals,
             ..Report::default()
         };
+        report.changes.extend(self.names.iter().map(LoginNameChange::describe));
+        report.waiting.extend(self.waiting_names.iter().map(LoginNameChange::describe));
         report.count();
         report
     }

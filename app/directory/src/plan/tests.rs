@@ -39,6 +39,7 @@ fn local(name: &str) -> KnownAccount {
         id: id.into(),
         address: address(name),
         user_name: name.to_owned(),
+        login_name: None,
         display_name: None,
         has_unverified_address: false,
         has_role: false,
@@ -59,7 +60,7 @@ fn linked(name: &str) -> KnownAccount {
         status: EntryStatus::Enabled,
         groups: names(&["staff"]),
     };
-    KnownAccount { groups: entry.groups.clone(), entry: Some(entry), ..local(name) }
+    KnownAccount { groups: entry.groups.clone(), entry: Some(entry), login_name: Some(name.to_owned()), ..local(name) }
 }
 
 #[derive(Default)]
@@ -164,28 +165,51 @@ fn deleting_the_address_or_spoiling_the_name_does_not_keep_access() {
     assert_eq!(Case::new([Entry { is_disabled: true, ..spoilt }], [linked("eve")]).changes(), [ChangeKind::Disable]);
 }
 
-#[test]
-fn account_with_another_user_name_is_reported_and_still_follows_its_entry() {
-    let adoption = Case::new([impostor("djones", "dan")], [local("dan")]);
-    assert_eq!(adoption.problems(), [EntryProblemKind::DifferentUserName]);
-    assert_eq!([adoption.changes(), adoption.waiting()].concat(), [ChangeKind::Adopt]);
-
-    let mover = |name: &str| Entry { user_name: Some(name.to_owned()), groups: Vec::new(), ..entry("dan") };
-    let renamed = Case::new([mover("djones")], [linked("dan")]);
-    assert_eq!(renamed.problems(), [EntryProblemKind::DifferentUserName]);
-    assert_eq!(renamed.changes(), [ChangeKind::Update]);
-    assert_eq!(Case::new([mover("Dan")], [linked("dan")]).problems(), []);
-    assert_eq!(Case::new([Entry { is_disabled: true, ..mover("djones") }], [linked("dan")]).problems(), []);
+fn renamed(name: &str, to: &str) -> Entry {
+    Entry { user_name: Some(to.to_owned()), ..entry(name) }
 }
 
 #[test]
-fn joiner_who_cannot_get_the_user_name_of_the_entry_is_reported_and_still_joins() {
-    for name in ["Dan", "anna-maria.schneiderlang", "O'Brien", "root"] {
+fn adoption_shows_a_new_login_name_and_its_confirmation_covers_it() {
+    let report = |name| Case::new([renamed("dan", name)], [local("dan")]).report();
+
+    assert_eq!(report("djones").waiting[0].login_name.as_deref(), Some("djones"));
+    assert_ne!(report("djones").digest, report("deploy").digest);
+}
+
+#[test]
+fn new_login_name_waits_but_holds_nothing_else_up() {
+    let case = Case::new([Entry { groups: Vec::new(), ..renamed("dan", "djones") }], [linked("dan")]);
+
+    assert_eq!(case.changes(), [ChangeKind::Update, ChangeKind::LoginName]);
+    assert_eq!(case.waiting(), [ChangeKind::LoginName]);
+    assert_eq!(Case::new([renamed("dan", "Dan")], [linked("dan")]).report(), Report::default());
+}
+
+#[test]
+fn old_login_name_is_dropped_during_a_hold() {
+    let mut case = Case::company(20);
+    case.entries = vec![Entry { groups: Vec::new(), ..renamed("p0", "zoe") }];
+
+    assert!(matches!(&case.report().changes[..], [change] if change.drops_login_name()));
+}
+
+#[test]
+fn joiner_joins_at_once_but_waits_for_a_contested_or_privileged_name() {
+    for (name, waiting) in [("Dan", 1), ("root", 1), ("O'Brien", 0)] {
         let case = Case::new([impostor(name, "joiner")], [local("dan")]);
-        assert_eq!(case.problems(), [EntryProblemKind::DifferentUserName], "{name}");
         assert_eq!(case.changes(), [ChangeKind::Create], "{name}");
+        assert_eq!(case.report().counts.waiting.login_name, waiting, "{name}");
     }
-    assert_eq!(Case::new([impostor("Eve", "joiner")], [local("dan")]).problems(), []);
+}
+
+#[test]
+fn name_that_a_colleagues_entry_has_is_not_offered_for_confirmation() {
+    let case = Case::new([entry("ada"), renamed("eve", "ada")], ["ada", "eve"].map(linked));
+
+    assert_eq!(case.waiting(), []);
+    assert_eq!(case.problems(), [EntryProblemKind::LoginNameUnavailable]);
+    assert!(matches!(&case.report().changes[..], [change] if change.person.entry == "id-eve"));
 }
 
 #[test]

@@ -86,6 +86,8 @@ actions! {
     DirectoryAccountAdded "directory.account_added",
     DirectoryConfirmed "directory.confirmed",
     DirectoryLinked "directory.linked",
+    DirectoryNameDropped "directory.name_dropped",
+    DirectoryNameGiven "directory.name_given",
     DirectoryUnlinked "directory.unlinked",
     TestEmailSent "email.test_sent",
     FactorAdded "factor.added",

@@ -16,13 +16,14 @@ impl Users {
     ///
     /// If two accounts have one address, the one that was written last keeps it. The other is disabled, and cannot be
     /// enabled until an operator has given it another. If two have one user name, one of them was invited and has given
-    /// it up since, so that one gets a new name.
+    /// it up since, so that one gets a new name. If two have one login name, both lose it.
     ///
     /// # Errors
     /// Fails if the store is unavailable, an account or a unique key is unreadable, or no free user name is found.
     pub async fn rebuild(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<(), InternalError> {
         self.rebuild_address(tx, id).await?;
         self.rebuild_user_name(tx, id).await?;
+        self.rebuild_login_name(tx, id).await?;
         let Some(user) = load_account(tx, id).await? else { return Ok(()) };
         let lookup = &self.backend.lookup;
         // Whoever has one key in two accounts can use it in both, but as a passkey only in one.
@@ -61,6 +62,27 @@ impl Users {
         tx.put(&key, &AddressEntry { user: owner, is_reserved: false }, None)
     }
 
+    async fn rebuild_login_name(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<(), InternalError> {
+        let Some(user) = load_account(tx, id).await? else { return Ok(()) };
+        let Some(name) = login_name(&user) else { return Ok(()) };
+        let key = tables::login_name(&self.backend.lookup, name);
+
+        if let Some(other_id) = tx.get(&key).await?.filter(|other| *other != id)
+            && let Some(other) = load_account(tx, other_id).await?
+            && login_name(&other) == Some(name)
+        {
+            for (id, mut user) in [(id, user), (other_id, other)] {
+                if let Some(link) = user.account.as_mut().and_then(|account| account.directory.as_mut()) {
+                    link.login_name = None;
+                }
+                put_account(tx, id, &user)?;
+            }
+            tx.delete(&key);
+            return Ok(());
+        }
+        tx.put(&key, &id, None)
+    }
+
     async fn rebuild_user_name(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<(), InternalError> {
         let Some(user) = load_account(tx, id).await? else { return Ok(()) };
         let Some(name) = user_name(&user) else { return Ok(()) };
@@ -91,6 +113,10 @@ async fn load_account(tx: &mut Transaction<'_>, id: UserId) -> Result<Option<Use
 fn put_account(tx: &mut Transaction<'_>, id: UserId, user: &User) -> Result<(), InternalError> {
     tx.put(&tables::user(id), user, None)?;
     people::stage_row(tx, id, PersonRow::of(user).as_ref())
+}
+
+fn login_name(user: &User) -> Option<&str> {
+    user.account.as_ref()?.directory_login_name()
 }
 
 fn user_name(user: &User) -> Option<UserName> {

@@ -67,6 +67,9 @@ pub struct PersonRow {
     /// The entry of the directory that the account follows. Its texts keep their case.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub entry: Option<Box<SourceEntry>>,
+    /// The login name that the directory gives.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub login_name: Option<String>,
 }
 
 impl PersonRow {
@@ -100,6 +103,7 @@ impl PersonRow {
             has_unverified_address: has_unverified_address(user),
             has_undecided_return: account.awaits_enabling() && account.disabled_at.is_none(),
             entry: account.source_entry().cloned().map(Box::new),
+            login_name: account.directory_login_name().map(str::to_owned),
         })
     }
 }

@@ -128,7 +128,7 @@ impl UserRepository {
         Ok(has_key.then_some(FoundAccount { id, user }))
     }
 
-    /// Returns the account that has this user name or address now, and the revision of its record. It bypasses the
+    /// Returns the account that has this login name or address now, and the revision of its record. It bypasses the
     /// cache, because a login changes the record.
     ///
     /// # Errors
@@ -138,24 +138,33 @@ impl UserRepository {
         text: &str,
         now: Timestamp,
     ) -> Result<Option<(FoundAccount, Revision)>, InternalError> {
-        let name = text.parse::<UserName>().ok();
+        let name = text.to_ascii_lowercase();
         let address = text.parse::<EmailAddress>().ok();
-        let id = match (&name, &address) {
-            (Some(name), _) => self.find_by_name(name).await?,
-            (None, Some(address)) => {
+        let id = match &address {
+            Some(address) => {
                 let key = tables::address(&self.backend.lookup, &address.normalized());
                 self.backend.records.load(&key, now).await?.map(|(entry, _)| entry.user)
             }
-            (None, None) => None,
+            None => self.find_by_login_name(&name, now).await?,
         };
+
         let Some(id) = id else { return Ok(None) };
         let Some((user, revision)) = self.backend.records.load(&tables::user(id), now).await? else { return Ok(None) };
         let is_current = match (&user.account, &address) {
             (Some(_), Some(address)) => has_address(&user, address)?,
-            (Some(account), None) => Some(&account.user_name) == name.as_ref(),
+            (Some(account), None) => account.login_name() == Some(name.as_str()),
             (None, _) => false,
         };
         Ok(is_current.then_some((FoundAccount { id, user }, revision)))
+    }
+
+    /// A name from the directory takes precedence over a user name. Takes one round trip.
+    async fn find_by_login_name(&self, name: &str, now: Timestamp) -> Result<Option<UserId>, InternalError> {
+        let lookup = &self.backend.lookup;
+        let mut keys = vec![tables::login_name(lookup, name)];
+        keys.extend(name.parse::<UserName>().ok().map(|name| tables::user_name(lookup, &name)));
+
+        Ok(self.backend.records.load_each(&keys, now).await?.into_iter().flatten().next())
     }
 
     /// Returns the id of the account that has or had a user name.

@@ -100,6 +100,12 @@ pub fn user_name(lookup: &LookupKey, name: &UserName) -> RecordKey<UserId> {
     RecordKey::new(Key::identity_slot(lookup.name("user name", name.as_str())), "account-of-name", KIB)
 }
 
+/// The account to which the directory gives a login name. It is derived, so that no restore revives a dropped name.
+pub fn login_name(lookup: &LookupKey, name: &str) -> RecordKey<UserId> {
+    let hash = lookup.name("login name", name);
+    RecordKey::new(Key::identity_slot(DERIVED), format_args!("account-of-login-name/{hash}"), KIB)
+}
+
 /// The log of the ids of deleted accounts, which stops a restore from reviving them.
 pub fn deletions() -> Key {
     Key::new(Key::identity_slot("accounts"), "deletions")

@@ -1,5 +1,5 @@
-//! The unique keys of accounts: addresses, credential IDs and user names. They follow from an account's record, and
-//! change in its commit.
+//! The unique keys of accounts: addresses, credential IDs, user names and login names. They follow from an account's
+//! record, and change in its commit.
 //!
 //! The former addresses of an account with a second factor stay reserved, even after its deletion. Otherwise anybody who
 //! reads the mailbox could sign up under the address, and inherit its access to applications.
@@ -41,6 +41,8 @@ pub(super) struct UniqueKeys {
     addresses: BTreeMap<String, AddressClaim>,
     credentials: BTreeMap<Vec<u8>, CredentialClaim>,
     user_name: Option<UserName>,
+    /// The login name that the directory gives.
+    login_name: Option<String>,
     /// Whether addresses stay reserved when the account gives them up.
     reserves_addresses: bool,
     /// Whether applications may know the user name, so that it stays taken for ever.
@@ -64,6 +66,7 @@ impl UniqueKeys {
             addresses,
             credentials: removed.chain(current).collect(),
             user_name: Some(account.user_name.clone()),
+            login_name: account.directory_login_name().map(str::to_owned),
             reserves_addresses,
             has_signed_in: !user.is_invited(),
         }
@@ -116,6 +119,7 @@ impl UniqueIndex<'_, '_> {
             }
         }
 
+        self.update_login_name(before, after).await?;
         Ok(self.update_user_name(before, after).await?)
     }
 
@@ -171,6 +175,24 @@ impl UniqueIndex<'_, '_> {
         }
         self.tx.delete(&key);
         Ok(())
+    }
+
+    /// Only a directory run gives a name, after it has taken it from its holder.
+    async fn update_login_name(&mut self, before: &UniqueKeys, after: &UniqueKeys) -> Result<(), InternalError> {
+        if before.login_name == after.login_name {
+            return Ok(());
+        }
+
+        if let Some(name) = &before.login_name {
+            let key = tables::login_name(self.lookup, name);
+            if self.tx.get(&key).await? == Some(self.id) {
+                self.tx.delete(&key);
+            }
+        }
+        match &after.login_name {
+            Some(name) => self.tx.put(&tables::login_name(self.lookup, name), &self.id, None),
+            None => Ok(()),
+        }
     }
 
     /// The new name was found to be free in this transaction; see [`super::user_names`].

@@ -130,9 +130,7 @@ async fn assert_prevents_adoption(change: impl AsyncFnOnce(&TestApp)) {
     add_people(&connect(&app), 2);
     let run = PausedRun::begin(&app).await;
     change(&app).await;
-    let mut report = run.finish().await;
-    // People who sign up get random user names.
-    report.problems.retain(|problem| problem.kind != EntryProblemKind::DifferentUserName);
+    let report = run.finish().await;
     assert_eq!(problems(&report), [(EntryProblemKind::NotApplied, "person1")]);
     assert_eq!(account(&app, &id).await.groups, []);
 }

@@ -27,7 +27,7 @@ impl DirectoryRun {
         if confirmation != Confirmation::Valid {
             return Ok(confirmation);
         }
-        match self.commit_confirmation(plan.waiting.len()).await {
+        match self.commit_confirmation(plan.waiting_count()).await {
             Ok(()) => Ok(Confirmation::Valid),
             Err(AdminError::Refused(_)) => Ok(Confirmation::Outdated),
             Err(AdminError::InternalError(error)) => Err(error),

@@ -194,7 +194,7 @@ impl DirectoryRun {
     /// the run if it would have taken access away.
     async fn apply(&self, plan: &mut Plan<'_>) -> Result<Option<Failure>, InternalError> {
         let invites = self.active.settings().invites;
-        self.active.progress.send_modify(|progress| progress.total = Some(plan.changes.len()));
+        self.active.progress.send_modify(|progress| progress.total = Some(plan.changes.len() + plan.names.len()));
 
         let mut failure = None;
         for change in std::mem::take(&mut plan.changes) {
@@ -206,6 +206,18 @@ impl DirectoryRun {
             match problem {
                 None => plan.changes.push(change),
                 Some(kind) => plan.problems.push(EntryProblem { kind, person: change.person() }),
+            }
+            self.active.finish_change().await;
+        }
+
+        for change in std::mem::take(&mut plan.names) {
+            let problem = self.service.as_directory.apply_login_name(&change).await?;
+            if problem.is_some() && change.name.is_none() {
+                failure = Some(Failure::AccessNotEnded);
+            }
+            match problem {
+                None => plan.names.push(change),
+                Some(kind) => plan.problems.push(EntryProblem { kind, person: change.person }),
             }
             self.active.finish_change().await;
         }

@@ -9,6 +9,7 @@ mod codec;
 mod codes;
 mod fuzz;
 mod lockout;
+mod login_names;
 mod outages;
 mod records;
 mod retransmissions;

@@ -113,6 +113,7 @@ const fn verb(kind: ChangeKind) -> &'static str {
         ChangeKind::Update => "update",
         ChangeKind::Enable => "enable",
         ChangeKind::Create => "create",
+        ChangeKind::LoginName => "rename",
     }
 }
 
@@ -142,6 +143,9 @@ fn change(change: &PlannedChange) -> String {
         (!change.joins.is_empty()).then(|| format!("joins {}", list(&change.joins))),
         change.person.name.as_ref().filter(|_| change.is_renamed).map(|name| format!("gets the display name {name}")),
         change.proposed_address.as_ref().map(|address| format!("{address} is proposed")),
+        change.drops_login_name().then(|| "loses the old login name".to_owned()),
+        change.login_name.as_ref().map(|name| format!("gets the login name {name}")),
+        change.login_name_holder.as_ref().map(|address| format!("{address} loses this name")),
     ];
     let effects: Vec<_> = effects.into_iter().flatten().collect();
     let line = format!("{:7}  {}", verb(change.kind), person(&change.person));

@@ -33,6 +33,8 @@ fn change(kind: ChangeKind, name: &str) -> PlannedChange {
         leaves: Vec::new(),
         is_renamed: false,
         proposed_address: None,
+        login_name: None,
+        login_name_holder: None,
     }
 }
 

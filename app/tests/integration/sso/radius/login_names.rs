@@ -1,0 +1,132 @@
+//! Whose code passes for a name from the directory.
+
+use std::sync::Arc;
+
+use postern_admin::DirectoryRequest;
+use postern_directory::Entry;
+use postern_identity::users::tables;
+use postern_testing::MemoryStore;
+
+use super::setup::{Client, Outcome, STEP};
+use crate::harness::restore::{back_up, restore_over};
+use crate::harness::{FakeDirectory, Phone, ResultExt, TestApp};
+
+const ANNA: &str = "anna@example.org";
+const ADAM: &str = "adam@example.org";
+
+/// Returns a client, a directory with Anna as `asmith`, and her authenticator app.
+async fn company() -> (Client, FakeDirectory, Phone) {
+    let app = TestApp::open().await;
+    let directory = FakeDirectory::default();
+    directory.connect(&app, FakeDirectory::settings(&[]));
+    directory.add(FakeDirectory::entry("asmith", ANNA, &[]));
+    app.confirm_directory().await;
+
+    let ssh = Client::ssh(&app).await;
+    let anna = enrol(&ssh, ANNA).await;
+    (ssh, directory, anna)
+}
+
+async fn enrol(ssh: &Client, address: &str) -> Phone {
+    Box::pin(async { ssh.app.visitor().await.sign_in(address).await.enrol_totp().await }).await
+}
+
+fn adam_as(name: &str) -> Entry {
+    Entry { user_name: Some(name.to_owned()), ..FakeDirectory::entry("adam", ADAM, &[]) }
+}
+
+async fn passes(ssh: &Client, name: &str, phone: &Phone) -> bool {
+    ssh.app.advance(STEP);
+    ssh.log_in(name, phone.code(ssh.app.now())).await == Outcome::Accept
+}
+
+#[tokio::test]
+async fn rename_drops_the_old_name_at_once_and_new_names_need_a_confirmation() {
+    let (ssh, directory, anna) = company().await;
+    assert!(passes(&ssh, "asmith", &anna).await);
+
+    directory.edit("asmith", |entry| entry.user_name = Some("ajones".to_owned()));
+    directory.add(adam_as("asmith"));
+    let digest = ssh.app.sync_directory().await.digest.expect("waiting names");
+    let adam = enrol(&ssh, ADAM).await;
+    for (name, phone) in [("asmith", &anna), ("ajones", &anna), ("asmith", &adam), ("asmith2", &adam)] {
+        assert!(!passes(&ssh, name, phone).await, "{name}");
+    }
+    assert!(passes(&ssh, ANNA, &anna).await);
+
+    ssh.app.run_directory(DirectoryRequest::Confirm(digest)).await;
+    assert!(passes(&ssh, "ajones", &anna).await);
+    assert!(passes(&ssh, "asmith", &adam).await);
+    assert!(!passes(&ssh, "asmith", &anna).await);
+}
+
+#[tokio::test]
+async fn name_that_is_too_long_for_a_user_name_works_in_full() {
+    let (ssh, directory, _) = company().await;
+    directory.add(adam_as("Adam.Vandenberghe-Smith"));
+    ssh.app.sync_directory().await;
+    let adam = enrol(&ssh, ADAM).await;
+
+    assert!(passes(&ssh, "adam.vandenberghe-SMITH", &adam).await);
+    assert!(!passes(&ssh, "adam.vandenberghe-sm", &adam).await);
+}
+
+#[tokio::test]
+async fn unlinked_account_loses_its_name_only_by_a_confirmation() {
+    let (ssh, directory, _) = company().await;
+    let guest = enrol(&ssh, "smith@example.org").await;
+    directory.add(adam_as("smith"));
+
+    let report = ssh.app.sync_directory().await;
+    assert_eq!(report.waiting[0].login_name_holder.as_deref(), Some("smith@example.org"));
+    assert!(passes(&ssh, "smith", &guest).await);
+
+    ssh.app.confirm_directory().await;
+    assert!(!passes(&ssh, "smith", &guest).await);
+    assert!(passes(&ssh, "smith", &enrol(&ssh, ADAM).await).await);
+}
+
+#[tokio::test]
+async fn name_of_a_leaver_goes_to_a_joiner_in_one_confirmed_run() {
+    let (ssh, directory, _) = company().await;
+    directory.remove("asmith");
+    directory.add(adam_as("asmith"));
+
+    ssh.app.confirm_directory().await;
+
+    assert!(passes(&ssh, "asmith", &enrol(&ssh, ADAM).await).await);
+    let anna = ssh.app.portal.admin.inspection().account(&ANNA).await.done();
+    assert_eq!(anna.directory.expect("a link").login_name, None);
+}
+
+#[tokio::test]
+async fn restore_keeps_login_names() {
+    let (ssh, directory, anna) = company().await;
+    let app = &ssh.app;
+    directory.edit("asmith", |entry| entry.user_name = Some("ajones".to_owned()));
+    app.confirm_directory().await;
+
+    let store = Arc::new(MemoryStore::default());
+    restore_over(&*store, &back_up(&app.portal, app.now()).await, app.now()).await.expect("a restore");
+    let restored = app.over(store).await;
+    restored.portal.maintenance.rebuild_if_needed().await.expect("a store");
+    restored.advance(STEP * 10);
+
+    assert!(passes(&ssh.via(&restored), "ajones", &anna).await);
+}
+
+#[tokio::test]
+async fn upgrade_keeps_the_logins_of_linked_accounts_without_a_confirmation() {
+    let (ssh, _, anna) = company().await;
+    let app = &ssh.app;
+    let records = &app.portal.backend.records;
+    let key = tables::user(app.portal.admin.inspection().account(&ANNA).await.done().id.parse().expect("an id"));
+    let (mut user, _) = records.load(&key, app.now()).await.expect("a store").expect("Anna");
+    user.account.as_mut().and_then(|account| account.directory.as_mut()).expect("a link").login_name = None;
+    records.put(&key, &user, None, app.now()).await.expect("a store");
+
+    app.upgrade_from_0_2_0().await;
+
+    assert!(passes(&ssh, "asmith", &anna).await);
+    assert_eq!(app.sync_directory().await.digest, None);
+}
