@@ -12,7 +12,6 @@ use postern_core::rules::sign_up::AllowListEntry;
 use postern_core::seal::Sealer;
 use postern_identity::applications::tables::is_application;
 use postern_identity::applications::{self, Application};
-use postern_identity::users::tables::USER;
 use postern_identity::users::{self, address_of, last_written};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -123,43 +122,6 @@ impl Dataset<'_> {
     }
 }
 
-/// Binds each app password to the stored applications that have its hosts.
-const BIND_APP_PASSWORDS: Step =
-    Step { uses: |key| key.name() == USER || is_application(key), apply: bind_app_passwords };
-
-fn bind_app_passwords(data: &mut Dataset<'_>) -> Result<(), InternalError> {
-    let mut ids = BTreeMap::new();
-    for (_, application) in data.read::<Application<GroupId>>(is_application) {
-        let hosts = application.proxy().into_iter().flat_map(|proxy| &proxy.hosts);
-        ids.extend(hosts.map(|host| (host.to_string(), application.id.clone())));
-    }
-
-    for (key, mut user) in data.read::<User>(|key| key.name() == USER) {
-        let Some(account) = user.account.as_mut().filter(|it| !it.app_passwords.is_empty()) else { continue };
-        for password in &mut account.app_passwords {
-            let stored = password.levels.keys().filter_map(|host| Some((host.clone(), ids.get(host)?.clone())));
-            password.applications = stored.collect();
-        }
-        data.put(&RecordKey::of(key, User::MAX_BYTES), &user)?;
-    }
-    Ok(())
-}
-
-/// Gives existing accounts time to add a required second factor or a first key.
-const OPEN_ENROLMENT_WINDOWS: Step = Step { uses: |key| key.name() == USER, apply: open_enrolment_windows };
-
-fn open_enrolment_windows(data: &mut Dataset<'_>) -> Result<(), InternalError> {
-    for (key, mut user) in data.read::<User>(|key| key.name() == USER) {
-        if let Some(account) = &mut user.account
-            && account.enrolment_window == EnrolmentWindow::default()
-        {
-            account.enrolment_window = EnrolmentWindow::starting_at(data.now);
-            data.put(&RecordKey::of(key, User::MAX_BYTES), &user)?;
-        }
-    }
-    Ok(())
-}
-
 /// Returns the migrations that data of `version` has yet to go through, or `None` if the version is unknown.
 pub fn pending_migrations(version: u32) -> Option<&'static [Migration]> {
     if version == STORE_VERSION {
@@ -172,6 +134,42 @@ pub fn pending_migrations(version: u32) -> Option<&'static [Migration]> {
 
 fn is_user(key: &Key) -> bool {
     key.name() == users::tables::USER
+}
+
+/// Binds each app password to the stored applications that have its hosts.
+const BIND_APP_PASSWORDS: Step = Step { uses: |key| is_user(key) || is_application(key), apply: bind_app_passwords };
+
+fn bind_app_passwords(data: &mut Dataset<'_>) -> Result<(), InternalError> {
+    let mut ids = BTreeMap::new();
+    for (_, application) in data.read::<Application<GroupId>>(is_application) {
+        let hosts = application.proxy().into_iter().flat_map(|proxy| &proxy.hosts);
+        ids.extend(hosts.map(|host| (host.to_string(), application.id.clone())));
+    }
+
+    for (key, mut user) in data.read::<User>(is_user) {
+        let Some(account) = user.account.as_mut().filter(|it| !it.app_passwords.is_empty()) else { continue };
+        for password in &mut account.app_passwords {
+            let stored = password.levels.keys().filter_map(|host| Some((host.clone(), ids.get(host)?.clone())));
+            password.applications = stored.collect();
+        }
+        data.put(&RecordKey::of(key, User::MAX_BYTES), &user)?;
+    }
+    Ok(())
+}
+
+/// Gives existing accounts time to add a required second factor or a first key.
+const OPEN_ENROLMENT_WINDOWS: Step = Step { uses: is_user, apply: open_enrolment_windows };
+
+fn open_enrolment_windows(data: &mut Dataset<'_>) -> Result<(), InternalError> {
+    for (key, mut user) in data.read::<User>(is_user) {
+        if let Some(account) = &mut user.account
+            && account.enrolment_window == EnrolmentWindow::default()
+        {
+            account.enrolment_window = EnrolmentWindow::starting_at(data.now);
+            data.put(&RecordKey::of(key, User::MAX_BYTES), &user)?;
+        }
+    }
+    Ok(())
 }
 
 /// Replaces each address in a stored rule with the account that has it. One without an account is removed, because it
