@@ -259,6 +259,15 @@ fn wider_rule_opens_a_path_if_it_asks_for_less_in_any_respect() {
 }
 
 #[test]
+fn wider_rule_that_allows_app_passwords_opens_a_path_of_level_3() {
+    let access = Access::Restricted(Requirement { allows_app_passwords: true, ..Requirement::level(3) });
+    let earlier = rule(WIKI, &["/"], &["GET"], access);
+
+    let opens = [2, 3].map(|level| opens_a_path(&[&earlier, &rule(WIKI, &["/admin"], &[], restricted(level))]));
+    assert_eq!(opens, [false, true]);
+}
+
+#[test]
 fn only_a_wider_rule_that_gets_the_requests_opens_a_path() {
     let admin = rule(WIKI, &["/admin"], &["GET", "POST", "OPTIONS"], restricted(3));
 

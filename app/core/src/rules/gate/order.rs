@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::slice;
 
 use super::{HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules};
+use crate::rules::level::PASSKEY;
 
 impl Rules {
     /// Returns the restricted paths of a host for which an earlier, wider rule admits somebody whom their own rule
@@ -64,12 +65,14 @@ impl Rule {
     }
 }
 
-/// Returns whether `required` admits every session of `member` that has the level and the freshness of `met`. Groups
-/// change, so any account may also belong to any other entry.
+/// Returns whether `required` admits every request of `member` that satisfies `met`. Groups change, so any account
+/// may also belong to any other entry.
 fn always_admits(required: &Requirement, member: &Member, met: &Requirement) -> bool {
     for alternative in required.alternatives() {
         let is_fresh = alternative.max_age.is_none_or(|limit| met.max_age.is_some_and(|age| age <= limit));
-        if met.level < alternative.level || !is_fresh {
+        let adds_app_passwords =
+            alternative.level == PASSKEY && met.allows_app_passwords && !alternative.allows_app_passwords;
+        if met.level < alternative.level || !is_fresh || adds_app_passwords {
             return false;
         }
         if alternative.members.contains(member) || alternative.members.contains(&Member::Everyone) {
