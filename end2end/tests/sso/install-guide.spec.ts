@@ -130,10 +130,11 @@ function pageUrl(proxy: ReverseProxy, application: Application): string {
   return `https://${application.host}:${proxy.ports.https}/page?a=b`;
 }
 
-async function expectToOpen(page: Page, proxy: ReverseProxy, application: Application) {
-  await page.goto(pageUrl(proxy, application), { waitUntil: "commit" });
+async function expectToOpen(page: Page, proxy: ReverseProxy, application: Application, fragment = "") {
+  const url = pageUrl(proxy, application) + fragment;
+  await page.goto(url, { waitUntil: "commit" });
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(application.greeting);
-  expect(page.url()).toBe(pageUrl(proxy, application));
+  expect(page.url()).toBe(url);
 }
 
 /** The set-up link has not proved the administrator's address, so an email code is needed once. */
@@ -156,11 +157,18 @@ async function expectProtection(page: Page, stranger: APIRequestContext, origin:
 
   // The gate now allows this host, while the proxy does not know it yet.
   await addApplication(page, origin, notes);
-  await page.request.get(url, { headers: { host: NOTES } });
+  const misdirected = await page.request.get(url, { headers: { host: NOTES } });
+  expect(await misdirected.text(), "the proxy itself refuses").not.toContain("urn:postern");
   expect(wiki.requestedHosts).not.toContain(NOTES);
 
   await pasteConfiguration(page, proxy, notes);
-  await expectToOpen(page, proxy, notes);
+  const cookie = (await page.context().cookies(url)).map(({ name, value }) => `${name}=${value}`).join("; ");
+  expect((await stranger.get(url, { headers: { cookie } })).status()).toBe(200);
+  expect((await stranger.get(pageUrl(proxy, notes), { headers: { cookie } })).status(), "a cookie opens one host").toBe(401);
+
+  // Tabs that open at once race for the new host's cookie.
+  const tabs = await Promise.all([1, 2, 3].map(() => page.context().newPage()));
+  await Promise.all(tabs.map((tab, number) => expectToOpen(tab, proxy, notes, `#tab-${number}`)));
   await expectToOpen(page, proxy, wiki);
 }
 
