@@ -21,7 +21,8 @@ pub struct UserEdit<'a> {
     pub effects: Effects<'a>,
     /// The session that changes its own user, and when a visitor's record expires with it.
     pub(super) session: Option<(SessionHandle, Timestamp)>,
-    pub(super) before: Derived,
+    /// Boxed, because the future of a use case holds several edits.
+    pub(super) before: Box<Derived>,
     /// The change of address that this edit reverts.
     pub(super) restored_since: Option<ChangeNumber>,
 }

@@ -116,7 +116,7 @@ impl Users {
 
     /// Begins a change to a record for which the transaction has a condition already. Drops expired enrolments.
     pub fn edit_of(&self, id: UserId, mut user: User, now: Timestamp) -> UserEdit<'_> {
-        let before = Derived::of(&user, now);
+        let before = Box::new(Derived::of(&user, now));
         user.factors.retain(|factor| !factor.has_expired(now));
         UserEdit { id, user, effects: self.effects(id, now), session: None, before, restored_since: None }
     }

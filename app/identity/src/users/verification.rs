@@ -302,7 +302,7 @@ impl<'a> UserVerification<'a> {
             user,
             effects,
             session: Some((session.handle, session.expires_at)),
-            before,
+            before: Box::new(before),
             restored_since: None,
         }
     }

@@ -212,7 +212,7 @@ async fn slow_random_rotations_lose_no_user_and_accept_no_code_twice() {
         let mut model = Model::begin(seed).await;
         for step in 0..STEPS {
             model.step = step;
-            model.act().await;
+            Box::pin(model.act()).await;
             model.assert_users_reachable().await;
         }
         disabled += usize::from(model.disabled.is_some());
