@@ -86,6 +86,11 @@ export class Proxy {
     };
     const url = `${this.portal.origin.replace("mfa.postern.localhost", "127.0.0.1")}/api/v1/forward-auth`;
     const response = await route.fetch({ url, method: "GET", postData: "", headers, maxRedirects: 0 });
+    if (pathname.startsWith("/postern-gate/pass/")) {
+      // Playwright does not route the request that follows a redirect.
+      const { location, ...others } = response.headers();
+      return route.fulfill({ contentType: "text/html", headers: { ...others, refresh: `0; url=${location}` }, body: "" });
+    }
     if (response.status() !== 200) return route.fulfill({ response });
     if (this.isEmpty) return route.fulfill({ status: 204 });
     const form = `<form method="post" action="/save"><input name="text" aria-label="Text"><button>Save</button></form>`;
