@@ -16,7 +16,7 @@ local told = {
 local function gate(txn)
   local headers = {
     ["x-forwarded-method"] = { txn.sf:method() },
-    ["x-forwarded-proto"] = { txn.sf:ssl_fc() == 1 and "https" or "http" },
+    ["x-forwarded-proto"] = { txn.sf:ssl_fc() == "1" and "https" or "http" },
     -- Not req_hdr, which takes `a,b` for two hosts.
     ["x-forwarded-host"] = { txn.sf:req_fhdr("host") },
     ["x-forwarded-uri"] = { txn.sf:pathq() },

@@ -4,6 +4,7 @@ use std::net::SocketAddr;
 use std::path::Path;
 use std::process::Command;
 
+use rcgen::{CertifiedKey, generate_simple_self_signed};
 use serde_json::{Value, json};
 use tempfile::{NamedTempFile, TempDir};
 use testkit::app::{Backend, TestApp};
@@ -231,9 +232,13 @@ impl Proxy {
     }
 
     pub async fn haproxy(portal: SocketAddr, application: SocketAddr) -> Self {
+        Self::haproxy_with("", portal, application).await
+    }
+
+    async fn haproxy_with(bind_options: &str, portal: SocketAddr, application: SocketAddr) -> Self {
         let address = SocketAddr::from(([127, 0, 0, 1], free_port()));
         let main = deploy_file("haproxy.cfg", portal).replace("/etc/haproxy/", "");
-        let main = main.replace("127.0.0.1:8443", &address.to_string());
+        let main = main.replace("127.0.0.1:8443", &format!("{address} {bind_options}"));
         let main = main.replace("127.0.0.1:8080", &application.to_string());
         let main = main.replace("-i wiki.example.org", &format!("-i {} {PARTLY_PROTECTED_HOST}", HOSTS.join(" ")));
         // `allow` skips the rules after it.
@@ -540,4 +545,21 @@ async fn traefik_forwards_only_requests_that_stored_applications_allow() {
 async fn haproxy_forwards_only_requests_that_stored_applications_allow() {
     let app = portal_with_stored_applications().await;
     check_proxy(&app, &Proxy::haproxy(app.address, application().await).await).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn haproxy_reports_https_when_it_terminates_tls() {
+    let (app, _rules) = portal().await;
+    let CertifiedKey { cert, signing_key } = generate_simple_self_signed([HOSTS[0].to_owned()]).expect("a certificate");
+    let pem = NamedTempFile::new().expect("a file");
+    std::fs::write(pem.path(), [cert.pem(), signing_key.serialize_pem()].concat()).expect("written");
+    let tls = format!("ssl crt {}", pem.path().display());
+    let proxy = Proxy::haproxy_with(&tls, app.address, application().await).await;
+
+    let mut curl = Command::new("curl");
+    curl.args(["--silent", "--insecure", "--noproxy", "*", "--header", "Host: wiki.example.org"]);
+    let output = curl.arg(format!("https://{}/public", proxy.address)).output().expect("curl runs");
+
+    let echoed = String::from_utf8_lossy(&output.stdout);
+    assert!(echoed.contains(r#"["x-forwarded-proto","https"]"#), "{output:?}");
 }
