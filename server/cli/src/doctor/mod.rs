@@ -18,6 +18,7 @@ use postern_config::{CertificateFiles, Config};
 use postern_core::model::Timestamp;
 use postern_core::port::Clock as _;
 use postern_identity::applications::{Catalog, Source, Warning};
+use postern_identity::backend::Settings;
 use postern_listener::Certificate;
 use postern_platform::SystemClock;
 use rsntp::AsyncSntpClient;
@@ -125,7 +126,9 @@ async fn check_redis(config: &Config) -> Vec<Finding> {
 
 /// Checks the applications as the next start would find them.
 async fn check_applications(portal: &dyn Portal, config: &Config) -> Vec<Finding> {
-    let declared = Catalog::of_declarations(config.declarations(), &config.settings, SystemClock.now());
+    let settings = Settings { origin: config.public_origin.as_str().to_owned(), ..config.settings.clone() };
+    let declared = Catalog::of_declarations(config.declarations(), &settings, SystemClock.now());
+
     match operator::applications(portal, config).await {
         Ok(views) => applications::judge(views.into_iter().map(|it| (it.name.clone(), warnings(it, &declared)))),
         // A store that is empty or unavailable has nothing to add, and the store check reports it.
