@@ -184,12 +184,17 @@ impl LoginNameChange {
 
 /// Returns a hash of what these changes do to access. That includes the address of a new account, whose reader gets it.
 /// It leaves out display names and proposed addresses: whoever edits their own entry could keep changing those, to void
-/// the confirmation that takes their access.
+/// the confirmation that takes their access. For the same reason, a change that takes access counts only for what it takes.
 pub(super) fn digest(changes: &[Change<'_>], names: &[LoginNameChange]) -> String {
     let effect = |change: &Change<'_>| {
         let Change { account, after, login_name, .. } = change;
         let owner = account.map(|account| account.id.to_string()).or_else(|| change.address());
-        json!([owner, after.id, after.status, after.groups, login_name]).to_string()
+        match change.kind() {
+            ChangeKind::Disable => json!([owner, after.id]),
+            _ if change.takes_access() => json!([owner, after.id, change.leaves().collect::<Vec<_>>()]),
+            _ => json!([owner, after.id, after.status, after.groups, login_name]),
+        }
+        .to_string()
     };
     let mut effects: Vec<String> = changes.iter().map(effect).collect();
     effects.extend(names.iter().map(|it| json!([it.person.entry, it.person.address, it.name]).to_string()));

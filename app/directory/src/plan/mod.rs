@@ -18,7 +18,7 @@ use postern_core::model::{EmailAddress, EntryStatus, GroupName, MAX_MEMBERSHIPS,
 pub use change::{Change, KnownAccount, LoginNameChange, Resolution};
 pub use entries::Entries;
 
-use super::report::{Conflict, EntryProblem, EntryProblemKind, Hold, Proposal, Report};
+use super::report::{ChangeKind, Conflict, EntryProblem, EntryProblemKind, Hold, Proposal, Report};
 use super::runs::Outcome;
 use entries::{CheckedEntry, Presence};
 use hold::HoldPolicy;
@@ -85,9 +85,11 @@ pub fn plan<'a>(entries: &Entries, situation: &Situation<'a>) -> Plan<'a> {
     plan.hold = policy.hold;
     (plan.waiting, plan.changes) = changes.into_iter().partition(|change| policy.must_wait(change));
 
-    // Otherwise people could void the confirmation of a hold by renaming their entry, or get a name along with it.
+    // Names and adoptions depend on what people can edit in their entry. Offered during a hold, they could void its
+    // confirmation, or be granted along with it.
     if plan.hold.is_some_and(|hold| hold != Hold::FirstRun) {
         plan.waiting_names.clear();
+        plan.waiting.retain(|change| change.kind() != ChangeKind::Adopt);
     }
     plan
 }

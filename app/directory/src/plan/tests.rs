@@ -1,6 +1,6 @@
 use super::*;
 use crate::reader::Entry;
-use crate::report::{ChangeKind, ConflictKind};
+use crate::report::ConflictKind;
 
 const NOW: Timestamp = Timestamp::from_secs(1_000_000);
 
@@ -399,6 +399,37 @@ fn person_in_a_held_plan_cannot_void_its_confirmation_by_editing_their_entry() {
     case.entries[0].user_name = Some("zoe".to_owned());
 
     assert_eq!(case.report().digest, Some(digest));
+}
+
+#[test]
+fn adoption_cannot_void_the_confirmation_of_held_leavers() {
+    let mut case = Case::company(6);
+    case.accounts.extend(["dan", "eve"].map(local));
+    case.entries = vec![entry("dan")];
+    let digest = case.report().digest.expect("a hold");
+
+    for edited in [renamed("dan", "zoe"), impostor("dan", "eve"), impostor("dan", "nobody")] {
+        case.entries = vec![edited];
+        assert_eq!(case.report().digest.as_ref(), Some(&digest));
+        assert_eq!(case.waiting(), [ChangeKind::Disable; 6]);
+        assert!(!case.changes().contains(&ChangeKind::Adopt));
+    }
+}
+
+#[test]
+fn joining_a_group_does_not_void_the_confirmation_that_takes_access() {
+    for is_disabled in [false, true] {
+        let mut case = Case::company(6);
+        for entry in &mut case.entries {
+            entry.is_disabled = is_disabled;
+            entry.groups.clear();
+        }
+        let digest = case.report().digest.expect("a hold");
+
+        case.entries[0].groups = names(&["choir"]);
+
+        assert_eq!(case.report().digest, Some(digest));
+    }
 }
 
 #[test]
