@@ -139,10 +139,14 @@ fn address(DisplayAddress { address, ascii_address }: &DisplayAddress) -> String
     }
 }
 
-/// Confirms that an account is disabled, and names the applications that could not be told.
-pub fn account_disabled(applications_without_logout: &[String]) -> String {
+/// Confirms that an account is disabled, and names the applications that could not be told, if they are known.
+pub fn account_disabled(applications_without_logout: Option<&[String]>) -> String {
+    let Some(names) = applications_without_logout else {
+        return "Done.\nCould not list the applications without a back-channel logout URI: check the account's sessions there.\n".to_owned();
+    };
+
     let warning = |name: &String| format!("{name} has no back-channel logout URI: end the account's sessions there.");
-    lines(std::iter::once("Done.".to_owned()).chain(applications_without_logout.iter().map(warning)))
+    lines(std::iter::once("Done.".to_owned()).chain(names.iter().map(warning)))
 }
 
 pub fn accounts(accounts: &[AccountSummary]) -> String {

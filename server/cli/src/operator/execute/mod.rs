@@ -4,6 +4,7 @@ mod checks;
 mod directory;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Debug;
 
 use data_encoding::BASE64;
 use futures::{Stream, TryStreamExt as _, stream};
@@ -209,10 +210,7 @@ async fn accounts(
         Command::SetName { account, name } => done(admin.accounts().set_display_name(&account.name, &name).await?),
         Command::Disable(account) => {
             admin.accounts().disable(&account.name).await?;
-            let names = admin.diagnosis().applications_without_logout(&account.name).await?;
-            Output::new(&json!({ "done": true, "applications_without_logout": names }), |_| {
-                text::account_disabled(&names)
-            })
+            account_disabled(admin.diagnosis().applications_without_logout(&account.name).await)
         }
         Command::Enable(account) => done(admin.accounts().enable(&account.name).await?),
         Command::EndSessions(account) => done(admin.accounts().end_all_sessions(&account.name).await?),
@@ -466,4 +464,25 @@ impl From<UseCaseError<ClientRefusal>> for CommandError {
 
 fn failed(message: &str) -> Reply {
     Reply::Failed(Failure(message.to_owned()))
+}
+
+/// Reports that an account is disabled, even if the lookup of its applications without a logout has failed.
+fn account_disabled(lookup: Result<Vec<String>, impl Debug>) -> Output {
+    let names = best_effort("list_applications", lookup.map_err(|error| format!("{error:?}")));
+    let json = json!({ "done": true, "applications_without_logout": names });
+    Output::new(&json, |_| text::account_disabled(names.as_deref()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn disabling_succeeds_with_a_warning_if_the_applications_cannot_be_listed() {
+        let output = account_disabled(Err("the store is unavailable"));
+
+        assert!(!output.has_failed);
+        assert_eq!(output.json, json!({ "done": true, "applications_without_logout": null }));
+        assert!(output.text.starts_with("Done.\nCould not list"), "{}", output.text);
+    }
 }
