@@ -42,6 +42,7 @@ admin-refusal-former-address = Derzeit hat kein Konto diese Adresse. Um das Kont
 admin-refusal-unknown-fingerprint = Kein Schlüssel dieses Kontos hat diesen Fingerabdruck. Lassen Sie ihn sich noch einmal vorlesen.
 admin-refusal-no-invitation = Für diese Adresse gibt es keine Einladung.
 admin-refusal-never-signed-in = Die Einladung wurde noch nicht angenommen.
+admin-refusal-enrolment-missed = Diese Person hat nicht rechtzeitig einen zweiten Faktor hinzugefügt. Sie braucht einen Link zur Wiederherstellung oder eine neue Einrichtungsfrist.
 admin-refusal-no-reminder-needed = Diese Person hat bereits einen solchen Faktor.
 admin-refusal-administrators-invitation = Diese Einladung stammt von einem Administrator. Sie können sie erneut senden, aber nur ein Administrator kann sie ändern oder widerrufen.
 admin-refusal-outside-address = Sie können nur Adressen ohne „+“ in den Domains Ihrer Organisation einladen. Bitten Sie einen Administrator, diese Person einzuladen.

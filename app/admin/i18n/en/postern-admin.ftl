@@ -42,6 +42,7 @@ admin-refusal-former-address = No account has this address now. To change the ac
 admin-refusal-unknown-fingerprint = No key of this account has this fingerprint. Ask the person to read it again.
 admin-refusal-no-invitation = This address has no invitation.
 admin-refusal-never-signed-in = The invitation has not been accepted yet.
+admin-refusal-enrolment-missed = This person did not add a second factor in time. They need a recovery link or a new enrolment window.
 admin-refusal-no-reminder-needed = This person has such a factor already.
 admin-refusal-administrators-invitation = An administrator sent this invitation. You can resend it, but only an administrator can change or revoke it.
 admin-refusal-outside-address = You can invite only addresses at your organisation’s domains, without a “+”. Ask an administrator to invite this person.

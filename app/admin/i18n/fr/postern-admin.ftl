@@ -42,6 +42,7 @@ admin-refusal-former-address = Aucun compte n’a cette adresse actuellement. Po
 admin-refusal-unknown-fingerprint = Aucune clé de ce compte n’a cette empreinte. Demandez à la personne de la relire.
 admin-refusal-no-invitation = Il n’y a pas d’invitation pour cette adresse.
 admin-refusal-never-signed-in = L’invitation n’a pas encore été acceptée.
+admin-refusal-enrolment-missed = Cette personne n’a pas ajouté de second facteur à temps. Il lui faut un lien de récupération ou un nouveau délai de configuration.
 admin-refusal-no-reminder-needed = Cette personne a déjà un tel facteur.
 admin-refusal-administrators-invitation = Cette invitation provient d’un administrateur. Vous pouvez la renvoyer, mais seul un administrateur peut la modifier ou la révoquer.
 admin-refusal-outside-address = Vous ne pouvez inviter que des adresses des domaines de votre organisation, sans signe plus. Demandez à un administrateur d’inviter cette personne.

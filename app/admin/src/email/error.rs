@@ -1,7 +1,7 @@
 //! The refusals of the use cases for test emails and reminders.
 
 use postern_core::model::Timestamp;
-use postern_web::api::{Problem, ToProblem};
+use postern_web::api::{Problem, ToProblem, problem_kind};
 use serde::{Deserialize, Serialize};
 
 use super::problems::{NEVER_SIGNED_IN, NO_REMINDER_NEEDED, TEST_EMAIL_FAILED, TOO_MANY_EMAILS, TOO_MANY_TEST_EMAILS};
@@ -25,6 +25,8 @@ pub enum EmailRefusal {
     NeverSignedIn,
     /// The person has the factor that a reminder would ask for.
     NoReminderNeeded,
+    /// The person has not added a required second factor in time, and cannot sign in to add one.
+    EnrolmentMissed,
 }
 
 wraps!(EmailRefusal);
@@ -45,6 +47,7 @@ impl EmailRefusal {
             Self::TestEmailFailed { reply } => t!("admin-refusal-test-email-failed", reply = reply),
             Self::NeverSignedIn => t!("admin-refusal-never-signed-in"),
             Self::NoReminderNeeded => t!("admin-refusal-no-reminder-needed"),
+            Self::EnrolmentMissed => t!("admin-refusal-enrolment-missed"),
         }
     }
 }
@@ -60,6 +63,7 @@ impl ToProblem for EmailRefusal {
             Self::TestEmailFailed { .. } => TEST_EMAIL_FAILED,
             Self::NeverSignedIn => NEVER_SIGNED_IN,
             Self::NoReminderNeeded => NO_REMINDER_NEEDED,
+            Self::EnrolmentMissed => problem_kind::SECOND_FACTOR_NEEDED,
         };
         Problem::new(kind, self.message())
     }

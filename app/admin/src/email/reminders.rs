@@ -28,35 +28,38 @@ impl Reminder {
     pub const SECOND_FACTOR: Self = Self { level: level::SECOND_FACTOR, application: None, starts_at: None };
     pub const PASSKEY: Self = Self { level: level::PASSKEY, application: None, starts_at: None };
 
-    /// Checks that the person can sign in to add something, and lacks it.
-    ///
-    /// # Errors
-    /// Fails if the account is disabled, has never signed in, or needs no reminder.
-    pub fn check(&self, user: &User) -> Result<(), EmailRefusal> {
-        if user.is_disabled() {
-            return Err(Refusal::AccountDisabled.into());
-        }
-        if user.is_invited() {
-            return Err(EmailRefusal::NeverSignedIn);
-        }
-        if strongest_factor(user).level() >= self.level {
-            return Err(EmailRefusal::NoReminderNeeded);
-        }
-        Ok(())
-    }
-
     const fn needs_passkey(&self) -> bool {
         self.level >= level::PASSKEY
     }
 }
 
 impl EmailService {
+    /// Checks that the person can sign in to add something, and lacks it.
+    ///
+    /// # Errors
+    /// Fails if the account is disabled, has never signed in, has missed its enrolment window, or needs no reminder.
+    pub(crate) fn check_reminder(&self, user: &User, reminder: &Reminder) -> Result<(), EmailRefusal> {
+        if user.is_disabled() {
+            return Err(Refusal::AccountDisabled.into());
+        }
+        if user.is_invited() {
+            return Err(EmailRefusal::NeverSignedIn);
+        }
+        if strongest_factor(user).level() >= reminder.level {
+            return Err(EmailRefusal::NoReminderNeeded);
+        }
+        if self.users.has_missed_enrolment(user, self.backend.now()) {
+            return Err(EmailRefusal::EnrolmentMissed);
+        }
+        Ok(())
+    }
+
     /// Emails a reminder in the person's language. Its link leads to the sign-in, and grants nothing.
     ///
     /// # Errors
     ///
     /// `NoReminderNeeded` if the person has such a factor, `NeverSignedIn` if they are only invited,
-    /// `TooManyEmails` and [`Refusal::AccountDisabled`].
+    /// `EnrolmentMissed`, `TooManyEmails` and [`Refusal::AccountDisabled`].
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn remind(&self, account: AccountRef<'_>, reminder: &Reminder) -> Result<()> {
         let id = self.targets.find_target(SupportAccounts, account).await?.id;
@@ -65,7 +68,7 @@ impl EmailService {
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.targets.edit(&mut tx, id).await?;
-            reminder.check(&edit.user)?;
+            self.check_reminder(&edit.user, reminder)?;
             let address = address_of(&edit.user)?.ok_or(RequestRefusal::NoAccount)?;
             if !tx.is_retry() {
                 self.count_email_to(&address).await?;

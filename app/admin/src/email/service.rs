@@ -40,7 +40,7 @@ pub struct EmailService {
     pub(super) operator: Operator,
     pub(super) targets: Targets,
     pub(super) backend: Arc<Backend>,
-    users: Users,
+    pub(super) users: Users,
     repository: UserRepository,
     audit: AuditLog,
     pub(super) emails: EmailQueue,

@@ -280,7 +280,8 @@ impl PeopleService {
                 skip_invitation(action, user)
             }
             BulkAction::Remind => {
-                Reminder::SECOND_FACTOR.check(user).err().map(|refusal| Skip::Refused(refusal.into()))
+                let refusal = self.email_service.check_reminder(user, &Reminder::SECOND_FACTOR).err()?;
+                Some(Skip::Refused(refusal.into()))
             }
             BulkAction::OpenEnrolment if user.is_disabled() => Some(Skip::AlreadyDisabled),
             BulkAction::OpenEnrolment if user.is_invited() => Some(Skip::NotAccepted),

@@ -5,10 +5,11 @@ use postern_admin::{
     Selection, Skip,
 };
 use postern_core::model::{GroupName, Language, Refusal, UserId};
+use postern_identity::backend::Settings;
 use postern_identity::users::Invitee;
 use strum::IntoEnumIterator as _;
 
-use crate::harness::accounts::{BOB, HOUR, email_account, with_totp};
+use crate::harness::accounts::{BOB, HOUR, email_account, invitation_token, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp};
 
 async fn id_of(app: &TestApp, address: &str) -> UserId {
@@ -113,6 +114,24 @@ async fn reminder_asks_only_for_what_the_person_lacks() {
     assert_eq!(admin.email().remind(&BOB, &passkey).await.refusal(), EmailRefusal::NeverSignedIn);
     admin.accounts().disable(&ADA).await.done();
     assert_eq!(admin.email().remind(&ADA, &passkey).await.refusal(), Refusal::AccountDisabled.into());
+}
+
+#[tokio::test]
+async fn person_who_has_missed_enrolment_is_reminded_only_in_a_new_window() {
+    let app = TestApp::with(Settings { require_second_factor: true, ..Settings::default() }).await;
+    let admin = &app.portal.admin;
+    let ada = invite(&app, ADA).await;
+    let token = invitation_token(&app).await;
+    let _session = app.visitor().await.accept_invitation(&token).await.done();
+    app.advance(HOUR * 24 * 7);
+
+    let selection = Selection::People(vec![ada]);
+    let preview = admin.people().preview_bulk_action(BulkAction::Remind, None, selection).await.done();
+    assert_eq!(preview.entries[0].skip, Some(Skip::Refused(EmailRefusal::EnrolmentMissed.into())));
+    assert_eq!(admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal(), EmailRefusal::EnrolmentMissed);
+
+    admin.accounts().open_enrolment_window(&ADA).await.done();
+    admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.done();
 }
 
 #[tokio::test]
