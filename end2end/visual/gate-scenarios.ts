@@ -59,7 +59,7 @@ export class Proxy {
   passesCookies = true;
   /** Whether the gate cookie is deleted before each request, as if the browser had rejected it. */
   losesCookie = false;
-  /** Whether allowed requests get an empty response, so that the browser does not navigate. */
+  /** Whether the exchange for a gate cookie gets an empty response, so that the browser does not navigate. */
   isEmpty = false;
 
   constructor(private readonly context: BrowserContext, private readonly portal: Postern) {}
@@ -70,7 +70,9 @@ export class Proxy {
 
   private async response(route: Route) {
     const { host, pathname, search } = new URL(route.request().url());
-    if (this.losesCookie) await this.context.clearCookies({ name: "__Secure-postern-gate" });
+    const isExchange = pathname.startsWith("/postern-gate/pass/");
+    if (isExchange && this.isEmpty) return route.fulfill({ status: 204 });
+    if (this.losesCookie) await this.context.clearCookies({ name: "__Host-postern-gate" });
     const { referer } = route.request().headers();
     const cookies = this.passesCookies ? await this.context.cookies(route.request().url()) : [];
     const headers = {
@@ -86,13 +88,14 @@ export class Proxy {
     };
     const url = `${this.portal.origin.replace("mfa.postern.localhost", "127.0.0.1")}/api/v1/forward-auth`;
     const response = await route.fetch({ url, method: "GET", postData: "", headers, maxRedirects: 0 });
-    if (pathname.startsWith("/postern-gate/pass/")) {
-      // Playwright does not route the request that follows a redirect.
-      const { location, ...others } = response.headers();
-      return route.fulfill({ contentType: "text/html", headers: { ...others, refresh: `0; url=${location}` }, body: "" });
+    if (isExchange) {
+      // Playwright does not route the request that follows a redirect. Like a redirect, the script keeps the fragment.
+      const { location, "content-security-policy": _policy, "content-length": _length, ...others } = response.headers();
+      const body = `<script>location.replace(${JSON.stringify(location)} + location.hash)</script>
+        <noscript><meta http-equiv="refresh" content="0; url=${location}"></noscript>`;
+      return route.fulfill({ contentType: "text/html", headers: others, body });
     }
     if (response.status() !== 200) return route.fulfill({ response });
-    if (this.isEmpty) return route.fulfill({ status: 204 });
     const form = `<form method="post" action="/save"><input name="text" aria-label="Text"><button>Save</button></form>`;
     const body = `<h1>Hello ${response.headers()["remote-email"]}</h1><p>${route.request().postData() ?? ""}</p>${form}`;
     return route.fulfill({ contentType: "text/html", body });
