@@ -54,7 +54,7 @@ export const applicationsScenarios: Record<string, ConsoleScenario> = {
     await admin.go("/applications/new");
     await checkpoint("console-application-new");
     await admin.follow("/applications/new/reverse-proxy");
-    await admin.submit("applications/add-proxy", { name: "Notes", hosts: "notes.example.com", group: ["staff"] });
+    await admin.submit("applications/add-proxy", { name: "Notes", hosts: "notes!example.com", group: ["staff"] });
     await expect(page.locator('[name="hosts"]')).toHaveAttribute("aria-invalid", "true");
     await checkpoint("console-application-new-proxy-refused");
   },
