@@ -53,6 +53,9 @@ pub struct Account {
     pub second_factor_required_at: Option<Timestamp>,
     /// When an operator disabled the account. See also [`Self::disabled_since`].
     pub disabled_at: Option<Timestamp>,
+    /// The end date: the first instant at which the account has no access.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ends_at: Option<Timestamp>,
     /// Set if the account follows an entry of the directory.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub directory: Option<Box<DirectoryLink>>,
@@ -177,6 +180,7 @@ impl Account {
             enrolment_window: EnrolmentWindow::starting_at(now),
             second_factor_required_at: None,
             disabled_at: None,
+            ends_at: None,
             directory: None,
             role: None,
             hardware_tokens: Vec::new(),
@@ -446,6 +450,7 @@ mod tests {
             enrolment_window: _,
             second_factor_required_at: _,
             disabled_at: _,
+            ends_at: _,
             directory: _,
             address_history: _,
             created_at: _,

@@ -148,6 +148,16 @@ impl User {
         self.account.as_ref().is_some_and(|account| account.disabled_since().is_some())
     }
 
+    /// Returns the account's [end date](Account::ends_at).
+    pub fn ends_at(&self) -> Option<Timestamp> {
+        self.account.as_ref()?.ends_at
+    }
+
+    /// Returns whether the account's end date has passed.
+    pub fn has_ended(&self, now: Timestamp) -> bool {
+        self.ends_at().is_some_and(|ends_at| ends_at <= now)
+    }
+
     /// Returns the invitation of an account that has never signed in.
     pub fn invitation(&self) -> Option<&PendingInvitation> {
         self.account.as_ref()?.invitation.as_ref()

@@ -44,6 +44,9 @@ pub struct PersonRow {
     pub addresses: Vec<String>,
     pub groups: Vec<GroupId>,
     pub standing: Standing,
+    /// The end date. `standing` follows it only once the upkeep has disabled the account.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ends_at: Option<Timestamp>,
     pub has_role: bool,
     /// Whether a security key is waiting for approval.
     #[serde(default)]
@@ -89,6 +92,7 @@ impl PersonRow {
             addresses: address.iter().chain(account.address_history()).map(EmailAddress::normalized).collect(),
             groups: account.groups.clone(),
             standing: standing(user),
+            ends_at: account.ends_at,
             has_role: account.role.is_some(),
             has_unapproved_key: user.has_unapproved_key(),
             has_invitation: invitation.is_some(),
@@ -106,6 +110,11 @@ impl PersonRow {
             entry: account.source_entry().cloned().map(Box::new),
             login_name: account.directory_login_name().map(str::to_owned),
         })
+    }
+
+    /// Returns whether the account's end date has passed.
+    pub fn has_ended(&self, now: Timestamp) -> bool {
+        self.ends_at.is_some_and(|ends_at| ends_at <= now)
     }
 }
 
