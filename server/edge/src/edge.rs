@@ -141,8 +141,8 @@ impl Edge {
                     in_flight.admit(limited_network, permit);
                 }
                 let origin = summary.origin.as_ref();
-                let locale =
-                    language::locale(&parts, origin.map_or_else(|| self.site.is_https(), PublicOrigin::is_https));
+                let is_https = origin.map_or_else(|| self.site.is_https(), PublicOrigin::is_https);
+                let locale = language::locale(&parts, is_https, self.site.time_zone().clone());
                 let dispatch = pin!(self.dispatch(&summary, parts, &mut body, route, handlers));
                 let response = i18n::scope(locale, self.observe(&summary, self.confirm(&summary, dispatch)));
                 with_request_origin(origin.map(PublicOrigin::to_string), response).await

@@ -3,15 +3,16 @@
 use http::request::Parts;
 use http::uri::PathAndQuery;
 use http::{Method, Uri};
+use postern_core::model::TimeZone;
 use postern_identity::i18n::Locale;
 use postern_web::session::browser;
 use postern_web::ui::path::{QUERY_PARAMETERS, is_local};
 
 /// Returns the locale of a request. Loading the session of an account changes its language.
-pub fn locale(request: &Parts, https: bool) -> Locale {
+pub fn locale(request: &Parts, https: bool, time_zone: TimeZone) -> Locale {
     let is_safe_method = matches!(request.method, Method::GET | Method::HEAD);
     let page = is_safe_method.then(|| return_path(&request.uri)).flatten();
-    Locale { language: browser::language(&request.headers, https), page }
+    Locale { language: browser::language(&request.headers, https), time_zone, page }
 }
 
 /// Returns the URL to return to after a language switch. Unrecognised query strings are dropped.

@@ -189,8 +189,12 @@ pub async fn send_test_email(
     now: Timestamp,
     entropy: &dyn Entropy,
 ) -> anyhow::Result<()> {
-    let sender =
-        Sender { portal: &config.settings.name, origin: config.public_origin.as_str(), branding: &config.branding };
+    let sender = Sender {
+        portal: &config.settings.name,
+        origin: config.public_origin.as_str(),
+        branding: &config.branding,
+        time_zone: &config.settings.time_zone,
+    };
     let email = i18n::with_language(language, || email::test(sender, to, now));
     let mut id = [0; 16];
     entropy.fill(&mut id);

@@ -10,4 +10,4 @@ pub mod tls_client;
 pub mod tls_error;
 pub mod workers;
 
-pub use system::{SystemClock, SystemEntropy, prepare_tls};
+pub use system::{SystemClock, SystemEntropy, prepare_tls, system_time_zone};

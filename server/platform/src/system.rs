@@ -2,7 +2,7 @@
 
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use postern_core::model::Timestamp;
+use postern_core::model::{TimeZone, Timestamp};
 use postern_core::port::{Clock, Entropy};
 
 /// The system clock. No other code reads it.
@@ -40,6 +40,11 @@ impl Entropy for SystemEntropy {
             std::process::abort();
         }
     }
+}
+
+/// Returns the time zone of this machine, from `TZ` or `/etc/localtime`. Returns `None` if it has no IANA name.
+pub fn system_time_zone() -> Option<TimeZone> {
+    jiff::tz::TimeZone::try_system().ok()?.iana_name()?.parse().ok()
 }
 
 /// Installs rustls's default crypto provider, which HTTP clients need.

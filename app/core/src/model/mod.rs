@@ -28,6 +28,7 @@ mod refusal;
 mod role;
 pub mod secret;
 mod time;
+mod time_zone;
 mod trusted_browser;
 pub mod typed_text;
 mod unlocks;
@@ -66,7 +67,8 @@ pub use radius::{FAILURE_PERIOD, FAILURES_FOR_LOCKOUT, RadiusFailures, RadiusRef
 pub use refusal::{Hint, NextAttempt, Refusal, SendLimit};
 pub use role::{AdminToken, AdminTokenValue, Permission, Role, RoleGrant, UnknownRole};
 pub use secret::Secret;
-pub use time::{TimeBounds, Timestamp};
+pub use time::{InvalidTime, TimeBounds, Timestamp};
+pub use time_zone::{TimeZone, UnknownTimeZone};
 pub use trusted_browser::{TrustedBrowser, TrustedBrowsers};
 pub use unlocks::RecentUnlocks;
 pub use user::{Proof, SessionEntry, SessionOrigin, Subject, TransferState, User};

@@ -9,7 +9,7 @@ use postern_core::rules::limits::{NOTIFICATION_LIFETIME, REPORT_LINK_LIFETIME};
 use serde::{Deserialize, Serialize};
 
 use super::template::{Content, Envelope, Sender};
-use crate::i18n::{self, Message, support_contact, time};
+use crate::i18n::{self, Message, support_contact};
 
 /// Maximum number of source networks listed in a digest email.
 const MAX_SOURCES: usize = 5;
@@ -297,7 +297,7 @@ impl Notification {
         source.retain(|part| !part.is_empty());
 
         let message = Message::new(title(kind), change.text(support));
-        let mut content = content(message, time::full(origin.at), source.join(", "), report_link.clone());
+        let mut content = content(message, from.day_and_time(origin.at), source.join(", "), report_link.clone());
         if let AccountChange::FactorAdded { provider: Some(provider), .. } = change {
             content.details.push((t!("notification-provider"), (*provider).to_owned()));
         }
@@ -392,8 +392,8 @@ impl Digest {
     /// Renders the digest in the language of the account.
     pub fn render(self, from: Sender<'_>, created_at: Timestamp) -> Email {
         i18n::with_language(self.language, || {
-            let since = time::full(self.since);
-            let until = time::full(self.until);
+            let since = from.day_and_time(self.since);
+            let until = from.day_and_time(self.until);
             let when = if since == until { since } else { t!("notification-period", since = since, until = until) };
             let mut sources = self.sources.iter().map(i18n::event_source).collect::<Vec<_>>().join(", ");
             if self.has_more_sources {

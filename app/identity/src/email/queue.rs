@@ -236,7 +236,12 @@ impl EmailQueue {
 
     pub fn sender(&self) -> Sender<'_> {
         let settings = &self.backend.settings;
-        Sender { portal: &settings.name, origin: &settings.origin, branding: &settings.branding }
+        Sender {
+            portal: &settings.name,
+            origin: &settings.origin,
+            branding: &settings.branding,
+            time_zone: &settings.time_zone,
+        }
     }
 
     /// Counts an email against all applicable rate limits.

@@ -4,19 +4,35 @@ use std::time::Duration;
 
 use askama::Template;
 use postern_core::factor::email_code::Purpose;
-use postern_core::model::{ApiKey, Email, EmailAddress, EmailKind, Language, Secret, SessionHandle, Timestamp};
+use postern_core::model::{
+    ApiKey, Email, EmailAddress, EmailKind, Language, Secret, SessionHandle, TimeZone, Timestamp,
+};
 use postern_core::rules::limits::{INVITATION_LIFETIME, NOTIFICATION_LIFETIME};
 use strum::{EnumIter, IntoStaticStr};
 
 use crate::branding::{Accent, Branding};
 use crate::i18n::{self, Message, time};
 
-/// The portal's name, origin and branding, shown in every email.
+/// The portal's name, origin, branding and time zone, for every email.
 #[derive(Clone, Copy, Debug)]
 pub struct Sender<'a> {
     pub portal: &'a str,
     pub origin: &'a str,
     pub branding: &'a Branding,
+    pub time_zone: &'a TimeZone,
+}
+
+/// Commands and background tasks render emails too, so emails cannot rely on the time zone of a request.
+impl Sender<'_> {
+    /// Formats a date, as in `15 January 2027`.
+    pub fn day(self, at: Timestamp) -> String {
+        i18n::with_time_zone(self.time_zone, || time::day(at))
+    }
+
+    /// Formats date and time, as in `15 January 2027, 09:00 CET`.
+    pub fn day_and_time(self, at: Timestamp) -> String {
+        i18n::with_time_zone(self.time_zone, || time::full(at))
+    }
 }
 
 /// Delivery metadata for an email.
@@ -73,7 +89,7 @@ impl Content {
         if self.code.as_ref().is_some_and(|code| code.expose().len() > 8) { "17px" } else { "32px" }
     }
 
-    pub fn render(&self, Sender { portal, origin, branding }: Sender<'_>, envelope: Envelope) -> Email {
+    pub fn render(&self, Sender { portal, origin, branding, .. }: Sender<'_>, envelope: Envelope) -> Email {
         let Envelope { to, created_at, ttl, requested_by } = envelope;
         let subject = format!("{portal}: {}", self.subject);
         let sender = &t!("mail-sender", portal = portal, origin = origin);
@@ -200,7 +216,7 @@ pub fn invitation(from: Sender<'_>, to: EmailAddress, inviter: Option<&str>, lin
         text: i18n::invitation(inviter, from.portal, &to),
         button: t!("invitation-accept"),
         notes: vec![
-            t!("invitation-valid-until", time = time::full(now + INVITATION_LIFETIME)),
+            t!("invitation-valid-until", time = from.day_and_time(now + INVITATION_LIFETIME)),
             t!("mail-invitation", "keep-private"),
             t!("mail-invitation", "unexpected"),
         ],
@@ -228,12 +244,12 @@ pub fn reminder(
         (true, None) => t!("mail-reminder-passkey", "text"),
         (true, Some((name, None))) => t!("mail-reminder-passkey", "needed", application = name),
         (true, Some((name, Some(at)))) => {
-            t!("mail-reminder-passkey", "needed-from", application = name, date = time::day(at))
+            t!("mail-reminder-passkey", "needed-from", application = name, date = from.day(at))
         }
         (false, None) => t!("mail-reminder-factor", "text"),
         (false, Some((name, None))) => t!("mail-reminder-factor", "needed", application = name),
         (false, Some((name, Some(at)))) => {
-            t!("mail-reminder-factor", "needed-from", application = name, date = time::day(at))
+            t!("mail-reminder-factor", "needed-from", application = name, date = from.day(at))
         }
     };
 
@@ -254,7 +270,7 @@ pub fn restored(from: Sender<'_>, to: EmailAddress, as_of: Timestamp, now: Times
     Content {
         subject: t!("mail-restored", "subject"),
         heading: t!("mail-restored"),
-        text: t!("mail-restored", "text", as_of = time::full(as_of)),
+        text: t!("mail-restored", "text", as_of = from.day_and_time(as_of)),
         question: Some(t!("mail-restored", "question")),
         button: t!("mail-restored", "button"),
         notes: vec![t!("mail-restored", "note")],

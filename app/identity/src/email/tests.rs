@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
-use postern_core::model::{ApiKey, BrowserName, Email, EmailAddress, EventKind, EventSource, Language, Timestamp};
+use postern_core::model::{
+    ApiKey, BrowserName, Email, EmailAddress, EventKind, EventSource, Language, TimeZone, Timestamp,
+};
 use strum::IntoEnumIterator as _;
 
 use super::notification::Digest;
@@ -23,7 +25,8 @@ struct Sample {
 fn sender() -> Sender<'static> {
     static BRANDING: crate::branding::Branding =
         crate::branding::Branding { logo: None, logo_dark: None, accent: None };
-    Sender { portal: "<b>Wall</b>", origin: ORIGIN, branding: &BRANDING }
+    static TIME_ZONE: TimeZone = TimeZone::UTC;
+    Sender { portal: "<b>Wall</b>", origin: ORIGIN, branding: &BRANDING, time_zone: &TIME_ZONE }
 }
 
 fn ada() -> EmailAddress {

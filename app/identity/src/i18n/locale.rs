@@ -5,16 +5,17 @@ use std::future::{Future, poll_fn};
 use std::mem;
 use std::pin::pin;
 
-use postern_core::model::Language;
+use postern_core::model::{Language, TimeZone};
 
 thread_local! {
     static CURRENT: RefCell<Locale> = RefCell::default();
 }
 
-/// A request's language and page URL.
+/// A request's language, time zone and page URL.
 #[derive(Clone, Debug, Default)]
 pub struct Locale {
     pub language: Language,
+    pub time_zone: TimeZone,
     /// Path and query of the page, if it can be opened again in another language.
     pub page: Option<String>,
 }
@@ -22,6 +23,11 @@ pub struct Locale {
 /// Returns the current language; English outside of a request.
 pub fn current() -> Language {
     CURRENT.with_borrow(|locale| locale.language)
+}
+
+/// Returns the portal's time zone; UTC outside of a request, so services read it from their settings instead.
+pub fn time_zone() -> TimeZone {
+    CURRENT.with_borrow(|locale| locale.time_zone.clone())
 }
 
 /// Returns the path and query of the current page, if it can be reloaded in another language.
@@ -46,7 +52,14 @@ pub async fn scope<F: Future>(mut locale: Locale, future: F) -> F::Output {
 
 /// Runs `run` with the language overridden, e.g. to render an email in the recipient's language.
 pub fn with_language<T>(language: Language, run: impl FnOnce() -> T) -> T {
-    let mut locale = Locale { language, page: None };
+    let mut locale = Locale { language, time_zone: time_zone(), page: None };
+    let _current = LocaleGuard::new(&mut locale);
+    run()
+}
+
+/// Runs `run` with the time zone overridden, to format times outside of a request.
+pub fn with_time_zone<T>(time_zone: &TimeZone, run: impl FnOnce() -> T) -> T {
+    let mut locale = Locale { language: current(), time_zone: time_zone.clone(), page: None };
     let _current = LocaleGuard::new(&mut locale);
     run()
 }
@@ -73,7 +86,7 @@ mod tests {
 
     #[tokio::test]
     async fn request_language_applies_only_within_its_scope() {
-        let german = Locale { language: Language::German, page: None };
+        let german = Locale { language: Language::German, ..Locale::default() };
         let inside = scope(german, async {
             let before = current();
             tokio::task::yield_now().await;

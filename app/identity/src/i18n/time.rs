@@ -1,9 +1,10 @@
-//! Dates and durations in the current language. Dates are in UTC.
+//! Dates and durations in the current language and time zone.
 
 use std::time::Duration;
 
 use postern_core::model::Timestamp;
-use time::OffsetDateTime;
+
+use super::locale::time_zone;
 
 /// Whether the units of a duration are written out or abbreviated.
 #[derive(Clone, Copy)]
@@ -82,20 +83,27 @@ pub fn day(at: Timestamp) -> String {
 
 /// Formats a date of the recent past, as in `21 Sep`.
 pub fn day_without_year(at: Timestamp) -> String {
-    let Ok(date) = OffsetDateTime::from_unix_timestamp(at.unix_secs().cast_signed()) else { return at.rfc3339() };
-    let month = t!("date-month-short", month = u8::from(date.month()));
+    let date = time_zone().date(at);
+    let month = t!("date-month-short", month = date.month());
     t!("date-without-year", day = date.day(), month = month)
 }
 
-/// Formats date and time, as in `21 Sep 2026, 14:13 UTC`, with no-break spaces.
-pub fn day_and_time(at: Timestamp) -> String {
-    let day = date(at, |month| t!("date-month-short", month = month)).replace(' ', "\u{a0}");
-    format!("{day}, {}\u{a0}UTC", at.time_of_day())
+/// Formats a time of day, as in `14:13 CEST`, with a no-break space.
+pub fn time_of_day(at: Timestamp) -> String {
+    let zone = time_zone();
+    format!("{}\u{a0}{}", zone.time_of_day(at), zone.abbreviation(at))
 }
 
-/// Formats date and time for emails, as in `15 January 2027, 08:00 UTC`.
+/// Formats date and time, as in `21 Sep 2026, 14:13 CEST`, with no-break spaces.
+pub fn day_and_time(at: Timestamp) -> String {
+    let day = date(at, |month| t!("date-month-short", month = month)).replace(' ', "\u{a0}");
+    format!("{day}, {}", time_of_day(at))
+}
+
+/// Formats date and time, as in `15 January 2027, 08:00 CET`.
 pub fn full(at: Timestamp) -> String {
-    format!("{}, {} UTC", day(at), at.time_of_day())
+    let zone = time_zone();
+    format!("{}, {} {}", day(at), zone.time_of_day(at), zone.abbreviation(at))
 }
 
 /// Returns a relative time, as in `just now` or `3 hours ago`; `None` for a day or more.
@@ -108,9 +116,9 @@ pub fn ago(at: Timestamp, now: Timestamp) -> Option<String> {
     }
 }
 
-fn date(at: Timestamp, month_name: fn(u8) -> String) -> String {
-    let Ok(date) = OffsetDateTime::from_unix_timestamp(at.unix_secs().cast_signed()) else { return at.rfc3339() };
-    t!("date-format", day = date.day(), month = month_name(date.month().into()), year = date.year())
+fn date(at: Timestamp, month_name: fn(i8) -> String) -> String {
+    let date = time_zone().date(at);
+    t!("date-format", day = date.day(), month = month_name(date.month()), year = date.year())
 }
 
 #[cfg(test)]

@@ -10,6 +10,7 @@ mod session;
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use postern_core::model::TimeZone;
 use postern_core::rules::features::Features;
 use postern_core::rules::session_timeouts::SessionTimeouts;
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
@@ -43,6 +44,9 @@ crate::settings! {
         pub branding: Branding = computed(|_| Branding::default()),
         /// Name shown on pages, in emails and in authenticator apps.
         pub name: String = setting("portal.name", "Postern", parse::name(64)),
+        /// Time zone of pages, emails, and start and end dates: an IANA name such as `Europe/Berlin`.
+        pub time_zone: TimeZone =
+            setting("portal.time_zone", "UTC", parse::from_str("an IANA time zone such as Europe/Berlin")),
         /// Support contact, shown verbatim to users who need help.
         pub support: Option<String> = optional("support.contact", parse::line),
         /// Who can create an account: `open`, `closed`, or a list of email addresses and domains. Others need

@@ -30,7 +30,7 @@ async fn assert_notifies<T: Debug>(ada: &Visitor, action: impl Future<Output = R
 }
 
 fn assert_mentions(ada: &Visitor, email: &Email, parts: &[&str]) {
-    let when = ada.app.now().human_readable();
+    let when = i18n::time::full(ada.app.now());
     let network = ada.context.network.to_string();
     for part in parts.iter().copied().chain([when.as_str(), network.as_str(), "Firefox on Linux"]) {
         let has_part = |text: &str| text.contains(part);
@@ -370,7 +370,7 @@ async fn notifications_use_account_language() {
 async fn code_is_sent_in_the_language_of_the_request() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
-    let locale = Locale { language: Language::German, page: None };
+    let locale = Locale { language: Language::German, ..Locale::default() };
     i18n::scope(locale, visitor.request_sign_in(ADA)).await.done();
     let email = app.emails().await.pop().expect("an email");
     assert!(email.text.expose().contains("Geben Sie diesen Code ein, um sich anzumelden."));

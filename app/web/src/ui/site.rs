@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use leptos::prelude::{expect_context, use_context};
 use postern_core::engine::Records;
-use postern_core::model::Timestamp;
+use postern_core::model::{TimeZone, Timestamp};
 use postern_core::rules::features::Features;
 use postern_core::rules::session_timeouts::SessionTimeouts;
 use postern_identity::backend::Backend;
@@ -52,6 +52,10 @@ impl SiteData {
 
     pub fn now(&self) -> Timestamp {
         self.backend.now()
+    }
+
+    pub fn time_zone(&self) -> &TimeZone {
+        &self.backend.settings.time_zone
     }
 
     pub fn records(&self) -> &Records {
