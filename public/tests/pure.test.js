@@ -4,7 +4,6 @@ import { test } from "node:test";
 
 import { withoutSpaces } from "../copy.js";
 import { remaining, span } from "../countdown.js";
-import { formatDate, formatTime } from "../local-time.js";
 import { file } from "../save.js";
 
 const LONG = ["1 second", "{n} seconds", "1 minute", "{n} minutes"];
@@ -21,19 +20,6 @@ test("finished countdown stays at zero unless it repeats", () => {
   assert.deepEqual(remaining(17, 17, 0), { secs: 0, over: true });
   assert.deepEqual(remaining(17, 17, 30), { secs: 30, over: false });
   assert.deepEqual(remaining(17, 48.5, 30), { secs: 29, over: false });
-});
-
-test("times use the viewer's time zone, with a date only on another day", () => {
-  const moment = new Date("2026-09-21T21:52:00Z");
-  assert.equal(formatTime(moment, new Date("2026-09-21T21:58:00Z"), "Europe/Paris", "en-GB"), "23:52");
-  assert.equal(formatTime(moment, new Date("2026-09-22T22:10:00Z"), "Europe/Paris", "en-GB"), "21 Sept, 23:52");
-  assert.equal(formatTime(moment, new Date("2027-01-02T22:10:00Z"), "Europe/Paris", "en-GB"), "21 Sept 2026, 23:52");
-});
-
-test("dates use the viewer's time zone", () => {
-  const moment = new Date("2026-09-21T23:52:00Z");
-  assert.equal(formatDate(moment, "Europe/Paris", "en-GB"), "22 September 2026");
-  assert.equal(formatDate(moment, "America/New_York", "en-GB"), "21 September 2026");
 });
 
 test("key is copied without the spaces it is shown with", () => {

@@ -12,7 +12,7 @@ use super::enter_code::remember_return_address;
 use super::service::SignIn;
 
 /// The scripts loaded by challenge pages.
-pub const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "security-key.js", "submit-code.js"];
+pub const SCRIPTS: &[&str] = &["countdown.js", "security-key.js", "submit-code.js"];
 
 /// The query parameter and flash field that select the factor kind.
 pub const FACTOR_PARAM: &str = "with";

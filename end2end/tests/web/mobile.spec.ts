@@ -35,27 +35,3 @@ test.describe("on a phone", () => {
     await emailCode.expectHeading(texts.enterEmailCode);
   });
 });
-
-test.describe("in the Asia/Kolkata time zone", () => {
-  test.use({ timezoneId: "Asia/Kolkata" });
-
-  test("times are shown in the browser's time zone", async ({ visitor }) => {
-    await visitor.confirmAddress();
-    const time = visitor.emailCode.page.locator("dd time");
-    const at = new Date((await time.getAttribute("datetime")) ?? "");
-    const localTime = new Intl.DateTimeFormat("en-GB", { hour: "2-digit", minute: "2-digit", timeZone: "Asia/Kolkata" });
-    await expect(time).toHaveText(localTime.format(at));
-    await expect(time).toHaveAttribute("title", /^\d\d:\d\d\sUTC$/);
-  });
-});
-
-test.describe("without scripts", () => {
-  test.use({ timezoneId: "Asia/Kolkata", javaScriptEnabled: false });
-
-  test("times are shown and labelled as UTC", { tag: "@slow" }, async ({ visitor }) => {
-    await visitor.confirmAddress();
-    const time = visitor.emailCode.page.locator("dd time");
-    const at = (await time.getAttribute("datetime")) ?? "";
-    await expect(time).toHaveText(new RegExp(`^${at.slice(11, 16)}\\sUTC$`));
-  });
-});

@@ -23,7 +23,7 @@ async fn load_page() -> UiResult {
     let events = accounts.activity.list(state.session.user, state.now).await?;
     let events = summarize(&events, MAX_EVENTS, MAX_EVENTS_PER_KIND).into_iter().cloned().collect();
     let page = view! { <ActivityPage events catalog=catalog() now=state.now /> };
-    Ok(Reply::page(t!("account-activity"), &["local-time.js"], page))
+    Ok(Reply::page(t!("account-activity"), &[], page))
 }
 
 #[component]

@@ -108,7 +108,7 @@ async fn load_page() -> UiResult {
 
     let title = card.title();
     let view = card.view(&catalog, &request.app.origin(), state.now);
-    Ok(Reply::page(title, &["local-time.js", "countdown.js", "security-key.js"], view))
+    Ok(Reply::page(title, &["countdown.js", "security-key.js"], view))
 }
 
 /// Returns the reason for a page and the weakest factor that would do, or `None` if the account has what it needs.

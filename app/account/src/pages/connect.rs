@@ -61,7 +61,7 @@ async fn load_page() -> UiResult {
         note: flash_note(&flash, codes_left, state.now),
         add_app_url: back.append_to(Page::ADD_APP.path()),
     };
-    Ok(Reply::page(title, &["local-time.js", "countdown.js"], view! { <ConnectPage connect /> }))
+    Ok(Reply::page(title, &["countdown.js"], view! { <ConnectPage connect /> }))
 }
 
 /// Returns `None` unless the application uses RADIUS and is meant for the account.

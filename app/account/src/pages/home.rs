@@ -55,7 +55,7 @@ async fn load_page() -> UiResult {
         support: site.support.clone(),
         passkeys: SecurityKeys::new(accounts.users.clone()).passkey_details(&state)?,
     };
-    let scripts = ["local-time.js", "countdown.js", PASSKEYS_SCRIPT];
+    let scripts = ["countdown.js", PASSKEYS_SCRIPT];
     Ok(Reply::page(t!("applications-heading"), &scripts, view! { <HomePage home /> }))
 }
 

@@ -85,7 +85,7 @@ async fn load_page() -> UiResult {
     };
 
     let page = view! { <LostDevicePage lost now=state.now /> };
-    Ok(Reply::page(t!("lost-title"), &["local-time.js", "countdown.js"], page))
+    Ok(Reply::page(t!("lost-title"), &["countdown.js"], page))
 }
 
 #[component]

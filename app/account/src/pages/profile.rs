@@ -63,7 +63,7 @@ async fn load_page() -> UiResult {
         flash: request.flash(PAGE).await?.unwrap_or_default(),
     };
     let page = view! { <ProfilePage profile now=state.now /> };
-    Ok(Reply::page(t!("profile-title"), &["local-time.js", "countdown.js"], page))
+    Ok(Reply::page(t!("profile-title"), &["countdown.js"], page))
 }
 
 #[server(prefix = "/forms", endpoint = "account/name", protocol = HtmlForm)]

@@ -65,7 +65,7 @@ async fn render(ticket: String, stage: Stage) -> UiResult {
     };
 
     let page = view! { <ReportPage stage ticket restore support=request.app.support.clone() /> };
-    Ok(Reply::page(t!("report-title"), &["local-time.js"], page))
+    Ok(Reply::page(t!("report-title"), &[], page))
 }
 
 #[server(prefix = "/forms", endpoint = "not-me", protocol = HtmlForm)]
@@ -152,7 +152,7 @@ fn confirmation(details: ReportLinkDetails, ticket: String, restore: Option<AnyV
             <Facts>
                 <Fact name=t!("report-what")><strong>{event}</strong></Fact>
                 <Fact name=t!("report-at")>
-                    <time datetime=at.rfc3339() data-local="">{time::day_and_time(at)}</time>
+                    <time datetime=at.rfc3339()>{time::day_and_time(at)}</time>
                 </Fact>
                 <Fact name=t!("report-from")>{network}</Fact>
             </Facts>

@@ -27,7 +27,7 @@ async fn load_page() -> UiResult {
     }
 
     let page = view! { <OutboxPage emails is_administrator base_url=format!("{}/", request.app.origin()) /> };
-    Ok(Reply::page(t!("demo-outbox-title"), &["local-time.js"], page))
+    Ok(Reply::page(t!("demo-outbox-title"), &[], page))
 }
 
 /// Lists the demo emails. Only URLs that start with `base_url` are turned into links.

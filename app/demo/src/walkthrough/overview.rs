@@ -7,7 +7,7 @@ use postern_web::ui::{cards, session_view};
 use super::comparison::Comparison;
 use crate::sample_company::{self, EntryCards, LeaveButton, is_employee};
 
-const SCRIPTS: &[&str] = &["local-time.js", "countdown.js"];
+const SCRIPTS: &[&str] = &["countdown.js"];
 
 pub fn front_routes() -> Routes {
     Routes::new().page(Page::OVERVIEW, load_front_page).form::<StartOver>(Page::OVERVIEW, &[])

@@ -17,7 +17,7 @@ use crate::error::{QuorumRefusal, UseCaseError};
 use crate::service::Quorum;
 use crate::share::ShareError;
 
-const SCRIPTS: &[&str] = &["copy.js", "countdown.js", "local-time.js", "quorum/drill.js"];
+const SCRIPTS: &[&str] = &["copy.js", "countdown.js", "quorum/drill.js"];
 
 pub fn routes() -> Routes {
     Routes::new()

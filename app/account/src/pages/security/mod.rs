@@ -132,7 +132,7 @@ async fn load_page() -> UiResult {
         passkeys: expect_context::<SecurityKeys>().passkey_details(&state)?,
     };
 
-    let mut scripts = vec!["local-time.js", "countdown.js", PASSKEYS_SCRIPT];
+    let mut scripts = vec!["countdown.js", PASSKEYS_SCRIPT];
     scripts.extend(has_hidden_fingerprint(&security.methods).then_some("security-key.js"));
     Ok(Reply::page(t!("security-title"), &scripts, view! { <SecurityPage security now=state.now /> }))
 }

@@ -17,7 +17,7 @@ use crate::factors::findings::{FindingsCard, finding_row};
 use crate::factors::step_heading::StepHeading;
 
 pub(super) const PAGE: Page = Page::EMAIL_CODE;
-const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "submit-code.js"];
+const SCRIPTS: &[&str] = &["countdown.js", "submit-code.js"];
 const SCOPE: &str = "email-code";
 
 pub(super) fn routes() -> Routes {

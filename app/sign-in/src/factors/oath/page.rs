@@ -16,7 +16,7 @@ use super::service::{OathService, OathSetting, Status};
 use crate::factors::attacks::{AttackLog, CodeAttacks};
 use crate::factors::recovery::after_setup;
 
-pub(super) const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "copy.js", "submit-code.js"];
+pub(super) const SCRIPTS: &[&str] = &["countdown.js", "copy.js", "submit-code.js"];
 
 /// The parts of the page that differ between TOTP and HOTP.
 pub trait OathPage: OathSetting {

@@ -19,7 +19,7 @@ use super::service::{Key, SecurityKeys};
 use super::step::PasskeyStep;
 use crate::factors::attacks::AttackLog;
 
-const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "security-key.js", PASSKEYS_SCRIPT];
+const SCRIPTS: &[&str] = &["countdown.js", "security-key.js", PASSKEYS_SCRIPT];
 
 pub(super) fn routes(users: &Users) -> Routes {
     let routes = Routes::new()

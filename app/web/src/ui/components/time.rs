@@ -1,13 +1,19 @@
-//! Times and countdowns. Times are rendered in UTC; `public/local-time.js` converts them to the viewer's time zone.
+//! Times and countdowns. Times are in the portal's time zone.
 
 use leptos::prelude::*;
 use postern_core::model::Timestamp;
-use postern_identity::i18n::{CountdownText, time};
+use postern_identity::i18n::{CountdownText, time, time_zone};
 
-/// A time of day, for recent events.
+use crate::ui::site::Site;
+
+/// A time of day, with the date unless that is today.
 #[component]
 pub fn TimeOfDay(at: Timestamp) -> impl IntoView {
-    view! { <time datetime=at.rfc3339() data-local="">{format!("{}\u{a0}UTC", at.time_of_day())}</time> }
+    let zone = time_zone();
+    let is_today = use_context::<Site>().is_none_or(|site| zone.date(site.now()) == zone.date(at));
+    let text = if is_today { time::time_of_day(at) } else { time::day_and_time(at) };
+
+    view! { <time datetime=at.rfc3339()>{text}</time> }
 }
 
 /// The time since an event, or the date and time if that is a day or more.
@@ -15,14 +21,14 @@ pub fn TimeOfDay(at: Timestamp) -> impl IntoView {
 pub fn RelativeTime(at: Timestamp, now: Timestamp) -> impl IntoView {
     match time::ago(at, now) {
         Some(ago) => view! { <time datetime=at.rfc3339()>{ago}</time> }.into_any(),
-        None => view! { <time datetime=at.rfc3339() data-local="">{time::day_and_time(at)}</time> }.into_any(),
+        None => view! { <time datetime=at.rfc3339()>{time::day_and_time(at)}</time> }.into_any(),
     }
 }
 
 /// A date without a time.
 #[component]
 pub fn Day(at: Timestamp) -> impl IntoView {
-    view! { <time datetime=at.rfc3339() data-local="date">{time::day(at)}</time> }
+    view! { <time datetime=at.rfc3339()>{time::day(at)}</time> }
 }
 
 /// A line stating the portal origin and creation date, for printouts and downloads.
