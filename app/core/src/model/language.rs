@@ -2,13 +2,13 @@
 
 use std::str::FromStr;
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize};
 
 /// Declares [`Language`] from a list of variants, language tags and native names.
 macro_rules! languages {
     ($($(#[$attribute:meta])? $variant:ident: $tag:literal, $name:literal;)+) => {
         /// A supported UI and email language. Translations are in `app/*/i18n/<tag>`.
-        #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+        #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
         pub enum Language {
             $(#[doc = $name] #[serde(rename = $tag)] $(#[$attribute])? $variant,)+
         }
@@ -76,9 +76,24 @@ impl FromStr for Language {
     }
 }
 
+/// Reads an unknown tag as English, so that a record from a build with more languages stays readable. Input is parsed
+/// with [`FromStr`], which refuses it.
+impl<'de> Deserialize<'de> for Language {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        Ok(String::deserialize(deserializer)?.parse().unwrap_or_default())
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn stored_language_is_read_as_english_only_if_unknown() {
+        let stored = rmp_serde::to_vec_named(&(Language::ALL, "tlh")).expect("encoded");
+
+        assert_eq!(rmp_serde::from_slice(&stored).ok(), Some((Language::ALL, Language::English)));
+    }
 
     #[test]
     fn first_language_with_highest_quality_value_is_chosen() {
