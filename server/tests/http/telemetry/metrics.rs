@@ -218,7 +218,6 @@ fn metrics_in_docs_alerts_and_dashboard_match_registered_metrics() {
         include_str!("../../../../docs/tasks/monitor-with-prometheus.md"),
         include_str!("../../../../docs/tasks/recover-from-a-store-outage.md"),
         include_str!("../../../../docs/tasks/rotate-the-master-key.md"),
-        include_str!("../../../../docs/tasks/upload-backups-to-a-bucket.md"),
         include_str!("../../../../docs/tasks/use-your-own-certificate.md"),
         include_str!("../../../../deploy/monitoring/alerts.yaml"),
         include_str!("../../../../deploy/monitoring/dashboard.json"),
