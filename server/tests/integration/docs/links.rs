@@ -59,17 +59,16 @@ fn relative_links_in_markdown_files_resolve() {
 }
 
 #[test]
-fn every_page_is_in_the_table_of_contents() {
+fn every_page_is_in_its_table_of_contents() {
     let docs = root().join("docs");
-    let summary = prose(&docs.join("SUMMARY.md"));
-    let mut unlisted = Vec::new();
+    let decisions = docs.join("decisions");
     for file in markdown_files(&docs) {
-        let page = file.strip_prefix(&docs).expect("a file in docs").display().to_string();
-        if page != "SUMMARY.md" && !summary.contains(&format!("]({page})")) {
-            unlisted.push(page);
-        }
+        let contents = if file.starts_with(&decisions) { decisions.join("README.md") } else { docs.join("SUMMARY.md") };
+        let page = file.strip_prefix(contents.parent().expect("a folder")).expect("a file below it").display();
+
+        let is_listed = file == contents || prose(&contents).contains(&format!("]({page})"));
+        assert!(is_listed, "add {page} to {}", contents.display());
     }
-    assert!(unlisted.is_empty(), "add these pages to docs/SUMMARY.md: {unlisted:#?}");
 }
 
 #[test]
