@@ -21,6 +21,7 @@ mod directory;
 mod download;
 mod email;
 mod groups;
+mod guides;
 mod hardware_tokens;
 mod health;
 mod no_access;
@@ -72,6 +73,7 @@ pub fn routes(admin: &Administration, process: Arc<dyn Process>) -> Routes {
         settings::routes(),
         api_keys::routes(),
         api_tokens::routes(),
+        guides::routes(),
     ]);
     routes.provide(authorizer).provide(process)
 }

@@ -1,5 +1,7 @@
 //! The paths of the pages that no other crate links to.
 
+use postern_web::ui::prelude::Page;
+
 postern_web::pages! {
     HARDWARE_TOKENS = "/admin/hardware-tokens";
     APPLICATIONS = "/admin/applications";
@@ -48,8 +50,34 @@ postern_web::pages! {
     RESUME_API_KEY = "/admin/api-keys/resume";
     HAND_OVER_API_KEY = "/admin/api-keys/hand-over";
     SETTINGS = "/admin/settings";
+    GUIDES = "/admin/guides";
     NEW_API_TOKEN = "/admin/api-tokens/new";
     REVOKE_API_TOKEN = "/admin/api-tokens/revoke";
     DIRECTORY = "/admin/directory";
     LINK_ENTRY = "/admin/directory/link";
 }
+
+/// The guide to which a page links, by its path in `docs/`.
+pub(crate) const GUIDE_OF_PAGE: &[(Page, &str)] = &[
+    (PEOPLE, "tasks/find-people"),
+    (PERSON, "tasks/diagnose-a-sign-in"),
+    (PERSON_RECOVERY, "tasks/replace-a-persons-lost-method"),
+    (PERSON_DETAILS, "tasks/change-an-address"),
+    (PERSON_ROLE, "tasks/grant-a-role"),
+    (INVITE, "getting-started/invite-people"),
+    (IMPORT, "tasks/import-people"),
+    (GROUPS, "tasks/manage-groups"),
+    (APPLICATIONS, "getting-started/protect-an-application"),
+    (APPLICATION, "tasks/change-access-to-an-application"),
+    (NEW_PROXY_APPLICATION, "tasks/set-up-forward-auth"),
+    (NEW_OPENID_APPLICATION, "tasks/add-an-oidc-application"),
+    (NEW_RADIUS_APPLICATION, "concepts/radius"),
+    (PATH_RULE, "tasks/add-a-path-rule"),
+    (REPLACE_SECRET, "tasks/replace-a-client-secret"),
+    (AUDIT, "tasks/search-the-audit-log"),
+    (DIRECTORY, "tasks/review-directory-changes"),
+    (HARDWARE_TOKENS, "tasks/hand-out-hardware-tokens"),
+    (API_KEYS, "tasks/resume-an-api-key"),
+    (SETTINGS, "tasks/change-a-setting"),
+    (Page::ADMIN_API_TOKENS, "tasks/use-the-admin-api"),
+];

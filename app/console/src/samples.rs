@@ -15,6 +15,7 @@ use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
+use super::guides::{self, Guide};
 use super::health::Health;
 use super::{
     Frame, Totals, api_keys, api_tokens, applications, audit, directory, groups, hardware_tokens, no_access, overview,
@@ -43,8 +44,15 @@ pub fn samples(samples: &mut Samples, factors: &FactorCatalog) {
     api_token_samples(samples, &frame);
     no_access_samples(samples, &frame);
     settings_samples(samples, &frame(paths::SETTINGS, Role::Administrator));
+    guide_sample(samples, frame(paths::GUIDES, Role::Auditor));
     audit::samples(samples, &frame(paths::AUDIT, Role::Auditor));
     person::samples(samples, factors, &frame);
+}
+
+fn guide_sample(samples: &mut Samples, frame: Frame) {
+    let text = "# Back up\n\n## Steps\n\n1. [Set](change-a-setting.md) `backup.dir`.";
+    let guide = Guide::render("tasks/back-up", text).expect("the text has a title");
+    samples.add("console-guide", paths::GUIDES, || guides::view(frame, guide));
 }
 
 fn api_token_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {

@@ -4,6 +4,13 @@ import type { ConsoleScenario } from "../console.ts";
 const DAY_SECONDS = 24 * 60 * 60;
 
 export const overviewScenarios: Record<string, ConsoleScenario> = {
+  "guides": async (admin, checkpoint) => {
+    await admin.go("/guides");
+    await checkpoint("console-guides");
+    await admin.go("/guides?name=tasks/back-up");
+    await checkpoint("console-guide");
+  },
+
   async overview(adminConsole, checkpoint) {
     const { portal } = adminConsole.company;
     await adminConsole.open();

@@ -7,6 +7,7 @@ use postern_web::ui::prelude::*;
 
 use super::forms::FormPanel;
 use super::marks::Count;
+use super::urls::guide_url;
 use crate::refusal::explain;
 use crate::{Frame, paths};
 
@@ -82,6 +83,7 @@ pub fn ConsolePage(
     let tabs =
         (!tabs.is_empty()).then(|| view! { <nav class="tabs" aria-label=t!("console-tabs")><ul>{tabs}</ul></nav> });
     let outcome = outcome(&frame.flash);
+    let guide = guide_link(frame.page);
 
     view! {
         <SidebarPage sidebar>
@@ -97,6 +99,7 @@ pub fn ConsolePage(
             {tabs}
             {outcome}
             {children()}
+            {guide}
         </SidebarPage>
     }
     .into_any()
@@ -133,9 +136,19 @@ fn sidebar(frame: &Frame) -> Sidebar {
     other.extend([
         link(Page::ADMIN_API_TOKENS, t!("console-api-tokens"), IconName::Code, None),
         link(paths::SETTINGS, t!("console-settings"), IconName::Sliders, None),
+        link(paths::GUIDES, t!("console-guides"), IconName::LifeBuoy, None),
     ]);
 
     Sidebar { lists: vec![main, other], role: frame.role.map_or_else(|| t!("layout-demo"), i18n::role) }
+}
+
+/// Links to the page's guide. It opens in another tab, so that a form keeps what was typed.
+fn guide_link(page: Page) -> Option<AnyView> {
+    let (_, name) = paths::GUIDE_OF_PAGE.iter().find(|(candidate, _)| *candidate == page)?;
+    let href = guide_url(name);
+    let link =
+        view! { <a href=href target="_blank">{t!("console-read-guide")}" "<Icon name=IconName::ArrowUpRight /></a> };
+    Some(view! { <p class="guide-link">{link}</p> }.into_any())
 }
 
 fn outcome(flash: &FlashMessage) -> Option<AnyView> {

@@ -21,6 +21,11 @@ pub fn group_url(id: &str) -> String {
     url(paths::GROUP, &[("id", id)])
 }
 
+/// Returns the URL of a guide with a name such as `tasks/back-up`.
+pub fn guide_url(name: &str) -> String {
+    format!("{}?name={name}", paths::GUIDES)
+}
+
 pub fn application_url(id: &str) -> String {
     url(paths::APPLICATION, &[("id", id)])
 }

@@ -1,0 +1,39 @@
+//! `/admin/guides`: the guides of this version. They are embedded, so they also work without internet access.
+
+mod markdown;
+
+use http::StatusCode;
+use postern_admin::Result;
+use postern_web::ui::prelude::*;
+
+use crate::components::{ConsolePage, NavLink, SCRIPTS};
+use crate::no_access::refused_view;
+use crate::{Frame, load, paths};
+
+pub use markdown::Guide;
+
+const PAGE: Page = paths::GUIDES;
+const OVERVIEW: &str = "README";
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, |_, frame| async { Result::Ok(load_page(frame)) }))
+}
+
+fn load_page(frame: Frame) -> Reply {
+    let name = query("name").unwrap_or_else(|| OVERVIEW.to_owned());
+    let Some(guide) = Guide::find(&name) else {
+        let message = message!("console-no-guide");
+        return Reply::page(message.title.clone(), SCRIPTS, refused_view(frame, message)).status(StatusCode::NOT_FOUND);
+    };
+    Reply::page(guide.title.clone(), SCRIPTS, view(frame, guide))
+}
+
+pub fn view(frame: Frame, Guide { title, html }: Guide) -> AnyView {
+    let parents = vec![NavLink::new(t!("console-guides"), PAGE.path())];
+    view! {
+        <ConsolePage frame title parents>
+            <div class="guide" lang="en" inner_html=html></div>
+        </ConsolePage>
+    }
+    .into_any()
+}

@@ -1,0 +1,20 @@
+// Reading the guides in the admin console.
+import { expect } from "@playwright/test";
+import { COMPANY } from "../../visual/company.ts";
+import { test } from "../../visual/console.ts";
+
+test.use({ ...COMPANY, javaScriptEnabled: false });
+
+test("a page opens its guide in another tab, which links to other guides", async ({ adminConsole: admin }) => {
+  await admin.go("/groups");
+  const opened = admin.main.page().context().waitForEvent("page");
+  await admin.link("Read the guide").click();
+  const guide = await opened;
+  await expect(guide.getByRole("heading", { level: 1 })).toHaveText("Manage groups");
+
+  await guide.getByRole("link", { name: "role", exact: true }).first().click();
+  await expect(guide.getByRole("heading", { level: 1 })).toHaveText("Roles");
+
+  const missing = await guide.goto(guide.url().replace("concepts/roles", "../README"));
+  expect(missing?.status()).toBe(404);
+});
