@@ -123,6 +123,7 @@ fn portal(settings: &Settings) -> Vec<Row> {
     vec![
         ("portal.name", t!("console-settings-portal", "name"), settings.name.clone()),
         ("public_origin", t!("console-settings-portal", "origin"), settings.origin.clone()),
+        ("portal.time_zone", t!("console-settings-portal", "time-zone"), settings.time_zone.to_string()),
         ("support.contact", t!("console-settings-portal", "support"), settings.support.clone().unwrap_or_else(not_set)),
     ]
 }

@@ -30,7 +30,7 @@ pub struct ReviewedChange<'a> {
 #[derive(Clone, Copy)]
 pub enum LevelStart<'a> {
     Now,
-    /// A day in UTC, such as `2027-03-22`.
+    /// A day in the portal's time zone, such as `2027-03-22`.
     On(&'a str),
 }
 

@@ -155,7 +155,8 @@ impl ApplicationService {
         let catalog = self.registry.refresh().await?;
         let current = find_stored(&catalog, application)?;
         let fields = resolve_addresses(&self.repository, fields, self.backend.now()).await?;
-        let changed = fields.change(current, self.backend.now()).map_err(ApplicationRefusal::Invalid)?;
+        let zone = &self.backend.settings.time_zone;
+        let changed = fields.change(current, self.backend.now(), zone).map_err(ApplicationRefusal::Invalid)?;
         self.check_application(&catalog, &changed, Some(current))?;
         self.describe_change(&catalog, current, &changed).await
     }
@@ -214,7 +215,8 @@ impl ApplicationService {
                 return Err(ApplicationRefusal::ChangedMeanwhile.into());
             }
             let fields = resolve_addresses(&self.repository, fields, self.backend.now()).await?;
-            let changed = fields.change(current, tx.now).map_err(ApplicationRefusal::Invalid)?;
+            let zone = &self.backend.settings.time_zone;
+            let changed = fields.change(current, tx.now, zone).map_err(ApplicationRefusal::Invalid)?;
             let stored = self.check_application(&catalog, &changed, Some(current))?;
             let change = ApplicationChange { saved: true, ..self.describe_change(&catalog, current, &changed).await? };
             if digest.is_some_and(|shown| shown != change.digest) {

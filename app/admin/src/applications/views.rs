@@ -55,7 +55,7 @@ impl ApplicationView {
 
     /// Returns the stricter level that has been announced.
     pub fn upcoming_level(&self) -> Option<UpcomingLevel> {
-        let from = Timestamp::parse_day_or_time(self.settings.level_from.as_deref()?).ok()?;
+        let from: Timestamp = self.settings.level_from.as_deref()?.parse().ok()?;
         Some(UpcomingLevel { level: self.settings.level?, from })
     }
 }

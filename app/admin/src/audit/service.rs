@@ -2,13 +2,12 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
-use std::time::Duration;
 
 use futures::stream::{self, BoxStream, StreamExt as _};
 use postern_core::engine::{InternalError, Paged};
 use postern_core::metrics;
 use postern_core::model::Permission::ReadAuditLog;
-use postern_core::model::{Timestamp, UserId};
+use postern_core::model::{TimeZone, UserId};
 use postern_core::port::Order;
 use postern_identity::applications::{Application, ApplicationFields, Catalog, Registry, Source};
 use postern_identity::audit::{
@@ -53,7 +52,7 @@ pub struct AuditQuery {
     pub action: Option<String>,
     /// A part of the name or address of a person, of the name or a host of an application, or of an event's details.
     pub search: Option<String>,
-    /// The first day (`2027-01-31`, UTC), or a time (RFC 3339).
+    /// The first day (`2027-01-31`, in `portal.time_zone`), or a time (RFC 3339).
     pub since: Option<String>,
     /// The last day, or the first time that is excluded.
     pub until: Option<String>,
@@ -104,6 +103,7 @@ pub struct AuditService {
     audit: AuditLog,
     registry: Registry,
     upkeep: Upkeep,
+    time_zone: TimeZone,
 }
 
 impl Administration {
@@ -117,6 +117,7 @@ impl Administration {
             audit: self.dependencies.audit.clone(),
             registry: self.dependencies.registry.clone(),
             upkeep: self.dependencies.upkeep.clone(),
+            time_zone: self.dependencies.backend.settings.time_zone.clone(),
         }
     }
 }
@@ -225,14 +226,16 @@ impl AuditService {
             Some(text) => Some(self.prepare_search(text, &catalog).await?),
             None => None,
         };
-        let since = non_blank(query.since.as_ref()).map(Timestamp::parse_day_or_time);
+        let since = non_blank(query.since.as_ref()).map(|text| self.time_zone.parse_start(text));
+        let until = non_blank(query.until.as_ref()).map(|text| self.time_zone.parse_end(text));
+
         Ok(AuditFilter {
             account,
             application: non_blank(query.application.as_ref()).map(|text| application_filter(text, &catalog)),
             actions: non_blank(query.action.as_ref()).map(parse_actions).transpose()?,
             search,
             since: since.transpose().map_err(|_| RequestRefusal::invalid("since"))?,
-            until: non_blank(query.until.as_ref()).map(parse_until).transpose()?,
+            until: until.transpose().map_err(|_| RequestRefusal::invalid("until"))?,
         })
     }
 
@@ -277,10 +280,4 @@ fn parse_actions(text: &str) -> Result<Vec<Action>, RequestRefusal> {
         return Err(RequestRefusal::invalid("action"));
     }
     Ok(Action::ALL.iter().copied().filter(|action| names().any(|name| action.is_selected_by(name))).collect())
-}
-
-/// Returns the first time that is excluded. After a day, that is the next midnight.
-fn parse_until(text: &str) -> Result<Timestamp, RequestRefusal> {
-    let after_day = |_| Timestamp::parse_day_or_time(text).map(|day| day + Duration::from_hours(24));
-    text.parse::<Timestamp>().or_else(after_day).map_err(|_| RequestRefusal::invalid("until"))
 }

@@ -25,7 +25,7 @@ use crate::upkeep::Upkeep;
 const MAX_NAMED: usize = 3;
 
 pub struct Overview {
-    /// The last 30 days, oldest first, each with the time at which it began (UTC).
+    /// The last 30 days, oldest first, each with the time at which it began.
     pub days: Vec<(Timestamp, DailyCounts)>,
     pub coverage: Coverage,
     /// The first names in the list of people without a second factor.

@@ -1,13 +1,13 @@
 //! The filters of the audit log: their parameters, and the form that sets them.
 
-use std::time::Duration;
-
+use jiff::ToSpan as _;
+use jiff::civil::Date;
 use postern_admin::{AuditChoices, AuditQuery, RequestRefusal};
 use postern_core::model::Timestamp;
+use postern_identity::i18n;
 use postern_web::ui::prelude::*;
 use serde::Deserialize;
 use strum::{EnumIter, IntoEnumIterator as _};
-use time::{Date, OffsetDateTime};
 
 use super::category::Category;
 use crate::components::url;
@@ -87,9 +87,10 @@ impl AuditFilters {
         let [since, until] = match self.period() {
             "" | DATES => self.dates().map(str::to_owned),
             name => {
+                let today = i18n::time_zone().date(now);
                 let period = Period::iter().find(|period| period.name() == name);
                 let days =
-                    period.and_then(|period| period.days(now)).ok_or_else(|| RequestRefusal::invalid("period"))?;
+                    period.and_then(|period| period.days(today)).ok_or_else(|| RequestRefusal::invalid("period"))?;
                 days.map(|day| day.to_string())
             }
         };
@@ -135,21 +136,17 @@ impl Period {
         }
     }
 
-    /// Returns the first and the last day (UTC), or `None` outside the range of the calendar.
-    fn days(self, now: Timestamp) -> Option<[Date; 2]> {
-        let days_ago = |days: u64| {
-            let at = now - Duration::from_hours(24 * days);
-            OffsetDateTime::from_unix_timestamp(at.unix_secs().cast_signed()).ok().map(OffsetDateTime::date)
-        };
-        let today = days_ago(0)?;
+    /// Returns the first and the last day, or `None` outside the range of the calendar.
+    fn days(self, today: Date) -> Option<[Date; 2]> {
+        let days_ago = |count: i32| today.checked_sub(count.days()).ok();
         Some(match self {
             Self::Today => [today, today],
             Self::Last7Days => [days_ago(6)?, today],
             Self::Last30Days => [days_ago(29)?, today],
-            Self::ThisMonth => [today.replace_day(1).ok()?, today],
+            Self::ThisMonth => [today.first_of_month(), today],
             Self::LastMonth => {
-                let last = days_ago(today.day().into())?;
-                [last.replace_day(1).ok()?, last]
+                let last = today.first_of_month().yesterday().ok()?;
+                [last.first_of_month(), last]
             }
         })
     }

@@ -2,7 +2,7 @@
 
 use postern_admin::AuditEntry;
 use postern_core::model::{EmailAddress, Timestamp};
-use postern_identity::audit::{AuditValue, epoch_day};
+use postern_identity::audit::AuditValue;
 use postern_identity::i18n::{self, time};
 use postern_web::ui::prelude::*;
 
@@ -17,11 +17,13 @@ pub fn event_list(entries: Vec<AuditEntry>, now: Timestamp) -> AnyView {
     if entries.is_empty() {
         return view! { <EmptyState icon=IconName::FileText title=t!("console-audit-no-events") /> }.into_any();
     }
-    let days = entries.chunk_by(|a, b| epoch_day(a.event.at) == epoch_day(b.event.at));
+
+    let zone = i18n::time_zone();
+    let days = entries.chunk_by(|a, b| zone.epoch_day(a.event.at) == zone.epoch_day(b.event.at));
     let days = days.enumerate().map(|(index, entries)| {
-        let zone = (index == 0).then(|| view! { <span>{t!("console-audit-utc")}</span> });
+        let note = (index == 0).then(|| view! { <span>{t!("console-audit-time-zone", zone = zone.name())}</span> });
         view! {
-            <div class="event-day"><h2>{day_heading(entries[0].event.at, now)}</h2>{zone}</div>
+            <div class="event-day"><h2>{day_heading(entries[0].event.at, now)}</h2>{note}</div>
             <ol>{entries.iter().map(row).collect_view()}</ol>
         }
     });
@@ -29,8 +31,9 @@ pub fn event_list(entries: Vec<AuditEntry>, now: Timestamp) -> AnyView {
 }
 
 fn day_heading(at: Timestamp, now: Timestamp) -> String {
+    let zone = i18n::time_zone();
     let day = time::day(at);
-    match epoch_day(now) - epoch_day(at) {
+    match zone.epoch_day(now) - zone.epoch_day(at) {
         0 => t!("console-audit-today", day = day),
         1 => t!("console-audit-yesterday", day = day),
         _ => day,
@@ -38,7 +41,8 @@ fn day_heading(at: Timestamp, now: Timestamp) -> String {
 }
 
 fn exact_time(at: Timestamp) -> String {
-    format!("{}, {}:{:02} UTC", time::day(at), at.time_of_day(), at.unix_secs() % 60)
+    let zone = i18n::time_zone();
+    format!("{}, {}:{:02} {}", time::day(at), zone.time_of_day(at), at.unix_secs() % 60, zone.abbreviation(at))
 }
 
 /// The sentence is beside the `<summary>` and not in it, because a button cannot contain links.
@@ -54,7 +58,7 @@ fn row(entry: &AuditEntry) -> AnyView {
     };
     view! {
         <li class="event">
-            <time datetime=event.at.rfc3339()>{event.at.time_of_day()}</time>
+            <time datetime=event.at.rfc3339()>{i18n::time_zone().time_of_day(event.at)}</time>
             <span class=tone.class("item-icon")><Icon name /></span>
             <p>{sentence(entry)}{times}</p>
             <details><summary>{summary.into_any()}</summary>{details(entry)}</details>

@@ -61,7 +61,7 @@ pub fn panel(days: Days<'_>, as_table: bool) -> AnyView {
 
 fn table(days: Days<'_>) -> AnyView {
     let columns = vec![
-        Column::new(t!("console-day-utc"), Place::FirstLine),
+        Column::new(t!("console-day-in-zone", zone = i18n::time_zone().to_string()), Place::FirstLine),
         Column::new(t!("console-series-signed-in"), Place::End),
         Column::new(t!("console-series-failed"), Place::SecondLine),
     ];

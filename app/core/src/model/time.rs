@@ -9,6 +9,10 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
+use time::macros::datetime;
+
+const MIN_RFC3339_SECS: i64 = datetime!(0000-01-01 00:00:00 UTC).unix_timestamp();
+const MAX_RFC3339_SECS: i64 = datetime!(9999-12-31 23:59:59 UTC).unix_timestamp();
 
 /// A point in time, in milliseconds since 1970-01-01T00:00:00Z. Arithmetic saturates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -27,14 +31,6 @@ impl Timestamp {
     /// Returns the time that is this many seconds after the epoch.
     pub const fn from_secs(secs: i64) -> Self {
         Self(secs.saturating_mul(1000))
-    }
-
-    /// Parses a time (RFC 3339), or a day such as `2027-03-22`, which begins at midnight UTC.
-    ///
-    /// # Errors
-    /// Fails if the text is neither.
-    pub fn parse_day_or_time(text: &str) -> Result<Self, InvalidTime> {
-        text.parse().or_else(|_| format!("{text}T00:00:00Z").parse())
     }
 
     /// Returns the milliseconds since the epoch.
@@ -85,30 +81,12 @@ impl Timestamp {
         wait.as_secs() + u64::from(wait.subsec_nanos() > 0)
     }
 
-    /// Returns the time in the form `2027-01-15T08:00:00Z` (RFC 3339), in whole seconds.
+    /// Returns the time in the form `2027-01-15T08:00:00Z` (RFC 3339), in whole seconds. Times outside of the years 0
+    /// to 9999, which that form cannot express, become the nearest one that it can.
     pub fn rfc3339(self) -> String {
-        self.to_datetime().format(&Rfc3339).unwrap_or_default()
-    }
-
-    /// Returns the day in UTC, in the form `2027-01-15`.
-    pub fn iso_day(self) -> String {
-        self.to_datetime().date().to_string()
-    }
-
-    /// Returns the time in the form `15 January 2027, 08:00 UTC`.
-    pub fn human_readable(self) -> String {
-        let at = self.to_datetime();
-        format!("{} {} {}, {} UTC", at.day(), at.month(), at.year(), self.time_of_day())
-    }
-
-    /// Returns the time of day in UTC, in the form `08:00`.
-    pub fn time_of_day(self) -> String {
-        let at = self.to_datetime();
-        format!("{:02}:{:02}", at.hour(), at.minute())
-    }
-
-    fn to_datetime(self) -> OffsetDateTime {
-        OffsetDateTime::from_unix_timestamp(self.0.div_euclid(1000)).unwrap_or(OffsetDateTime::UNIX_EPOCH)
+        let secs = self.0.div_euclid(1000).clamp(MIN_RFC3339_SECS, MAX_RFC3339_SECS);
+        let at = OffsetDateTime::UNIX_EPOCH + time::Duration::seconds(secs);
+        at.format(&Rfc3339).unwrap_or_default()
     }
 }
 
@@ -201,6 +179,13 @@ mod tests {
     #[test]
     fn times_beyond_32_bits_are_formatted() {
         assert_eq!(Timestamp::from_secs(20_000_000_000).rfc3339(), "2603-10-11T11:33:20Z");
-        assert_eq!(Timestamp::from_secs(20_000_000_000).time_of_day(), "11:33");
+    }
+
+    #[test]
+    fn times_beyond_four_digit_years_are_formatted_as_the_nearest_time() {
+        let in_year_10000: Timestamp = "9999-12-31T23:00:00-05:00".parse().expect("a time");
+
+        assert_eq!(in_year_10000.rfc3339(), "9999-12-31T23:59:59Z");
+        assert_eq!(Timestamp::from_millis(i64::MIN).rfc3339(), "0000-01-01T00:00:00Z");
     }
 }

@@ -136,7 +136,7 @@ impl<'a> Creation<'a> {
     /// Schedules the change after which [`REPORTS`] needs a passkey.
     async fn announce_passkeys(&self, simulation: &Simulation, applications: &BTreeMap<String, String>) -> Result<()> {
         let id = applications.get(REPORTS).ok_or(ApplicationRefusal::NotFound)?;
-        let level_from = Some((self.now + PASSKEY_NOTICE).iso_day());
+        let level_from = Some(self.portal.settings.time_zone.iso_day(self.now + PASSKEY_NOTICE));
         let fields = ApplicationFields { level: Some(level::PASSKEY), level_from, ..ApplicationFields::default() };
         simulation.use_cases.admin.applications().change(id, &fields).await?;
         Ok(())

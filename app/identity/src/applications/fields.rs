@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::model::typed_text::display_name;
-use postern_core::model::{Secret, Timestamp};
+use postern_core::model::{Secret, TimeZone, Timestamp};
 use postern_core::rules::gate::{HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
@@ -59,8 +59,8 @@ pub struct ApplicationFields {
     pub who: Option<Vec<String>>,
     /// The minimum level, 1 to 3. Default: 2.
     pub level: Option<u8>,
-    /// The day (UTC) or time at which a stricter `level` starts. Without it, `level` applies at once. An empty text
-    /// without a `level` cancels the stricter level.
+    /// The day (in `portal.time_zone`) or time at which a stricter `level` starts. Without it, `level` applies at once.
+    /// An empty text without a `level` cancels the stricter level.
     pub level_from: Option<String>,
     /// Within how many seconds a factor must have been verified. Default: 0, which sets no limit.
     pub fresh: Option<u64>,
@@ -154,12 +154,12 @@ impl ApplicationFields {
         Ok(application)
     }
 
-    /// Returns `current` with the settings that these fields give.
+    /// Returns `current` with the settings that these fields give. A start date is a day in `zone`.
     ///
     /// # Errors
     /// Names the first invalid field. The kind of connection cannot be changed.
-    pub fn change(&self, current: &Application, now: Timestamp) -> Result<Application, InvalidField> {
-        let (level, upcoming_level) = self.levels(current, now)?;
+    pub fn change(&self, current: &Application, now: Timestamp, zone: &TimeZone) -> Result<Application, InvalidField> {
+        let (level, upcoming_level) = self.levels(current, now, zone)?;
         let fields = Self { level: Some(level), ..self.clone() }.or(current.into());
         let connection = match &current.connection {
             Connection::OpenId(openid) => Connection::OpenId(fields.changed_openid(openid)?),
@@ -184,7 +184,12 @@ impl ApplicationFields {
     }
 
     /// Returns the level that applies right after a change, and the one that follows it.
-    fn levels(&self, current: &Application, now: Timestamp) -> Result<(u8, Option<UpcomingLevel>), InvalidField> {
+    fn levels(
+        &self,
+        current: &Application,
+        now: Timestamp,
+        zone: &TimeZone,
+    ) -> Result<(u8, Option<UpcomingLevel>), InvalidField> {
         let present = current.requirement.level;
         let given = optional(self.level, level, InvalidField::Level)?;
         match (given, self.level_from.as_deref().map(str::trim)) {
@@ -193,7 +198,7 @@ impl ApplicationFields {
             (given, Some(from)) => {
                 let level = given.or(current.upcoming_level.map(|upcoming| upcoming.level));
                 let level = level.filter(|level| *level > present).ok_or(InvalidField::LevelFrom)?;
-                let from = Timestamp::parse_day_or_time(from).ok().filter(|from| now < *from);
+                let from = zone.parse_start(from).ok().filter(|from| now < *from);
                 Ok((present, Some(UpcomingLevel { level, from: from.ok_or(InvalidField::LevelFrom)? })))
             }
         }

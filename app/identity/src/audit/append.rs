@@ -9,7 +9,7 @@ use postern_core::metrics::AUDIT_LOG_TARGET;
 use postern_core::model::{EmailAddress, FactorKind};
 use postern_core::port::{Expect, Order};
 
-use super::chain::{COUNTED_DAYS, Chain, Segment, Unlogged, epoch_day};
+use super::chain::{COUNTED_DAYS, Chain, Segment, Unlogged};
 use super::event::AuditEvent;
 use super::log::{AuditLog, EVENTS_PER_COMMIT, StoredEvent};
 use super::packed::PackedEvent;
@@ -102,11 +102,12 @@ impl AuditLog {
             None => self.derive_head().await?,
         };
 
+        let zone = &self.backend.settings.time_zone;
         // Both are keyed by the index of the chain.
         let mut changed = BTreeMap::<usize, Vec<Segment>>::new();
         let mut additions = BTreeMap::<usize, Segment>::new();
         for mut event in events {
-            head.count(&event);
+            head.count(&event, zone);
             let index = head.choose_chain(quotas.classify(&event), &mut event);
             let chain = &mut head.chains[index];
             let segments = changed.entry(index).or_default();
@@ -123,7 +124,7 @@ impl AuditLog {
             tx.put(&tables::segment(&segment.chain, &segment.first_id), segment, None)?;
         }
         let time = tx.time_bounds();
-        let counted = epoch_day(time.earliest) - COUNTED_DAYS..=epoch_day(time.latest) + COUNTED_DAYS;
+        let counted = zone.epoch_day(time.earliest) - COUNTED_DAYS..=zone.epoch_day(time.latest) + COUNTED_DAYS;
         head.days.retain(|day, _| counted.contains(day));
         tx.put(&tables::head(), &head, None)?;
         Ok(additions.into_values().collect())

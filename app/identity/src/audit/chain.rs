@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use postern_core::model::Timestamp;
+use postern_core::model::{TimeZone, Timestamp};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
@@ -239,7 +239,7 @@ impl Chain {
     }
 }
 
-/// The sign-ins and failed attempts of one day (UTC).
+/// The sign-ins and failed attempts of one day.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DailyCounts {
     pub sign_ins: u64,
@@ -264,7 +264,7 @@ impl DailyCounts {
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct Head {
     pub chains: Vec<Chain>,
-    /// Keyed by [`epoch_day`].
+    /// Keyed by [`TimeZone::epoch_day`], in the zone that the portal had when the events were counted.
     pub days: BTreeMap<i64, DailyCounts>,
     /// The same for the events in [`SAMPLE_CHAIN`].
     #[serde(default)]
@@ -277,7 +277,9 @@ impl Head {
     /// Returns the time of the newest event. Chains that a wrong clock has left far ahead do not count.
     pub fn last_event_at(&self) -> Option<Timestamp> {
         let ends = self.chains.iter().filter_map(|chain| time_of_id(&chain.end.last_id));
-        ends.filter(|at| self.days.contains_key(&epoch_day(*at))).max()
+        // The day in any time zone is within one day of that in UTC.
+        let is_counted = |day: i64| self.days.range(day - 1..=day + 1).next().is_some();
+        ends.filter(|at| is_counted(epoch_day(*at))).max()
     }
 
     pub fn chain(&self, name: &str) -> Option<&Chain> {
@@ -326,11 +328,11 @@ impl Head {
     }
 
     /// Adds an event to the daily counts.
-    pub fn count(&mut self, event: &AuditEvent) {
-        self.days.entry(epoch_day(event.at)).or_default().count(event);
+    pub fn count(&mut self, event: &AuditEvent, zone: &TimeZone) {
+        self.days.entry(zone.epoch_day(event.at)).or_default().count(event);
     }
 
-    /// Returns the counts of an [`epoch_day`].
+    /// Returns the counts of a [`TimeZone::epoch_day`].
     pub fn counts_of(&self, day: i64) -> DailyCounts {
         let [real, sample] = [&self.days, &self.sample_days].map(|days| days.get(&day).copied().unwrap_or_default());
         DailyCounts { sign_ins: real.sign_ins + sample.sign_ins, failures: real.failures + sample.failures }
@@ -345,7 +347,7 @@ pub(super) struct Unlogged {
     pub additions: Vec<Segment>,
 }
 
-/// Returns the number of days since the Unix epoch.
+/// Returns the number of days since the Unix epoch, in UTC.
 pub const fn epoch_day(at: Timestamp) -> i64 {
     at.as_millis().div_euclid(86_400_000)
 }

@@ -7,7 +7,7 @@ use postern_core::engine::{InternalError, Paged};
 use postern_core::model::Timestamp;
 use postern_core::port::Order;
 
-use super::chain::{COUNTED_DAYS, Chain, DailyCounts, epoch_day};
+use super::chain::{COUNTED_DAYS, Chain, DailyCounts};
 use super::event::{AuditEvent, first_id_at};
 use super::filter::AuditFilter;
 use super::log::AuditLog;
@@ -204,14 +204,16 @@ impl AuditLog {
     /// # Errors
     /// Fails if the store is unavailable or the head of the log is unreadable.
     pub async fn daily_counts(&self) -> Result<Vec<(Timestamp, DailyCounts)>, InternalError> {
+        let zone = &self.backend.settings.time_zone;
         let mut head = self.head().await?;
         let pending = self.pending(Order::Descending, None, MAX_PENDING).await?;
         for event in pending.items.into_iter().filter_map(|stored| stored.event) {
-            head.count(&event);
+            head.count(&event, zone);
         }
-        let today = epoch_day(self.backend.now());
-        let counts = |day: i64| (Timestamp::from_secs(day * 86_400), head.counts_of(day));
-        Ok((today + 1 - COUNTED_DAYS..=today).map(counts).collect())
+
+        let today = zone.epoch_day(self.backend.now());
+        let counts = |day: i64| Some((zone.start_of_epoch_day(day)?, head.counts_of(day)));
+        Ok((today + 1 - COUNTED_DAYS..=today).filter_map(counts).collect())
     }
 }
 

@@ -2,10 +2,10 @@
 //! older than the events before it, and can be replaced without touching them. It is not written to the process log.
 
 use postern_core::engine::{InternalError, Records, Transaction};
-use postern_core::model::Timestamp;
+use postern_core::model::{TimeZone, Timestamp};
 use postern_core::port::{Operation, Order, RecordChange};
 
-use super::chain::{Chain, Class, Head, SAMPLE_CHAIN, Segment, epoch_day};
+use super::chain::{Chain, Class, Head, SAMPLE_CHAIN, Segment};
 use super::detail::SAMPLE_RESET;
 use super::event::{Action, Actor, AuditEvent};
 use super::log::AuditLog;
@@ -37,30 +37,30 @@ impl AuditLog {
         }
         head.chains.retain(|chain| chain.name != SAMPLE_CHAIN);
         head.sample_days.clear();
-        for segment in add_chain(&mut head, events)? {
+        for segment in add_chain(&mut head, events, &self.backend.settings.time_zone)? {
             tx.put(&tables::segment(SAMPLE_CHAIN, &segment.first_id), &segment, None)?;
         }
         tx.put(&tables::head(), &head, None)
     }
 
-    /// Returns the start (UTC) of the last day of the sample history, or `None` if there is no such history.
+    /// Returns the start of the last day of the sample history, or `None` if there is no such history.
     ///
     /// # Errors
     /// Fails if the store is unavailable or the head of the log is unreadable.
     pub async fn last_sample_day(&self) -> Result<Option<Timestamp>, InternalError> {
         let head = self.backend.begin().get(&tables::head()).await?;
         let day = head.and_then(|head| head.sample_days.into_keys().next_back());
-        Ok(day.map(|day| Timestamp::from_secs(day * 86_400)))
+        Ok(day.and_then(|day| self.backend.settings.time_zone.start_of_epoch_day(day)))
     }
 }
 
 /// Adds the chain of these events and their counts to a head, and returns its segments.
-fn add_chain(head: &mut Head, events: &[AuditEvent]) -> Result<Vec<Segment>, InternalError> {
+fn add_chain(head: &mut Head, events: &[AuditEvent], zone: &TimeZone) -> Result<Vec<Segment>, InternalError> {
     let Some(first) = events.first() else { return Ok(Vec::new()) };
     let mut chain = Chain::new(Class::Activity, SAMPLE_CHAIN.to_owned(), &first.id);
     let mut segments = Vec::new();
     for event in events {
-        head.sample_days.entry(epoch_day(event.at)).or_default().count(event);
+        head.sample_days.entry(zone.epoch_day(event.at)).or_default().count(event);
         // The request that has created the history is no part of it.
         chain.push(&mut segments, event, PackedEvent::new(AuditEvent { request_id: None, ..event.clone() })?);
     }

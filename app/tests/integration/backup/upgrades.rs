@@ -7,7 +7,7 @@ use std::sync::Arc;
 use futures::TryStreamExt as _;
 use postern_backup::{Dataset, MIGRATIONS, Migration, OpenError, Restorer, STORE_VERSION, Step, Upgrade, version_key};
 use postern_core::engine::{InternalError, KIB, RecordKey, records};
-use postern_core::model::{EnrolmentWindow, Secret, Timestamp, User};
+use postern_core::model::{EnrolmentWindow, Secret, TimeZone, Timestamp, User};
 use postern_core::port::{Key, PORTAL_SLOT, Store as _};
 use postern_core::rules::settling::Settling;
 use postern_core::seal::Sealer;
@@ -69,7 +69,7 @@ fn move_old_rule(data: &mut Dataset<'_>) -> Result<(), InternalError> {
 }
 
 fn store_day(data: &mut Dataset<'_>) -> Result<(), InternalError> {
-    let day = data.now.iso_day();
+    let day = TimeZone::UTC.iso_day(data.now);
     data.put(&rule("day"), &day)
 }
 
@@ -228,13 +228,13 @@ async fn assert_migrations_are_dated_from(app: &TestApp, reached: Timestamp) {
 
         upgrade.begin().await.expect("a store");
         upgrade.finish().await.expect("an upgrade");
-        assert_eq!(rules(&app.store)["day"], Some(expected.iso_day()), "upgrade at {clock}");
+        assert_eq!(rules(&app.store)["day"], Some(TimeZone::UTC.iso_day(expected)), "upgrade at {clock}");
 
         let restorer = Restorer::new(&keys, Arc::new(SeededEntropy::new(9)), &[], Vaults::page_keys, clock);
         restorer.expect("a master key").migrate(&mut values, DATING).expect("a migration");
         let target = MemoryStore::default();
         target.import(values, reached).await.expect("a store");
-        assert_eq!(rules(&target)["day"], Some(expected.iso_day()), "restore at {clock}");
+        assert_eq!(rules(&target)["day"], Some(TimeZone::UTC.iso_day(expected)), "restore at {clock}");
     }
 }
 

@@ -8,7 +8,7 @@ use futures::TryStreamExt as _;
 use postern_admin::{AccountQuery, AuditQuery, ConnectionKind, ExportFormat, GroupFields, TokenFilter};
 use postern_backup::{NotReady, OpenError};
 use postern_core::factor::security_key::AuthenticationResponse;
-use postern_core::model::{Language, Timestamp};
+use postern_core::model::{Language, TimeZone, Timestamp};
 use postern_demo::sample_company::{CompanyRefusal, UseCaseError};
 use postern_identity::applications::ApplicationFields;
 use postern_identity::backend::Settings;
@@ -142,7 +142,7 @@ async fn history_covers_a_month_and_is_ordered_with_the_newer_events_of_the_log(
     let time = |event: &Value| event["time"].as_str().expect("a time").parse().expect("a time");
     let times: Vec<Timestamp> = all.iter().map(time).collect();
     assert!(times.is_sorted() && times.iter().all(|at| *at <= app.now()));
-    assert!(times.iter().map(|at| at.iso_day()).collect::<BTreeSet<_>>().len() > 22);
+    assert!(times.iter().map(|at| TimeZone::UTC.iso_day(*at)).collect::<BTreeSet<_>>().len() > 22);
     let methods: BTreeSet<_> = all.iter().filter_map(|event| event["factor"].as_str()).collect();
     assert_eq!(methods.len(), 4, "{methods:?}");
 

@@ -51,7 +51,7 @@ pub enum AppsCommand {
         /// A new name
         #[arg(long, value_name = "NAME")]
         rename: Option<String>,
-        /// The day (UTC) on which a stricter --level starts
+        /// The day (in the portal's time zone) on which a stricter --level starts
         #[arg(long, value_name = "DATE")]
         from: Option<String>,
         /// Only says whom the change would affect

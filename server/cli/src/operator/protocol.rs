@@ -327,7 +327,7 @@ pub enum AuditCommand {
         /// Only this action, such as session or session.signed_in
         #[arg(long)]
         action: Option<String>,
-        /// The first day (UTC), or a time (RFC 3339)
+        /// The first day (in the portal's time zone), or a time (RFC 3339)
         #[arg(long, value_name = "TIME")]
         since: Option<String>,
         /// The last day, or the first time that is excluded

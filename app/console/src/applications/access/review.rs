@@ -8,6 +8,7 @@ use postern_admin::{
 };
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::InvalidField;
+use postern_identity::i18n;
 use postern_web::ui::flash::truncate_fields;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{RefusedForm, handle_refusal};
@@ -141,12 +142,14 @@ fn start_fields(frame: &Frame, review: &Review) -> AnyView {
         None => announced.is_some() || review.impact.need_factor.total > 0,
     };
 
+    let zone = i18n::time_zone();
     let suggested = announced.map_or(frame.now + NOTICE, |upcoming| upcoming.from);
-    let date = frame.entered(SaveAccess::PATH, field!(SaveAccess.date), &suggested.iso_day());
+    let date = frame.entered(SaveAccess::PATH, field!(SaveAccess.date), &zone.iso_day(suggested));
+    let label = t!("console-access-date", zone = zone.name());
     let refused = frame.flash.refusal_as()
         == Some(AdminRefusal::Application(ApplicationRefusal::Invalid(InvalidField::LevelFrom)));
     let date = view! {
-        <TextField name=field!(SaveAccess.date) label=t!("console-access-date") kind="date" value=date refused />
+        <TextField name=field!(SaveAccess.date) label kind="date" value=date refused />
     };
 
     let later = vec![t!("console-access-until-then", level = level)];
