@@ -77,5 +77,5 @@ test("on a phone, the actions are in a menu", { tag: "@slow" }, async ({ adminCo
   await admin.click(admin.button("Revoke invitation"));
   await admin.click(admin.button("Revoke invitation"));
   await admin.click(admin.link("Back to people"));
-  await expect(admin.rows.filter({ hasText: "Grace Liu" })).toContainText("Revoked");
+  await expect(admin.rows.filter({ hasText: "Grace Liu" })).toContainText("Invitation revoked");
 });

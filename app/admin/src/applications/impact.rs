@@ -9,8 +9,8 @@ use postern_core::model::{Timestamp, UserId};
 use postern_core::rules::gate::{Method, Requirement, Rules, Target};
 use postern_core::rules::level::PASSKEY;
 use postern_identity::applications::{AccessVerdict, Application, Groups, Principal, ProxyConnection};
-use postern_identity::users::AccountState;
 use postern_identity::users::records::PersonRow;
+use postern_identity::users::{AccountState, AccountStatus};
 
 use super::error::{ApplicationRefusal, Result};
 use super::service::ApplicationService;
@@ -25,7 +25,7 @@ pub struct LevelCoverage {
     pub admitted: usize,
     /// How many of them could open it at level 1, 2 and 3.
     pub by_level: [usize; 3],
-    /// How many more it admits who have never signed in.
+    /// How many more it admits who can still accept their invitation.
     pub invited: usize,
 }
 
@@ -62,7 +62,7 @@ impl ApplicationService {
                 && requirement.for_account(principal.candidate()).is_some()
             {
                 if row.standing.state == AccountState::Invited {
-                    coverage.invited += 1;
+                    coverage.invited += usize::from(row.status(now) == AccountStatus::Invited);
                     return;
                 }
                 coverage.admitted += 1;
@@ -189,7 +189,7 @@ impl Impact {
         }
 
         if row.standing.state == AccountState::Invited {
-            self.invited += usize::from(is_admitted || lacks_factor);
+            self.invited += usize::from(row.status(now) == AccountStatus::Invited && (is_admitted || lacks_factor));
         } else {
             self.ready += usize::from(is_admitted && !lacks_factor);
         }

@@ -9,7 +9,7 @@ use postern_core::model::{Timestamp, UserId};
 use postern_identity::applications::{AccessVerdict, Application, Catalog, Principal, RemoteUser};
 use postern_identity::settings::Settings;
 use postern_identity::users::records::PersonRow;
-use postern_identity::users::{AccountFilter, AccountOrder};
+use postern_identity::users::{AccountFilter, AccountOrder, AccountStatus};
 use url::Url;
 
 use super::error::{ApplicationRefusal, Result};
@@ -34,7 +34,7 @@ pub struct ApplicationProfile {
 pub struct AdmittedPerson {
     pub person: NamedPerson,
     pub address: String,
-    pub is_invited: bool,
+    pub status: AccountStatus,
     pub has_unapproved_key: bool,
     /// The level that the person's factors reach.
     pub level: u8,
@@ -170,7 +170,7 @@ impl ApplicationService {
             items.extend(NamedPerson::of(&found).zip(principal).map(|(person, principal)| AdmittedPerson {
                 person,
                 address: principal.address.normalized(),
-                is_invited: found.user.is_invited(),
+                status: AccountStatus::of(&found.user, now),
                 has_unapproved_key: found.user.has_unapproved_key(),
                 level: principal.reachable_level,
                 verdict: principal.explain_application(application, now),

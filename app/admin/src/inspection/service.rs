@@ -17,8 +17,8 @@ use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::import::non_blank;
 use postern_identity::users::records::EmailRecord;
 use postern_identity::users::{
-    AccountFilter, AccountSort, AccountState, ActivityLog, FoundAccount, People, PeoplePage, StatusFilter,
-    UserRepository, address_of,
+    AccountFilter, AccountSort, AccountState, AccountStatus, ActivityLog, FoundAccount, People, PeoplePage,
+    StatusFilter, UserRepository, address_of,
 };
 use postern_sso::oidc::Provider;
 use serde::{Deserialize, Serialize};
@@ -52,7 +52,7 @@ pub struct AccountQuery {
     /// The name of a group.
     pub group: Option<String>,
     /// `invited`, `active`, `not-enrolled`, `disabled`, `has-role`, `key-waiting`, or `rejected` if the mail server has
-    /// rejected the invitation.
+    /// rejected the invitation. `invited` leaves out `invitation-expired` and `invitation-revoked`.
     pub status: Option<String>,
     /// `1`, `2` or `3`: the active accounts whose best factor gives this level.
     pub level: Option<String>,
@@ -205,6 +205,7 @@ impl InspectionService {
             id: id.to_string(),
             user_name: account.user_name.to_string(),
             state: AccountState::of(user),
+            status: AccountStatus::of(user, self.backend.now()),
             display_name: account.display_name.clone(),
             address: (&address).into(),
             created_at: account.created_at.rfc3339(),
@@ -251,6 +252,7 @@ impl InspectionService {
             id: summary.id,
             user_name: summary.user_name,
             state: summary.state,
+            status: summary.status,
             display_name: summary.display_name,
             former_addresses: history.map(ToString::to_string).filter(|it| *it != summary.address.address).collect(),
             address: summary.address,

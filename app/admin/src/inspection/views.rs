@@ -2,7 +2,7 @@
 
 use postern_core::model::{Account, AdminToken, DisplayAddress, GroupName, Role};
 use postern_directory::{LinkStatus, LinkView};
-use postern_identity::users::AccountState;
+use postern_identity::users::{AccountState, AccountStatus};
 use postern_sso::oidc::DeviceView;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -47,6 +47,8 @@ pub struct AccountSummary {
     pub user_name: String,
     /// Whether the account is invited, active or disabled.
     pub state: AccountState,
+    /// Like `state`, but tells expired and revoked invitations from valid ones.
+    pub status: AccountStatus,
     /// The name of the person.
     pub display_name: Option<String>,
     #[serde(flatten)]
@@ -99,6 +101,8 @@ pub struct AccountView {
     pub user_name: String,
     /// Whether the account is invited, active or disabled.
     pub state: AccountState,
+    /// Like `state`, but tells expired and revoked invitations from valid ones.
+    pub status: AccountStatus,
     /// The name of the person.
     pub display_name: Option<String>,
     #[serde(flatten)]

@@ -113,7 +113,7 @@ fn to_csv(people: Vec<ListedPerson>) -> String {
             account.display_name.unwrap_or_default(),
             account.user_name,
             groups.join(";"),
-            account.state.name().to_owned(),
+            account.status.name().to_owned(),
             level.map(|level| level.to_string()).unwrap_or_default(),
             account.role.map(Role::name).unwrap_or_default().to_owned(),
             last_sign_in.map(Timestamp::rfc3339).unwrap_or_default(),

@@ -272,6 +272,8 @@ console-problem-audit-log = Das Audit-Protokoll ist fast voll
 console-people-status =
     .active = Aktiv
     .invited = Eingeladen
+    .invitation-expired = Einladung abgelaufen
+    .invitation-revoked = Einladung widerrufen
     .disabled = Deaktiviert
     .not-enrolled = Kein zweiter Faktor
     .has-role = Hat eine Rolle
@@ -288,7 +290,6 @@ console-people-sort = Nach Name
 console-people-last-sign-in = Letzte Anmeldung
 console-people-valid-until = Gültig bis { $day }
 console-people-expired-on = Abgelaufen am { $day }
-console-people-invitation-revoked = Widerrufen
 console-people-invitation-not-sent = Nicht gesendet
 console-people-total =
     { $count ->

@@ -274,6 +274,8 @@ console-problem-audit-log = The audit log is near its limit
 console-people-status =
     .active = Active
     .invited = Invited
+    .invitation-expired = Invitation expired
+    .invitation-revoked = Invitation revoked
     .disabled = Disabled
     .not-enrolled = No second factor
     .has-role = Has a role
@@ -290,7 +292,6 @@ console-people-sort = Sort by name
 console-people-last-sign-in = Last sign-in
 console-people-valid-until = Valid until { $day }
 console-people-expired-on = Expired on { $day }
-console-people-invitation-revoked = Revoked
 console-people-invitation-not-sent = Not sent
 console-people-total =
     { $count ->

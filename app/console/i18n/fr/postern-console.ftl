@@ -273,6 +273,8 @@ console-problem-audit-log = Le journal d’audit est presque plein
 console-people-status =
     .active = Actif
     .invited = Invité
+    .invitation-expired = Invitation expirée
+    .invitation-revoked = Invitation révoquée
     .disabled = Désactivé
     .not-enrolled = Sans second facteur
     .has-role = A un rôle
@@ -289,7 +291,6 @@ console-people-sort = Trier par nom
 console-people-last-sign-in = Dernière connexion
 console-people-valid-until = Valable jusqu’au { $day }
 console-people-expired-on = Expirée le { $day }
-console-people-invitation-revoked = Révoquée
 console-people-invitation-not-sent = Non envoyée
 console-people-total =
     { $count ->

@@ -1,12 +1,13 @@
 //! The tab with the people whom an application admits.
 
 use postern_admin::{AdmittedPeople, AdmittedPerson, ApplicationView};
+use postern_identity::users::AccountStatus;
 use postern_web::ui::prelude::*;
 
 use super::page::Tab;
 use crate::components::{
     AccessStatus, Column, EmptyState, Filters, NavLink, Pager, PersonLink, Place, Search, Status, Table,
-    describe_verdict, range_summary, url,
+    account_status_name, describe_verdict, range_summary, url,
 };
 use crate::paths;
 
@@ -51,9 +52,10 @@ fn table(id: &str, search: &str, AdmittedPeople { items, next, total, offset }: 
 }
 
 fn row(id: &str, admitted: AdmittedPerson) -> Vec<AnyView> {
-    let AdmittedPerson { person, address, is_invited, has_unapproved_key, level, verdict } = admitted;
+    let AdmittedPerson { person, address, status, has_unapproved_key, level, verdict } = admitted;
+    let is_invited = status != AccountStatus::Active;
     let AccessStatus { tone, icon, text } = if is_invited {
-        AccessStatus { tone: Tone::Neutral, icon: IconName::Mail, text: t!("console-people-status", "invited") }
+        AccessStatus { tone: Tone::Neutral, icon: IconName::Mail, text: account_status_name(status) }
     } else {
         describe_verdict(&verdict, None, has_unapproved_key)
     };

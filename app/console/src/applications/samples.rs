@@ -9,6 +9,7 @@ use postern_admin::{
 };
 use postern_core::model::Role;
 use postern_identity::applications::{AccessVerdict, ApplicationFields, RecipeChoice, RemoteUser, Source, Warning};
+use postern_identity::users::AccountStatus;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
@@ -227,7 +228,7 @@ fn admitted() -> AdmittedPeople {
     let ada = AdmittedPerson {
         person: ada(),
         address: "ada@example.org".into(),
-        is_invited: false,
+        status: AccountStatus::Active,
         has_unapproved_key: false,
         level: 1,
         verdict,

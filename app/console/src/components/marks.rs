@@ -3,7 +3,7 @@
 use postern_admin::NamedPerson;
 use postern_core::model::Timestamp;
 use postern_identity::i18n;
-use postern_identity::users::AccountState;
+use postern_identity::users::AccountStatus;
 use postern_web::ui::prelude::*;
 
 use super::urls::{application_url, person_url};
@@ -32,20 +32,32 @@ pub fn Status(
     view! { <span class=tone.class("status")>{mark}<span>{text}</span></span> }.into_any()
 }
 
-/// The state of an account.
+pub fn account_status_name(status: AccountStatus) -> String {
+    match status {
+        AccountStatus::Invited => t!("console-people-status", "invited"),
+        AccountStatus::InvitationExpired => t!("console-people-status", "invitation-expired"),
+        AccountStatus::InvitationRevoked => t!("console-people-status", "invitation-revoked"),
+        AccountStatus::Active => t!("console-people-status", "active"),
+        AccountStatus::Disabled => t!("console-people-status", "disabled"),
+    }
+}
+
+/// The status of an account.
 #[component]
-pub fn AccountStateBadge(
-    state: AccountState,
+pub fn AccountStatusBadge(
+    status: AccountStatus,
     /// In a list most people are active, so only the other states stand out.
     #[prop(optional)]
     is_in_list: bool,
 ) -> impl IntoView {
-    let (text, tone) = match state {
-        AccountState::Invited => (t!("console-people-status", "invited"), Tone::Warning),
-        AccountState::Active => (t!("console-people-status", "active"), Tone::Positive),
-        AccountState::Disabled => (t!("console-people-status", "disabled"), Tone::Neutral),
+    let text = account_status_name(status);
+    let tone = match status {
+        AccountStatus::Invited | AccountStatus::InvitationExpired => Tone::Warning,
+        AccountStatus::Active => Tone::Positive,
+        AccountStatus::InvitationRevoked | AccountStatus::Disabled => Tone::Neutral,
     };
-    if is_in_list && state == AccountState::Active {
+
+    if is_in_list && status == AccountStatus::Active {
         view! { <Status text tone /> }.into_any()
     } else {
         view! { <Badge text tone /> }.into_any()

@@ -6,6 +6,7 @@ use postern_identity::users::{AccountOrder, AccountState};
 use postern_web::ui::prelude::*;
 
 use super::forms::CheckboxChip;
+use super::marks::account_status_name;
 
 /// With more groups than this, those that are not chosen are in a disclosure with a search.
 const MAX_VISIBLE_GROUPS: usize = 12;
@@ -132,11 +133,7 @@ pub fn PersonPicker(
 
 fn person_option(input: AnyView, person: AccountSummary, reason: Option<String>) -> AnyView {
     let name = person.name().to_owned();
-    let note = reason.or_else(|| match person.state {
-        AccountState::Invited => Some(t!("console-people-status", "invited")),
-        AccountState::Active => None,
-        AccountState::Disabled => Some(t!("console-people-status", "disabled")),
-    });
+    let note = reason.or_else(|| (person.state != AccountState::Active).then(|| account_status_name(person.status)));
     let avatar = view! { <Avatar name=name.clone() /> };
     view! {
         <label>

@@ -7,8 +7,8 @@ use postern_web::ui::prelude::*;
 
 use super::{application_list, members_of, requested_group};
 use crate::components::{
-    AccountStateBadge, Column, Columns, ConsolePage, EmptyLine, EmptyState, Filters, NavLink, Pager, Panel, PersonLink,
-    Place, SCRIPTS, Search, Table, directory_badge, distinguished_name, quiet_link, url,
+    AccountStatusBadge, Column, Columns, ConsolePage, EmptyLine, EmptyState, Filters, NavLink, Pager, Panel,
+    PersonLink, Place, SCRIPTS, Search, Table, directory_badge, distinguished_name, quiet_link, url,
 };
 use crate::{Frame, load, paths};
 
@@ -123,7 +123,7 @@ fn row(frame: &Frame, group: &GroupView, person: AccountSummary) -> Vec<AnyView>
         let described = t!("console-group-remove", "described", name = name.as_str());
         view! { <ButtonLink label=t!("console-group-remove") href described kind=Kind::Quiet /> }
     });
-    let status = view! { <AccountStateBadge state=person.state is_in_list=true /> }.into_any();
+    let status = view! { <AccountStatusBadge status=person.status is_in_list=true /> }.into_any();
     let is_invited = person.state == AccountState::Invited;
     let origin = is_synced.then(|| (" ", directory_badge()));
     let mut cells = vec![

@@ -8,7 +8,7 @@ use strum::IntoEnumIterator as _;
 
 use super::export;
 use super::list_query::ListQuery;
-use crate::components::{AppliedFilter, Chips, Filters, Menu, NavLink, Search, Trigger};
+use crate::components::{AppliedFilter, Chips, Filters, Menu, NavLink, Search, Trigger, account_status_name};
 use crate::paths;
 
 /// How many groups a menu lists. The page of each group leads to the list too.
@@ -22,7 +22,13 @@ pub fn filters(query: &ListQuery, counts: &StatusCounts, groups: &[GroupView]) -
     let mut first = vec![all.current(query.status.is_empty())];
     first.extend(statuses(&[StatusFilter::ACTIVE, StatusFilter::INVITED]));
     let second = statuses(&[StatusFilter::DISABLED, StatusFilter::NotEnrolled]);
-    let rare = statuses(&[StatusFilter::Rejected, StatusFilter::KeyWaiting, StatusFilter::HasRole]);
+    let rare = statuses(&[
+        StatusFilter::INVITATION_EXPIRED,
+        StatusFilter::INVITATION_REVOKED,
+        StatusFilter::Rejected,
+        StatusFilter::KeyWaiting,
+        StatusFilter::HasRole,
+    ]);
 
     let levels = level_choices(query);
     let groups = group_choices(query, groups);
@@ -47,10 +53,8 @@ pub fn filters(query: &ListQuery, counts: &StatusCounts, groups: &[GroupView]) -
 
 fn status_label(status: StatusFilter) -> String {
     match status {
-        StatusFilter::INVITED => t!("console-people-status", "invited"),
-        StatusFilter::ACTIVE => t!("console-people-status", "active"),
+        StatusFilter::State(status) => account_status_name(status),
         StatusFilter::NotEnrolled => t!("console-people-status", "not-enrolled"),
-        StatusFilter::DISABLED => t!("console-people-status", "disabled"),
         StatusFilter::HasRole => t!("console-people-status", "has-role"),
         StatusFilter::KeyWaiting => t!("console-people-status", "key-waiting"),
         StatusFilter::Rejected => t!("console-people-status", "rejected"),

@@ -12,7 +12,7 @@ use super::list_query::ListQuery;
 use super::selection::{self, Preselection};
 use super::{bulk_texts, export};
 use crate::components::{
-    AccountStateBadge, Banner, Column, ConsolePage, Direction, EmptyState, Menu, NavLink, Pager, PersonLink, Place,
+    AccountStatusBadge, Banner, Column, ConsolePage, Direction, EmptyState, Menu, NavLink, Pager, PersonLink, Place,
     SCRIPTS, Status, Table, Trigger, names_in_cell, person_url,
 };
 use crate::email::LastEmailStatus;
@@ -137,7 +137,7 @@ fn cells(person: &ListedPerson, now: Timestamp) -> Vec<AnyView> {
     vec![
         view! { <PersonLink id=account.id.clone() name=account.name().to_owned() is_invited />{role} }.into_any(),
         view! { <bdi>{account.address.address.clone()}</bdi> }.into_any(),
-        view! { <AccountStateBadge state=account.state is_in_list=true /> }.into_any(),
+        view! { <AccountStatusBadge status=account.status is_in_list=true /> }.into_any(),
         level,
         names_in_cell(&account.groups, MAX_GROUPS_WIDTH).into_any(),
         last_sign_in(person.last_sign_in, now),
@@ -150,7 +150,7 @@ fn invitation(person: &ListedPerson, now: Timestamp) -> AnyView {
         return status(Tone::Warning, IconName::Mail, t!("console-people-invitation-not-sent"));
     }
     let Some(expires_at) = person.invitation_expires_at else {
-        return status(Tone::Warning, IconName::Ban, t!("console-people-invitation-revoked"));
+        return ().into_any();
     };
     let day = time::day(expires_at);
     match person.account.last_email.clone() {

@@ -8,7 +8,7 @@ use postern_admin::{
 };
 use postern_core::model::{DisplayAddress, EmailAddress, EmailKind, Role};
 use postern_identity::import::{FileProblem, invalid};
-use postern_identity::users::{AccountState, StatusCounts};
+use postern_identity::users::{AccountState, AccountStatus, StatusCounts};
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
@@ -67,10 +67,16 @@ fn groups() -> Vec<GroupView> {
 
 fn person(number: u8, name: &str, state: AccountState) -> ListedPerson {
     let has_signed_in = state != AccountState::Invited;
+    let status = match state {
+        AccountState::Invited => AccountStatus::InvitationExpired,
+        AccountState::Active => AccountStatus::Active,
+        AccountState::Disabled => AccountStatus::Disabled,
+    };
     let account = AccountSummary {
         id: postern_core::model::UserId::from([number; 16]).to_string(),
         user_name: name.to_lowercase(),
         state,
+        status,
         display_name: Some(name.to_owned()),
         address: address(&name.to_lowercase()),
         created_at: at().rfc3339(),
@@ -115,7 +121,7 @@ fn people() -> PeopleList {
         next: Some("cursor".to_owned()),
         total: 52,
         offset: 0,
-        counts: StatusCounts { all: 52, by_status: [2, 49, 3, 1, 1, 1, 0] },
+        counts: StatusCounts { all: 52, by_status: [0, 49, 3, 1, 1, 1, 2, 0, 0] },
     }
 }
 

@@ -12,7 +12,7 @@ use super::applications::{self, CheckedUrl};
 use super::context::PersonContext;
 use super::{activity, devices, directory, key, methods, recovery, role, status};
 use crate::components::{
-    AccountStateBadge, Chips, Columns, ConsolePage, EmptyLine, Menu, NavLink, SCRIPTS, Section, TimeOrNever,
+    AccountStatusBadge, Chips, Columns, ConsolePage, EmptyLine, Menu, NavLink, SCRIPTS, Section, TimeOrNever,
     directory_badge, group_url, in_one_line, section_link,
 };
 use crate::email::last_email_section;
@@ -72,7 +72,7 @@ pub fn view(context: &PersonContext, tab: Tab, catalog: &FactorCatalog) -> AnyVi
     };
 
     let origin = context.link().map(|_| (" ", directory_badge()));
-    let badge = view! { <AccountStateBadge state=account.state />{origin} }.into_any();
+    let badge = view! { <AccountStatusBadge status=account.status />{origin} }.into_any();
     let title = context.name().to_owned();
     let is_invited = account.state == AccountState::Invited;
     let emblem = view! { <div class:invited=is_invited><Avatar name=title.clone() /></div> }.into_any();

@@ -7,7 +7,7 @@ use postern_core::factor::{email_code, recovery_codes, security_key, totp};
 use postern_core::model::{BrowserName, EmailAddress, Event, EventKind, EventSource, Role};
 use postern_directory::{LinkStatus, LinkView};
 use postern_identity::applications::{AccessVerdict, ApplicationAccess};
-use postern_identity::users::AccountState;
+use postern_identity::users::{AccountState, AccountStatus};
 use postern_sso::oidc::Device;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;
@@ -101,6 +101,7 @@ fn account() -> AccountView {
         id: "AQEBAQEBAQEBAQEBAQEBAQ".into(),
         user_name: "bruno".into(),
         state: AccountState::Active,
+        status: AccountStatus::Active,
         display_name: Some("Bruno Keller".into()),
         address: (&"bruno@example.org".parse::<EmailAddress>().expect("an address")).into(),
         former_addresses: vec!["keller@example.org".into()],
@@ -199,6 +200,7 @@ fn leaver() -> Person {
     let mut person = bruno();
     person.account.directory = Some(LinkView { status: LinkStatus::Missing, ..link() });
     person.account.state = AccountState::Disabled;
+    person.account.status = AccountStatus::Disabled;
     person.account.disabled_at = Some(at().rfc3339());
     person.account.disabled_by = vec![DisabledBy::Directory];
     person.sign_in = Findings { methods: Vec::new(), reasons: vec![Reason::DisabledByDirectory] };
@@ -226,6 +228,7 @@ fn invited() -> Person {
         vec![Reason::Invited { until: at().rfc3339() }, Reason::EmailRejected { reply: "550 no such user".into() }];
     let account = AccountView {
         state: AccountState::Invited,
+        status: AccountStatus::Invited,
         last_used_at: None,
         factors: Vec::new(),
         unconfirmed_tokens: vec!["TK0001".into()],

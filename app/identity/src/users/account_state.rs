@@ -1,6 +1,6 @@
 //! Whether an account is invited, active or disabled.
 
-use postern_core::model::{FactorStrength, User};
+use postern_core::model::{FactorStrength, Timestamp, User};
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use utoipa::ToSchema;
@@ -31,6 +31,44 @@ impl AccountState {
     pub const fn name(self) -> &'static str {
         match self {
             Self::Invited => "invited",
+            Self::Active => "active",
+            Self::Disabled => "disabled",
+        }
+    }
+}
+
+/// The state of an account as operators see it, which tells apart those whose invitation no longer works.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "kebab-case")]
+pub enum AccountStatus {
+    /// The invitation is valid, or has yet to be sent.
+    Invited,
+    /// The person has not signed in while the invitation was valid.
+    InvitationExpired,
+    /// The invitation was revoked before the person signed in.
+    InvitationRevoked,
+    /// The person has signed in.
+    Active,
+    /// The account is disabled.
+    Disabled,
+}
+
+impl AccountStatus {
+    pub fn of(user: &User, now: Timestamp) -> Self {
+        match user.invitation() {
+            _ if user.is_disabled() => Self::Disabled,
+            None => Self::Active,
+            Some(invitation) if invitation.is_revoked => Self::InvitationRevoked,
+            Some(invitation) if invitation.is_unsent || invitation.is_open(now) => Self::Invited,
+            Some(_) => Self::InvitationExpired,
+        }
+    }
+
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Invited => "invited",
+            Self::InvitationExpired => "invitation-expired",
+            Self::InvitationRevoked => "invitation-revoked",
             Self::Active => "active",
             Self::Disabled => "disabled",
         }

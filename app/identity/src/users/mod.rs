@@ -42,7 +42,7 @@ mod unique;
 pub mod user_names;
 mod verification;
 
-pub use account_state::AccountState;
+pub use account_state::{AccountState, AccountStatus};
 pub use activity::ActivityLog;
 pub use activity::{AuthEvent, log, log_result};
 pub use admission::Invitee;

@@ -17,7 +17,7 @@ use postern_core::port::{Key, Revision, StoreError};
 use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 use tokio::sync::{Mutex, MutexGuard};
 
-use super::account_state::{AccountState, Standing};
+use super::account_state::{AccountState, AccountStatus, Standing};
 use super::records::{PeopleCursor, PersonRow};
 use super::tables;
 use crate::backend::Backend;
@@ -25,7 +25,7 @@ use crate::backend::Backend;
 /// What the `status` of a list selects: the accounts in a state, or those that may need attention.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StatusFilter {
-    State(AccountState),
+    State(AccountStatus),
     /// Active, and without a usable second factor.
     NotEnrolled,
     HasRole,
@@ -36,17 +36,21 @@ pub enum StatusFilter {
 }
 
 impl StatusFilter {
-    pub const INVITED: Self = Self::State(AccountState::Invited);
-    pub const ACTIVE: Self = Self::State(AccountState::Active);
-    pub const DISABLED: Self = Self::State(AccountState::Disabled);
+    pub const INVITED: Self = Self::State(AccountStatus::Invited);
+    pub const INVITATION_EXPIRED: Self = Self::State(AccountStatus::InvitationExpired);
+    pub const INVITATION_REVOKED: Self = Self::State(AccountStatus::InvitationRevoked);
+    pub const ACTIVE: Self = Self::State(AccountStatus::Active);
+    pub const DISABLED: Self = Self::State(AccountStatus::Disabled);
 
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 9] = [
         Self::INVITED,
         Self::ACTIVE,
         Self::NotEnrolled,
         Self::DISABLED,
         Self::HasRole,
         Self::Rejected,
+        Self::INVITATION_EXPIRED,
+        Self::INVITATION_REVOKED,
         Self::KeyWaiting,
     ];
 
@@ -60,10 +64,10 @@ impl StatusFilter {
         }
     }
 
-    fn applies_to(self, row: &PersonRow) -> bool {
+    fn applies_to(self, row: &PersonRow, now: Timestamp) -> bool {
         let Standing { state, strongest } = row.standing;
         match self {
-            Self::State(wanted) => state == wanted,
+            Self::State(wanted) => row.status(now) == wanted,
             Self::NotEnrolled => state == AccountState::Active && strongest == FactorStrength::Mail,
             Self::HasRole => row.has_role,
             Self::Rejected => state == AccountState::Invited && row.is_rejected,
@@ -207,10 +211,10 @@ impl StatusCounts {
         counts.find(|(other, _)| *other == status).map_or(0, |(_, count)| count)
     }
 
-    fn add(&mut self, row: &PersonRow) {
+    fn add(&mut self, row: &PersonRow, now: Timestamp) {
         self.all += 1;
         for (count, status) in self.by_status.iter_mut().zip(StatusFilter::ALL) {
-            *count += usize::from(status.applies_to(row));
+            *count += usize::from(status.applies_to(row, now));
         }
     }
 }
@@ -223,7 +227,7 @@ pub struct Coverage {
     /// Other enabled accounts with a second factor.
     pub with_code: usize,
     pub not_enrolled: usize,
-    /// Enabled accounts that have never signed in. The other numbers leave them out.
+    /// Enabled accounts whose invitation has neither been accepted, nor expired, nor been revoked.
     pub invited: usize,
     pub disabled: usize,
 }
@@ -313,11 +317,12 @@ impl People {
                 && condition(*id, row)
         });
 
+        let now = self.backend.now();
         let mut counts = StatusCounts::default();
         let mut keys = Vec::new();
         for (id, Entry { row, .. }) in matching {
-            counts.add(row);
-            if filter.status.is_none_or(|status| status.applies_to(row)) {
+            counts.add(row, now);
+            if filter.status.is_none_or(|status| status.applies_to(row, now)) {
                 keys.push(sort.order.key(id, row));
             }
         }
@@ -358,6 +363,7 @@ impl People {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn coverage(&self) -> Result<Coverage, InternalError> {
+        let now = self.backend.now();
         let mut coverage = Coverage::default();
         for (_, row) in rows(&self.refresh().await?) {
             match (row.standing.state, row.standing.strongest) {
@@ -365,7 +371,9 @@ impl People {
                 (AccountState::Active, FactorStrength::Code) => coverage.with_code += 1,
                 (AccountState::Active, FactorStrength::Mail) => coverage.not_enrolled += 1,
                 (AccountState::Disabled, _) => coverage.disabled += 1,
-                (AccountState::Invited, _) => coverage.invited += 1,
+                (AccountState::Invited, _) => {
+                    coverage.invited += usize::from(row.status(now) == AccountStatus::Invited)
+                }
             }
         }
         Ok(coverage)
@@ -394,7 +402,8 @@ impl People {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn absent_since(&self, time: Timestamp) -> Result<Vec<UserId>, InternalError> {
-        let can_expire = |row: &PersonRow| !row.has_role && row.entry.is_none() && StatusFilter::ACTIVE.applies_to(row);
+        let can_expire =
+            |row: &PersonRow| !row.has_role && row.entry.is_none() && row.standing.state == AccountState::Active;
         self.select(|row| row.last_sign_in <= time && can_expire(row)).await
     }
 

@@ -12,7 +12,7 @@ use postern_core::model::{
 use postern_core::rules::limits;
 use serde::{Deserialize, Serialize};
 
-use super::account_state::{AccountState, Standing};
+use super::account_state::{AccountState, AccountStatus, Standing};
 use crate::audit::Actor;
 
 const MILLIS_PER_DAY: i64 = 24 * 60 * 60 * 1_000;
@@ -53,6 +53,9 @@ pub struct PersonRow {
     pub has_unapproved_key: bool,
     /// Whether the account has an invitation that was neither accepted nor revoked.
     pub has_invitation: bool,
+    /// When that invitation expires, if it was sent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub invitation_expires_at: Option<Timestamp>,
     /// Whether the mail server has rejected that invitation.
     #[serde(default)]
     pub is_rejected: bool,
@@ -96,6 +99,7 @@ impl PersonRow {
             has_role: account.role.is_some(),
             has_unapproved_key: user.has_unapproved_key(),
             has_invitation: invitation.is_some(),
+            invitation_expires_at: invitation.filter(|it| !it.is_unsent).map(|it| it.expires_at),
             is_rejected: invitation.is_some_and(|invitation| invitation.is_rejected),
             link_issuers: invitation
                 .into_iter()
@@ -110,6 +114,18 @@ impl PersonRow {
             entry: account.source_entry().cloned().map(Box::new),
             login_name: account.directory_login_name().map(str::to_owned),
         })
+    }
+
+    /// Returns the same as [`AccountStatus::of`] for the row's account.
+    pub fn status(&self, now: Timestamp) -> AccountStatus {
+        let is_valid = |expires_at| now.is_within_last(limits::INVITATION_LIFETIME, expires_at);
+        match self.standing.state {
+            AccountState::Active => AccountStatus::Active,
+            AccountState::Disabled => AccountStatus::Disabled,
+            AccountState::Invited if !self.has_invitation => AccountStatus::InvitationRevoked,
+            AccountState::Invited if self.invitation_expires_at.is_none_or(is_valid) => AccountStatus::Invited,
+            AccountState::Invited => AccountStatus::InvitationExpired,
+        }
     }
 
     /// Returns whether the account's end date has passed.

@@ -71,7 +71,8 @@ pub enum AccountsCommand {
         /// Only the members of this group
         #[arg(long)]
         group: Option<String>,
-        /// Only invited, active, not-enrolled, disabled, has-role, key-waiting or rejected accounts
+        /// Only invited, invitation-expired, invitation-revoked, active, not-enrolled, disabled,
+        /// has-role, key-waiting or rejected accounts
         #[arg(long)]
         status: Option<String>,
         /// Sorts by address (the default), name, newest, last-sign-in, status or level

@@ -12,7 +12,7 @@ use postern_core::model::{ApiKey, DisplayAddress, GroupName, Role, Secret, SendL
 use postern_directory::{LinkStatus, LinkView};
 use postern_identity::applications::{AccessVerdict, ApplicationVerdict};
 use postern_identity::audit::Verification;
-use postern_identity::users::AccountState;
+use postern_identity::users::AccountStatus;
 use postern_mfa_api::ClientSummary;
 use postern_setup::IssuedSetupLink;
 use postern_sso::oidc::DeviceView;
@@ -159,10 +159,9 @@ pub fn accounts(accounts: &[AccountSummary]) -> String {
             account.sessions.to_string(),
             account.app_passwords.to_string(),
             account.user_name.clone(),
-            match account.state {
-                AccountState::Invited => "invited",
-                AccountState::Active => account.role.map_or("-", Role::name),
-                AccountState::Disabled => "disabled",
+            match account.status {
+                AccountStatus::Active => account.role.map_or("-", Role::name),
+                status => status.name(),
             }
             .to_owned(),
         ]
@@ -216,6 +215,7 @@ pub fn account(account: &AccountView) -> String {
         ("user name", Some(account.user_name.clone())),
         ("name", account.display_name.clone()),
         ("formerly", (!account.former_addresses.is_empty()).then(|| list(&account.former_addresses))),
+        ("status", Some(account.status.name().to_owned())),
         ("created", Some(account.created_at.clone())),
         ("last used", Some(last_used(account.last_used_at.as_deref()))),
         ("invited", account.has_unsent_invitation.then(|| "not yet".to_owned())),
@@ -451,6 +451,7 @@ fn reason_text(reason: &Reason) -> String {
 #[cfg(test)]
 mod tests {
     use postern_core::model::EmailAddress;
+    use postern_identity::users::AccountState;
 
     use super::*;
 
@@ -462,6 +463,7 @@ mod tests {
         AccountSummary {
             id: String::new(),
             state: if factors.is_empty() { AccountState::Disabled } else { AccountState::Active },
+            status: if factors.is_empty() { AccountStatus::Disabled } else { AccountStatus::Active },
             user_name: address[..3].to_owned(),
             display_name: None,
             disabled_at: factors.is_empty().then(|| "2027-01-17T08:00:00Z".to_owned()),
@@ -534,6 +536,7 @@ mod tests {
         let account = AccountView {
             id: String::new(),
             state: AccountState::Active,
+            status: AccountStatus::Active,
             user_name: "ada".to_owned(),
             display_name: Some("\u{1b}[2JAda".to_owned()),
             former_addresses: Vec::new(),
