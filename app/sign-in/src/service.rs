@@ -8,8 +8,8 @@ use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
 use postern_core::factor::email_code::{KIND as EMAIL, Purpose, STRENGTH};
 use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::{
-    Code, DeviceHandle, EmailAddress, EventKind, FactorKind, FactorRecord, FactorStrength, PendingSignIn, Proof,
-    Refusal, Session, SessionContext, SessionEntry, SessionOrigin, Timestamp, User, UserId,
+    Code, DeviceHandle, EmailAddress, EventKind, FactorKind, FactorRecord, FactorStrength, Language, PendingSignIn,
+    Proof, Refusal, Session, SessionContext, SessionEntry, SessionOrigin, Timestamp, User, UserId,
 };
 use postern_core::rules::limits;
 use postern_core::rules::sign_up::SignUp;
@@ -241,7 +241,7 @@ impl SignIn {
         let account = user.account.as_mut().ok_or(Refusal::NoSignIn)?;
         let is_first = accept_invitation(tx, account).await?;
         if is_first {
-            account.language = context.browser.language;
+            account.language = context.browser.language_of_invitee(account.language);
         }
         if is_recovery {
             assurance::redeem_recovery_link(user, tx.now);
@@ -478,6 +478,17 @@ impl SignIn {
             self.sign_in_by_mailbox(context, &found, address, proof, self.backend.now()).await
         };
         log_result(context, &EMAIL, AuthEvent::Verified, outcome.await)
+    }
+
+    /// Returns the language of the account that the link in an invitation is for, even if it is used or has expired.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn invitation_language(&self, text: &str) -> Result<Option<Language>> {
+        let Some(ticket) = self.backend.open_link(&tables::invitation_ticket(), text) else { return Ok(None) };
+        let user = self.repository.load_or_default(ticket.user, self.backend.now()).await?;
+        Ok(user.account.map(|account| account.language))
     }
 
     /// Returns whether the link in an invitation belongs to the account that `context` is signed in to.

@@ -1,5 +1,5 @@
-//! `/invitation`: the target of the link in an invitation. Opening it changes nothing, because mail scanners follow
-//! links.
+//! `/invitation`: the target of the link in an invitation. Opening it changes nothing in the account, because mail
+//! scanners follow links.
 
 use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::model::Refusal;
@@ -36,6 +36,11 @@ async fn load_page() -> UiResult {
     if sign_in.is_own_invitation(&request.context, &ticket) {
         return Ok(Reply::redirect(Page::ACCOUNT));
     }
+
+    if let Some(invited_in) = sign_in.invitation_language(&ticket).await? {
+        request.switch_language(request.context.browser.language_of_invitee(invited_in));
+    }
+
     let offer = match sign_in.read_invitation(&ticket).await {
         Err(UseCaseError::Refused(refusal)) => return Ok(void_link(&refusal)),
         offer => offer?,

@@ -150,6 +150,18 @@ pub struct Browser {
     pub accounts: Vec<(UserId, DeviceHandle)>,
     /// The preferred language for pages, and for emails to recipients without an account.
     pub language: Language,
+    /// Whether `language` is from the language cookie, rather than from the browser's own settings.
+    pub has_language_cookie: bool,
+}
+
+impl Browser {
+    /// Returns the language for somebody who was invited in `invited_in`.
+    ///
+    /// A choice in the language menu comes first. An English invitation also yields to the browser's settings, because
+    /// English is what people get whose language nobody knew.
+    pub fn language_of_invitee(&self, invited_in: Language) -> Language {
+        if self.has_language_cookie || invited_in == Language::default() { self.language } else { invited_in }
+    }
 }
 
 /// The browser and operating system parsed from a `User-Agent` header.

@@ -60,6 +60,29 @@ async fn link_that_is_accepted_concurrently_opens_one_session() {
 }
 
 #[tokio::test]
+async fn account_keeps_the_language_of_its_invitation_unless_it_is_english_or_another_was_chosen() {
+    for (invited_in, in_browser, has_language_cookie, expected) in [
+        (Language::German, Language::English, false, Language::German),
+        (Language::German, Language::English, true, Language::English),
+        (Language::English, Language::French, false, Language::French),
+    ] {
+        let app = TestApp::open().await;
+        let invitations = app.portal.admin.invitations();
+        invitations.invite(Invitee::new(ADA.parse().expect("an address"), invited_in)).await.done();
+        app.take_email().await;
+        invitations.invite_again(&ADA).await.done();
+        let token = invitation_token(&app).await;
+
+        let mut visitor = app.visitor().await;
+        visitor.context.browser.language = in_browser;
+        visitor.context.browser.has_language_cookie = has_language_cookie;
+        visitor.accept_invitation(&token).await.done();
+
+        assert_eq!(app.portal.sign_in.invitation_language(&token).await.done(), Some(expected));
+    }
+}
+
+#[tokio::test]
 async fn link_is_void_after_a_first_sign_in_by_email_code() {
     let app = TestApp::open().await;
     let token = invite(&app, &app.portal.admin).await;

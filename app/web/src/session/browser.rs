@@ -21,10 +21,13 @@ pub fn language_cookie(language: Language, https: bool) -> Cookie<'static> {
 
 /// Picks the language from the cookie, then `Accept-Language`, defaulting to English.
 pub fn language(headers: &HeaderMap, https: bool) -> Language {
-    let chosen = cookies::values(headers, language_cookie_name(https)).find_map(|tag| tag.parse().ok());
     let accepted =
         || headers.get(header::ACCEPT_LANGUAGE).and_then(|header| Language::negotiate(header.to_str().ok()?));
-    chosen.or_else(accepted).unwrap_or_default()
+    language_in_cookie(headers, https).or_else(accepted).unwrap_or_default()
+}
+
+fn language_in_cookie(headers: &HeaderMap, https: bool) -> Option<Language> {
+    cookies::values(headers, language_cookie_name(https)).find_map(|tag| tag.parse().ok())
 }
 
 /// Lifetime of the language, device, accounts and address cookies.
@@ -45,6 +48,7 @@ pub fn from_headers(headers: &HeaderMap, https: bool) -> Browser {
         devices: devices(headers, https),
         accounts: Vec::new(),
         language: language(headers, https),
+        has_language_cookie: language_in_cookie(headers, https).is_some(),
     }
 }
 

@@ -7,7 +7,8 @@ use http::request::Parts;
 use leptos::prelude::{expect_context, provide_context, use_context, with_context};
 use postern_core::engine::{InternalError, Result};
 use postern_core::metrics;
-use postern_core::model::SessionContext;
+use postern_core::model::{Language, SessionContext};
+use postern_identity::i18n;
 use postern_identity::users::SessionState;
 
 use super::browser_nonce::NonceCookie;
@@ -16,7 +17,7 @@ use super::flash::FlashMessage;
 use super::path::Page;
 use super::return_address::ReturnAddress;
 use super::site::Site;
-use crate::session::{ActiveSession, CurrentSession};
+use crate::session::{ActiveSession, CurrentSession, browser};
 
 /// The key of the session's flash message.
 const FLASH_KEY: &str = "flash";
@@ -77,6 +78,14 @@ impl RequestContext {
         match &self.loaded {
             Some(state) => Ok(Arc::clone(state)),
             None => Ok(Arc::new(self.app.users.load_session_state(&self.context).await?)),
+        }
+    }
+
+    /// Shows this page in `language`, and also the later ones that this browser opens without being signed in.
+    pub fn switch_language(&self, language: Language) {
+        i18n::set_language(language);
+        if language != self.context.browser.language {
+            self.session.set_cookie(browser::language_cookie(language, self.app.is_https()));
         }
     }
 
