@@ -286,6 +286,13 @@ mod tests {
     }
 
     #[test]
+    fn today_is_that_of_the_portals_time_zone() {
+        let tokyo = "Asia/Tokyo".parse().expect("a time zone");
+        let today = i18n::with_time_zone(&tokyo, || days(Some("today"), "2027-03-31T15:00:00Z"));
+        assert_eq!(today, ["2027-04-01"; 2]);
+    }
+
+    #[test]
     fn dates_count_unless_another_period_is_chosen() {
         let now = "2027-03-09T12:00:00Z";
         assert_eq!(days(None, now), ["2020-05-06", ""]);

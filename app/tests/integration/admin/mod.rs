@@ -13,3 +13,4 @@ mod people;
 pub mod roles;
 pub mod setup_link;
 pub mod support;
+mod time_zone;

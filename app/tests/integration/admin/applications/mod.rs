@@ -1,6 +1,6 @@
 //! Groups and applications: who may change them, whom they admit, and what operators learn about them.
 
-mod setup;
+pub mod setup;
 
 mod changes;
 mod files;
