@@ -272,6 +272,18 @@ impl Upkeep {
         Ok(())
     }
 
+    /// Emails the owners of the app passwords and admin tokens that are in use and expire soon, once for each. A
+    /// failure for one account is only logged.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn announce_expiries(&self) -> Result<(), InternalError> {
+        for id in self.people.with_expiring_credentials(self.backend.now()).await? {
+            metrics::best_effort("expiry notice", self.users.announce_expiries(id).await);
+        }
+        Ok(())
+    }
+
     /// Deletes the accounts that nobody has used for `unused_days`, except those that are invited, are disabled, have a
     /// role or follow the directory. Time before the first call with that setting does not count, so that switching it on
     /// deletes nobody at once. A failure for one account is only logged.

@@ -43,8 +43,9 @@ async fn record_failures(upkeep: Upkeep) {
     }
 }
 
-/// Completes an interrupted restore, corrects times and deletes unused accounts, at startup and then hourly. A required
-/// second factor is phased in only once, so that instances with different settings do not keep opening windows.
+/// Completes an interrupted restore, corrects times, announces expiries and deletes unused accounts, at startup and then
+/// hourly. A required second factor is phased in only once, so that instances with different settings do not keep
+/// opening windows.
 async fn maintain_accounts(upkeep: Upkeep, maintenance: Maintenance) {
     let mut is_phased_in = false;
     loop {
@@ -53,6 +54,7 @@ async fn maintain_accounts(upkeep: Upkeep, maintenance: Maintenance) {
             is_phased_in = best_effort("enrolment window", upkeep.phase_in_second_factor().await).is_some();
         }
         best_effort("correction of email code times", upkeep.correct_email_code_times().await);
+        best_effort("expiry notice", upkeep.announce_expiries().await);
         best_effort("deletion of unused accounts", upkeep.delete_unused_accounts().await);
         sleep(UNUSED_INTERVAL).await;
     }

@@ -1,6 +1,7 @@
 //! Decides who an operator is and what they may do.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use axum::extract::{FromRequestParts, RawPathParams};
 use axum::response::{IntoResponse, Response};
@@ -8,6 +9,7 @@ use http::header;
 use http::request::Parts;
 use postern_core::assurance;
 use postern_core::engine::InternalError;
+use postern_core::metrics;
 use postern_core::model::{AdminTokenValue, Network, Permission, SessionContext};
 use postern_core::port::Count;
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
@@ -27,6 +29,9 @@ use crate::targets::has_confirmed_key;
 
 /// The session note that makes a session the demo's administrator.
 const DEMO_NOTE: &str = "/admin/demo";
+
+/// How often the use of an admin token is written.
+const LAST_USE_PRECISION: Duration = Duration::from_hours(24);
 
 /// Hands out the [`Administration`] with the permissions of a request. Routes get nothing else, so they cannot forget to
 /// authenticate.
@@ -72,6 +77,10 @@ impl Authorizer {
             && let Some(grant) = user.role()
             && let Some(token) = assurance::valid_admin_tokens(&user, backend.now()).find(|token| token.matches(value))
         {
+            if !token.last_used_at.is_some_and(|at| backend.time_bounds().latest.is_within(at, LAST_USE_PRECISION)) {
+                metrics::best_effort("last use", Box::pin(self.record_use(value)).await);
+            }
+
             let permissions = token.scopes.iter().copied().filter(|scope| grant.role.permissions().contains(scope));
             return Ok(self.0.acting_as(Identity {
                 actor: Actor {
@@ -94,6 +103,23 @@ impl Authorizer {
         }
         tracing::info!(target: "postern::auth", result = "refused", %network, "admin token");
         Err(AccessRefusal::InvalidToken.into())
+    }
+
+    /// Notes that a token is in use, so that its owner is told before it expires.
+    async fn record_use(&self, value: &AdminTokenValue) -> Result<(), InternalError> {
+        let users = &self.0.dependencies.users;
+        let mut tx = self.0.dependencies.backend.begin();
+        let Some(mut edit) = users.edit(&mut tx, value.0.user).await? else { return Ok(()) };
+
+        let grant = edit.user.account.as_mut().and_then(|account| account.role.as_mut());
+        let token = grant.and_then(|grant| grant.tokens.iter_mut().find(|token| token.id == value.0.id));
+        let Some(token) = token else { return Ok(()) };
+        token.last_used_at = Some(tx.time_bounds().latest);
+        users.save_without_refusal(&mut tx, edit).await?;
+
+        // After a conflict, a later request records its use.
+        tx.commit().await?.ignore_conflict();
+        Ok(())
     }
 
     /// Makes a session the demo's administrator for an hour. The sample company must exist, because its creation marks

@@ -44,6 +44,9 @@ pub struct AppPassword {
     pub created_at: Timestamp,
     /// The expiry time, or `None` if the password never expires.
     pub expires_at: Option<Timestamp>,
+    /// Whether the owner has been emailed that it expires soon.
+    #[serde(default)]
+    pub is_expiry_announced: bool,
     /// The most recent use, if any.
     pub last_use: Option<LastUse>,
     /// The applications that the password has opened, once for each day.
@@ -72,6 +75,7 @@ impl AppPassword {
             created_by: None,
             created_at: now,
             expires_at: None,
+            is_expiry_announced: false,
             last_use: None,
             opened: OpenedApplications::default(),
         }

@@ -114,9 +114,15 @@ pub struct AdminToken {
     pub key: FactorId,
     /// When the token was created. `None` in records of version 0.2.0.
     #[serde(default)]
-    created_at: Option<Timestamp>,
+    pub created_at: Option<Timestamp>,
     /// When the token expires.
     pub expires_at: Timestamp,
+    /// Whether the owner has been emailed that it expires soon.
+    #[serde(default)]
+    pub is_expiry_announced: bool,
+    /// The most recent use, up to a day too early. Version 0.2.0 did not record it.
+    #[serde(default)]
+    pub last_used_at: Option<Timestamp>,
 }
 
 impl AdminToken {
@@ -136,6 +142,8 @@ impl AdminToken {
             key,
             created_at: Some(validity.start),
             expires_at: validity.end,
+            is_expiry_announced: false,
+            last_used_at: None,
         }
     }
 

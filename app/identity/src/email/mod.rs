@@ -21,3 +21,4 @@ pub(crate) use queue::Limit;
 pub use report_ticket::ReportTicket;
 pub use template::{CodeForm, Sender, test};
 pub use template::{Envelope, api_key, email_code, invitation, reminder};
+pub(crate) use template::{ExpiringKind, expiry_notice};

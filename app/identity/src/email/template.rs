@@ -265,6 +265,48 @@ pub fn reminder(
     .render(from, Envelope { to, created_at: now, ttl: NOTIFICATION_LIFETIME, requested_by: None })
 }
 
+/// The kinds of credentials whose expiry is announced.
+#[derive(Clone, Copy)]
+pub enum ExpiringKind {
+    AppPassword,
+    AdminToken,
+}
+
+/// Renders the notice that the credential called `name` expires soon. The email expires together with it.
+pub fn expiry_notice(
+    from: Sender<'_>,
+    to: EmailAddress,
+    kind: ExpiringKind,
+    name: &str,
+    expires_at: Timestamp,
+    now: Timestamp,
+) -> Email {
+    let (Message { title, text }, button, path) = match kind {
+        ExpiringKind::AppPassword => (
+            Message::new(t!("mail-app-password-expires"), t!("mail-app-password-expires", "text", name = name)),
+            t!("mail-app-password-expires", "button"),
+            "/account/app-password",
+        ),
+        ExpiringKind::AdminToken => (
+            Message::new(t!("mail-admin-token-expires"), t!("mail-admin-token-expires", "text", name = name)),
+            t!("mail-admin-token-expires", "button"),
+            "/admin/api-tokens",
+        ),
+    };
+
+    Content {
+        subject: title.clone(),
+        heading: title,
+        text,
+        details: vec![(t!("mail-expires"), from.day_and_time(expires_at))],
+        button,
+        link: Some(format!("{}{path}", from.origin)),
+        notes: vec![t!("mail-expires", "note")],
+        ..Content::default()
+    }
+    .render(from, Envelope { to, created_at: now, ttl: now.until(expires_at), requested_by: None })
+}
+
 /// Renders the email announcing a restore from a backup taken at `as_of`.
 pub fn restored(from: Sender<'_>, to: EmailAddress, as_of: Timestamp, now: Timestamp) -> Email {
     Content {

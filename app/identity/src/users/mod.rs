@@ -9,6 +9,7 @@
 //! | `admission`, `sessions`, `devices`, `factors`, `verification`, `delivery` | the use cases that features share |
 //! | `api_keys`, `code_limits` | what other features need to know about API keys and email codes |
 //! | `enrolment_window`, `issuers`, `level_3_rules` | when a first factor or a first key needs an operator |
+//! | `expiring`, `expiry_notices` | the email before an app password or an admin token expires |
 //! | `last_email` | what became of the last email to each account |
 //! | `state`, `activity` | what a session knows about its user, and what the owner sees of its past |
 //!
@@ -26,6 +27,8 @@ mod devices;
 mod edit;
 mod effects;
 mod enrolment_window;
+mod expiring;
+mod expiry_notices;
 mod factors;
 mod issuers;
 mod last_email;

@@ -407,6 +407,14 @@ impl People {
         self.select(|row| row.last_sign_in <= time && can_expire(row)).await
     }
 
+    /// Returns at least those accounts for which an expiry notice is due.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn with_expiring_credentials(&self, now: Timestamp) -> Result<Vec<UserId>, InternalError> {
+        self.select(|row| row.notice_periods.iter().any(|period| period.contains(&now))).await
+    }
+
     /// Checks that every account has its row.
     ///
     /// # Errors

@@ -109,8 +109,8 @@ async fn load_account(tx: &mut Transaction<'_>, id: UserId) -> Result<Option<Use
     Ok(tx.get(&tables::user(id)).await?.filter(|user| user.account.is_some()))
 }
 
-/// Writes an account without [`Users::save`], which would touch the unique key that it has lost.
-fn put_account(tx: &mut Transaction<'_>, id: UserId, user: &User) -> Result<(), InternalError> {
+/// Writes an account without [`Users::save`], which would count as using it, and touch a unique key that it has lost.
+pub(super) fn put_account(tx: &mut Transaction<'_>, id: UserId, user: &User) -> Result<(), InternalError> {
     tx.put(&tables::user(id), user, None)?;
     people::stage_row(tx, id, PersonRow::of(user).as_ref())
 }

@@ -1,6 +1,7 @@
 //! The records that accompany accounts.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 use postern_core::assurance;
 use postern_core::factor::email_code::{self, address_of};
@@ -13,6 +14,7 @@ use postern_core::rules::limits;
 use serde::{Deserialize, Serialize};
 
 use super::account_state::{AccountState, AccountStatus, Standing};
+use super::expiring::ExpiringCredential;
 use crate::audit::Actor;
 
 const MILLIS_PER_DAY: i64 = 24 * 60 * 60 * 1_000;
@@ -62,6 +64,9 @@ pub struct PersonRow {
     /// The accounts that have issued and resent that invitation, and the [`User::enrolment_issuers`].
     #[serde(rename = "invited_by")]
     pub link_issuers: Vec<UserId>,
+    /// The periods in which the expiry of an app password or an admin token may need to be announced.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub notice_periods: Vec<Range<Timestamp>>,
     pub created_at: Timestamp,
     /// The start of the day (UTC) of the last sign-in, so that further sign-ins leave the row as it is.
     pub last_sign_in: Timestamp,
@@ -107,6 +112,7 @@ impl PersonRow {
                 .chain(user.enrolment_issuers())
                 .map(|it| it.account)
                 .collect(),
+            notice_periods: ExpiringCredential::all_of(user).map(|it| it.notice_period).collect(),
             created_at: account.created_at,
             last_sign_in: Timestamp::from_millis(last_sign_in - last_sign_in.rem_euclid(MILLIS_PER_DAY)),
             has_unverified_address: has_unverified_address(user),

@@ -304,18 +304,18 @@ impl Gate {
     async fn record_last_use(
         &self,
         value: &AppPasswordValue,
-        mut user: User,
+        user: User,
         revision: Revision,
         network: Network,
     ) -> Result<(), InternalError> {
         let mut tx = self.backend.begin();
-        let (Some(address), Some(account)) = (address_of(&user)?, &mut user.account) else { return Ok(()) };
+        let mut edit = self.users.edit_of(value.user, user, tx.now);
+        let (Some(address), Some(account)) = (address_of(&edit.user)?, &mut edit.user.account) else { return Ok(()) };
         if let Some(password) = account.app_passwords.iter_mut().find(|password| password.id == value.id) {
             password.last_use = Some(LastUse { at: tx.now, network: network.to_string() });
             password.created_by.get_or_insert_with(|| Membership { address, groups: account.groups.clone() });
         }
         tx.expect(&tables::user(value.user), Expect::Revision(revision));
-        let edit = self.users.edit_of(value.user, user, tx.now);
         self.users.save_without_refusal(&mut tx, edit).await?;
 
         // After a conflict, a later request records its use.
