@@ -103,7 +103,7 @@ pub use invitations::{
 };
 pub use operation::{AccountOperation, OperationKind};
 pub use operator::Operator;
-pub use overview::{Administrators, Overview, OverviewService, Totals, WaitingKeys};
+pub use overview::{Administrators, NamedPeople, Overview, OverviewService, Totals};
 pub use people::{
     BulkAction, BulkEntry, BulkPreview, BulkRefusal, BulkResults, ListedPerson, MAX_BULK, PeopleList, PeopleService,
     Selection, Skip,

@@ -36,6 +36,7 @@ postern_web::pages! {
     CHECK_ACCESS = "/admin/applications/check";
     REPLACE_SECRET = "/admin/applications/replace-secret";
     REMOVE_SECRET = "/admin/applications/remove-secret";
+    ROTATE_SIGNING_KEYS = "/admin/applications/rotate-keys";
     DELETE_APPLICATION = "/admin/applications/delete";
     PATH_RULE = "/admin/applications/rule";
     /// Shows whom a change to the access rules of an application affects.
@@ -74,6 +75,7 @@ pub(crate) const GUIDE_OF_PAGE: &[(Page, &str)] = &[
     (NEW_RADIUS_APPLICATION, "concepts/radius"),
     (PATH_RULE, "tasks/add-a-path-rule"),
     (REPLACE_SECRET, "tasks/replace-a-client-secret"),
+    (ROTATE_SIGNING_KEYS, "tasks/rotate-signing-keys"),
     (AUDIT, "tasks/search-the-audit-log"),
     (DIRECTORY, "tasks/review-directory-changes"),
     (HARDWARE_TOKENS, "tasks/hand-out-hardware-tokens"),

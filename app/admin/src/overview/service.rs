@@ -1,18 +1,20 @@
 //! What the console's overview reports about the whole portal.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use postern_core::engine::InternalError;
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
 use postern_core::model::{Timestamp, UserId};
 use postern_core::rules::level;
-use postern_identity::applications::Registry;
+use postern_identity::applications::{Catalog, Registry};
 use postern_identity::audit::{AuditLog, DailyCounts, Usage};
 use postern_identity::backend::Backend;
 use postern_identity::settings::Settings;
 use postern_identity::users::{
     self, AccountFilter, AccountOrder, Coverage, FoundAccount, People, StatusFilter, UserRepository, Users,
 };
+use postern_sso::oidc::Provider;
 
 use super::tables;
 use crate::administration::Administration;
@@ -24,6 +26,9 @@ use crate::upkeep::Upkeep;
 /// How many of the people who need attention are named.
 const MAX_NAMED: usize = 3;
 
+/// From this age on, the signing keys should be rotated (NIST SP 800-57 Part 1 pub struct Overview {5.3.6: one to three years).
+const OLD_SIGNING_KEYS: Duration = Duration::from_hours(365 * 24);
+
 pub struct Overview {
     /// The last 30 days, oldest first, each with the time at which it began.
     pub days: Vec<(Timestamp, DailyCounts)>,
@@ -32,8 +37,14 @@ pub struct Overview {
     pub not_enrolled: Vec<String>,
     /// Whether one of those named can still add one, so that a reminder helps.
     pub can_remind: bool,
-    pub waiting_keys: WaitingKeys,
+    /// The active people who have a key that is waiting for approval.
+    pub waiting_keys: NamedPeople,
     pub administrators: Administrators,
+    pub expired_invitations: NamedPeople,
+    /// The ids and names of the applications that still accept a secret that was replaced.
+    pub previous_secrets: Vec<(String, String)>,
+    /// Since when the signing keys have been in use, if they should be rotated.
+    pub old_signing_keys_since: Option<Timestamp>,
     /// How many applications admit people only at level 3 now.
     pub passkey_applications: usize,
     pub audit_usage: Usage,
@@ -42,9 +53,9 @@ pub struct Overview {
     pub last_sample_day: Option<Timestamp>,
 }
 
-/// The active people who have a key that is waiting for approval.
+/// How many people have a status, and who some of them are.
 #[derive(Default)]
-pub struct WaitingKeys {
+pub struct NamedPeople {
     pub people: usize,
     /// The first of their names.
     pub names: Vec<String>,
@@ -76,6 +87,7 @@ pub struct OverviewService {
     people: People,
     audit: AuditLog,
     registry: Registry,
+    provider: Provider,
     upkeep: Upkeep,
 }
 
@@ -90,6 +102,7 @@ impl Administration {
             people: self.dependencies.people.clone(),
             audit: self.dependencies.audit.clone(),
             registry: self.dependencies.registry.clone(),
+            provider: self.dependencies.provider.clone(),
             upkeep: self.dependencies.upkeep.clone(),
         }
     }
@@ -128,14 +141,19 @@ impl OverviewService {
         let filter = AccountFilter { status: Some(StatusFilter::NotEnrolled), ..AccountFilter::default() };
         let not_enrolled = self.people.page(&filter, AccountOrder::Name.into(), None, MAX_NAMED).await?;
         let not_enrolled = self.repository.load_accounts(&not_enrolled.ids).await?;
+        let with_previous_secret = catalog.applications().filter(|it| it.has_previous_secret());
+        let previous_secrets = with_previous_secret.map(|it| (it.id.clone(), it.name.clone())).collect();
 
         Ok(Overview {
             days: self.audit.daily_counts().await?,
             coverage: self.people.coverage().await?,
             not_enrolled: not_enrolled.iter().map(name).collect(),
             can_remind: not_enrolled.iter().any(|found| !self.users.has_missed_enrolment(&found.user, now)),
-            waiting_keys: self.waiting_keys().await?,
+            waiting_keys: self.named_people(StatusFilter::KeyWaiting).await?,
             administrators: self.administrators().await?,
+            expired_invitations: self.named_people(StatusFilter::INVITATION_EXPIRED).await?,
+            previous_secrets,
+            old_signing_keys_since: self.old_signing_keys_since(&catalog).await?,
             passkey_applications: catalog.applications().filter(|it| it.requirement.level == level::PASSKEY).count(),
             audit_usage: self.audit.usage().await?,
             is_checklist_hidden: self.backend.store.load(&tables::checklist_hidden().untyped(), now).await?.is_some(),
@@ -155,11 +173,20 @@ impl OverviewService {
         Ok(())
     }
 
-    async fn waiting_keys(&self) -> Result<WaitingKeys> {
-        let filter = AccountFilter { status: Some(StatusFilter::KeyWaiting), ..AccountFilter::default() };
+    async fn named_people(&self, status: StatusFilter) -> Result<NamedPeople> {
+        let filter = AccountFilter { status: Some(status), ..AccountFilter::default() };
         let page = self.people.page(&filter, AccountOrder::Name.into(), None, MAX_NAMED).await?;
         let names = self.repository.load_accounts(&page.ids).await?.iter().map(name).collect();
-        Ok(WaitingKeys { people: page.total, names })
+        Ok(NamedPeople { people: page.total, names })
+    }
+
+    async fn old_signing_keys_since(&self, catalog: &Catalog) -> Result<Option<Timestamp>> {
+        if catalog.applications().all(|it| it.openid().is_none()) {
+            return Ok(None);
+        }
+
+        let since = InternalError::skip_unreadable(self.provider.newest_keys_sign_from().await)?;
+        Ok(since.filter(|since| *since + OLD_SIGNING_KEYS <= self.backend.now()))
     }
 
     async fn administrators(&self) -> Result<Administrators> {

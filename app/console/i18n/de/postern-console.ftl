@@ -235,6 +235,21 @@ console-problem-rejected =
     }
     .correct = Adresse korrigieren
     .reply = Antwort des Mailservers ansehen
+console-problem-expired =
+    { $count ->
+        [one] { $number } Einladung ist abgelaufen
+       *[other] { $number } Einladungen sind abgelaufen
+    }
+    .action = Erneut senden oder widerrufen
+console-problem-previous-secret =
+    { $count ->
+        [one] { $number } Anwendung hat noch ein gültiges bisheriges Secret
+       *[other] { $number } Anwendungen haben noch ein gültiges bisheriges Secret
+    }
+    .remove = Bisheriges Secret von { $name } entfernen
+    .show = { $name } anzeigen
+console-problem-signing-keys = Die Signaturschlüssel sind über ein Jahr alt
+    .text = Sie signieren ID-Tokens seit dem { $day }. Ein Administrator sollte sie rotieren.
 console-problem-not-enrolled =
     { $count ->
         [one] { $number } Person hat keinen zweiten Faktor
@@ -1247,6 +1262,12 @@ console-app-remove-secret = Bisheriges Secret entfernen
     .done = Das bisherige Secret wurde entfernt.
 console-app-remove-secret-question = Bisheriges Secret von { $name } entfernen?
 console-app-remove-secret-text = Es wird sofort ungültig. Falls { $name } es noch verwendet, kann sich dort niemand anmelden, bis das neue eingetragen ist.
+console-rotate-keys = Signaturschlüssel rotieren
+    .question = Signaturschlüssel rotieren?
+    .new = Neue Schlüssel werden jetzt veröffentlicht und signieren ID-Tokens nach 24 Stunden. Anwendungen rufen sie automatisch ab.
+    .old = Die alten Schlüssel bleiben weitere 30 Tage veröffentlicht. Niemand wird abgemeldet.
+    .pinned = Wenn Sie einen öffentlichen Schlüssel in eine Anwendung eingefügt haben, ersetzen Sie ihn dort, sobald die neuen Schlüssel signieren.
+    .done = Neue Schlüssel wurden veröffentlicht. Sie signieren ab { $time }.
 console-app-portal-address = Adresse von Postern
 console-app-header =
     .id = Header mit der ID der Person

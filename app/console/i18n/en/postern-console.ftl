@@ -237,6 +237,21 @@ console-problem-rejected =
     }
     .correct = Correct the address
     .reply = See the mail server’s reply
+console-problem-expired =
+    { $count ->
+        [one] { $number } invitation has expired
+       *[other] { $number } invitations have expired
+    }
+    .action = Resend or revoke
+console-problem-previous-secret =
+    { $count ->
+        [one] { $number } application’s previous secret still works
+       *[other] { $number } applications’ previous secrets still work
+    }
+    .remove = Remove the previous secret of { $name }
+    .show = Show { $name }
+console-problem-signing-keys = The signing keys are over a year old
+    .text = They have signed ID tokens since { $day }. An administrator should rotate them.
 console-problem-not-enrolled =
     { $count ->
         [one] { $number } person has no second factor
@@ -1249,6 +1264,12 @@ console-app-remove-secret = Remove previous secret
     .done = The previous secret was removed.
 console-app-remove-secret-question = Remove the previous secret of { $name }?
 console-app-remove-secret-text = It stops working at once. If { $name } still uses it, nobody can sign in there until it has the new one.
+console-rotate-keys = Rotate signing keys
+    .question = Rotate the signing keys?
+    .new = New keys are published now, and begin to sign ID tokens in 24 hours. Applications fetch them automatically.
+    .old = The old keys stay published for another 30 days. Nobody is signed out.
+    .pinned = If you have pasted a public key into an application, replace it there when the new keys begin to sign.
+    .done = New keys were published. They sign from { $time }.
 console-app-portal-address = Postern’s address
 console-app-header =
     .id = Header with the person’s ID

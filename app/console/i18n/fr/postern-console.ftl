@@ -236,6 +236,21 @@ console-problem-rejected =
     }
     .correct = Corriger l’adresse
     .reply = Voir la réponse du serveur
+console-problem-expired =
+    { $count ->
+        [one] { $number } invitation a expiré
+       *[other] { $number } invitations ont expiré
+    }
+    .action = Renvoyer ou révoquer
+console-problem-previous-secret =
+    { $count ->
+        [one] { $number } application a un ancien secret encore valide
+       *[other] { $number } applications ont un ancien secret encore valide
+    }
+    .remove = Supprimer l’ancien secret de { $name }
+    .show = Afficher { $name }
+console-problem-signing-keys = Les clés de signature ont plus d’un an
+    .text = Elles signent les jetons d’identité depuis le { $day }. Un administrateur devrait les renouveler.
 console-problem-not-enrolled =
     { $count ->
         [one] { $number } personne n’a pas de second facteur
@@ -1248,6 +1263,12 @@ console-app-remove-secret = Supprimer l’ancien secret
     .done = L’ancien secret a été supprimé.
 console-app-remove-secret-question = Supprimer l’ancien secret de { $name } ?
 console-app-remove-secret-text = Il cesse aussitôt de fonctionner. Si { $name } l’utilise encore, personne ne pourra s’y connecter avant la saisie du nouveau.
+console-rotate-keys = Renouveler les clés de signature
+    .question = Renouveler les clés de signature ?
+    .new = De nouvelles clés sont publiées maintenant et signeront les jetons d’identité dans 24 heures. Les applications les récupèrent automatiquement.
+    .old = Les anciennes clés restent publiées 30 jours de plus. Personne n’est déconnecté.
+    .pinned = Si vous avez collé une clé publique dans une application, remplacez-la dès que les nouvelles clés signent.
+    .done = De nouvelles clés ont été publiées. Elles signent à partir du { $time }.
 console-app-portal-address = Adresse de Postern
 console-app-header =
     .id = En-tête avec l’ID de la personne

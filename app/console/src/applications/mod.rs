@@ -9,6 +9,7 @@
 //! | `connection`, `recipe`, `proxies`, `radius`, `secrets` | what to enter in the application or its proxy |
 //! | `sent_groups` | the groups that it receives |
 //! | `settings`, `fields`, `delete` | its name and addresses, and deleting it |
+//! | `signing_keys` | rotating the keys that sign the ID tokens of all applications |
 
 mod access;
 mod check;
@@ -30,6 +31,7 @@ mod samples;
 mod secrets;
 mod sent_groups;
 mod settings;
+mod signing_keys;
 mod tabs;
 
 #[cfg(debug_assertions)]
@@ -49,6 +51,7 @@ pub fn routes() -> Routes {
         sent_groups::routes(),
         settings::routes(),
         secrets::routes(),
+        signing_keys::routes(),
         delete::routes(),
     ])
 }

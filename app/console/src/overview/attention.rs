@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use postern_admin::checks::{Check, Severity};
-use postern_admin::{Administrators, Overview, RejectedInvitations, WaitingKeys};
-use postern_core::model::Permission;
+use postern_admin::{Administrators, NamedPeople, Overview, RejectedInvitations};
+use postern_core::model::{Permission, Timestamp};
 use postern_directory::EntryProblemKind;
 use postern_identity::i18n::{self, Message};
 use postern_identity::users::StatusFilter;
@@ -13,7 +13,7 @@ use strum::VariantArray as _;
 
 use super::Report;
 use super::figures::{add_administrator_url, people_url};
-use crate::components::{EmptyState, Item, Items, NavLink, Panel, names_in_sentence, person_url, url};
+use crate::components::{EmptyState, Item, Items, NavLink, Panel, application_url, names_in_sentence, person_url, url};
 use crate::directory::health_problem;
 use crate::{Frame, paths};
 
@@ -44,6 +44,9 @@ pub fn panel(frame: &Frame, report: &Report) -> AnyView {
         last_run.and_then(waiting_login_names),
         last_run.and_then(directory_conflicts),
         not_enrolled(frame, &report.overview),
+        expired_invitations(frame, &report.overview.expired_invitations),
+        previous_secrets(frame, &report.overview.previous_secrets),
+        report.overview.old_signing_keys_since.map(|since| old_signing_keys(frame, since)),
         single_administrator(frame, &report.overview.administrators),
     ];
     let problems =
@@ -147,7 +150,7 @@ fn old_sample_history(frame: &Frame, overview: &Overview) -> Option<Problem> {
     })
 }
 
-fn waiting_keys(waiting: &WaitingKeys) -> Option<Problem> {
+fn waiting_keys(waiting: &NamedPeople) -> Option<Problem> {
     let count = waiting.people;
     (count > 0).then(|| Problem {
         icon: IconName::Key,
@@ -200,6 +203,62 @@ fn not_enrolled(frame: &Frame, overview: &Overview) -> Option<Problem> {
         ),
         action: Some(action),
     })
+}
+
+fn expired_invitations(frame: &Frame, expired: &NamedPeople) -> Option<Problem> {
+    let status = StatusFilter::INVITATION_EXPIRED;
+    let action = if frame.has(Permission::SupportAccounts) {
+        let href = url(paths::PEOPLE, &[("status", status.name()), ("select", "all")]);
+        NavLink::new(t!("console-problem-expired", "action"), href)
+    } else {
+        NavLink::new(t!("console-overview-show-people"), people_url(status))
+    };
+
+    let count = expired.people;
+    (count > 0).then(|| Problem {
+        icon: IconName::Mail,
+        tone: Tone::Warning,
+        message: Message::new(
+            t_count!("console-problem-expired", count = count),
+            names_in_sentence(&expired.names, count),
+        ),
+        action: Some(action),
+    })
+}
+
+/// Leads to the first of the applications, because each needs a decision of its own.
+fn previous_secrets(frame: &Frame, applications: &[(String, String)]) -> Option<Problem> {
+    let (id, name) = applications.first()?;
+    let action = if frame.has(Permission::ManageApplications) {
+        let href = url(paths::REMOVE_SECRET, &[("id", id.as_str())]);
+        NavLink::new(t!("console-problem-previous-secret", "remove", name = name.as_str()), href)
+    } else {
+        NavLink::new(t!("console-problem-previous-secret", "show", name = name.as_str()), application_url(id))
+    };
+
+    let count = applications.len();
+    let names: Vec<_> = applications.iter().take(MAX_NAMED_ENTRIES).map(|(_, name)| name.clone()).collect();
+    Some(Problem {
+        icon: IconName::Key,
+        tone: Tone::Warning,
+        message: Message::new(
+            t_count!("console-problem-previous-secret", count = count),
+            names_in_sentence(&names, count),
+        ),
+        action: Some(action),
+    })
+}
+
+fn old_signing_keys(frame: &Frame, since: Timestamp) -> Problem {
+    let text = t!("console-problem-signing-keys", "text", day = i18n::time::day(since));
+    let action = NavLink::new(t!("console-rotate-keys"), paths::ROTATE_SIGNING_KEYS.path());
+
+    Problem {
+        icon: IconName::Key,
+        tone: Tone::Warning,
+        message: Message::new(t!("console-problem-signing-keys"), text),
+        action: frame.has(Permission::ManageApplications).then_some(action),
+    }
 }
 
 fn single_administrator(frame: &Frame, administrators: &Administrators) -> Option<Problem> {

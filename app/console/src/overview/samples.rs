@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use postern_admin::checks::{Check, Severity};
 use postern_admin::status_api::BackupStatus;
-use postern_admin::{Administrators, Overview, RejectedInvitations, WaitingKeys};
+use postern_admin::{Administrators, NamedPeople, Overview, RejectedInvitations};
 use postern_core::model::Role;
 use postern_identity::audit::{DailyCounts, Usage};
 use postern_identity::users::Coverage;
@@ -50,8 +50,11 @@ fn empty() -> Report {
         coverage: Coverage::default(),
         not_enrolled: Vec::new(),
         can_remind: true,
-        waiting_keys: WaitingKeys::default(),
+        waiting_keys: NamedPeople::default(),
         administrators: Administrators { with_key: 0, without_key: None },
+        expired_invitations: NamedPeople::default(),
+        previous_secrets: Vec::new(),
+        old_signing_keys_since: None,
         passkey_applications: 0,
         audit_usage: Usage { max_bytes: 1_000, ..Usage::default() },
         is_checklist_hidden: false,
@@ -74,8 +77,11 @@ fn troubled() -> Report {
         coverage: Coverage { with_key: 31, with_code: 13, not_enrolled: 4, invited: 3, disabled: 1 },
         not_enrolled: vec!["Chloé Martin".into(), "Felix Brandt".into(), "hugo".into()],
         can_remind: true,
-        waiting_keys: WaitingKeys { people: 1, names: vec!["Carmen Ruiz".into()] },
+        waiting_keys: NamedPeople { people: 1, names: vec!["Carmen Ruiz".into()] },
         administrators: Administrators { with_key: 1, without_key: None },
+        expired_invitations: NamedPeople { people: 2, names: vec!["Pavel Dvořák".into(), "Uma Patel".into()] },
+        previous_secrets: vec![("forge".into(), "Forge".into())],
+        old_signing_keys_since: Some(at() - DAY * 400),
         passkey_applications: 1,
         audit_usage: Usage { bytes: 790, change_bytes: 100, max_bytes: 1_000, ..Usage::default() },
         is_checklist_hidden: false,

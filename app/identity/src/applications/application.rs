@@ -153,6 +153,12 @@ impl<G> Application<G> {
         if let Connection::ReverseProxy(proxy) = &self.connection { Some(proxy) } else { None }
     }
 
+    /// Returns whether a secret that was replaced is still accepted.
+    pub fn has_previous_secret(&self) -> bool {
+        self.openid().is_some_and(|it| it.previous_secret.is_some())
+            || self.radius().is_some_and(|it| it.previous_secret.is_some())
+    }
+
     pub const fn radius(&self) -> Option<&RadiusConnection> {
         if let Connection::Radius(radius) = &self.connection { Some(radius) } else { None }
     }

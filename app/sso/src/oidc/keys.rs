@@ -209,6 +209,16 @@ impl SigningKeys {
         Ok(cache.as_ref().map(|(_, ring)| Arc::clone(ring)))
     }
 
+    /// Returns when the newest keys began or will begin to sign. Generates none.
+    pub async fn newest_signs_from(&self) -> Result<Option<Timestamp>, InternalError> {
+        let stored = self.backend.records.load(&tables::signing_keys(), self.backend.now()).await?;
+        let Some((ring, _)) = stored else { return Ok(None) };
+
+        // Keys from a clock that was ahead replace nothing for a long time.
+        let latest_start = self.backend.time_bounds().latest + PUBLICATION_PERIOD;
+        Ok(ring.iter().map(|keys| keys.signs_from).rfind(|start| !start.is_ahead_of(latest_start)))
+    }
+
     /// Publishes new keys and returns when they begin to sign. If some are already waiting, those are kept. With
     /// `drop_old`, all other keys are withdrawn and the new ones sign at once.
     pub async fn rotate(

@@ -226,6 +226,14 @@ impl Provider {
         claims::about(id, user, catalog, client_id, &Scope::iter().collect())
     }
 
+    /// Returns when the newest signing keys began or will begin to sign, or `None` if there are none yet.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the keys are unreadable.
+    pub async fn newest_keys_sign_from(&self) -> Result<Option<Timestamp>, InternalError> {
+        self.keys.newest_signs_from().await
+    }
+
     /// Publishes new signing keys and returns when they begin to sign: after a day, or with `drop_old` at once.
     ///
     /// # Errors

@@ -38,6 +38,12 @@ fn links(page: &TestResponse, selector: &str) -> Vec<(String, String)> {
 #[tokio::test]
 async fn figures_agree_with_the_lists_that_they_link_to() {
     let app = TestApp::open(Backend::Embedded).await;
+    invite(&app, "expired@example.org").await;
+    app.advance(7 * 24 * 3600);
+    invite(&app, "revoked@example.org").await;
+    let revoked = "revoked@example.org".parse().expect("an address");
+    app.services().admin.invitations().revoke(&revoked).await.expect("an invitation");
+
     Owner::sign_up(&app, GRACE).await;
     for name in ["bruno", "carmen", "leaver"] {
         signed_in(&app, &format!("{name}@example.org")).await;
@@ -71,8 +77,50 @@ async fn figures_agree_with_the_lists_that_they_link_to() {
         ("2 Email code", 2),
     ];
     assert_eq!(rows, expected.map(|(text, count)| (text.to_owned(), count)));
-    assert_eq!(problems(&mut browser).await, ["2 people have no second factor", SINGLE_ADMINISTRATOR]);
+    assert_eq!(
+        problems(&mut browser).await,
+        ["2 people have no second factor", "1 invitation has expired", SINGLE_ADMINISTRATOR]
+    );
     assert_eq!(overview.texts(".overview .item-facts p")[0], "bruno, carmen");
+
+    for status in ["expired", "revoked"] {
+        let list = browser.open(&format!("/admin/people?status=invitation-{status}")).await;
+        assert_eq!(list.texts("main tbody .pill"), [format!("Invitation {status}")]);
+    }
+}
+
+/// Follows the link of the first problem, and submits the form to which it leads.
+async fn resolve_first_problem(browser: &mut Browser, form: &str) {
+    let href = browser.open("/admin").await.attribute(".overview .item a", "href").expect("a link");
+    let question = browser.open(&href).await;
+    browser.submit(&question, form, &[]).await;
+}
+
+#[tokio::test]
+async fn previous_secret_needs_attention_until_it_is_removed() {
+    let app = TestApp::open(Backend::Embedded).await;
+    register_application(&app, "Wiki", false).await;
+    app.services().admin.applications().replace_secret("Wiki").await.expect("a secret");
+    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    assert_eq!(problems(&mut browser).await, ["1 application’s previous secret still works", SINGLE_ADMINISTRATOR]);
+
+    resolve_first_problem(&mut browser, "/forms/admin/applications/remove-previous-secret").await;
+    assert_eq!(problems(&mut browser).await, [SINGLE_ADMINISTRATOR]);
+}
+
+#[tokio::test]
+async fn year_old_signing_keys_need_attention_until_they_are_rotated() {
+    let app = TestApp::open(Backend::Embedded).await;
+    app.services().admin.applications().rotate_signing_keys(true).await.expect("keys");
+    app.advance(365 * 24 * 3600);
+    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    assert_eq!(problems(&mut browser).await, [SINGLE_ADMINISTRATOR], "no application uses them");
+
+    register_application(&app, "Wiki", false).await;
+    assert_eq!(problems(&mut browser).await, ["The signing keys are over a year old", SINGLE_ADMINISTRATOR]);
+
+    resolve_first_problem(&mut browser, "/forms/admin/applications/rotate-keys").await;
+    assert_eq!(problems(&mut browser).await, [SINGLE_ADMINISTRATOR]);
 }
 
 #[tokio::test]

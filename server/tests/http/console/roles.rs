@@ -73,6 +73,7 @@ const PAGES: &[(&str, &[Role])] = &[
     ("/applications/new/reverse-proxy", MANAGE),
     ("/applications/replace-secret?id=Wiki", MANAGE),
     ("/applications/remove-secret?id=Wiki", MANAGE),
+    ("/applications/rotate-keys", MANAGE),
     ("/applications/delete?id=Wiki", MANAGE),
     ("/applications/rule?id=Notes", MANAGE),
     ("/applications/review?{draft}", MANAGE),
@@ -129,6 +130,7 @@ const FORMS: &[(&str, Fields<'_>, &[Role])] = &[
     ("applications/groups", &[("id", "Wiki"), ("new_group", "*"), ("new_name", "user")], MANAGE),
     ("applications/replace-secret", &[("id", "Wiki")], MANAGE),
     ("applications/remove-previous-secret", &[("id", "Wiki")], MANAGE),
+    ("applications/rotate-keys", &[], MANAGE),
     ("applications/remove", &[("id", "Wiki")], MANAGE),
     ("groups/create", &[("name", "sales")], MANAGE),
     ("groups/change", &[("id", "{group}"), ("name", "trainees")], MANAGE),
@@ -169,8 +171,9 @@ const PERSON_FORMS: &[(&str, (&str, &str), &[Role])] = &[
     ("change", ("action", "delete"), MANAGE),
 ];
 
-/// The forms that are shown only after an edit, a preview, a replaced secret or a new key, so no link leads to them.
-const OCCASIONAL_FORMS: [&str; 6] = [
+/// The forms that are shown only after an edit, a preview, a replaced secret, a new key or a year, so no link leads to them.
+const OCCASIONAL_FORMS: [&str; 7] = [
+    "/forms/admin/applications/rotate-keys",
     "/forms/admin/applications/access",
     "/forms/admin/directory/confirm",
     "/forms/admin/directory/link",

@@ -91,9 +91,10 @@ const ADMIN_FORMS: [(&str, &[&str]); 29] = [
 ];
 
 /// Forms without user-editable fields.
-const BUTTON_ONLY_FORMS: [&str; 26] = [
+const BUTTON_ONLY_FORMS: [&str; 27] = [
     "/forms/account/totp/begin",
     "/forms/account/hotp/begin",
+    "/forms/admin/applications/rotate-keys",
     "/forms/admin/applications/remove-previous-secret",
     "/forms/oidc/continue",
     "/forms/oidc/switch-account",

@@ -19,7 +19,7 @@ use crate::sso::oidc::client::{declare, settings};
 type Row<'a> = (&'a str, &'static str, &'a [(&'a str, &'a str)]);
 
 /// Forms that always succeed in a valid, recently verified session.
-const INFALLIBLE_FORMS: [&str; 21] = [
+const INFALLIBLE_FORMS: [&str; 22] = [
     "/forms/account/address/another",
     "/forms/account/dismiss-suggestion",
     "/forms/account/distrust",
@@ -28,6 +28,7 @@ const INFALLIBLE_FORMS: [&str; 21] = [
     "/forms/account/remove-app-password",
     "/forms/account/sign-out-device",
     "/forms/account/unlock-application",
+    "/forms/admin/applications/rotate-keys",
     "/forms/admin/audit/verify",
     "/forms/admin/hide-checklist",
     "/forms/clients/another",

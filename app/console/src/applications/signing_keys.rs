@@ -1,0 +1,46 @@
+//! The routine rotation of the keys that sign ID tokens. Withdrawing leaked ones is left to the command line.
+
+use postern_admin::{Administration, Result};
+use postern_core::model::Permission::ManageApplications;
+use postern_identity::i18n::time;
+use postern_web::ui::prelude::*;
+
+use crate::components::{Bullets, Confirmation, ConsolePage, SCRIPTS};
+use crate::{Frame, action_summary, authorize, done, load, paths};
+
+const PAGE: Page = paths::ROTATE_SIGNING_KEYS;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(PAGE, || load(PAGE, load_page))
+        .form::<RotateSigningKeys>(Page::ADMIN, &[])
+        .with_summary(async |_: RotateSigningKeys| Ok(action_summary(t!("console-rotate-keys"))))
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageApplications)?;
+    Ok(Reply::page(t!("console-rotate-keys"), SCRIPTS, view(frame)))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/applications/rotate-keys", protocol = HtmlForm)]
+async fn rotate_signing_keys() -> UiResult {
+    let signs_from = authorize().await?.applications().rotate_signing_keys(false).await?;
+    Ok(done(Page::ADMIN, t!("console-rotate-keys", "done", time = time::full(signs_from))))
+}
+
+pub fn view(frame: Frame) -> AnyView {
+    let title = t!("console-rotate-keys", "question");
+    let label = t!("console-rotate-keys");
+    let cancel = Page::ADMIN.path();
+    let items =
+        vec![t!("console-rotate-keys", "new"), t!("console-rotate-keys", "old"), t!("console-rotate-keys", "pinned")];
+
+    view! {
+        <ConsolePage frame title>
+            <Confirmation action=RotateSigningKeys::PATH hidden=Vec::new() label kind=Kind::Filled cancel>
+                <Bullets items />
+            </Confirmation>
+        </ConsolePage>
+    }
+    .into_any()
+}
