@@ -31,6 +31,8 @@ pub struct Export {
     pub app_passwords: Vec<ExportedAppPassword>,
     /// The names of the applications that wrong codes over RADIUS have locked.
     pub locked_applications: Vec<String>,
+    /// When each application was last used, by its name.
+    pub applications_last_used: BTreeMap<String, String>,
     pub activity: Vec<ExportedEvent>,
 }
 
@@ -101,8 +103,9 @@ impl Accounts {
     /// Fails if the session has ended or needs a step-up.
     pub async fn export(&self, context: &SessionContext) -> Result<Export> {
         let state = self.users.load_session_state(context).await?;
-        let Account { user_name, display_name, created_at, groups, app_passwords, radius_failures, .. } =
-            state.account().ok_or(Refusal::NoSession)?;
+        let Account {
+            user_name, display_name, created_at, groups, app_passwords, radius_failures, last_accesses, ..
+        } = state.account().ok_or(Refusal::NoSession)?;
         self.users
             .update(context, |user, effects| {
                 self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
@@ -119,6 +122,8 @@ impl Accounts {
         let devices = self.devices(&state).await?;
         let activity = self.activity(context).await?.into_iter().map(ExportedEvent::from);
         let catalog = self.registry.current().await?;
+        let last_used =
+            catalog.applications().filter_map(|it| Some((it.name.clone(), last_accesses.get(&it.id)?.rfc3339())));
 
         Ok(Export {
             exported_at: state.now.rfc3339(),
@@ -132,6 +137,7 @@ impl Accounts {
             devices: devices.into_iter().map(DeviceView::from).collect(),
             app_passwords: app_passwords.iter().map(ExportedAppPassword::from).collect(),
             locked_applications: catalog.locked_names(radius_failures),
+            applications_last_used: last_used.collect(),
             activity: activity.collect(),
         })
     }

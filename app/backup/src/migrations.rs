@@ -146,6 +146,7 @@ fn migrate_accounts_and_rules(data: &mut Dataset<'_>) -> Result<(), InternalErro
         let mut is_changed = bind_app_passwords(account, &application_ids);
         is_changed |= open_enrolment_window(account, data.now);
         is_changed |= keep_login_name(account);
+        is_changed |= begin_last_accesses(account, data.now);
 
         if is_changed {
             data.put(&users::tables::user(id), &user)?;
@@ -170,6 +171,15 @@ fn application_ids_by_host(applications: &[(Key, Application<GroupId>)]) -> BTre
         ids.extend(hosts.map(|host| (host.to_string(), application.id.clone())));
     }
     ids
+}
+
+/// Notes since when the account's use of applications is recorded. Returns whether that was not noted yet.
+fn begin_last_accesses(account: &mut Account, now: Timestamp) -> bool {
+    let is_new = account.last_accesses.complete_since().is_none();
+    if is_new {
+        account.last_accesses.mark_incomplete_before(now);
+    }
+    is_new
 }
 
 /// Binds each app password to the stored applications that have its hosts. Returns whether the account has any.

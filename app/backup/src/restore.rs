@@ -431,6 +431,7 @@ impl Restorer {
             user.sessions.clear();
             if let Some(account) = &mut user.account {
                 account.end_sign_ins_after_restore(self.now);
+                account.last_accesses.mark_incomplete_before(self.now);
             }
             if is_stale {
                 self.invalidate_stale_credentials(&mut user)?;

@@ -8,8 +8,8 @@ use serde_bytes::ByteBuf;
 use super::{
     ActionCounts, AdminToken, AppPassword, ChangeHistory, ChangeNumber, DeviceHandle, DeviceId, DirectoryLink,
     EmailAddress, EnrolmentWindow, FactorId, FactorRecord, FactorState, FactorStrength, GroupId, Issuer, Language,
-    PendingInvitation, RadiusFailures, RecentUnlocks, RoleGrant, SourceEntry, TimeBounds, Timestamp, TrustedBrowsers,
-    UserName, secret,
+    LastAccesses, PendingInvitation, RadiusFailures, RecentUnlocks, RoleGrant, SourceEntry, TimeBounds, Timestamp,
+    TrustedBrowsers, UserName, secret,
 };
 
 /// The maximum number of known browsers per account. The least recently seen is evicted first.
@@ -72,6 +72,9 @@ pub struct Account {
     /// When the record was last written, which every use of the account does. `None` in records of version 0.1.0.
     #[serde(default)]
     pub last_active_at: Option<Timestamp>,
+    /// When the account last used each application.
+    #[serde(default)]
+    pub last_accesses: LastAccesses,
     /// The language of the account's pages and emails.
     pub language: Language,
     /// The highest assurance level the account has reached, unless the owner lowered it.
@@ -188,6 +191,7 @@ impl Account {
             created_at: now,
             last_sign_in: now,
             last_active_at: Some(now),
+            last_accesses: LastAccesses::starting_at(now),
             language,
             required_strength: FactorStrength::Mail,
             has_had_second_factor: false,
@@ -456,6 +460,7 @@ mod tests {
             created_at: _,
             last_sign_in: _,
             last_active_at: _,
+            last_accesses: _,
             language: _,
             required_strength: _,
             has_had_second_factor: _,

@@ -1,10 +1,21 @@
-//! Remembers which applications a session has opened, so that only its first access is audited.
+//! Remembers which applications a session has opened, so that only its first access is audited, and when an account
+//! last used each, for access reviews.
+
+use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
-/// How many applications are remembered. A forgotten one is audited again.
+use super::Timestamp;
+
+/// How many applications a session remembers. A forgotten one is audited again.
 const MAX_APPLICATIONS: usize = 32;
+
+/// Of how many applications an account remembers the last use.
+const MAX_LAST_ACCESSES: usize = 100;
+
+/// How often the continued use of an application is recorded.
+const ACCESS_RESOLUTION: Duration = Duration::from_hours(24);
 
 /// A bounded set of application names, stored as 64-bit hashes, oldest first.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -28,6 +39,58 @@ impl OpenedApplications {
     }
 }
 
+/// When an account last used each application. The audit log cannot tell, because a busy one covers only days.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LastAccesses {
+    /// By the 64-bit hash of the application's id, the least recently recorded first.
+    times: Vec<(u64, Timestamp)>,
+    complete_since: Option<Timestamp>,
+}
+
+impl LastAccesses {
+    /// Returns the record of an account that is created at `now`.
+    pub const fn starting_at(now: Timestamp) -> Self {
+        Self { times: Vec::new(), complete_since: Some(now) }
+    }
+
+    /// Returns the last recorded use of an application. The use may have continued for up to a day.
+    pub fn get(&self, application_id: &str) -> Option<Timestamp> {
+        let key = hash(application_id);
+        self.times.iter().find(|(other, _)| *other == key).map(|(_, at)| *at)
+    }
+
+    /// Returns the time before which uses may be missing. `None` in a record of version 0.2.0.
+    pub const fn complete_since(&self) -> Option<Timestamp> {
+        self.complete_since
+    }
+
+    /// Notes that uses before `time` may be missing.
+    pub fn mark_incomplete_before(&mut self, time: Timestamp) {
+        self.complete_since = self.complete_since.max(Some(time));
+    }
+
+    /// Records a use of an application.
+    pub fn record(&mut self, application_id: &str, now: Timestamp) {
+        let key = hash(application_id);
+        self.times.retain(|(other, _)| *other != key);
+        self.times.push((key, now));
+
+        if self.times.len() > MAX_LAST_ACCESSES {
+            let (_, evicted_at) = self.times.remove(0);
+            self.mark_incomplete_before(now.min(evicted_at + ACCESS_RESOLUTION));
+        }
+    }
+
+    /// Records a use unless one is recorded within a day of it, so that it is rarely a write. Returns whether it did.
+    pub fn record_if_stale(&mut self, application_id: &str, now: Timestamp) -> bool {
+        let is_stale = self.get(application_id).is_none_or(|at| now.abs_diff(at) >= ACCESS_RESOLUTION);
+        if is_stale {
+            self.record(application_id, now);
+        }
+        is_stale
+    }
+}
+
 fn hash(name: &str) -> u64 {
     let digest = Sha256::digest(name);
     u64::from_be_bytes(std::array::from_fn(|index| digest[index]))
@@ -36,6 +99,30 @@ fn hash(name: &str) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn evicted_access_is_not_taken_for_one_that_never_happened() {
+        let start = Timestamp::from_secs(0);
+        let mut accesses = LastAccesses::starting_at(start);
+        accesses.record("wiki", start + ACCESS_RESOLUTION);
+        for number in 0..MAX_LAST_ACCESSES {
+            accesses.record(&number.to_string(), start + ACCESS_RESOLUTION * 9);
+        }
+
+        assert_eq!(accesses.get("wiki"), None);
+        assert_eq!(accesses.complete_since(), Some(start + ACCESS_RESOLUTION * 2));
+    }
+
+    #[test]
+    fn access_from_a_clock_that_was_ahead_is_replaced() {
+        let now = Timestamp::from_secs(0);
+        let mut accesses = LastAccesses::starting_at(now);
+        accesses.record("wiki", now + ACCESS_RESOLUTION * 365);
+
+        assert!(accesses.record_if_stale("wiki", now));
+        assert!(!accesses.record_if_stale("wiki", now + ACCESS_RESOLUTION / 2));
+        assert_eq!(accesses.get("wiki"), Some(now));
+    }
 
     #[test]
     fn oldest_application_is_forgotten_first() {

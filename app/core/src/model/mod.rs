@@ -39,7 +39,7 @@ pub use account::{ADDRESS_RESTORE_PERIOD, Account, AssignedToken, FormerAddress,
 pub use action_counts::{ActionCounts, MAX_REPETITIONS};
 pub use address::{AddressError, DisplayAddress, EmailAddress};
 pub use app_password::{AppPassword, AppPasswordValue, LastUse, Membership};
-pub use applications::OpenedApplications;
+pub use applications::{LastAccesses, OpenedApplications};
 pub use argon2_params::Argon2Params;
 pub use changes::{ChangeHistory, ChangeNumber, Issuer, ReportScope};
 pub use client::{

@@ -144,6 +144,11 @@ impl Users {
         let mut expires_at = session.map(|(_, expires_at)| expires_at);
         if let Some(account) = &mut user.account {
             self.open_window_for_new_groups(account, &before, tx.now);
+            let opened = effects.audit.iter().filter(|event| event.action == Action::ApplicationOpened);
+            for application_id in opened.filter_map(|event| event.application_id.as_deref()) {
+                account.last_accesses.record(application_id, tx.now);
+            }
+
             account.last_active_at = Some(tx.time_bounds().latest);
             expires_at = None;
             let timeouts = self.backend.settings.session_timeouts;

@@ -103,7 +103,7 @@ pub struct ApplicationAccess<'a> {
 
 impl Users {
     /// Audits the first access to an application. `remember` adds it to the account's record and returns whether it is
-    /// new. If it is not new in `state`, this does not call the store.
+    /// new. Later accesses call the store only once a day, to record that the application is still in use.
     ///
     /// # Errors
     /// Fails if the account cannot be updated in a shared store. With the embedded store, the request goes on.
@@ -113,22 +113,30 @@ impl Users {
         access: ApplicationAccess<'_>,
         remember: impl Fn(&mut User) -> bool,
     ) -> Result<(), InternalError> {
-        if !remember(&mut state.user) {
+        let now = state.now;
+        let record_if_stale = |user: &mut User| {
+            let account = user.account.as_mut().zip(access.application.id.as_deref());
+            account.is_some_and(|(account, id)| account.last_accesses.record_if_stale(id, now))
+        };
+        if !remember(&mut state.user) && !record_if_stale(&mut state.user) {
             return Ok(());
         }
 
         let id = state.session.user;
         let write = async {
             let mut tx = self.backend.begin();
-            while let Some(mut edit) = self.edit(&mut tx, id).await?
-                && remember(&mut edit.user)
-            {
-                let actor = Actor::account(access.by, id, &edit.user);
-                let event = self.recorders.audit.event(Action::ApplicationOpened, actor, Some(access.network));
-                edit.effects.audit.push(AuditEvent {
-                    level: Some(access.level.number()),
-                    ..event.about(id, &edit.user).application(access.application.clone())
-                });
+            while let Some(mut edit) = self.edit(&mut tx, id).await? {
+                if remember(&mut edit.user) {
+                    let actor = Actor::account(access.by, id, &edit.user);
+                    let event = self.recorders.audit.event(Action::ApplicationOpened, actor, Some(access.network));
+                    edit.effects.audit.push(AuditEvent {
+                        level: Some(access.level.number()),
+                        ..event.about(id, &edit.user).application(access.application.clone())
+                    });
+                } else if !record_if_stale(&mut edit.user) {
+                    break;
+                }
+
                 self.save_without_refusal(&mut tx, edit).await?;
                 if tx.commit().await?.is_done() {
                     break;

@@ -5,8 +5,9 @@ use std::sync::Arc;
 
 use data_encoding::BASE64URL_NOPAD;
 use percent_encoding::percent_decode_str;
-use postern_core::model::{Network, Secret, Timestamp, User};
-use postern_core::port::Expect;
+use postern_core::engine::{InternalError, Transaction};
+use postern_core::model::{Network, Secret, Timestamp, User, UserId};
+use postern_core::port::{Expect, Revision};
 use postern_identity::applications::{Catalog, OpenIdApplication, Scope, Scopes};
 use postern_identity::audit::{Action, Actor};
 use postern_identity::users;
@@ -185,6 +186,23 @@ fn decide_fixed(hash: Hash, scopes: Scopes, grant: &Grant, now: Timestamp) -> De
     }
 }
 
+/// Records, at most once a day, that an account uses an application. A program can refresh its tokens for a year without
+/// a sign-in. Nothing that is derived from the account changes.
+fn stage_use(
+    tx: &mut Transaction<'_>,
+    id: UserId,
+    user: &mut User,
+    revision: Revision,
+    client_id: &str,
+) -> Result<(), InternalError> {
+    if user.account.as_mut().is_some_and(|account| account.last_accesses.record_if_stale(client_id, tx.now)) {
+        let key = users::tables::user(id);
+        tx.expect(&key, Expect::Revision(revision));
+        tx.put(&key, user, None)?;
+    }
+    Ok(())
+}
+
 impl Provider {
     /// Redeems a code or a refresh token (RFC 6749 §4.1.3 and §6).
     ///
@@ -208,7 +226,7 @@ impl Provider {
         let now = tx.now;
         loop {
             let loaded = self.grants.load(token.user, token.grant).await?.ok_or_else(invalid)?;
-            let LoadedGrant { user, user_revision, grant: stored, revision } = loaded;
+            let LoadedGrant { mut user, user_revision, grant: stored, revision } = loaded;
             let is_valid = stored.client_id == application.id
                 && stored.is_valid(token.user, &user, &catalog, &self.backend.settings, now)?
                 && (stored.is_redeemed() || stored.has_session(&user));
@@ -242,6 +260,9 @@ impl Provider {
                     grant.network = client.network.to_string();
                 }
                 Grants::put(&mut tx, token.user, &grant, Expect::Revision(revision))?;
+                if !is_replay {
+                    stage_use(&mut tx, token.user, &mut user, user_revision, &application.id)?;
+                }
                 if is_replay && kind == TokenKind::Refresh {
                     let event = self.audit.event(Action::RefreshTokenReused, Actor::ANONYMOUS, Some(client.network));
                     let event = event.application(application.audited());
