@@ -1,6 +1,6 @@
 //! Works out whom a change to an application affects, with the rules that decide requests.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, BinaryHeap};
 use std::time::Duration;
 
 use postern_core::engine::InternalError;
@@ -12,6 +12,7 @@ use postern_identity::applications::{AccessVerdict, Application, Groups, Princip
 use postern_identity::users::records::PersonRow;
 use postern_identity::users::{AccountState, AccountStatus};
 
+use super::cohorts::Cohorts;
 use super::error::{ApplicationRefusal, Result};
 use super::service::ApplicationService;
 use super::views::{AffectedPeople, AffectedPerson, Impact};
@@ -44,6 +45,24 @@ struct Difference {
     after: Vec<Requirement>,
 }
 
+/// What a change means for the people of one cohort.
+#[derive(Default)]
+struct Effect<'d> {
+    lost: Vec<&'d Difference>,
+    out_of_reach: Vec<&'d Difference>,
+    gained: Vec<&'d Difference>,
+    by_domain: Vec<&'d Difference>,
+    is_admitted: bool,
+    lacks_factor: bool,
+}
+
+/// Counts people, and keeps the first [`MAX_LISTED`] by address.
+#[derive(Default)]
+struct Shortlist {
+    total: usize,
+    first: BinaryHeap<AffectedPerson>,
+}
+
 impl ApplicationService {
     /// Counts the people whom an application admits. `application` is an id or a name.
     ///
@@ -54,21 +73,22 @@ impl ApplicationService {
         let catalog = self.registry.current().await?;
         let requirement = &catalog.find(application).ok_or(ApplicationRefusal::NotFound)?.requirement;
 
-        let now = self.backend.now();
+        let levels_met = |principal: &Principal| {
+            requirement.for_account(principal.candidate())?;
+            Some([1, 2, 3].map(|level| principal.reachable_level >= principal.minimum_level.max(level)))
+        };
+        let mut cohorts = Cohorts::new([requirement], catalog.groups(), &self.backend);
+
         let mut coverage = LevelCoverage::default();
         let count = |id, row: &PersonRow| {
-            if row.standing.state != AccountState::Disabled
-                && let Some(principal) = Principal::of_row(id, row, catalog.groups(), &self.backend.settings, now)
-                && requirement.for_account(principal.candidate()).is_some()
-            {
-                if row.standing.state == AccountState::Invited {
-                    coverage.invited += usize::from(row.status(now) == AccountStatus::Invited);
-                    return;
-                }
-                coverage.admitted += 1;
-                for (count, level) in coverage.by_level.iter_mut().zip(1..) {
-                    *count += usize::from(principal.reachable_level >= principal.minimum_level.max(level));
-                }
+            let Some(levels) = cohorts.evaluate(id, row, levels_met).copied().flatten() else { return };
+            if row.standing.state == AccountState::Invited {
+                coverage.invited += 1;
+                return;
+            }
+            coverage.admitted += 1;
+            for (count, is_met) in coverage.by_level.iter_mut().zip(levels) {
+                *count += usize::from(is_met);
             }
         };
         self.people.for_each(count).await?;
@@ -123,24 +143,41 @@ impl ApplicationService {
         }
 
         let now = self.backend.now();
+        let all: Vec<&Difference> = differences.iter().chain(immediate).collect();
+        let rules: Vec<&Requirement> = all.iter().flat_map(|it| it.before.iter().chain(&it.after)).collect();
+        let mut cohorts = Cohorts::<Effect<'_>>::new(rules, groups, &self.backend);
+        let mut lose_access = Shortlist::default();
+        let mut need_factor = Shortlist::default();
+        let mut gain_access = Shortlist::default();
+        let mut may_need_email_code = Shortlist::default();
+
         let add = |id, row: &PersonRow| {
-            if row.standing.state != AccountState::Disabled
-                && let Some(principal) = Principal::of_row(id, row, groups, &self.backend.settings, now)
-            {
-                impact.add_restrictions(id, row, &principal, differences, now);
-                impact.add_relaxations(id, row, &principal, differences.iter().chain(immediate), now);
+            let is_invited = row.standing.state == AccountState::Invited;
+            let effect = cohorts.evaluate(id, row, |principal| Effect {
+                gained: impact.add_relaxations(principal, &all, now),
+                ..impact.add_restrictions(principal, is_invited, differences, now)
+            });
+            let Some(effect) = effect else { return };
+
+            if is_invited {
+                impact.invited += usize::from(effect.is_admitted || effect.lacks_factor);
+            } else {
+                impact.ready += usize::from(effect.is_admitted && !effect.lacks_factor);
             }
+            lose_access.add(id, row, &effect.lost);
+            need_factor.add(id, row, &effect.out_of_reach);
+            gain_access.add(id, row, &effect.gained);
+            may_need_email_code.add(id, row, &effect.by_domain);
         };
         self.people.for_each(add).await?;
 
-        for people in
-            [&mut impact.lose_access, &mut impact.need_factor, &mut impact.gain_access, &mut impact.may_need_email_code]
-        {
-            people.total = people.items.len();
-            people.items.sort();
-            people.items.truncate(MAX_LISTED);
-        }
-        Ok(impact)
+        Ok(Impact {
+            lose_access: lose_access.finish(),
+            need_factor: need_factor.finish(),
+            gain_access: gain_access.finish(),
+            may_need_email_code: may_need_email_code.finish(),
+            ..impact
+        })
     }
 }
 
@@ -150,19 +187,15 @@ impl Impact {
         self.needed_level == PASSKEY
     }
 
-    fn add_restrictions(
+    /// Notes what gets stricter for a cohort, and returns where.
+    fn add_restrictions<'d>(
         &mut self,
-        id: UserId,
-        row: &PersonRow,
         principal: &Principal,
-        differences: &[Difference],
+        is_invited: bool,
+        differences: &'d [Difference],
         now: Timestamp,
-    ) {
-        let mut lost = Vec::new();
-        let mut out_of_reach = Vec::new();
-        let mut by_domain = Vec::new();
-        let mut is_admitted = false;
-        let mut lacks_factor = false;
+    ) -> Effect<'d> {
+        let mut effect = Effect::default();
         let with_old_code = principal.with_old_email_code();
         let needs_code =
             |requirements| with_old_code.explain_all(requirements, now) == AccessVerdict::MailboxNotVerified;
@@ -171,43 +204,34 @@ impl Impact {
             let before = principal.explain_all(&difference.before, now);
             let after = principal.explain_all(&difference.after, now);
             if before.is_entitled() && !after.is_entitled() {
-                lost.push(difference);
+                effect.lost.push(difference);
             }
             self.needs_stronger_proof |= before.is_entitled() && difference.needs_stronger_proof(principal);
             if before.is_entitled() && needs_code(&difference.after) && !needs_code(&difference.before) {
-                by_domain.push(difference);
+                effect.by_domain.push(difference);
             }
-            is_admitted |= matches!(after, AccessVerdict::Allowed { .. });
-            lacks_factor |= matches!(after, AccessVerdict::LevelTooLow { .. });
+            effect.is_admitted |= matches!(after, AccessVerdict::Allowed { .. });
+            effect.lacks_factor |= matches!(after, AccessVerdict::LevelTooLow { .. });
             if let AccessVerdict::LevelTooLow { level, .. } = after
                 && after != before
-                && row.standing.state != AccountState::Invited
+                && !is_invited
             {
                 self.needed_level = self.needed_level.max(level);
-                out_of_reach.push(difference);
+                effect.out_of_reach.push(difference);
             }
         }
-
-        if row.standing.state == AccountState::Invited {
-            self.invited += usize::from(row.status(now) == AccountStatus::Invited && (is_admitted || lacks_factor));
-        } else {
-            self.ready += usize::from(is_admitted && !lacks_factor);
-        }
-        self.lose_access.add(id, row, principal, lost);
-        self.need_factor.add(id, row, principal, out_of_reach);
-        self.may_need_email_code.add(id, row, principal, by_domain);
+        effect
     }
 
+    /// Notes what gets easier for a cohort, and returns where it gains access.
     fn add_relaxations<'d>(
         &mut self,
-        id: UserId,
-        row: &PersonRow,
         principal: &Principal,
-        differences: impl Iterator<Item = &'d Difference>,
+        differences: &[&'d Difference],
         now: Timestamp,
-    ) {
+    ) -> Vec<&'d Difference> {
         let mut gained = Vec::new();
-        for difference in differences {
+        for &difference in differences {
             let before = principal.explain_all(&difference.before, now);
             let after = principal.explain_all(&difference.after, now);
             let is_newly_listed = !before.is_entitled() && after.is_entitled();
@@ -218,22 +242,33 @@ impl Impact {
             self.accepts_weaker_proof |=
                 before.is_entitled() && after.is_entitled() && difference.accepts_weaker_proof(principal);
         }
-        self.gain_access.add(id, row, principal, gained);
+        gained
     }
 }
 
-impl AffectedPeople {
+impl Shortlist {
     /// Adds a person, unless `places` is empty.
-    fn add(&mut self, id: UserId, row: &PersonRow, principal: &Principal, places: Vec<&Difference>) {
-        if !places.is_empty() {
-            self.items.push(AffectedPerson {
-                address: principal.address.normalized(),
-                user_name: row.user_name.clone(),
-                id: id.to_string(),
-                level: principal.reachable_level,
-                urls: urls(places),
-            });
+    fn add(&mut self, id: UserId, row: &PersonRow, places: &[&Difference]) {
+        let Some(address) = row.addresses.first().filter(|_| !places.is_empty()) else { return };
+        self.total += 1;
+        if self.first.len() == MAX_LISTED {
+            if self.first.peek().is_some_and(|last| last.address < *address) {
+                return;
+            }
+            self.first.pop();
         }
+
+        self.first.push(AffectedPerson {
+            address: address.clone(),
+            user_name: row.user_name.clone(),
+            id: id.to_string(),
+            level: row.standing.strongest.level(),
+            urls: urls(places.iter().copied()),
+        });
+    }
+
+    fn finish(self) -> AffectedPeople {
+        AffectedPeople { total: self.total, items: self.first.into_sorted_vec() }
     }
 }
 

@@ -1,6 +1,7 @@
 //! Registers, changes and shows applications.
 
 pub(crate) mod api;
+mod cohorts;
 mod error;
 mod impact;
 mod named_accounts;

@@ -5,13 +5,14 @@ use std::net::{Ipv4Addr, SocketAddr};
 
 use postern_core::engine::InternalError;
 use postern_core::model::Permission::ReadAccounts;
-use postern_core::model::{Timestamp, UserId};
+use postern_core::model::UserId;
 use postern_identity::applications::{AccessVerdict, Application, Catalog, Principal, RemoteUser};
 use postern_identity::settings::Settings;
 use postern_identity::users::records::PersonRow;
 use postern_identity::users::{AccountFilter, AccountOrder, AccountStatus};
 use url::Url;
 
+use super::cohorts::Cohorts;
 use super::error::{ApplicationRefusal, Result};
 use super::service::ApplicationService;
 use super::views::{ApplicationDetails, ApplicationView, RefusalView};
@@ -137,9 +138,9 @@ impl ApplicationService {
         let ApplicationDetails { application, refusals } = self.get(application).await?;
         let catalog = self.registry.current().await?;
         let stored = catalog.find(&application.id).ok_or(ApplicationRefusal::NotFound)?;
-        let now = self.backend.now();
+        let mut is_admitted = self.admission(&catalog, stored);
         let mut admitted = 0;
-        self.people.for_each(|id, row| admitted += usize::from(self.admits(&catalog, stored, id, row, now))).await?;
+        self.people.for_each(|id, row| admitted += usize::from(is_admitted(id, row))).await?;
         let start_url = stored.start_page().map(|url| self.backend.relocate(url));
         Ok(ApplicationProfile { application, refusals, start_url, admitted })
     }
@@ -160,7 +161,7 @@ impl ApplicationService {
         let application = catalog.find(application).ok_or(ApplicationRefusal::NotFound)?;
         let now = self.backend.now();
         let filter = AccountFilter { search, ..AccountFilter::default() };
-        let is_admitted = |id, row: &PersonRow| self.admits(&catalog, application, id, row, now);
+        let is_admitted = self.admission(&catalog, application);
         let after = self.targets.open_cursor(cursor)?;
         let page = self.people.page_where(&filter, is_admitted, AccountOrder::Name.into(), after, PAGE_SIZE).await?;
         let mut items = Vec::new();
@@ -179,16 +180,18 @@ impl ApplicationService {
         Ok(AdmittedPeople { items, next: page.next, total: page.total, offset: page.offset })
     }
 
-    fn admits(
-        &self,
-        catalog: &Catalog,
-        application: &Application,
-        id: UserId,
-        row: &PersonRow,
-        now: Timestamp,
-    ) -> bool {
-        let principal = Principal::of_row(id, row, catalog.groups(), &self.backend.settings, now);
-        principal.is_some_and(|principal| principal.explain(&application.requirement, now).is_entitled())
+    /// Returns a predicate for the people whom an application admits, apart from its path rules.
+    fn admission<'a>(
+        &'a self,
+        catalog: &'a Catalog,
+        application: &'a Application,
+    ) -> impl FnMut(UserId, &PersonRow) -> bool + Send + 'a {
+        let now = self.backend.now();
+        let requirement = &application.requirement;
+        let mut cohorts = Cohorts::<bool>::new([requirement], catalog.groups(), &self.backend);
+        move |id, row| {
+            cohorts.evaluate(id, row, |principal| principal.explain(requirement, now).is_entitled()) == Some(&true)
+        }
     }
 
     /// Returns who was refused, or `None` if it was no account or the account has been deleted.

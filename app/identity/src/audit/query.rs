@@ -16,7 +16,7 @@ use super::packed::PackedEvent;
 /// After this number of segments, a call returns what it has found, with a cursor.
 const MAX_SEGMENTS: usize = 512;
 
-/// The same for a search, which compares the texts of each event and has searched the list of people before.
+/// The same for a search and for the events of an application, whose requests also go through the list of people.
 const MAX_SEARCHED_SEGMENTS: usize = 256;
 
 /// The maximum number of segments in one read. Reads of a chain start with one, and double.
@@ -173,7 +173,8 @@ impl AuditLog {
         let head = self.head().await?;
         let chains = head.chains.iter().filter(|chain| !chain.is_empty());
         let mut readers: Vec<_> = chains.map(|chain| ChainReader::new(chain, &range)).collect();
-        let max_segments = if filter.search.is_some() { MAX_SEARCHED_SEGMENTS } else { MAX_SEGMENTS };
+        let is_search = filter.search.is_some() || filter.application.is_some();
+        let max_segments = if is_search { MAX_SEARCHED_SEGMENTS } else { MAX_SEGMENTS };
         let mut segments_read = 0;
         while let Some(reader) = furthest_behind(&mut readers, order) {
             // All chains were read up to here.

@@ -301,7 +301,7 @@ impl People {
     pub async fn page_where(
         &self,
         filter: &AccountFilter,
-        condition: impl Fn(UserId, &PersonRow) -> bool,
+        mut condition: impl FnMut(UserId, &PersonRow) -> bool,
         sort: AccountSort,
         after: Option<PeopleCursor>,
         limit: usize,

@@ -1,0 +1,118 @@
+//! Applies access rules to the whole list of people, without evaluating them for each person.
+//!
+//! A cohort is the people whom some rules cannot tell apart: the same lists admit them, and their accounts have the same
+//! state and strength. The rules are evaluated for the first person of each. Finding a person's cohort takes a few
+//! lookups, and no allocation.
+
+use std::collections::{BTreeMap, HashMap};
+
+use postern_core::model::{GroupId, Timestamp, UserId};
+use postern_core::rules::gate::{Member, Requirement};
+use postern_core::rules::sign_up::AllowListEntry;
+use postern_identity::applications::{Groups, Principal};
+use postern_identity::backend::Backend;
+use postern_identity::users::AccountState;
+use postern_identity::users::records::PersonRow;
+
+/// Everything that a preview may depend on.
+#[derive(Clone, Default, PartialEq, Eq, Hash)]
+struct CohortKey {
+    is_invited: bool,
+    level: u8,
+    /// The numbers of the lists that name the person or one of their groups, sorted.
+    named_in: Vec<usize>,
+    /// The position of the person's domain, which admits them only with a recent email code.
+    domain: Option<usize>,
+}
+
+/// The entries of the rules, with the numbers of the lists that have them.
+#[derive(Default)]
+struct MemberIndex<'a> {
+    groups: BTreeMap<GroupId, Vec<usize>>,
+    accounts: HashMap<UserId, Vec<usize>>,
+    addresses: HashMap<&'a str, Vec<usize>>,
+    domains: Vec<&'a AllowListEntry>,
+}
+
+impl<'a> MemberIndex<'a> {
+    fn insert(&mut self, list: usize, member: &'a Member, groups: &Groups) {
+        match member {
+            Member::Everyone => {}
+            Member::Account(id) => self.accounts.entry(*id).or_default().push(list),
+            Member::Group(name) => {
+                if let Some(group) = groups.find(name) {
+                    self.groups.entry(group.id).or_default().push(list);
+                }
+            }
+            Member::Listed(AllowListEntry::Address(address)) => {
+                self.addresses.entry(address.as_str()).or_default().push(list);
+            }
+            Member::Listed(domain @ AllowListEntry::Domain(_)) => {
+                if !self.domains.contains(&domain) {
+                    self.domains.push(domain);
+                }
+            }
+        }
+    }
+
+    /// Overwrites `key`, to reuse its memory. `address` is normalised.
+    fn classify(&self, id: UserId, address: &str, row: &PersonRow, key: &mut CohortKey) {
+        key.is_invited = row.standing.state == AccountState::Invited;
+        key.level = row.standing.strongest.level();
+        key.domain = self.domains.iter().position(|domain| domain.matches(address));
+
+        let by_group = row.groups.iter().filter_map(|group| self.groups.get(group));
+        key.named_in.clear();
+        key.named_in.extend(by_group.chain(self.accounts.get(&id)).chain(self.addresses.get(address)).flatten());
+        key.named_in.sort_unstable();
+        key.named_in.dedup();
+    }
+}
+
+/// Remembers a result of type `T` for each cohort.
+pub(super) struct Cohorts<'a, T> {
+    backend: &'a Backend,
+    groups: &'a Groups,
+    now: Timestamp,
+    index: MemberIndex<'a>,
+    key: CohortKey,
+    /// Where each cohort is in `results`.
+    positions: HashMap<CohortKey, usize>,
+    results: Vec<T>,
+}
+
+impl<'a, T> Cohorts<'a, T> {
+    pub fn new(rules: impl IntoIterator<Item = &'a Requirement>, groups: &'a Groups, backend: &'a Backend) -> Self {
+        let mut lists = Vec::new();
+        let mut index = MemberIndex::default();
+        for rule in rules.into_iter().flat_map(Requirement::alternatives) {
+            if !lists.contains(&&rule.members) {
+                for member in &rule.members {
+                    index.insert(lists.len(), member, groups);
+                }
+                lists.push(&rule.members);
+            }
+        }
+
+        let now = backend.now();
+        Self { backend, groups, now, index, key: CohortKey::default(), positions: HashMap::new(), results: Vec::new() }
+    }
+
+    /// Returns the result for a person's cohort, or `None` if no rule can admit their account. `evaluate` must use no
+    /// rules but those given to [`Self::new`].
+    pub fn evaluate(&mut self, id: UserId, row: &PersonRow, evaluate: impl FnOnce(&Principal) -> T) -> Option<&T> {
+        if row.standing.state == AccountState::Disabled || row.has_ended(self.now) {
+            return None;
+        }
+
+        self.index.classify(id, row.addresses.first()?, row, &mut self.key);
+        if let Some(&position) = self.positions.get(&self.key) {
+            return self.results.get(position);
+        }
+
+        let principal = Principal::of_row(id, row, self.groups, &self.backend.settings, self.now)?;
+        self.positions.insert(self.key.clone(), self.results.len());
+        self.results.push(evaluate(&principal));
+        self.results.last()
+    }
+}
