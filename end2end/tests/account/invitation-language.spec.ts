@@ -1,0 +1,39 @@
+// A German invitation in an English browser.
+import { expect } from "@playwright/test";
+import { COMPANY, type Company, ZOE, test } from "../../visual/company.ts";
+
+test.use(COMPANY);
+
+async function inviteInGerman({ portal, mail }: Company): Promise<string> {
+  portal.accounts("invite", ZOE.address, "--language", "de");
+  const { text } = await mail.read(ZOE.address, /eingeladen/);
+  return text?.match(/http\S+\/invitation\S+/)?.[0] ?? "";
+}
+
+test("a German invitation stays German", async ({ company }) => {
+  const link = await inviteInGerman(company);
+  const zoe = await company.newBrowser(ZOE, { javaScriptEnabled: false });
+
+  await zoe.page.goto(link);
+  await zoe.account.navigate(() => zoe.button("Einladung annehmen").click());
+  await expect(zoe.page.locator("html")).toHaveAttribute("lang", "de");
+
+  await zoe.page.context().clearCookies();
+  await zoe.page.goto(link);
+  await expect(zoe.account.heading).toHaveText("Diese Einladung wurde angenommen");
+
+  await zoe.link("Anmelden").click();
+  await zoe.page.getByRole("textbox").fill(ZOE.address);
+  await zoe.page.keyboard.press("Enter");
+  expect((await company.mail.read(ZOE.address, /code/i)).text).toContain("Geben Sie diesen Code ein");
+});
+
+test("the language menu overrides the invitation", async ({ company }) => {
+  const zoe = await company.newBrowser(ZOE);
+  await zoe.page.goto(await inviteInGerman(company));
+
+  await zoe.button("English").click();
+  await zoe.account.navigate(() => zoe.button("Accept invitation").click());
+
+  await expect(zoe.page.locator("html")).toHaveAttribute("lang", "en");
+});
