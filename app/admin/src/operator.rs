@@ -132,7 +132,7 @@ impl Operator {
         let has_session = session.as_ref().is_some_and(|it| assurance::role_proof(user, it.session.handle).is_some());
         let mut tokens = assurance::valid_admin_tokens(user, self.backend.now());
         let has_token = actor.token.as_ref().is_some_and(|presented| tokens.any(|token| token.id == presented.id));
-        has_permissions && (has_session || has_token)
+        has_permissions && (has_session || has_token) && !user.has_ended(self.backend.now())
     }
 
     /// Returns an audit event by this operator.

@@ -398,7 +398,8 @@ fn revoke_on_disabling(user: &mut User, now: Timestamp) {
 }
 
 /// Returns whether an invitation or a recovery link still has the backing of its issuer, whose record is `user`.
-pub fn upholds(user: Option<&User>, issuer: Issuer) -> bool {
+pub fn upholds(user: Option<&User>, issuer: Issuer, now: Timestamp) -> bool {
+    let user = user.filter(|user| !user.has_ended(now));
     user.and_then(|user| user.account.as_ref()).is_some_and(|account| account.changes.upholds(issuer))
 }
 
@@ -409,10 +410,12 @@ pub fn is_confirmed_for_role(user: &User, key: FactorId) -> bool {
         && is_approved_key(user, key)
 }
 
-/// Returns the admin tokens that work: they have not expired, and the role still works with the key that authorised
-/// them.
+/// Returns the admin tokens that work: neither they nor the account have expired, and the role still works with the key
+/// that authorised them.
 pub fn valid_admin_tokens(user: &User, now: Timestamp) -> impl Iterator<Item = &AdminToken> {
-    user.admin_tokens().iter().filter(move |token| token.is_live(now) && is_confirmed_for_role(user, token.key))
+    user.admin_tokens()
+        .iter()
+        .filter(move |token| token.is_live(now) && !user.has_ended(now) && is_confirmed_for_role(user, token.key))
 }
 
 /// Returns the session's latest proof that lets it use the account's role.

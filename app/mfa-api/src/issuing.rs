@@ -224,7 +224,7 @@ impl Clients {
         actor: &Actor,
         network: Network,
     ) -> Result<()> {
-        client.issuer = self.issue_for(tx, &client.address).await?;
+        self.tie_to_account(tx, &mut client).await?;
         self.add_to_owner(tx, &client).await?;
         self.slot(client.key.as_str()).put(tx, &client)?;
         Ok(self.audit.stage(tx, self.event(Action::ApiKeyActivated, actor, Some(network), &client))?)

@@ -31,6 +31,7 @@ impl ApiKeys for Clients {
             match reason {
                 Suspension::Disabled if is_own => client.is_owner_disabled = true,
                 Suspension::Enabled if is_own => client.is_owner_disabled = false,
+                Suspension::EndDateChanged if is_own => client.owner_ends_at = user.ends_at(),
                 Suspension::Deleted if is_own => client.suspended_by = Some(SuspensionCause::Deletion),
                 Suspension::Reported(since)
                     if client.issuer.is_some_and(|issuer| issuer.account == id && issuer.change >= since) =>
@@ -153,18 +154,22 @@ impl Clients {
         }
     }
 
-    /// Numbers an activation as a change to the account that has or reserves the address, if there is one. Fails with
-    /// [`Refusal::AccountDisabled`] if that account is disabled.
-    pub(super) async fn issue_for(&self, tx: &mut Transaction<'_>, address: &EmailAddress) -> Result<Option<Issuer>> {
-        let Some(id) = self.repository.address_owner(tx, address).await? else { return Ok(None) };
-        let Some(mut edit) = self.users.edit(tx, id).await? else { return Ok(None) };
-        if edit.user.is_disabled() {
+    /// Numbers an activation as a change to the account that has or reserves the address, if there is one, and gives the
+    /// key its end date. Fails with [`Refusal::AccountDisabled`] if that account is disabled.
+    pub(super) async fn tie_to_account(&self, tx: &mut Transaction<'_>, client: &mut Client) -> Result<()> {
+        client.issuer = None;
+        let Some(id) = self.repository.address_owner(tx, &client.address).await? else { return Ok(()) };
+        let Some(mut edit) = self.users.edit(tx, id).await? else { return Ok(()) };
+        if edit.user.is_disabled_or_ended(tx.now) {
             return Err(Refusal::AccountDisabled.into());
         }
         let now = tx.now;
         let change = edit.user.account.as_mut().map(|account| account.changes.advance(now));
-        self.users.save(tx, edit).await?;
-        Ok(change.map(|change| Issuer { account: id, change, token: None }))
+        client.issuer = change.map(|change| Issuer { account: id, change, token: None });
+        // An invited account has no power over the keys of its address.
+        client.owner_ends_at = edit.user.ends_at().filter(|_| !edit.user.is_invited());
+
+        Ok(self.users.save(tx, edit).await?)
     }
 
     /// Returns the stamp for a key that is only requested. Anybody can request one, so the account is not written.

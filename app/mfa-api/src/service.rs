@@ -121,7 +121,7 @@ impl Clients {
 
         // The target of a rotation serves the users of its source, so a suspension that halts the rotation stops it too.
         caller.load_source().await?;
-        if caller.source.as_ref().is_some_and(|source| !source.client.can_rotate()) {
+        if caller.source.as_ref().is_some_and(|source| !self.can_rotate_now(&source.client)) {
             return self.reject_credentials(network, key, ClientRefusal::InvalidCredentials).await;
         }
 
@@ -147,7 +147,7 @@ impl Clients {
     /// Verifies API credentials, including those that are good only for a rotation. Unknown API keys take the same time.
     async fn verify(&self, network: Network, credentials: ApiCredentials<'_>) -> Result<Option<(Caller, Revision)>> {
         let slot = self.slot(credentials.key.parse().as_ref().map_or("", ApiKey::as_str));
-        let mut found = slot.load().await?.filter(|(client, _)| client.can_rotate());
+        let mut found = slot.load().await?.filter(|(client, _)| self.can_rotate_now(client));
         let secret = credentials.secret.parse().unwrap_or_else(|_| ApiSecret::new(Secret::new([0; 32])));
         let verifier = verifier(&secret);
         let activation = found.as_ref().and_then(|(client, _)| client.activated.as_ref());
@@ -158,10 +158,14 @@ impl Clients {
                 Err(UseCaseError::Refused(_)) => return Ok(None),
                 revoked => revoked?,
             }
-            found = slot.load().await?.filter(|(client, _)| client.can_rotate());
+            found = slot.load().await?.filter(|(client, _)| self.can_rotate_now(client));
         }
         let keys = DerivedKeys::new(&secret);
         Ok(found.map(|(client, revision)| (Caller::new(&self.factors, slot, client, keys, network), revision)))
+    }
+
+    fn can_rotate_now(&self, client: &Client) -> bool {
+        client.can_rotate() && !client.has_owner_ended(self.backend.now())
     }
 
     /// Records an authentication failure. Fails with `refusal`, or with `TooManyRefusals` once rate limited.

@@ -41,6 +41,6 @@ impl Requester {
     pub(crate) async fn is_revoked(&self, backend: &Backend, now: Timestamp) -> Result<bool, InternalError> {
         let Some(id) = self.actor.id else { return Ok(true) };
         let found = backend.records.load(&tables::user(id), now).await?;
-        Ok(found.is_none_or(|(user, _)| user.sign_in_epoch() != self.sign_in_epoch))
+        Ok(found.is_none_or(|(user, _)| user.has_ended(now) || user.sign_in_epoch() != self.sign_in_epoch))
     }
 }

@@ -162,7 +162,7 @@ impl SignIn {
         let Some(found) = self.repository.find_by_address(&address, now).await? else {
             return self.sign_up(context, address, now).await.map(SignInOutcome::SignedIn);
         };
-        if found.user.is_disabled() {
+        if found.user.is_disabled_or_ended(now) {
             return Err(Refusal::AccountDisabled.into());
         }
         let link = self.presented_recovery_link(context, &found).await?;

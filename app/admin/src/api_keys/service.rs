@@ -144,13 +144,16 @@ impl ApiKeyService {
             if !client.is_suspended() {
                 return Ok(());
             }
-            if let Some(owner) = self.repository.address_owner(&mut tx, &client.address).await?
-                && tx.get(&tables::user(owner)).await?.is_some_and(|user| user.is_disabled())
-            {
+            let owner = match self.repository.address_owner(&mut tx, &client.address).await? {
+                Some(id) => tx.get(&tables::user(id)).await?,
+                None => None,
+            };
+            if owner.as_ref().is_some_and(|user| user.is_disabled_or_ended(tx.now)) {
                 return Err(ApiKeyRefusal::OwnerDisabled.into());
             }
 
             client.is_owner_disabled = false;
+            client.owner_ends_at = owner.and_then(|user| user.ends_at());
             client.suspended_by = None;
             self.save(&mut tx, &client, Action::ApiKeyResumed).await?;
             if tx.commit().await?.is_done() {
@@ -172,7 +175,7 @@ impl ApiKeyService {
         loop {
             let mut client = self.load(&mut tx, handle).await?;
             let mut edit = self.targets.edit(&mut tx, id).await?;
-            let is_active = edit.user.has_proved_address() && !edit.user.is_disabled();
+            let is_active = edit.user.has_proved_address() && !edit.user.is_disabled_or_ended(tx.now);
             let address = address_of(&edit.user)?.filter(|_| is_active).ok_or(ApiKeyRefusal::InactiveRecipient)?;
             if self.repository.address_owner(&mut tx, &client.address).await? == Some(id) {
                 return Err(ApiKeyRefusal::SameOwner.into());
@@ -182,6 +185,9 @@ impl ApiKeyService {
             let notification = Some(AccountChange::ApiKeyReceived(client.key.prefix().to_owned()));
             let former = client.address.clone();
             let change = account_mut(&mut edit.user)?.changes.advance(tx.now);
+            // The upkeep may not have disabled the former owner yet.
+            client.is_owner_disabled |= client.has_owner_ended(tx.now);
+            client.owner_ends_at = edit.user.ends_at();
             client.hand_over(address, Some(Issuer { account: id, change, token: None }));
             match self.keys.hand_over(&mut tx, &client, &former).await? {
                 HandOver::Staged => self.targets.save(&mut tx, edit, Change { event, notification }).await?,

@@ -71,6 +71,7 @@ impl InviteeFields {
             groups: parse_groups(self.groups.as_deref().unwrap_or_default(), groups)?,
             language: language.map_err(|_| invalid("language"))?,
             default_language,
+            ends_at: None,
         })
     }
 }

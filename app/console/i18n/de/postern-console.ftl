@@ -1576,6 +1576,7 @@ console-event-account-deleted = { $actor } hat das Konto von { $subject } gelös
 console-event-own-account-deleted = { $actor } hat das eigene Konto gelöscht.
 console-event-account-disabled = { $actor } hat das Konto von { $subject } deaktiviert.
 console-event-account-enabled = { $actor } hat das Konto von { $subject } aktiviert.
+console-event-end-date-changed = { $actor } hat das Enddatum von { $subject } geändert.
 console-event-account-exported = { $actor } hat die eigenen Daten exportiert.
 console-event-account-renamed = { $actor } hat den Namen von { $subject } geändert.
 console-event-own-account-renamed = { $actor } hat den eigenen Namen geändert.

@@ -1578,6 +1578,7 @@ console-event-account-deleted = { $actor } deleted the account of { $subject }.
 console-event-own-account-deleted = { $actor } deleted their account.
 console-event-account-disabled = { $actor } disabled the account of { $subject }.
 console-event-account-enabled = { $actor } enabled the account of { $subject }.
+console-event-end-date-changed = { $actor } changed the end date of { $subject }.
 console-event-account-exported = { $actor } exported their data.
 console-event-account-renamed = { $actor } changed the name of { $subject }.
 console-event-own-account-renamed = { $actor } changed their name.

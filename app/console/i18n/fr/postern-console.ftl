@@ -1577,6 +1577,7 @@ console-event-account-deleted = { $actor } a supprimé le compte de { $subject }
 console-event-own-account-deleted = { $actor } a supprimé son compte.
 console-event-account-disabled = { $actor } a désactivé le compte de { $subject }.
 console-event-account-enabled = { $actor } a activé le compte de { $subject }.
+console-event-end-date-changed = { $actor } a modifié la date de fin de { $subject }.
 console-event-account-exported = { $actor } a exporté ses données.
 console-event-account-renamed = { $actor } a modifié le nom de { $subject }.
 console-event-own-account-renamed = { $actor } a modifié son nom.

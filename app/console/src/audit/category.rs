@@ -92,6 +92,7 @@ impl Category {
             Action::AccountDeleted
             | Action::AccountDisabled
             | Action::AccountEnabled
+            | Action::EndDateChanged
             | Action::AccountExported
             | Action::AccountRenamed
             | Action::AccountUnlocked

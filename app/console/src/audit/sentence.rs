@@ -39,6 +39,7 @@ fn template(event: &AuditEvent) -> String {
         Action::AccountDeleted => with_slots!("console-event-account-deleted", actor, subject),
         Action::AccountDisabled => with_slots!("console-event-account-disabled", actor, subject),
         Action::AccountEnabled => with_slots!("console-event-account-enabled", actor, subject),
+        Action::EndDateChanged => with_slots!("console-event-end-date-changed", actor, subject),
         Action::AccountExported => with_slots!("console-event-account-exported", actor),
         Action::AccountRenamed if is_own => with_slots!("console-event-own-account-renamed", actor),
         Action::AccountRenamed => with_slots!("console-event-account-renamed", actor, subject),

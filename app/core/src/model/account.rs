@@ -51,7 +51,7 @@ pub struct Account {
     /// as in an enrolment window, but that approves no key.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub second_factor_required_at: Option<Timestamp>,
-    /// When an operator disabled the account. See also [`Self::disabled_since`].
+    /// When an operator or the end date disabled the account. See also [`Self::disabled_since`].
     pub disabled_at: Option<Timestamp>,
     /// The end date: the first instant at which the account has no access.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -221,9 +221,14 @@ impl Account {
         self.display_name.as_deref().unwrap_or(self.user_name.as_str())
     }
 
-    /// Returns whether the account is exempt from expiry when it is unused.
+    /// Returns whether the account is exempt from expiry when it is unused, and reserves its addresses. Its owner could
+    /// otherwise shed an end date by signing up again.
     pub const fn is_permanent(&self) -> bool {
-        self.disabled_at.is_some() || self.role.is_some() || self.directory.is_some()
+        let has_signed_in = self.invitation.is_none();
+        self.disabled_at.is_some()
+            || self.role.is_some()
+            || self.directory.is_some()
+            || (self.ends_at.is_some() && has_signed_in)
     }
 
     /// Returns when an operator or the directory disabled the account, whichever was first.

@@ -194,6 +194,9 @@ pub struct Client {
     /// Whether the owner's account is disabled. The key does not work meanwhile.
     #[serde(rename = "is_suspended")]
     pub is_owner_disabled: bool,
+    /// A copy of the end date of the owner's account, so that a call need not load the account.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub owner_ends_at: Option<Timestamp>,
     /// Why the key does not work until somebody resumes it. Enabling the owner's account does not.
     #[serde(default)]
     pub suspended_by: Option<SuspensionCause>,
@@ -259,6 +262,7 @@ impl Client {
             last_used_at: None,
             disabled_at: None,
             is_owner_disabled: false,
+            owner_ends_at: None,
             suspended_by: None,
             issuer: None,
             is_handed_over: false,
@@ -276,6 +280,11 @@ impl Client {
     /// Returns whether the key does not work because of an operator, or of what happened to its owner's account.
     pub const fn is_suspended(&self) -> bool {
         self.is_owner_disabled || self.suspended_by.is_some()
+    }
+
+    /// Returns whether the end date of the owner's account has passed. The key does not work then.
+    pub fn has_owner_ended(&self, now: Timestamp) -> bool {
+        self.owner_ends_at.is_some_and(|ends_at| ends_at <= now)
     }
 
     /// Gives the key to another owner. A suspended key stays so, whatever happens to either account.

@@ -158,6 +158,11 @@ impl User {
         self.ends_at().is_some_and(|ends_at| ends_at <= now)
     }
 
+    /// Returns whether the account must be refused. An end date applies at once, before the upkeep disables the account.
+    pub fn is_disabled_or_ended(&self, now: Timestamp) -> bool {
+        self.is_disabled() || self.has_ended(now)
+    }
+
     /// Returns the invitation of an account that has never signed in.
     pub fn invitation(&self) -> Option<&PendingInvitation> {
         self.account.as_ref()?.invitation.as_ref()

@@ -25,6 +25,7 @@ pub struct Principal {
     /// Sorted.
     pub groups: Vec<GroupName>,
     is_disabled: bool,
+    ends_at: Option<Timestamp>,
     /// When the account last verified an email code. `None` if its address has not been proved.
     mailbox_verified_at: Option<Timestamp>,
     has_second_factor: bool,
@@ -55,6 +56,7 @@ impl Principal {
             address,
             groups: groups.names(&account.groups),
             is_disabled: user.is_disabled(),
+            ends_at: user.ends_at(),
             mailbox_verified_at: email.and_then(|email| email.last_used_at),
             has_second_factor,
             has_unapproved_key: user.has_unapproved_key(),
@@ -74,6 +76,7 @@ impl Principal {
             address: row.addresses.first()?.parse().ok()?,
             groups: groups.names(&row.groups),
             is_disabled: row.standing.state == AccountState::Disabled,
+            ends_at: row.ends_at,
             mailbox_verified_at: Some(now),
             has_second_factor,
             has_unapproved_key: row.has_unapproved_key,
@@ -82,6 +85,10 @@ impl Principal {
             minimum_level: minimum_level(has_second_factor, settings),
             reachable_level: strongest.level(),
         })
+    }
+
+    fn is_disabled_or_ended(&self, now: Timestamp) -> bool {
+        self.is_disabled || self.ends_at.is_some_and(|ends_at| ends_at <= now)
     }
 
     /// Returns what a rule can admit the account by.
@@ -106,7 +113,7 @@ impl Principal {
         proofs: &[Proof],
         now: Timestamp,
     ) -> Result<(), Shortfall> {
-        if self.is_disabled {
+        if self.is_disabled_or_ended(now) {
             return Err(Shortfall::Account);
         }
         let session = SessionProofs {
@@ -121,7 +128,7 @@ impl Principal {
 
     /// Says whether the account meets a requirement if it signs in with its strongest factor.
     pub fn explain(&self, requirement: &Requirement, now: Timestamp) -> AccessVerdict {
-        if self.is_disabled {
+        if self.is_disabled_or_ended(now) {
             return AccessVerdict::Disabled;
         }
         let Some(rule) = requirement.for_account(self.candidate()) else {
@@ -183,7 +190,7 @@ pub enum AccessVerdict {
     Allowed { level: u8 },
     /// No rule covers the URL.
     NoRule,
-    /// The account is disabled.
+    /// The account is disabled, or its end date has passed.
     Disabled,
     /// The rule does not list the account. It would with one of these groups.
     NotListed { groups: Vec<String> },

@@ -114,6 +114,7 @@ fn is_self_service(action: Action) -> bool {
     match action {
         Action::AccountDisabled
         | Action::AccountEnabled
+        | Action::EndDateChanged
         | Action::EnrolmentWindowOpened
         | Action::FactorsReset
         | Action::RecoveryLinkIssued => false,

@@ -55,6 +55,7 @@ actions! {
     AccountDeleted "account.deleted",
     AccountDisabled "account.disabled",
     AccountEnabled "account.enabled",
+    EndDateChanged "account.end_date_changed",
     AccountExported "account.exported",
     AccountRenamed "account.renamed",
     AccountReported "account.reported",

@@ -3,11 +3,11 @@
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Result, Transaction};
 use postern_core::model::{
-    Account, EmailAddress, GroupName, Language, PendingInvitation, Refusal, User, UserId, UserName,
+    Account, EmailAddress, GroupName, Language, PendingInvitation, Refusal, Timestamp, User, UserId, UserName,
 };
 
 use super::edit::UserEdit;
-use super::issuers::{is_invitation_upheld, is_upheld};
+use super::issuers::{is_invitation_upheld, is_withdrawn};
 use super::records::InvitationTicket;
 use super::service::Users;
 use super::state::address_of;
@@ -30,6 +30,8 @@ pub struct Invitee {
     pub language: Option<Language>,
     /// The language of a new account if `language` is `None`.
     pub default_language: Language,
+    /// The end date of the account. With `None`, somebody who was invited before keeps theirs.
+    pub ends_at: Option<Timestamp>,
 }
 
 impl Invitee {
@@ -41,6 +43,7 @@ impl Invitee {
             groups: Vec::new(),
             language: Some(language),
             default_language: language,
+            ends_at: None,
         }
     }
 
@@ -120,11 +123,11 @@ impl Users {
     ) -> Result<bool, InternalError> {
         let invitation = edit.user.account.as_mut().and_then(|account| account.invitation.as_mut());
         let Some(invitation) = invitation else { return Ok(false) };
-        if !is_upheld(tx, invitation.issuer).await? {
+        if is_withdrawn(tx, invitation.issuer).await? {
             self.revoke_invitation(tx, edit).await?;
             return Ok(true);
         }
-        if !is_upheld(tx, invitation.resent_by).await? {
+        if is_withdrawn(tx, invitation.resent_by).await? {
             invitation.expires_at = invitation.expires_at.min(tx.now);
             invitation.resent_by = None;
             return Ok(true);
@@ -149,7 +152,7 @@ impl Users {
         // There is at most one, because redeeming a link ends all other sessions.
         let recovery = user.sessions.iter().find_map(|it| Some((it.origin.as_ref()?.device, it.recovery_issuer()?)));
         if let Some((device, issuer)) = recovery
-            && !is_upheld(tx, Some(issuer)).await?
+            && is_withdrawn(tx, Some(issuer)).await?
         {
             assurance::revoke_device(user, device);
             effects.audit.push(event(Action::SessionsEnded, "recovery link withdrawn").about(*id, user));
@@ -158,7 +161,7 @@ impl Users {
 
         if let Some(account) = &mut user.account
             && let Some(invitation) = account.accepted_invitation.as_deref().copied()
-            && !is_invitation_upheld(tx, invitation).await?
+            && (is_withdrawn(tx, invitation.issuer).await? || is_withdrawn(tx, invitation.resent_by).await?)
         {
             account.accepted_invitation = None;
             // Where a second factor is optional, people must not depend on their inviter for years.
@@ -193,7 +196,7 @@ pub async fn check_invitation_link(
     ticket: &InvitationTicket,
     user: &User,
 ) -> Result<PendingInvitation> {
-    let account = user.account.as_ref().filter(|_| !user.is_disabled()).ok_or(Refusal::LinkExpired)?;
+    let account = user.account.as_ref().filter(|_| !user.is_disabled_or_ended(tx.now)).ok_or(Refusal::LinkExpired)?;
     let invitation = account.invitation.ok_or(Refusal::LinkUsed)?;
     let is_latest = invitation.link_nonce == Some(ticket.nonce);
     // The link proves only the mailbox.

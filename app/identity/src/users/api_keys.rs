@@ -11,6 +11,8 @@ pub enum Suspension {
     Disabled,
     /// Undoes `Disabled`, and nothing else.
     Enabled,
+    /// Suspends all keys from the account's end date on, in place of any earlier date.
+    EndDateChanged,
     /// Suspends all keys until an operator resumes them.
     Deleted,
     /// Suspends the keys that were issued by this change or later, until they are reviewed.

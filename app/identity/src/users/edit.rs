@@ -110,7 +110,7 @@ impl UserEdit<'_> {
     /// if a stored address is unreadable.
     pub fn restore_address(&mut self, id: FactorId, context: &SessionContext) -> Result<()> {
         let Self { user, effects, .. } = self;
-        if user.is_disabled() {
+        if user.is_disabled_or_ended(effects.now) {
             return Err(Refusal::LinkExpired.into());
         }
         let former = user.account.as_mut().and_then(|account| account.take_former_address(id, effects.now));

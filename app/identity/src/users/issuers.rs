@@ -2,7 +2,7 @@
 
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Result, Transaction};
-use postern_core::model::{Issuer, PendingInvitation, Refusal, SessionHandle, User};
+use postern_core::model::{Issuer, PendingInvitation, Refusal, SessionHandle, Timestamp, User};
 
 use super::tables;
 
@@ -11,8 +11,20 @@ use super::tables;
 /// # Errors
 /// Fails if the store is unavailable or the issuer's account is unreadable.
 pub async fn is_upheld(tx: &mut Transaction<'_>, issuer: Option<Issuer>) -> Result<bool, InternalError> {
+    let now = tx.now;
+    is_upheld_at(tx, issuer, now).await
+}
+
+/// Returns whether an issuer's backing is gone for good. An end date goes by the settled time here, so that a clock that
+/// is ahead revokes nothing.
+pub(super) async fn is_withdrawn(tx: &mut Transaction<'_>, issuer: Option<Issuer>) -> Result<bool, InternalError> {
+    let earliest = tx.time_bounds().earliest;
+    Ok(!is_upheld_at(tx, issuer, earliest).await?)
+}
+
+async fn is_upheld_at(tx: &mut Transaction<'_>, issuer: Option<Issuer>, at: Timestamp) -> Result<bool, InternalError> {
     let Some(issuer) = issuer else { return Ok(true) };
-    Ok(assurance::upholds(tx.get(&tables::user(issuer.account)).await?.as_ref(), issuer))
+    Ok(assurance::upholds(tx.get(&tables::user(issuer.account)).await?.as_ref(), issuer, at))
 }
 
 pub(super) async fn is_invitation_upheld(

@@ -281,6 +281,8 @@ impl RecoveryTicket {
     pub fn is_current(&self, user: &User, now: Timestamp) -> bool {
         let issued_at = self.link.issued_at;
         let is_live = now.is_within(issued_at, limits::RECOVERY_LINK_LIFETIME);
-        is_live && user.account.as_ref().is_some_and(|account| account.recovery_link == Some(self.link))
+        is_live
+            && !user.has_ended(now)
+            && user.account.as_ref().is_some_and(|account| account.recovery_link == Some(self.link))
     }
 }

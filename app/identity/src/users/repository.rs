@@ -225,7 +225,7 @@ impl UserRepository {
     pub async fn is_disabled(&self, address: &EmailAddress, now: Timestamp) -> Result<bool, InternalError> {
         let key = tables::address(&self.backend.lookup, &address.normalized());
         let Some((entry, _)) = self.backend.records.load(&key, now).await? else { return Ok(false) };
-        Ok(self.load_or_default(entry.user, now).await?.is_disabled())
+        Ok(self.load_or_default(entry.user, now).await?.is_disabled_or_ended(now))
     }
 
     /// Returns whether the store remembers the removal of a security key.

@@ -336,7 +336,8 @@ impl Users {
     /// Releases a former address for sign-up. `owner` is `None` for operators.
     ///
     /// # Errors
-    /// [`Refusal::AddressNotReserved`], or for owners [`Refusal::AddressReplaced`] while the change can be undone.
+    /// [`Refusal::AddressNotReserved`], or for owners [`Refusal::AddressReplaced`] while the change can be undone,
+    /// and [`Refusal::OperatorOnly`] if they have an end date, which they could shed by signing up again.
     pub async fn release_address(
         &self,
         tx: &mut Transaction<'_>,
@@ -349,6 +350,9 @@ impl Users {
         let user = tx.get(&tables::user(entry.ok_or(Refusal::AddressNotReserved)?.user)).await?.unwrap_or_default();
         if current_address(&user).as_ref() == Some(&address) {
             return Err(Refusal::AddressNotReserved.into());
+        }
+        if owner.is_some() && user.ends_at().is_some() {
+            return Err(Refusal::OperatorOnly.into());
         }
         if let Some(until) = owner.and(restorable_until(&user, &address, tx.now)) {
             return Err(Refusal::AddressReplaced { until }.into());
@@ -390,14 +394,14 @@ impl Users {
         assurance::authorize(action, user, context.session.handle, now)
     }
 
-    /// Returns whether the portal does not let the owner do this. An account cannot be deleted while it has a role or
-    /// follows the directory.
+    /// Returns whether the portal does not let the owner do this. An account cannot be deleted while it has a role or an
+    /// end date, or follows the directory.
     pub fn is_reserved_for_operators(&self, action: AccountAction, user: &User) -> bool {
         match action {
             AccountAction::ChangeAddress => !self.backend.settings.allow_address_change,
             AccountAction::Delete => {
                 let is_synced = user.account.as_ref().is_some_and(|account| account.directory.is_some());
-                !self.backend.settings.allow_deletion || user.role().is_some() || is_synced
+                !self.backend.settings.allow_deletion || user.role().is_some() || user.ends_at().is_some() || is_synced
             }
             _ => false,
         }

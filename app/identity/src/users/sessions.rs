@@ -410,7 +410,7 @@ impl Users {
             Some(_) => restored_address(pending, &user, now).is_some(),
             None => has_address(&user, &pending.address)?,
         };
-        let is_valid = epoch == Some(pending.epoch) && owns_address;
+        let is_valid = epoch == Some(pending.epoch) && owns_address && !user.has_ended(now);
         Ok(is_valid.then_some((pending, user)))
     }
 
@@ -425,7 +425,7 @@ impl Users {
         new_session: &NewAccountSession,
         effects: &mut Effects<'_>,
     ) -> Result<()> {
-        if user.is_disabled() {
+        if user.is_disabled_or_ended(effects.now) {
             return Err(Refusal::AccountDisabled.into());
         }
         if user.is_invited() {

@@ -145,7 +145,7 @@ pub fn check_session(
         let is_authenticated =
             || assurance::level(user, handle) > Level::NONE || assurance::is_recovering(user, handle, now);
         let has_timed_out = |origin: &SessionOrigin| !timeouts.is_live(origin, now) || !is_authenticated();
-        is_superseded(context, user) || user.session_origin(handle).is_some_and(has_timed_out)
+        user.has_ended(now) || is_superseded(context, user) || user.session_origin(handle).is_some_and(has_timed_out)
     };
     match user {
         None if !context.is_signed_in() => Ok(()),

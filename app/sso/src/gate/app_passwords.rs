@@ -239,7 +239,7 @@ impl Gate {
         let Some((user, revision)) = self.repository.load(value.user, now).await? else {
             return Ok(None);
         };
-        let Some(account) = &user.account else { return Ok(None) };
+        let Some(account) = user.account.as_ref().filter(|_| !user.has_ended(now)) else { return Ok(None) };
         let found = account.app_passwords.iter().find(|password| password.matches(value) && password.is_live(now));
         let Some(password) = found else { return Ok(None) };
 

@@ -61,6 +61,7 @@ pub struct TokenResponse {
 struct ActiveToken {
     grant: Arc<Grant>,
     stored: AccessToken,
+    expires_at: Timestamp,
     /// The current claims about its account.
     claims: Claims,
 }
@@ -68,7 +69,7 @@ struct ActiveToken {
 impl ActiveToken {
     /// Returns the introspection response (RFC 7662 §2.2).
     fn into_introspection(self, issuer: &str) -> Value {
-        let Self { grant, stored, claims } = self;
+        let Self { grant, stored, expires_at, claims } = self;
         let mut response = json!({
             "active": true,
             "token_type": "Bearer",
@@ -77,7 +78,7 @@ impl ActiveToken {
             "client_id": grant.client_id,
             "scope": stored.scope(),
             "iat": (stored.expires_at - TOKEN_LIFETIME).unix_secs(),
-            "exp": stored.expires_at.unix_secs(),
+            "exp": expires_at.unix_secs(),
             // RFC 9470 §6.2.
             "auth_time": grant.authentication.at.unix_secs(),
             "acr": acr(grant.authentication.reported_level),
@@ -327,13 +328,14 @@ impl Provider {
         };
         let access_token = access_token.to_text(lookup);
 
+        let expires_at = stored.expiry_for(user);
         let authentication = &grant.authentication;
         // OpenID Connect Core §2 and §3.1.3.6.
         let mut id_token = json!({
             "iss": self.issuer(),
             "aud": application.id,
             "iat": now.unix_secs(),
-            "exp": stored.expires_at.unix_secs(),
+            "exp": expires_at.unix_secs(),
             "auth_time": authentication.at.unix_secs(),
             "acr": acr(authentication.reported_level),
             "amr": authentication.methods,
@@ -349,7 +351,7 @@ impl Provider {
         Ok(Some(TokenResponse {
             access_token,
             token_type: "Bearer",
-            expires_in: now.secs_until(stored.expires_at),
+            expires_in: now.secs_until(expires_at),
             refresh_token: grant
                 .refresh_token
                 .map(|hash| if hash == presented.hash() { presented } else { &successor }.to_text(lookup)),
@@ -419,7 +421,8 @@ impl Provider {
         }
 
         let claims = claims::about(token.user, &user, &catalog, &grant.client_id, &stored.scopes)?;
-        Ok(Some(ActiveToken { grant, stored, claims }))
+        let expires_at = stored.expiry_for(&user);
+        Ok(Some(ActiveToken { grant, stored, expires_at, claims }))
     }
 
     /// Revokes an access token, or a refresh token with all tokens of its grant. A token that is invalid or belongs to

@@ -101,6 +101,11 @@ impl AccessToken {
         now.is_within_last(TOKEN_LIFETIME, self.expires_at)
     }
 
+    /// Returns the expiry that clients are told, which is no later than the end date of the account.
+    pub fn expiry_for(&self, user: &User) -> Timestamp {
+        user.ends_at().map_or(self.expires_at, |ends_at| ends_at.min(self.expires_at))
+    }
+
     /// Returns its scopes as the value of `scope` (RFC 6749 §3.3).
     pub fn scope(&self) -> String {
         self.scopes.iter().map(|scope| scope.name()).collect::<Vec<_>>().join(" ")
