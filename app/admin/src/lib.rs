@@ -8,6 +8,7 @@
 //! | folder | service | contents |
 //! |---|---|---|
 //! | `access` | [`Authorizer`] | authenticating sessions and admin tokens |
+//! | `access_review` | [`AccessReviewService`] | exporting who can open what |
 //! | `accounts` | [`AccountService`] | changes to accounts |
 //! | `api_keys` | [`ApiKeyService`] | the keys of the MFA API |
 //! | `api_tokens` | [`ApiTokenService`] | admin tokens |
@@ -33,6 +34,7 @@
 extern crate postern_identity;
 
 mod access;
+mod access_review;
 mod accounts;
 mod administration;
 mod api;
@@ -69,6 +71,7 @@ mod views;
 use std::sync::Arc;
 
 pub use access::{AccessRefusal, Authorizer};
+pub use access_review::{AccessReview, AccessReviewService, ReviewFormat};
 pub use accounts::{AccountRefusal, AccountService, IssuedRecoveryLink};
 pub use administration::{Administration, Dependencies};
 pub use api_keys::{ApiKeyFilter, ApiKeyRefusal, ApiKeyService, ApiKeyStatus, ApiKeyView};

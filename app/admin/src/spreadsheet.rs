@@ -1,5 +1,15 @@
 //! Makes exported text safe to open in a spreadsheet.
 
+/// Writes rows as CSV (RFC 4180), with their formulas escaped.
+pub(crate) fn csv_lines<T: AsRef<str>, const N: usize>(rows: impl IntoIterator<Item = [T; N]>) -> String {
+    let mut writer = csv::Writer::from_writer(Vec::new());
+    for cells in rows {
+        // Writing rows of one length to memory cannot fail.
+        let _ = writer.write_record(cells.map(|cell| escape_formulas(cell.as_ref())));
+    }
+    writer.into_inner().ok().and_then(|bytes| String::from_utf8(bytes).ok()).unwrap_or_default()
+}
+
 /// Puts an apostrophe before everything that a spreadsheet would run as a formula (CWE-1236). Depending on its locale,
 /// a spreadsheet splits lines at semicolons or tabs and ignores the quotes around a text, so a cell can begin within
 /// it.

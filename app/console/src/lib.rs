@@ -67,7 +67,7 @@ pub fn routes(admin: &Administration, process: Arc<dyn Process>) -> Routes {
         groups::routes(),
         directory::routes(),
         hardware_tokens::routes(),
-        applications::routes(),
+        applications::routes(&authorizer),
         audit::routes(&authorizer),
         email::routes(),
         settings::routes(),

@@ -79,11 +79,12 @@ impl ApplicationService {
         };
         let mut cohorts = Cohorts::new([requirement], catalog.groups(), &self.backend);
 
+        let now = self.backend.now();
         let mut coverage = LevelCoverage::default();
         let count = |id, row: &PersonRow| {
             let Some(levels) = cohorts.evaluate(id, row, levels_met).copied().flatten() else { return };
             if row.standing.state == AccountState::Invited {
-                coverage.invited += 1;
+                coverage.invited += usize::from(row.status(now) == AccountStatus::Invited);
                 return;
             }
             coverage.admitted += 1;
@@ -105,8 +106,8 @@ impl ApplicationService {
         let immediate = differences(before, after);
         // A start date that stays as it is has been announced before.
         let keeps_start = before.upcoming_level == after.upcoming_level;
-        let before = if keeps_start { with_upcoming_level(before) } else { before.clone() };
-        let differences = differences(&before, &with_upcoming_level(after));
+        let before = if keeps_start { before.with_upcoming_level() } else { before.clone() };
+        let differences = differences(&before, &after.with_upcoming_level());
         self.impact_of(&differences, &immediate, groups).await
     }
 
@@ -116,7 +117,8 @@ impl ApplicationService {
         application: &Application,
         groups: &Groups,
     ) -> Result<Option<AffectedPeople>, InternalError> {
-        let differences: Vec<_> = with_upcoming_level(application)
+        let differences: Vec<_> = application
+            .with_upcoming_level()
             .requirements()
             .into_iter()
             .filter(|rule| rule.level == PASSKEY)
@@ -160,7 +162,8 @@ impl ApplicationService {
             let Some(effect) = effect else { return };
 
             if is_invited {
-                impact.invited += usize::from(effect.is_admitted || effect.lacks_factor);
+                let can_accept = row.status(now) == AccountStatus::Invited;
+                impact.invited += usize::from(can_accept && (effect.is_admitted || effect.lacks_factor));
             } else {
                 impact.ready += usize::from(effect.is_admitted && !effect.lacks_factor);
             }
@@ -300,14 +303,6 @@ fn urls<'d>(differences: impl IntoIterator<Item = &'d Difference>) -> Vec<String
     urls.into_iter().cloned().collect()
 }
 
-fn with_upcoming_level(application: &Application) -> Application {
-    let mut application = application.clone();
-    if let Some(upcoming) = application.upcoming_level {
-        application.requirement.level = upcoming.level;
-    }
-    application
-}
-
 /// Returns the distinct ways in which requests are decided differently.
 fn differences(before: &Application, after: &Application) -> Vec<Difference> {
     let (Some(old), Some(new)) = (before.proxy(), after.proxy()) else {
@@ -325,9 +320,8 @@ fn differences(before: &Application, after: &Application) -> Vec<Difference> {
         paths: [old.paths.as_slice(), &new.paths].concat(),
     };
 
-    // One method stands for all those that no rule names.
     let mut methods = vec![Method::get()];
-    for method in both.paths.iter().flat_map(|rule| rule.methods.clone()).chain(Method::parse("ANY-OTHER")) {
+    for method in both.paths.iter().flat_map(|rule| rule.methods.clone()).chain([Method::any_other()]) {
         if !methods.contains(&method) {
             methods.push(method);
         }

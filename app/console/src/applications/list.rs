@@ -5,6 +5,7 @@ use postern_core::model::Permission::ManageApplications;
 use postern_web::ui::prelude::*;
 
 use super::access::who_tags;
+use super::access_review::review_link;
 use super::page::{address, kind_name, source_name};
 use crate::components::{
     ApplicationLink, Chips, Column, ConsolePage, EmptyState, Filters, NavLink, Place, SCRIPTS, Search, TimeOrNever,
@@ -112,7 +113,8 @@ pub fn view(frame: Frame, query: &ListQuery, mut applications: Vec<ApplicationVi
     let filters = filters(query, &applications);
     applications.retain(|application| query.show.includes(application));
     let table = table(&frame, query, applications);
-    view! { <ConsolePage frame title actions=add>{filters}{table}</ConsolePage> }.into_any()
+    let actions = (review_link(&frame, None), add).into_any();
+    view! { <ConsolePage frame title actions>{filters}{table}</ConsolePage> }.into_any()
 }
 
 fn filters(query: &ListQuery, found: &[ApplicationView]) -> AnyView {

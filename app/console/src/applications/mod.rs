@@ -5,6 +5,7 @@
 //! | `list`, `choice`, `new`, `new_from_recipe` | all applications, and adding one |
 //! | `page`, `tabs` | the header of an application's page, and loading its tabs |
 //! | `access` | who may open it, and whom a change affects |
+//! | `access_review` | the export for auditors |
 //! | `people`, `check`, `refusals` | whom it admits, and why somebody is refused |
 //! | `connection`, `recipe`, `proxies`, `radius`, `secrets` | what to enter in the application or its proxy |
 //! | `sent_groups` | the groups that it receives |
@@ -12,6 +13,7 @@
 //! | `signing_keys` | rotating the keys that sign the ID tokens of all applications |
 
 mod access;
+mod access_review;
 mod check;
 mod choice;
 mod connection;
@@ -37,9 +39,10 @@ mod tabs;
 #[cfg(debug_assertions)]
 pub(super) use samples::samples;
 
+use postern_admin::Authorizer;
 use postern_web::ui::Routes;
 
-pub fn routes() -> Routes {
+pub fn routes(authorizer: &Authorizer) -> Routes {
     Routes::from_iter([
         list::routes(),
         choice::routes(),
@@ -47,6 +50,7 @@ pub fn routes() -> Routes {
         new_from_recipe::routes(),
         tabs::routes(),
         access::routes(),
+        access_review::routes(authorizer),
         check::routes(),
         sent_groups::routes(),
         settings::routes(),

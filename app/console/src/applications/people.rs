@@ -4,25 +4,28 @@ use postern_admin::{AdmittedPeople, AdmittedPerson, ApplicationView};
 use postern_identity::users::AccountStatus;
 use postern_web::ui::prelude::*;
 
+use super::access_review::review_link;
 use super::page::Tab;
 use crate::components::{
     AccessStatus, Column, EmptyState, Filters, NavLink, Pager, PersonLink, Place, Search, Status, Table,
     account_status_name, describe_verdict, range_summary, url,
 };
-use crate::paths;
+use crate::{Frame, paths};
 
-pub fn people_tab(application: &ApplicationView, search: &str, people: AdmittedPeople) -> AnyView {
+pub fn people_tab(frame: &Frame, application: &ApplicationView, search: &str, people: AdmittedPeople) -> AnyView {
     let id = &application.id;
+    let review = review_link(frame, Some(id));
     if people.total == 0 && search.is_empty() {
         let text = path_rules_hint(application).unwrap_or_default();
-        return view! { <EmptyState icon=IconName::Users title=t!("console-app-nobody") text /> }.into_any();
+        return view! { <EmptyState icon=IconName::Users title=t!("console-app-nobody") text>{review}</EmptyState> }
+            .into_any();
     }
     let hidden = vec![("id", id.clone()), ("tab", Tab::People.name().to_owned())];
     let value = search.to_owned();
     let hint = path_rules_hint(application).map(|hint| view! { <p class="hint">{hint}</p> });
     let filters = view! {
         <Filters>
-            <Search page=paths::APPLICATION label=t!("console-search-people") value hidden />{hint}
+            <Search page=paths::APPLICATION label=t!("console-search-people") value hidden />{review}{hint}
         </Filters>
     };
     (filters, table(id, search, people)).into_any()

@@ -105,7 +105,9 @@ fn tab_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
         settings::settings_tab(frame, &it.application)
     });
 
-    add("application-people", forge(), Tab::People, &|_, it| people::people_tab(&it.application, "", admitted()));
+    add("application-people", forge(), Tab::People, &|frame, it| {
+        people::people_tab(frame, &it.application, "", admitted())
+    });
     add("application-connection", forge(), Tab::Connection, &|frame, it| {
         connection_tab(frame, it, &portal(), Proxy::Nginx, groups(frame, it))
     });

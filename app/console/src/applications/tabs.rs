@@ -42,7 +42,7 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
         Tab::People => {
             let people = admin.applications().admitted_people(id, query("search"), query("cursor")).await;
             let people = frame.or_show(people)?.unwrap_or_default();
-            people_tab(&profile.application, &query("search").unwrap_or_default(), people)
+            people_tab(&frame, &profile.application, &query("search").unwrap_or_default(), people)
         }
         Tab::Connection => {
             let settings = admin.applications().connection_settings().await?;

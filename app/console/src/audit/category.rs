@@ -133,7 +133,8 @@ impl Category {
             | Action::ApiKeyResumed
             | Action::ApiKeyRotated
             | Action::ApiKeySuspended => Self::Api,
-            Action::AuditExported
+            Action::AccessReviewExported
+            | Action::AuditExported
             | Action::CommandRun
             | Action::EventsDropped
             | Action::LogLevelChanged

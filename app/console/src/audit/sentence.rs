@@ -87,6 +87,7 @@ fn template(event: &AuditEvent) -> String {
         Action::ApplicationSecretRemoved => with_slots!("console-event-secret-removed", actor, application),
         Action::ApplicationSecretReplaced => with_slots!("console-event-secret-replaced", actor, application),
         Action::ApplicationUnlocked => with_slots!("console-event-application-unlocked", actor, application),
+        Action::AccessReviewExported => with_slots!("console-event-access-review-exported", actor),
         Action::AuditExported => with_slots!("console-event-audit-exported", actor),
         Action::CommandRun => with_slots!("console-event-command-run", actor, name),
         Action::DirectoryAccountAdded => with_slots!("console-event-directory-account-added", actor, subject),

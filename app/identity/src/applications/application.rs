@@ -180,6 +180,16 @@ impl Application {
         })
     }
 
+    /// Returns the application as if its upcoming level applied already.
+    #[must_use]
+    pub fn with_upcoming_level(&self) -> Self {
+        let mut application = self.clone();
+        if let Some(upcoming) = self.upcoming_level {
+            application.requirement.level = upcoming.level;
+        }
+        application
+    }
+
     /// Makes the upcoming level the application's level, if it has started by `now`.
     pub(crate) fn start_upcoming_level(&mut self, now: Timestamp) {
         if let Some(upcoming) = self.upcoming_level.take_if(|upcoming| upcoming.from <= now) {

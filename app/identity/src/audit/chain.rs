@@ -65,6 +65,7 @@ impl Class {
             action if is_anonymous && matches!(action.category(), "api_key" | "operator" | "quorum") => Self::Anonymous,
 
             Action::ApplicationOpened
+            | Action::AccessReviewExported
             | Action::AuditExported
             | Action::FactorAnomaly
             | Action::FactorCloned

@@ -83,6 +83,7 @@ actions! {
     ApplicationSecretRemoved "application.secret_removed",
     ApplicationSecretReplaced "application.secret_replaced",
     ApplicationUnlocked "application.unlocked",
+    AccessReviewExported "audit.access_review_exported",
     EventsDropped "audit.events_dropped",
     AuditExported "audit.exported",
     CommandRun "command.run",

@@ -244,6 +244,8 @@ struct Bucket {
     /// The revision of the marker that was read before the rows.
     marker: Option<Revision>,
     rows: HashMap<UserId, Entry>,
+    /// The accounts whose rows are corrupt.
+    unreadable: Vec<UserId>,
 }
 
 struct Entry {
@@ -426,6 +428,20 @@ impl People {
         }
     }
 
+    /// Returns every account, by address. Those whose rows are corrupt come last.
+    ///
+    /// # Errors
+    /// As [`Self::check_complete`].
+    pub async fn all_ids(&self) -> Result<Vec<UserId>, InternalError> {
+        self.check_complete().await?;
+        let buckets = self.refresh().await?;
+
+        let mut sorted: Vec<_> = rows(&buckets).map(|(id, row)| (row.address.as_str(), id)).collect();
+        sorted.sort_unstable();
+        let unreadable = buckets.iter().flat_map(|bucket| &bucket.unreadable).copied();
+        Ok(sorted.into_iter().map(|(_, id)| id).chain(unreadable).collect())
+    }
+
     /// Calls `inspect` with the row of each account.
     ///
     /// # Errors
@@ -460,6 +476,7 @@ impl People {
     async fn reload(&self, number: u8, bucket: &mut Bucket) -> Result<(), InternalError> {
         let records = self.backend.store.range_all(tables::people(number), self.backend.now()).await?;
         let mut known = std::mem::take(&mut bucket.rows);
+        bucket.unreadable.clear();
         for (position, record) in records {
             let Ok(id) = position.parse() else { continue };
             let entry = match known.remove(&id) {
@@ -469,8 +486,11 @@ impl People {
                     row.map(|row| Entry::new(record.revision, row))
                 }
             };
-            let entry = InternalError::skip_unreadable(entry.map(Some))?;
-            bucket.rows.extend(entry.map(|entry| (id, entry)));
+            if let Some(entry) = InternalError::skip_unreadable(entry.map(Some))? {
+                bucket.rows.insert(id, entry);
+            } else {
+                bucket.unreadable.push(id);
+            }
         }
         Ok(())
     }

@@ -43,6 +43,14 @@ pub enum AppsCommand {
     /// Shows an application's settings and its last refusals
     #[command(after_help = examples(&["apps show Wiki"]))]
     Show(App),
+    /// Prints an access review as CSV: who can open what, and why
+    #[command(after_help = examples(&["apps access", "apps access Wiki --json"]))]
+    Access {
+        /// The name or id of one application
+        application: Option<String>,
+        #[arg(from_global)]
+        json: bool,
+    },
     /// Changes an application. A list replaces the old one; '' removes a setting
     #[command(after_help = examples(&["apps update Wiki --level 3 --from 2027-03-22 --dry-run"]))]
     Update {

@@ -114,12 +114,17 @@ pub async fn run(portal: &dyn Portal, config: &Config, request: Request, as_json
 
     let is_list = matches!(request, Request::Accounts(AccountsCommand::List { .. }));
     let mut accounts = Vec::new();
-    let is_export = matches!(request, Request::Audit(AuditCommand::Export { .. }));
+    let is_export =
+        matches!(request, Request::Audit(AuditCommand::Export { .. }) | Request::Apps(AppsCommand::Access { .. }));
     let spinner = matches!(request, Request::RotateKeys { .. }).then(|| progress::spinner("Re-encrypting"));
+    let mut has_printed = false;
     let on_reply = |reply| {
         match (reply, &spinner) {
             (Reply::Accounts(page), _) => accounts.extend(page),
-            (Reply::Chunk(lines), _) => io::stdout().write_all(lines.as_bytes())?,
+            (Reply::Chunk(lines), _) => {
+                has_printed = true;
+                io::stdout().write_all(lines.as_bytes())?;
+            }
             (Reply::Progress(records), Some(spinner)) => {
                 spinner.set_message(format!("{} records", HumanCount(records)));
             }
@@ -133,6 +138,7 @@ pub async fn run(portal: &dyn Portal, config: &Config, request: Request, as_json
     match result {
         Ok(_) if is_list => Output::new(accounts.as_slice(), text::accounts).print(as_json),
         Ok(_) if is_export => {}
+        Err(error) if is_export && has_printed => return Err(error.context("the export is incomplete")),
         result => print_result(result, as_json)?,
     }
     Ok(())

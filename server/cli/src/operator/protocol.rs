@@ -457,7 +457,7 @@ impl Request {
             Self::Accounts(List { .. } | Show(_) | Why { .. } | Group(GroupCommand::List))
                 | Self::Invitations(InvitationsCommand::List)
                 | Self::Tokens(TokensCommand::List)
-                | Self::Apps(AppsCommand::List | AppsCommand::Show(_))
+                | Self::Apps(AppsCommand::List | AppsCommand::Show(_) | AppsCommand::Access { .. })
                 | Self::Groups(GroupsCommand::List)
                 | Self::Directory(DirectoryCommand::Status)
                 | Self::Clients(ClientsCommand::List)

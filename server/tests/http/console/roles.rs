@@ -30,6 +30,7 @@ const PAGES: &[(&str, &[Role])] = &[
     ("", ALL),
     ("/people", ALL),
     ("/people/export", ALL),
+    ("/applications/access-review", AUDIT),
     ("/people/person?id=grace.hopper", ALL),
     ("/people/person/confirm?id=grace.hopper&action=disable", SUPPORT),
     ("/people/person/confirm?id=grace.hopper&action=delete", MANAGE),

@@ -132,6 +132,11 @@ impl Method {
         Self("POST".to_owned())
     }
 
+    /// Returns a method that stands for all those that no rule names.
+    pub fn any_other() -> Self {
+        Self("ANY-OTHER".to_owned())
+    }
+
     /// Parses a method of 1 to 32 capital letters and dashes.
     ///
     /// # Errors

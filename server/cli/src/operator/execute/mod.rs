@@ -7,11 +7,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
 
 use data_encoding::BASE64;
+use futures::stream::BoxStream;
 use futures::{Stream, TryStreamExt as _, stream};
 use postern_admin::status_api::Process;
 use postern_admin::{
     AccountQuery, AdminError, AdminRefusal, Administration, ApplicationCredentials, AuditQuery, ExportFormat,
-    GroupFields,
+    GroupFields, ReviewFormat,
 };
 use postern_backup_files::Export;
 use postern_core::engine::{InternalError, Paged, UseCaseError};
@@ -92,7 +93,7 @@ async fn dispatch(
         }
         Request::Invitations(command) => invitations(admin, command).await?,
         Request::Tokens(command) => tokens(admin, command).await?,
-        Request::Apps(command) => Box::pin(apps(services, admin, command)).await?,
+        Request::Apps(command) => Box::pin(apps(services, admin, command, replies)).await?,
         Request::Groups(command) => groups(admin, command).await?,
         Request::Directory(command) => Box::pin(directory::execute(services, admin, command, replies)).await?,
         Request::DirectorySummary => directory::summarize(admin).await?,
@@ -267,6 +268,7 @@ async fn apps(
     services: &OperatorServices,
     admin: &Administration,
     command: AppsCommand,
+    replies: &Sender<Reply>,
 ) -> postern_admin::Result<Output> {
     let radius_address = services.backend.settings.radius_address;
     let credentials = |credentials: &ApplicationCredentials| apps_text::credentials(credentials, radius_address);
@@ -283,6 +285,11 @@ async fn apps(
         AppsCommand::List => Output::new(admin.applications().list().await?.as_slice(), apps_text::applications),
         AppsCommand::Show(application) => {
             Output::new(&admin.applications().get(&application.name).await?, apps_text::details)
+        }
+        AppsCommand::Access { application, json } => {
+            let format = if json { ReviewFormat::Json } else { ReviewFormat::Csv };
+            let chunks = admin.access_review().export(application.as_deref(), format).await?;
+            send_chunks(chunks, replies).await?
         }
         AppsCommand::Update { application, rename, from, dry_run, settings } => {
             let fields = ApplicationFields { name: rename, level_from: from, ..(*settings).into() };
@@ -379,10 +386,17 @@ async fn audit(
         return Ok(Output { has_failed: !result.problems.is_empty(), ..Output::new(&result, text::verification) });
     };
     let format = if csv { ExportFormat::Csv } else { ExportFormat::Jsonl };
-    let mut batches =
+    let chunks =
         admin.audit().export(&AuditQuery { account, application, action, search: None, since, until }, format).await?;
-    while let Some(batch) = batches.try_next().await?
-        && replies.send(Reply::Chunk(batch)).await.is_ok()
+    send_chunks(chunks, replies).await
+}
+
+async fn send_chunks(
+    mut chunks: BoxStream<'static, Result<String, InternalError>>,
+    replies: &Sender<Reply>,
+) -> postern_admin::Result<Output> {
+    while let Some(chunk) = chunks.try_next().await?
+        && replies.send(Reply::Chunk(chunk)).await.is_ok()
     {}
     Ok(Output::done())
 }

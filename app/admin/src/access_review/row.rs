@@ -1,0 +1,141 @@
+//! The rows of an access review. Their verdicts come from the account's own record, by the functions that decide
+//! requests.
+
+use postern_core::assurance;
+use postern_core::factor::{email_code, is_second_factor, security_key};
+use postern_core::model::{FactorStrength, Timestamp, User};
+use postern_core::rules::gate::{Member, Requirement};
+use postern_core::rules::sign_up::AllowListEntry;
+use postern_identity::applications::{AccessVerdict, Application, Principal};
+use postern_identity::users::{AccountStatus, FoundAccount};
+use serde::Serialize;
+
+use super::sections::Section;
+
+/// The access of one person to one section of an application. A public section has one row, without a person. Times
+/// are RFC 3339.
+#[derive(Default, Serialize)]
+pub(super) struct Row {
+    pub email: Option<String>,
+    pub name: Option<String>,
+    pub username: Option<String>,
+    pub application: String,
+    pub path: Option<String>,
+    /// The sections of the application that do not list the person.
+    pub closed_paths: Vec<String>,
+    /// `allowed`, `public`, or what is in the way.
+    pub access: &'static str,
+    /// The entries of the rule that list the person.
+    pub admitted_by: Vec<String>,
+    pub required_level: Option<u8>,
+    pub strongest_method: Option<String>,
+    /// The level that this method gives.
+    pub level: Option<u8>,
+    /// `None` does not mean never: see `recorded_since`.
+    pub last_used_at: Option<String>,
+    /// Uses before this time may be missing.
+    pub recorded_since: Option<String>,
+    /// When a level starts that the person cannot meet yet.
+    pub needs_factor_by: Option<String>,
+    pub account_ends_at: Option<String>,
+    pub account_id: Option<String>,
+    pub application_id: String,
+}
+
+/// An application, prepared once for all people.
+pub(super) struct ReviewedApplication {
+    pub application: Application,
+    pub sections: Vec<Section>,
+}
+
+impl ReviewedApplication {
+    pub fn public_rows(&self) -> Vec<Row> {
+        let public = self.sections.iter().filter(|section| section.requirements.is_empty());
+        public.map(|section| self.row(section, "public")).collect()
+    }
+
+    /// Returns a row for each section that lists the account.
+    pub fn rows_of(&self, FoundAccount { id, user }: &FoundAccount, principal: &Principal, now: Timestamp) -> Vec<Row> {
+        let Some(account) = &user.account else { return Vec::new() };
+
+        let mut rows = Vec::new();
+        let mut closed_paths = Vec::new();
+        for section in self.sections.iter().filter(|section| !section.requirements.is_empty()) {
+            let verdict = match section.path {
+                Some(_) => principal.explain_all(&section.requirements, now),
+                None => principal.explain_application(&self.application, now),
+            };
+            let Some(access) = access_name(&verdict) else {
+                closed_paths.extend(section.path.clone());
+                continue;
+            };
+
+            let access = if user.is_invited() { AccountStatus::of(user, now).name() } else { access };
+            let rules: Vec<&Requirement> =
+                section.requirements.iter().filter_map(|it| it.for_account(principal.candidate())).collect();
+            let loses_access = || verdict.is_allowed() && !principal.explain_all(&section.upcoming, now).is_allowed();
+            rows.push(Row {
+                email: Some(principal.address.to_string()),
+                name: account.display_name.clone(),
+                username: Some(account.user_name.to_string()),
+                admitted_by: rules.iter().flat_map(|rule| rule.matches(principal.candidate())).map(reason).collect(),
+                required_level: rules.iter().map(|rule| rule.level).max(),
+                strongest_method: (!user.is_invited()).then(|| strongest_method(user)),
+                level: (!user.is_invited()).then_some(principal.reachable_level),
+                last_used_at: account.last_accesses.get(&self.application.id).map(Timestamp::rfc3339),
+                recorded_since: account.last_accesses.complete_since().map(Timestamp::rfc3339),
+                needs_factor_by: self.application.upcoming_level.filter(|_| loses_access()).map(|it| it.from.rfc3339()),
+                account_ends_at: user.ends_at().map(Timestamp::rfc3339),
+                account_id: Some(id.to_string()),
+                ..self.row(section, access)
+            });
+        }
+
+        for row in &mut rows {
+            row.closed_paths.clone_from(&closed_paths);
+        }
+        rows
+    }
+
+    fn row(&self, section: &Section, access: &'static str) -> Row {
+        Row {
+            application: self.application.name.clone(),
+            application_id: self.application.id.clone(),
+            path: section.path.clone(),
+            access,
+            ..Row::default()
+        }
+    }
+}
+
+/// Returns `None` unless the account is meant to have access.
+const fn access_name(verdict: &AccessVerdict) -> Option<&'static str> {
+    match verdict {
+        AccessVerdict::Allowed { .. } | AccessVerdict::Public => Some("allowed"),
+        AccessVerdict::LevelTooLow { .. } => Some("level-too-low"),
+        AccessVerdict::MailboxNotVerified => Some("mailbox-not-verified"),
+        AccessVerdict::NoAuthenticator => Some("no-authenticator"),
+        AccessVerdict::Locked => Some("locked"),
+        AccessVerdict::NoRule | AccessVerdict::Disabled | AccessVerdict::NotListed { .. } => None,
+    }
+}
+
+fn reason(member: &Member) -> String {
+    match member {
+        Member::Everyone | Member::Group(_) => member.to_string(),
+        Member::Listed(AllowListEntry::Domain(domain)) => format!("domain:{domain}"),
+        Member::Listed(AllowListEntry::Address(_)) | Member::Account(_) => "named".to_owned(),
+    }
+}
+
+/// Returns the kind of the best factor that the account can use. Recovery codes count only if it has nothing else.
+fn strongest_method(user: &User) -> String {
+    let usable = user.factors.iter().filter(|factor| factor.confirmed_at.is_some());
+    match usable.max_by_key(|factor| (assurance::strength(factor), is_second_factor(factor))) {
+        Some(key) if key.kind == security_key::KIND && assurance::strength(key) < FactorStrength::Key => {
+            "unapproved-key".to_owned()
+        }
+        Some(factor) => factor.kind.to_string(),
+        None => email_code::KIND.to_string(),
+    }
+}

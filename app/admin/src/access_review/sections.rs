@@ -1,0 +1,59 @@
+//! Divides an application into the parts that its rules tell apart. What each requires is asked of the gate's own
+//! lookup, so shadowed rules and contested hosts count as they do for a request.
+
+use std::collections::BTreeMap;
+
+use postern_core::rules::gate::{HostPattern, Method, Requirement, Rules, Target};
+use postern_identity::applications::{Application, Catalog, ProxyConnection};
+
+/// A part of an application within which all requests are decided alike.
+pub(super) struct Section {
+    /// Such as `/admin` or `POST /admin`. `None` unless the application is behind a proxy.
+    pub path: Option<String>,
+    /// The highest level first. Empty if the section is public.
+    pub requirements: Vec<Requirement>,
+    /// What is required once an announced level has started.
+    pub upcoming: Vec<Requirement>,
+}
+
+pub(super) fn sections(catalog: &Catalog, application: &Application) -> Vec<Section> {
+    let later = application.with_upcoming_level();
+    let Some(proxy) = application.proxy() else {
+        let requirements = vec![application.requirement.clone()];
+        return vec![Section { path: None, requirements, upcoming: vec![later.requirement] }];
+    };
+    let later_rules = later.rules().unwrap_or_default();
+
+    // All hosts have the same rules, except that a contested one admits nobody.
+    let is_open = |section: &Section| section.requirements != [Requirement::NOBODY];
+    let mut by_host = proxy.hosts.iter().map(|host| sections_at(catalog, proxy, host, &later_rules));
+    by_host.find(|sections| sections.iter().any(is_open)).unwrap_or_default()
+}
+
+fn sections_at(catalog: &Catalog, proxy: &ProxyConnection, host: &HostPattern, later_rules: &Rules) -> Vec<Section> {
+    let host = HostPattern::Exact(host.to_string().replace('*', "any-other-host"));
+    let urls = ProxyConnection { hosts: vec![host], paths: proxy.paths.clone() }.urls();
+    let urls: BTreeMap<&str, &Target> = urls.iter().map(|url| (url.path(), url)).collect();
+    let methods = proxy.paths.iter().flat_map(|rule| &rule.methods);
+    let methods: BTreeMap<String, &Method> = methods.map(|method| (method.to_string(), method)).collect();
+
+    let mut sections = Vec::new();
+    for (path, url) in urls {
+        let section = |path: String, method: &Method| Section {
+            path: Some(path),
+            requirements: match catalog.requirements(url, method) {
+                Ok(requirements) => requirements.into_iter().flatten().cloned().collect(),
+                Err(_) => vec![Requirement::NOBODY],
+            },
+            upcoming: later_rules.requirements(url, method).into_iter().flatten().cloned().collect(),
+        };
+
+        let general = section(path.to_owned(), &Method::any_other());
+        let by_method = methods.iter().map(|(name, method)| section(format!("{name} {path}"), method));
+        let differs = |it: &Section| it.requirements != general.requirements || it.upcoming != general.upcoming;
+        let exceptions: Vec<Section> = by_method.filter(differs).collect();
+        sections.push(general);
+        sections.extend(exceptions);
+    }
+    sections
+}

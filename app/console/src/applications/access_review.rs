@@ -1,0 +1,64 @@
+//! Downloads the access review of all applications, or of one, as CSV.
+
+use axum::body::Body;
+use axum::extract::{Query, State};
+use axum::response::{IntoResponse, Redirect, Response};
+use axum::routing::get;
+use http::header::{CONTENT_DISPOSITION, CONTENT_TYPE};
+use http::request::Parts;
+use postern_admin::{Administration, Authorizer, ReviewFormat};
+use postern_core::model::Permission::ReadAuditLog;
+use postern_web::ui::Site;
+use postern_web::ui::prelude::*;
+use serde::{Deserialize, Serialize};
+
+use crate::components::application_url;
+use crate::download::download;
+use crate::{Frame, paths};
+
+const PATH: &str = "/admin/applications/access-review";
+
+pub fn routes(authorizer: &Authorizer) -> Routes {
+    let authorizer = authorizer.clone();
+    let export = move |site, selection, request| export(authorizer.clone(), site, selection, request);
+    Routes::new().route(PATH, get(export))
+}
+
+/// Returns the link to the review of the application with this id, or else of all, if the operator may have it.
+pub fn review_link(frame: &Frame, id: Option<&str>) -> Option<AnyView> {
+    let query = serde_html_form::to_string(Selection { id: id.map(str::to_owned) }).ok()?;
+    let href = if id.is_some() { format!("{PATH}?{query}") } else { PATH.to_owned() };
+    let label = t!("console-app-access-review");
+
+    frame
+        .has(ReadAuditLog)
+        .then(|| view! { <ButtonLink label href icon=IconName::Download kind=Kind::Outlined /> }.into_any())
+}
+
+#[derive(Serialize, Deserialize)]
+struct Selection {
+    id: Option<String>,
+}
+
+async fn export(
+    authorizer: Authorizer,
+    State(site): State<Site>,
+    Query(Selection { id }): Query<Selection>,
+    request: Parts,
+) -> Response {
+    let page = id.as_deref().map_or_else(|| paths::APPLICATIONS.to_string(), application_url);
+    let file = |admin: Administration| async move {
+        if !admin.operator().has(ReadAuditLog) {
+            // Unlike `page`, this one needs the same permission, and says so.
+            return Ok(Redirect::to(paths::AUDIT.path()).into_response());
+        }
+
+        let body = Body::from_stream(admin.access_review().export(id.as_deref(), ReviewFormat::Csv).await?);
+        let headers = [
+            (CONTENT_TYPE, "text/csv; charset=utf-8"),
+            (CONTENT_DISPOSITION, "attachment; filename=\"access-review.csv\""),
+        ];
+        Ok((headers, body).into_response())
+    };
+    download(&authorizer, &site, &request, &page, file).await
+}
