@@ -10,6 +10,7 @@
 //! | [`origin`] | the origin at which a request has reached a demo |
 //! | [`backend`] | store, clock, randomness, settings, rate limits per network |
 //! | [`import`] | reading CSV files, and naming their bad rows |
+//! | [`search`] | comparing texts without regard to case and accents |
 //! | [`audit`] | the audit log |
 //! | [`email`] | rendering and queueing emails |
 //! | [`users`] | loading, updating, verifying and notifying visitors and accounts |
@@ -30,6 +31,7 @@ pub mod email;
 pub mod hardware_tokens;
 pub mod import;
 pub mod origin;
+pub mod search;
 pub mod settings;
 pub mod users;
 

@@ -1,6 +1,7 @@
 //! API keys as operators see them. That is never the whole key, which is half of a credential.
 
 use postern_core::model::{Client, ClientState, SuspensionCause, Timestamp, UserId};
+use postern_identity::search::fold;
 
 /// An activated API key.
 #[derive(Clone, Debug)]
@@ -81,13 +82,13 @@ pub struct ApiKeyFilter {
 impl ApiKeyFilter {
     /// Returns the test for a key. Keys that were only requested never pass it, because anybody can request one.
     pub(super) fn predicate(&self) -> impl Fn(&Client) -> bool {
-        let search = self.search.trim().to_lowercase();
+        let search = fold(self.search.trim()).into_owned();
         move |client| {
             // Matching other parts of the key would reveal it digit by digit.
             let is_found = client.key.prefix().contains(&search)
                 || client.key.as_str() == search
-                || client.address.normalized().contains(&search)
-                || client.name.as_ref().is_some_and(|name| name.to_lowercase().contains(&search));
+                || fold(&client.address.normalized()).contains(&search)
+                || client.name.as_ref().is_some_and(|name| fold(name).contains(&search));
             let has_status = !self.is_suspended_only || ApiKeyStatus::of(client).is_suspended();
             client.activated.is_some() && is_found && has_status
         }

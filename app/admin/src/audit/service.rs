@@ -15,6 +15,7 @@ use postern_identity::audit::{
     Verification,
 };
 use postern_identity::import::non_blank;
+use postern_identity::search::fold;
 use postern_identity::users::records::PersonRow;
 use postern_identity::users::{People, UserRepository};
 use serde::{Deserialize, Serialize};
@@ -164,7 +165,7 @@ impl AuditService {
             self.people.for_each(|id, _| relevant.extend([id])).await?;
         }
         let mut people = self.name_people(relevant).await?;
-        people.sort_by_cached_key(|person| (person.name().to_lowercase(), person.user_name.clone()));
+        people.sort_by_cached_key(|person| (fold(person.name()).into_owned(), person.user_name.clone()));
         let catalog = self.registry.current().await?;
         let applications =
             catalog.applications().map(|it| NamedApplication { id: it.id.clone(), name: it.name.clone() });
@@ -243,15 +244,15 @@ impl AuditService {
         if text.chars().count() > MAX_SEARCH_LENGTH {
             return Err(RequestRefusal::invalid("search").into());
         }
-        let text = text.trim().to_lowercase();
+        let text = fold(text.trim()).into_owned();
         let mut accounts = HashSet::new();
         let collect_account = |id, row: &PersonRow| {
-            if row.display_name.iter().chain([&row.address]).any(|name| name.contains(&text)) {
+            if row.display_name.iter().chain([&row.address]).any(|name| fold(name).contains(&text)) {
                 accounts.insert(id);
             }
         };
         self.people.for_each(collect_account).await?;
-        let applications = catalog.applications().filter(|it| names_of(it).any(|name| name.contains(&text)));
+        let applications = catalog.applications().filter(|it| names_of(it).any(|name| fold(&name).contains(&text)));
         let applications = applications.flat_map(|it| [it.id.clone(), it.audit_name()]).collect();
         Ok(TextSearch { text, accounts, applications })
     }

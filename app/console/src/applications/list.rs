@@ -2,6 +2,7 @@
 
 use postern_admin::{Administration, ApplicationView, ConnectionKind, Result};
 use postern_core::model::Permission::ManageApplications;
+use postern_identity::search::fold;
 use postern_web::ui::prelude::*;
 
 use super::access::who_tags;
@@ -75,11 +76,11 @@ pub struct ListQuery {
 
 impl ListQuery {
     fn finds(&self, application: &ApplicationView) -> bool {
-        let search = self.search.trim().to_lowercase();
+        let search = fold(self.search.trim());
         let settings = &application.settings;
         let addresses = settings.hosts.iter().chain(&settings.redirect_uris).chain(&settings.radius_clients).flatten();
         let mut texts = [&application.name].into_iter().chain(&settings.description).chain(addresses);
-        application.id == self.search.trim() || texts.any(|text| text.to_lowercase().contains(&search))
+        application.id == self.search.trim() || texts.any(|text| fold(text).contains(&*search))
     }
 
     fn url(&self, show: ListFilter, offset: &str) -> String {

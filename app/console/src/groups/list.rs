@@ -2,6 +2,7 @@
 
 use postern_admin::{Administration, GroupView, Result};
 use postern_core::model::Permission::ManageAccounts;
+use postern_identity::search::fold;
 use postern_web::ui::prelude::*;
 
 use crate::components::{
@@ -42,8 +43,8 @@ pub fn view(frame: Frame, groups: Vec<GroupView>, search: &str, offset: usize) -
 }
 
 fn results(mut groups: Vec<GroupView>, search: &str, offset: usize) -> AnyView {
-    let wanted = search.trim().to_lowercase();
-    groups.retain(|group| group.description.iter().chain([&group.name]).any(|it| it.to_lowercase().contains(&wanted)));
+    let wanted = fold(search.trim());
+    groups.retain(|group| group.description.iter().chain([&group.name]).any(|it| fold(it).contains(&*wanted)));
     if groups.is_empty() {
         return view! { <EmptyState icon=IconName::Search title=t!("console-no-matching-groups") /> }.into_any();
     }

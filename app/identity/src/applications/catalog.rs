@@ -17,6 +17,7 @@ use super::groups::Groups;
 use super::radius::RadiusConnection;
 use super::rule_index::RuleIndex;
 use crate::backend::Settings;
+use crate::search::fold;
 
 /// What the store has.
 #[derive(Default)]
@@ -98,7 +99,7 @@ impl Catalog {
         }
 
         let mut applications: Vec<Arc<Application>> = by_id.values().cloned().collect();
-        applications.sort_by_cached_key(|it| (it.audit_name(), it.source, it.id.clone()));
+        applications.sort_by_cached_key(|it| (fold(&it.name).into_owned(), it.source, it.id.clone()));
         let clients = applications.iter().filter_map(|it| Some((it.id.clone(), Arc::new(it.to_openid()?)))).collect();
         let origin = format!("{}/", settings.origin).parse::<Target>();
         let level_starts = stored.applications.iter().filter_map(|it| Some(it.upcoming_level?.from));

@@ -6,6 +6,7 @@ use postern_core::model::{EmailAddress, Timestamp, UserId};
 
 use super::event::{Action, AuditEvent, AuditedApplication};
 use super::value::AuditValue;
+use crate::search::fold;
 
 /// Selects events. All conditions must hold.
 #[derive(Clone, Debug, Default)]
@@ -54,7 +55,7 @@ impl ApplicationFilter {
 /// Selects the events that contain a text, or are about somebody or something whose current name does.
 #[derive(Clone, Debug, Default)]
 pub struct TextSearch {
-    /// In lower case.
+    /// The result of [`fold`].
     pub text: String,
     pub accounts: HashSet<UserId>,
     /// Both the ids and the lower-case names, because old events have no id.
@@ -69,13 +70,20 @@ impl TextSearch {
         let token = event.actor.token.as_ref().map(|token| &token.name);
         let address = event.address.as_ref().map(ToString::to_string);
         let punycode = event.address.as_ref().map(EmailAddress::to_punycode);
-        let lower_case = [user_name, event.application.as_ref(), event.network.as_ref(), event.request_id.as_ref()];
-        let mixed_case = [event.actor.name.as_ref(), token, address.as_ref(), punycode.as_ref(), event.detail.as_ref()];
+        let folded = [user_name, event.network.as_ref(), event.request_id.as_ref()];
+        let unfolded = [
+            event.application.as_ref(),
+            event.actor.name.as_ref(),
+            token,
+            address.as_ref(),
+            punycode.as_ref(),
+            event.detail.as_ref(),
+        ];
         [event.actor.id, event.subject_id()].iter().flatten().any(|id| self.accounts.contains(id))
             || application.is_some_and(|application| self.applications.contains(application))
             || event.action.name() == text
-            || lower_case.into_iter().flatten().any(|field| field.contains(text))
-            || mixed_case.into_iter().flatten().any(|field| field.to_lowercase().contains(text))
-            || event.values.iter().flat_map(AuditValue::texts).any(|value| value.to_lowercase().contains(text))
+            || folded.into_iter().flatten().any(|field| field.contains(text))
+            || unfolded.into_iter().flatten().any(|field| fold(field).contains(text))
+            || event.values.iter().flat_map(AuditValue::texts).any(|value| fold(value).contains(text))
     }
 }

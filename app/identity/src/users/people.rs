@@ -21,6 +21,7 @@ use super::account_state::{AccountState, AccountStatus, Standing};
 use super::records::{PeopleCursor, PersonRow};
 use super::tables;
 use crate::backend::Backend;
+use crate::search::fold;
 
 /// What the `status` of a list selects: the accounts in a state, or those that may need attention.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -133,11 +134,12 @@ impl AccountOrder {
         self.into()
     }
 
-    fn key(self, id: UserId, row: &PersonRow) -> SortKey<'_> {
-        let name = row.display_name.as_ref().unwrap_or(&row.user_name);
+    fn key(self, id: UserId, entry: &Entry) -> SortKey<'_> {
+        let row = &entry.row;
+        let name = entry.name();
         match self {
             Self::Newest => (-row.created_at.as_millis(), "", id),
-            Self::Address => (0, &row.address, id),
+            Self::Address => (0, entry.address(), id),
             Self::LastSignIn if row.standing.state == AccountState::Invited => (i64::MAX, name, id),
             Self::LastSignIn => (-row.last_sign_in.as_millis(), name, id),
             Self::Status | Self::Level if row.standing.state == AccountState::Disabled => (i64::MAX, name, id),
@@ -175,8 +177,10 @@ struct Search {
 impl Search {
     fn new(text: &str) -> Self {
         // A whole address is found however its domain is spelled.
-        let prepare =
-            |word: &str| word.parse().map_or_else(|_| word.to_lowercase(), |it: EmailAddress| it.normalized());
+        let prepare = |word: &str| {
+            let address = word.parse::<EmailAddress>().map(|address| address.normalized());
+            fold(address.as_deref().unwrap_or(word)).into_owned()
+        };
         Self { id: text.trim().parse().ok(), words: text.split_whitespace().map(prepare).collect() }
     }
 
@@ -251,16 +255,32 @@ struct Bucket {
 struct Entry {
     revision: Revision,
     row: PersonRow,
-    /// The names and addresses, one on each line. One text is faster to search than several.
+    /// The folded names and addresses, one on each line. One text is faster to search than several.
     searchable: Box<str>,
+    /// The offsets in bytes at which the first two lines end. Lists are sorted by these lines.
+    name_end: usize,
+    address_end: usize,
 }
 
 impl Entry {
     fn new(revision: Revision, row: PersonRow) -> Self {
         let others = row.addresses.iter().filter(|address| **address != row.address);
-        let texts = row.display_name.iter().chain([&row.user_name, &row.address]).chain(others);
-        let searchable = texts.map(String::as_str).collect::<Vec<_>>().join("\n").into();
-        Self { revision, row, searchable }
+        let name = row.display_name.as_ref().unwrap_or(&row.user_name);
+        let texts = [name, &row.address, &row.user_name].into_iter().chain(others);
+        let lines: Vec<_> = texts.map(|text| fold(text)).collect();
+
+        let name_end = lines[0].len();
+        let address_end = name_end + 1 + lines[1].len();
+        let searchable = lines.join("\n").into();
+        Self { revision, row, searchable, name_end, address_end }
+    }
+
+    fn name(&self) -> &str {
+        &self.searchable[..self.name_end]
+    }
+
+    fn address(&self) -> &str {
+        &self.searchable[self.name_end + 1..self.address_end]
     }
 }
 
@@ -322,10 +342,11 @@ impl People {
         let now = self.backend.now();
         let mut counts = StatusCounts::default();
         let mut keys = Vec::new();
-        for (id, Entry { row, .. }) in matching {
+        for (id, entry) in matching {
+            let row = &entry.row;
             counts.add(row, now);
             if filter.status.is_none_or(|status| status.applies_to(row, now)) {
-                keys.push(sort.order.key(id, row));
+                keys.push(sort.order.key(id, entry));
             }
         }
 
