@@ -37,7 +37,7 @@ pub(super) fn rotated(lookup: &LookupKey, id: Id) -> Key {
 
 /// A session's note for a page, which decides its type.
 pub(super) fn note<T>(session: SessionHandle, page: impl Display) -> RecordKey<T> {
-    // Room for a refused form: 16 fields of 254 characters and 4 KiB of longer lists, and again in its summary.
+    // Room for a refused form: up to 16 KiB of values with their names, and again in its summary.
     RecordKey::new(session, format_args!("note/{page}"), 48 * KIB)
 }
 

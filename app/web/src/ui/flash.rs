@@ -163,28 +163,44 @@ impl<R: FlashRefusal> From<R> for FlashMessage {
     }
 }
 
-/// Maximum length of an echoed field in characters, matching the inputs' `maxlength`.
+/// The length in characters up to which every value is echoed, matching the usual `maxlength` of inputs.
 const MAX_ECHO_LEN: usize = 254;
 
-/// Maximum number of echoed field values. With their summary, they have to fit into a session note.
-pub(super) const MAX_ECHOED_VALUES: usize = 20;
+/// How many bytes of longer values, such as lists and URLs, are echoed in full, all together.
+const MAX_LONG_BYTES: usize = 4096;
 
-/// How many bytes of multi-line values are echoed in full, all together.
-const MAX_LIST_BYTES: usize = 4096;
+/// Maximum number of echoed values. The largest form has two for each of 50 groups.
+const MAX_ECHOED_VALUES: usize = 128;
+
+/// No further value is echoed after this many bytes. With their summary, they have to fit into a session note.
+const MAX_ECHOED_BYTES: usize = 12 * 1024;
 
 /// Caps the number and length of echoed fields, since clients can bypass the HTML limits.
-pub fn truncate_fields(mut echoed: EchoedFields) -> EchoedFields {
-    echoed.truncate(MAX_ECHOED_VALUES);
-    let mut list_bytes = 0;
-    for (_, text) in &mut echoed {
-        if text.contains('\n') && list_bytes + text.len() <= MAX_LIST_BYTES {
-            list_bytes += text.len();
-        } else if let Some((end, _)) = text.char_indices().nth(MAX_ECHO_LEN) {
-            text.truncate(end);
+pub fn truncate_fields(fields: EchoedFields) -> EchoedFields {
+    let mut echoed = EchoedFields::new();
+    let mut long_bytes = 0;
+    for (name, mut text) in fields {
+        if is_full(&echoed) {
+            break;
+        }
+
+        if let Some((end, _)) = text.char_indices().nth(MAX_ECHO_LEN) {
+            if long_bytes + text.len() <= MAX_LONG_BYTES {
+                long_bytes += text.len();
+            } else {
+                text.truncate(end);
+            }
         }
         text.shrink_to_fit();
+        echoed.push((name, text));
     }
     echoed
+}
+
+/// Returns whether [`truncate_fields`] would drop a further value.
+pub(super) fn is_full(echoed: &EchoedFields) -> bool {
+    let bytes: usize = echoed.iter().map(|(_, text)| text.len()).sum();
+    echoed.len() >= MAX_ECHOED_VALUES || bytes >= MAX_ECHOED_BYTES
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -240,7 +256,14 @@ mod tests {
         echoed.extend(std::iter::repeat_n(("host".into(), "a.example".to_owned()), 500));
         let note = FlashMessage::new(FlashContent::Refused(Refusal::Missing.into()), echoed);
         assert_eq!(note.echoed("address"), Some("\u{e9}".repeat(254).as_str()));
-        assert_eq!((note.echoed("name"), note.echoed_values("host").count()), (Some("Phone"), 18));
+        assert_eq!((note.echoed("name"), note.echoed_values("host").count()), (Some("Phone"), 126));
+    }
+
+    #[test]
+    fn echoed_fields_are_limited_in_total_size() {
+        let echoed = truncate_fields(vec![("group".into(), "🔑".repeat(254)); 128]);
+        assert_eq!(echoed.len(), 13);
+        assert!(is_full(&echoed));
     }
 
     #[test]
@@ -254,9 +277,9 @@ mod tests {
     }
 
     #[test]
-    fn multi_line_fields_are_echoed_in_full_within_a_shared_budget() {
+    fn long_fields_are_echoed_in_full_within_a_shared_budget() {
         let echoed_lengths = |lengths: [usize; 3]| {
-            let fields = lengths.map(|len| ("list".into(), "a\n".repeat(len / 2)));
+            let fields = lengths.map(|len| ("list".into(), "a".repeat(len)));
             truncate_fields(fields.into()).iter().map(|(_, text)| text.len()).collect::<Vec<_>>()
         };
         assert_eq!(echoed_lengths([3000, 1096, 300]), [3000, 1096, 254]);

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use url::form_urlencoded;
 
 use super::components::TOKEN_FIELD;
-use super::flash::{EchoedFields, MAX_ECHOED_VALUES, truncate_fields};
+use super::flash::{EchoedFields, is_full, truncate_fields};
 use super::path::Page;
 
 /// A rejected form submission, with the fields that are safe to echo.
@@ -82,7 +82,7 @@ impl RefusedForm {
 
     /// Returns whether the form may have had more values than are echoed.
     pub(super) fn may_lack_values(&self) -> bool {
-        !self.has_all_fields && self.echoed.len() == MAX_ECHOED_VALUES
+        !self.has_all_fields && is_full(&self.echoed)
     }
 
     /// Returns the fields with which the form is resubmitted. Empty ones are left out, because a list of checkboxes that

@@ -442,7 +442,7 @@ async fn step_up_has_no_summary_if_it_could_name_only_some_of_the_groups() {
     let (app, mut browser) = console().await;
     app.advance(STALE_SECS);
     let mut fields = vec![("name", "Wiki"), ("redirect_uris", CALLBACK), ("level", "2")];
-    fields.extend([("group", "staff"); 15]);
+    fields.extend([("group", "staff"); 128]);
     let interrupted = browser.post_form(ADD_OPENID, &fields).await;
     let challenge = browser.follow(interrupted).await;
     assert!(challenge.has_form("/forms/step-up/security-key"));
