@@ -643,5 +643,5 @@ async fn reconcile(
 }
 
 async fn clear_log(store: &dyn Store, log: Key, now: Timestamp) -> Result<(), StoreError> {
-    store.append(LogEntry { log, value: Vec::new(), capacity: 1, expires_at: Some(Timestamp::from_secs(0)) }, now).await
+    store.append(LogEntry::tombstone(log), now).await
 }

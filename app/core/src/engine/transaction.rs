@@ -113,9 +113,9 @@ impl<'a> Transaction<'a> {
         self.commit.entries.push(entry);
     }
 
-    /// Empties a log, by an entry that has expired by any clock: the newest entry sets the expiry of the whole log.
+    /// Empties a log.
     pub fn clear_log(&mut self, log: Key) {
-        self.append(LogEntry { log, value: Vec::new(), capacity: 1, expires_at: Some(Timestamp::from_secs(0)) });
+        self.append(LogEntry::tombstone(log));
     }
 
     /// Queues a job.

@@ -32,7 +32,15 @@ pub async fn entries_are_replaced_only_if_the_log_has_not_changed(store: SharedS
     assert_eq!(recent(&store, 9, NOW).await, [12, 11]);
     append(&store, 3, 2, Some(NOW + MINUTE), NOW).await;
     assert_eq!(recent(&store, 9, NOW).await, [3, 12]);
+
+    assert!(replace(&[3, 12], &[12]).await);
+    assert_eq!(recent(&store, 9, NOW).await, [12]);
     assert!(recent(&store, 9, NOW + MINUTE).await.is_empty());
+
+    assert!(replace(&[12], &[]).await);
+    assert!(recent(&store, 9, NOW).await.is_empty());
+    append(&store, 4, 5, None, NOW).await;
+    assert_eq!(recent(&store, 9, NOW).await, [4]);
 }
 
 pub async fn log_returns_the_newest_entry_first(store: SharedStore) {

@@ -195,7 +195,15 @@ impl Tables<'_> {
         if read_entries(&self.entries, log, usize::MAX)? != before {
             return Ok(false);
         }
-        row.value.rev().zip(after).try_for_each(|(number, value)| self.put_entry(log, number, value))?;
+
+        let range = row.value.end.saturating_sub(after.len() as u64)..row.value.end;
+        self.remove_entries(log, 0..=u64::MAX)?;
+        self.put(log, &range, row.expires_at)?;
+        range.rev().zip(after).try_for_each(|(number, value)| self.put_entry(log, number, value))?;
+
+        if after.is_empty() {
+            self.changes.push(Change::Appended(LogEntry::tombstone(log.clone())));
+        }
         self.journal_entire_log(log, row.expires_at)?;
         Ok(true)
     }

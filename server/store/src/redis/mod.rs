@@ -443,7 +443,8 @@ impl Store for RedisStore {
     }
 
     async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<WriteOutcome<()>> {
-        let args = before.iter().chain(after).map(|entry| codec::bytes(&[entry])).collect();
+        let mut args = vec![arg(before.len())];
+        args.extend(before.iter().chain(after).map(|entry| codec::bytes(&[entry])));
         let (keys, args) = self.fenced(vec![self.names.name(Kind::Log, log)], args).await?;
         let replaced: i64 = self.run(&scripts::REPLACE_ENTRIES, keys, args).await?;
         Ok(WriteOutcome::done_if(replaced == 1))

@@ -193,6 +193,13 @@ pub struct LogEntry {
     pub expires_at: Option<Timestamp>,
 }
 
+impl LogEntry {
+    /// Returns an entry that empties a log: it displaces all others, and has expired by any clock.
+    pub const fn tombstone(log: Key) -> Self {
+        Self { log, value: Vec::new(), capacity: 1, expires_at: Some(Timestamp::from_secs(0)) }
+    }
+}
+
 /// The result of a conditional change. Unlike a `bool` or an `Option`, it cannot be left unused, so a forgotten conflict
 /// does not compile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

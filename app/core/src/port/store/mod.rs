@@ -141,8 +141,8 @@ pub trait Store: Send + Sync + 'static {
     /// Appends an entry to a log and drops the oldest beyond its capacity.
     async fn append(&self, entry: LogEntry, now: Timestamp) -> Result<()>;
 
-    /// Compare-and-set for a whole log. `before` and `after` are newest first and equally long. It is a conflict if the
-    /// log no longer equals `before`.
+    /// Compare-and-set for a whole log. `before` and `after` are newest first, and `after` is no longer than `before`.
+    /// The log keeps its expiry. It is a conflict if the log no longer equals `before`.
     async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<WriteOutcome<()>>;
 
     /// Returns the newest entries of a log, newest first, at most `limit`.
