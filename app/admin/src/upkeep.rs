@@ -13,7 +13,7 @@ use postern_identity::backend::Backend;
 use postern_identity::deletion::{AccountDeletion, DeletionReason};
 use postern_identity::users::records::{FollowUp, PersonRow};
 use postern_identity::users::{
-    AccountState, ApiKeys, People, Suspension, UserRepository, Users, address_of, last_written, tables,
+    AccountState, ActivityLog, ApiKeys, People, Suspension, UserRepository, Users, address_of, last_written, tables,
 };
 use postern_sso::oidc::Provider;
 
@@ -213,6 +213,22 @@ impl Upkeep {
             self.users.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 break;
+            }
+        }
+        Ok(())
+    }
+
+    /// Erases the activity that is older than `activity_days`. A log expires by itself only with its newest entry, so
+    /// never while its account is in use. A failure for one account is only logged.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn erase_expired_activity(&self) -> Result<(), InternalError> {
+        let activity = ActivityLog::new(Arc::clone(&self.backend));
+
+        for slot in self.backend.store.slots(tables::USER, self.backend.now()).await? {
+            if let Some(id) = tables::owner_of_slot(&slot) {
+                metrics::best_effort("erasure of old activity", activity.erase_expired(id).await);
             }
         }
         Ok(())

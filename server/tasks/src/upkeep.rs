@@ -16,6 +16,10 @@ const POLL_INTERVAL: Duration = Duration::from_secs(5);
 const FAILURES_INTERVAL: Duration = Duration::from_mins(10);
 /// How often unused accounts are deleted.
 const UNUSED_INTERVAL: Duration = Duration::from_hours(1);
+/// How often expired activity is erased.
+const ACTIVITY_INTERVAL: Duration = Duration::from_hours(24);
+/// How long after startup that first happens. It reads every account's logs, which would slow a start down.
+const ACTIVITY_DELAY: Duration = Duration::from_mins(10);
 /// The limit for the last round, so that a store outage cannot delay an exit.
 const EXIT_TIMEOUT: Duration = Duration::from_secs(2);
 
@@ -23,6 +27,7 @@ const EXIT_TIMEOUT: Duration = Duration::from_secs(2);
 pub fn schedule(tasks: &mut Tasks, upkeep: Upkeep, maintenance: Maintenance) {
     tasks.add(run_follow_ups(upkeep.clone()));
     tasks.add(record_failures(upkeep.clone()));
+    tasks.add(erase_expired_activity(upkeep.clone()));
     tasks.add(maintain_accounts(upkeep, maintenance));
 }
 
@@ -40,6 +45,15 @@ async fn record_failures(upkeep: Upkeep) {
     loop {
         sleep(FAILURES_INTERVAL).await;
         best_effort("audit event", upkeep.record_failures().await);
+    }
+}
+
+/// Erases expired activity, soon after startup and then daily.
+async fn erase_expired_activity(upkeep: Upkeep) {
+    sleep(ACTIVITY_DELAY).await;
+    loop {
+        best_effort("erasure of old activity", upkeep.erase_expired_activity().await);
+        sleep(ACTIVITY_INTERVAL).await;
     }
 }
 

@@ -82,6 +82,25 @@ async fn events_past_retention_are_hidden() {
 }
 
 #[tokio::test]
+async fn upkeep_erases_events_past_retention_from_a_log_in_use() {
+    let app = TestApp::with(Settings { activity_retention: HOUR * 48, ..Settings::default() }).await;
+    let id = email_account(&app).await.context.session.user;
+    let log = tables::activity(id, ActivityCategory::SignIns).untyped();
+    let stored = async || app.store.recent(&log, usize::MAX, app.now()).await.expect("a store");
+    let unreadable = LogEntry { log: log.clone(), value: b"newer version".to_vec(), capacity: 10, expires_at: None };
+    app.store.append(unreadable, app.now()).await.expect("a store");
+    for _ in 0..2 {
+        email_account(&app).await;
+        app.advance(HOUR * 24);
+    }
+    let [recent, _expired, unreadable]: [Vec<u8>; 3] = stored().await.try_into().expect("three entries");
+
+    app.portal.upkeep.erase_expired_activity().await.expect("a store");
+
+    assert_eq!(stored().await, [recent, unreadable]);
+}
+
+#[tokio::test]
 async fn activity_of_other_account_is_not_visible() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;

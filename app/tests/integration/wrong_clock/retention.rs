@@ -17,6 +17,7 @@ async fn delete_by_age(app: &TestApp) {
     audit.chain_pending().await.expect("a store");
     audit.prune(audit.usage().await.expect("a store").limit(None)).await.expect("a store");
     app.portal.upkeep.delete_unused_accounts().await.expect("a store");
+    app.portal.upkeep.erase_expired_activity().await.expect("a store");
     app.vaults.sweep().await.expect("a store");
 }
 
@@ -35,7 +36,7 @@ async fn count_events(app: &TestApp, action: Action) -> usize {
 }
 
 #[tokio::test]
-async fn clock_that_is_ahead_deletes_no_account_vault_or_audit_event() {
+async fn clock_that_is_ahead_deletes_no_account_activity_vault_or_audit_event() {
     let app = portal().await;
     let ada = email_account(&app).await;
     app.add_entries("ada", &["a"]).await;
@@ -43,6 +44,7 @@ async fn clock_that_is_ahead_deletes_no_account_vault_or_audit_event() {
     app.with_wrong_clock(app.now() + DECADE, Box::pin(delete_by_age(&app))).await;
 
     assert!(ada.has_valid_session().await);
+    assert!(!app.portal.accounts.activity(&ada.context).await.done().is_empty());
     assert!(app.list_entries("ada").await.is_ok());
     assert_eq!(count_events(&app, Action::AccountCreated).await, 1);
     let days = app.portal.audit.daily_counts().await.expect("a store");
