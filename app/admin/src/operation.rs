@@ -128,7 +128,7 @@ impl Administration {
     params(AccountPath),
     request_body(content = AccountOperation, description = "The change."),
     responses(
-        (status = OK, description = "For `recovery-link`: the link.", body = IssuedRecoveryLink),
+        (status = OK, description = "For `recovery-link`: the link and its code.", body = IssuedRecoveryLink),
         (status = NO_CONTENT, description = "Done."),
         ErrorResponses<(TokenRoute, TargetAccount, AccountUpdate, MembershipUpdate, TokenAssignment, StateChange, JsonBody)>,
     ),

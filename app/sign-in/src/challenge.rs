@@ -2,7 +2,7 @@
 
 use postern_core::engine::UseCaseError;
 use postern_core::factor::Factor;
-use postern_core::model::{FactorKind, FactorStrength, NextAttempt, Refusal, Timestamp};
+use postern_core::model::{AccessCode, FactorKind, FactorStrength, NextAttempt, Refusal, Timestamp};
 use postern_identity::i18n::{Message, support_contact};
 use postern_identity::users::{Choice, FactorAnswer};
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorCatalog, FactorModule};
@@ -67,14 +67,7 @@ impl<'a> Challenge<'a> {
         let others: Vec<&Choice> = self.choices.iter().filter(|choice| choice.kind != current.kind).collect();
 
         let form = self.form(current, others.iter().any(|choice| choice.next_attempt != NextAttempt::Never));
-        let links = (!others.is_empty()).then(|| {
-            view! {
-                <section class="methods" aria-labelledby="methods">
-                    <h2 id="methods">{t!("challenge-others")}</h2>
-                    <ul>{others.iter().map(|choice| self.link(choice)).collect_view()}</ul>
-                </section>
-            }
-        });
+        let links = self.links(&others);
         let Some(form) = form else { return (unsupported(&contact), links).into_any() };
         if self.is_first_factor(current) {
             return form;
@@ -82,12 +75,17 @@ impl<'a> Challenge<'a> {
 
         let lost_device = (self.flow.page == Page::STEP_UP)
             .then(|| view! { <ButtonLink label=t!("lost-title") href=Page::LOST_DEVICE.path() kind=Kind::Outlined /> });
+        let access_code = (self.flow.page == Page::SIGN_IN).then(|| {
+            let href = format!("{}?{FACTOR_PARAM}={}", Page::SIGN_IN, AccessCode::KIND);
+            view! { <ButtonLink label=t!("access-code-use") href kind=Kind::Outlined /> }
+        });
         view! {
             {form}
             {links}
             <Disclosure summary=t!("challenge-no-factor")>
                 <p class="quiet">{t!("challenge-no-factor-text", contact = contact)}</p>
                 {lost_device}
+                {access_code}
             </Disclosure>
         }
         .into_any()
@@ -105,9 +103,14 @@ impl<'a> Challenge<'a> {
         posted.map(|kind| kind.to_string()).or_else(|| self.flash.echoed(FACTOR_PARAM).map(str::to_owned))
     }
 
+    /// Returns the factor kind that the user has selected, or else last submitted.
+    pub fn wanted_kind(&self) -> Option<String> {
+        self.requested.clone().or_else(|| self.last_submitted_kind())
+    }
+
     /// Picks the factor to show, in order of preference: requested, last submitted, first unlocked, first.
     fn current(&self) -> Option<&Choice> {
-        let wanted = self.requested.clone().or_else(|| self.last_submitted_kind());
+        let wanted = self.wanted_kind();
         let wanted = self.choices.iter().find(|choice| Some(choice.kind.as_str()) == wanted.as_deref());
         let unlocked = self.choices.iter().find(|choice| choice.next_attempt != NextAttempt::Never);
         wanted.or(unlocked).or(self.choices.first())
@@ -160,6 +163,19 @@ impl<'a> Challenge<'a> {
             </Card>
         };
         Some((banner, card).into_any())
+    }
+
+    /// Renders links to the challenges for `others`, if there are any.
+    pub fn links(&self, others: &[&Choice]) -> Option<AnyView> {
+        (!others.is_empty()).then(|| {
+            view! {
+                <section class="methods" aria-labelledby="methods">
+                    <h2 id="methods">{t!("challenge-others")}</h2>
+                    <ul>{others.iter().map(|choice| self.link(choice)).collect_view()}</ul>
+                </section>
+            }
+            .into_any()
+        })
     }
 
     fn link(&self, choice: &Choice) -> AnyView {

@@ -27,6 +27,7 @@ pub fn HelpPage(contact: String) -> impl IntoView {
             <Emblem icon=IconName::LifeBuoy />
             <Heading title=t!("sign-in-help") />
             {topics.map(topic)}
+            <ButtonLink label=t!("access-code-use") href=paths::RECOVER.path() kind=Kind::Outlined />
             <ButtonLink label=t!("sign-in-help-back") href=Page::SIGN_IN.path() />
         </CardPage>
     }

@@ -6,6 +6,7 @@
 //! |---|---|
 //! | `service` | the use cases |
 //! | `challenge` | the request for a factor, which sign-in and step-up share |
+//! | `access_code` | the request for a temporary access code, in place of a factor |
 //! | `page`, `enter_code`, `step_up`, `recovery_link`, `help` | one page each, with its forms |
 //! | `session` | the sign-out page, and the forms that begin and end sessions |
 //! | `api` | passkeys and security key options as JSON |
@@ -17,6 +18,7 @@
 #[macro_use]
 extern crate postern_identity;
 
+mod access_code;
 mod api;
 mod challenge;
 mod enter_code;
@@ -47,6 +49,7 @@ pub fn routes(sign_in: SignIn, keys: SecurityKeys, factors: &FactorCatalog) -> R
     let with_keys = page::routes(factors, &sign_in.users).provide(keys.clone());
     Routes::from_iter([
         with_keys,
+        access_code::routes(),
         enter_code::routes(),
         step_up::routes(factors, &sign_in.users),
         recovery_link::routes(),

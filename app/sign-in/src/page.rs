@@ -9,13 +9,14 @@ use postern_core::factor::security_key::AuthenticationResponse;
 use postern_core::factor::{is_second_factor, recovery_codes, security_key};
 use postern_core::model::{FactorStrength, KeyResponseError, Refusal, SessionContext, Timestamp};
 use postern_identity::email::CodeForm;
-use postern_identity::i18n::{Message, support_contact};
+use postern_identity::i18n::Message;
 use postern_identity::users::{FactorAnswer, SignedIn, Users};
 use postern_web::session::address_cookie;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, ReturnAddress, ReturnApplication, return_application};
 
+use super::access_code;
 use super::api::KEY_OPTIONS;
 use super::challenge::{Challenge, Flow, SCRIPTS, read_challenge_response, verification_routes};
 use super::enter_code::remember_return_address;
@@ -87,18 +88,17 @@ async fn load_later_step(
     sign_in: &SignIn,
     flash: &FlashMessage,
 ) -> UiResult<Option<AnyView>> {
-    let support = request.app.support.as_deref();
     if let Some(pending) = sign_in.pending(&request.context).await? {
-        if pending.needs_recovery {
-            let text = t!("recovery-ask-for-link", contact = support_contact(support));
-            return Ok(Some(view! { <Heading title=t!("recovery-link-needed") /><SignInBlocked text /> }.into_any()));
-        }
         if request.app.demo {
             let (user, _) = sign_in.users.account_of_pending_sign_in(&request.context).await?;
             DemoKeyPanel::provide(&user, VerifyDemoKey::PATH);
         }
 
         let mut challenge = Challenge::new(request, FLOW, &pending.choices, flash);
+        if access_code::is_selected(&pending, &challenge) {
+            return Ok(Some(access_code_step(&pending.address.to_string(), &challenge)));
+        }
+
         challenge.trust_days = sign_in.browser_trust_days();
         return Ok(Some(second_factor_step(&pending.address.to_string(), &challenge)));
     }
@@ -365,21 +365,19 @@ pub fn second_factor_step(address: &str, challenge: &Challenge<'_>) -> AnyView {
     .into_any()
 }
 
+pub fn access_code_step(address: &str, challenge: &Challenge<'_>) -> AnyView {
+    view! {
+        {access_code::view(address, challenge)}
+        <div class="links">{not_you()}</div>
+    }
+    .into_any()
+}
+
 fn not_you() -> AnyView {
     view! { <ButtonForm action=Cancel::PATH label=t!("sign-in-not-you") kind=Kind::Quiet /> }.into_any()
 }
 
-#[component]
-fn SignInBlocked(text: String) -> impl IntoView {
-    view! {
-        <Card>
-            <p>{text}</p>
-            <ButtonForm action=Cancel::PATH label=t!("sign-in-other-address") kind=Kind::Outlined />
-        </Card>
-    }
-}
-
-struct SignInWording;
+pub struct SignInWording;
 
 impl Wording for SignInWording {
     fn missing(&self) -> Message {

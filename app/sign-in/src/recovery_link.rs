@@ -1,21 +1,34 @@
-//! `/recover`, the target of recovery links.
+//! `/recover`, the target of recovery links. Without a link, it begins a recovery with a temporary access code.
 
 use postern_core::engine::UseCaseError;
+use postern_core::model::{EmailAddress, Refusal, Timestamp};
 use postern_web::ui::prelude::*;
 
+use super::page::SignInWording;
 use super::service::SignIn;
+use crate::factors::email::cards::AddressForm;
 use crate::paths;
 
 pub fn routes() -> Routes {
-    Routes::new().page(paths::RECOVER, load_page).form::<Recover>(paths::RECOVER, &[]).without_expiry()
+    Routes::new()
+        .page(paths::RECOVER, load_page)
+        .form::<Recover>(paths::RECOVER, &[])
+        .form::<RecoverByCode>(paths::RECOVER, &[field!(RecoverByCode.address)])
+        .without_expiry()
 }
 
 async fn load_page() -> UiResult {
-    let ticket = query("ticket").unwrap_or_default();
-    let content = match expect_context::<SignIn>().read_recovery_link(&ticket).await {
-        Ok(address) => view! { <ValidLink address=address.masked() ticket /> }.into_any(),
-        Err(UseCaseError::Refused(_)) => view! { <InvalidLink /> }.into_any(),
-        Err(error) => return Err(error.into()),
+    let (request, sign_in) = context::<SignIn>()?;
+    let flash = request.flash(paths::RECOVER).await?.unwrap_or_default();
+
+    let content = match query("ticket") {
+        Some(ticket) => match sign_in.read_recovery_link(&ticket).await {
+            Ok(address) => view! { <ValidLink address=address.masked() ticket /> }.into_any(),
+            Err(UseCaseError::Refused(_)) => view! { <InvalidLink /> }.into_any(),
+            Err(error) => return Err(error.into()),
+        },
+        None if flash.refusal() == Some(&Refusal::LinkExpired) => view! { <InvalidLink /> }.into_any(),
+        None => address_step(&flash, request.app.now()),
     };
     Ok(Reply::page(t!("recovery-title"), &[], view! { <CardPage>{content}</CardPage> }))
 }
@@ -31,6 +44,47 @@ async fn recover(ticket: Input) -> UiResult {
         Err(UseCaseError::Refused(refusal)) => Ok(Reply::flash(refusal, Page::SIGN_IN)),
         Err(error) => Err(error.into()),
     }
+}
+
+/// Like [`recover`], for somebody who has an access code instead of the link.
+#[server(prefix = "/forms", endpoint = "recover/address", protocol = HtmlForm)]
+async fn recover_by_code(address: Input) -> UiResult {
+    let (request, sign_in) = context::<SignIn>()?;
+    let address = address.required()?.parse::<EmailAddress>().map_err(Refusal::NotAnAddress)?;
+
+    let request = request.start_over().await?;
+    let receipt = sign_in.begin_recovery_by_code(&request.context, &address).await?;
+    Ok(if receipt.is_for_known_addresses_only {
+        Reply::done(Outcome::CodeSentIfKnown, Page::SIGN_IN)
+    } else {
+        Reply::redirect(Page::SIGN_IN)
+    })
+}
+
+pub fn address_step(flash: &FlashMessage, now: Timestamp) -> AnyView {
+    let AddressForm { value, note, is_invalid } = AddressForm::new(Some(flash), now, &SignInWording);
+
+    view! {
+        <Heading title=t!("recovery-title") lede=t!("access-code-begin", contact = contact()) />
+        {note.map(|note| view! { <Note note /> })}
+        <PostForm once=true action=RecoverByCode::PATH>
+            <TextField
+                label=t!("email-code-address")
+                name=field!(RecoverByCode.address)
+                value
+                kind="email"
+                autocomplete="username"
+                refused=is_invalid
+                autofocus=true
+            >
+                <Submit label=t!("sign-in-send") />
+            </TextField>
+        </PostForm>
+        <div class="links">
+            <ButtonLink label=t!("sign-in-help-back") href=Page::SIGN_IN.path() kind=Kind::Quiet />
+        </div>
+    }
+    .into_any()
 }
 
 #[component]
@@ -50,5 +104,6 @@ fn ValidLink(address: String, ticket: String) -> impl IntoView {
 fn InvalidLink() -> impl IntoView {
     view! {
         <Heading title=t!("recovery-link-invalid-heading") lede=t!("recovery-link-invalid", contact = contact()) />
+        <ButtonLink label=t!("access-code-use") href=paths::RECOVER.path() kind=Kind::Outlined />
     }
 }

@@ -14,6 +14,7 @@ use super::challenge::{Challenge, Flow};
 use super::enter_code::OtherBrowserPage;
 use super::help::HelpPage;
 use super::page::{self, FirstStep, SignInPage, code_step, second_factor_step};
+use super::recovery_link::address_step;
 use super::step_up::{self, StepUpPage, challenge_step, confirmed_step};
 use crate::factors::email::EmailCode;
 use crate::factors::email::cards::SentCodeView;
@@ -29,6 +30,7 @@ const WRONG_CODE: Option<Refusal> = Some(Refusal::Wrong { next: UNTHROTTLED, hin
 pub fn samples(samples: &mut Samples) {
     first_steps(samples);
     second_steps(samples);
+    recovery_steps(samples);
     step_ups(samples);
     samples.add("sign-in-help", paths::HELP, || view! { <HelpPage contact="it@example.org".to_owned() /> });
     samples.add("enter-code", paths::ENTER_CODE, || view! { <OtherBrowserPage form=CodeForm::SignIn /> });
@@ -105,19 +107,24 @@ fn challenge(flow: Flow, kind: &FactorKind, refusal: Option<Refusal>, kind_count
     render(flow, &choices[..kind_count], refusal)
 }
 
-fn render(flow: Flow, choices: &[Choice], refusal: Option<Refusal>) -> AnyView {
-    let is_sign_in = flow.page == Page::SIGN_IN;
-    let challenge = Challenge {
+fn new_challenge<'a>(flow: Flow, choices: &'a [Choice], flash: &'a FlashMessage) -> Challenge<'a> {
+    Challenge {
         flow,
         choices,
         requested: choices.first().map(|choice| choice.kind.to_string()),
-        flash: &refusal.map(FlashMessage::from).unwrap_or_default(),
-        trust_days: is_sign_in.then_some(30),
+        flash,
+        trust_days: (flow.page == Page::SIGN_IN).then_some(30),
         factors: crate::factors::built_in(1),
         origin: ORIGIN.to_owned(),
         support: SUPPORT.filter(|_| !choices.is_empty()),
         now: at(),
-    };
+    }
+}
+
+fn render(flow: Flow, choices: &[Choice], refusal: Option<Refusal>) -> AnyView {
+    let is_sign_in = flow.page == Page::SIGN_IN;
+    let flash = refusal.map(FlashMessage::from).unwrap_or_default();
+    let challenge = new_challenge(flow, choices, &flash);
     if is_sign_in { second_factor_step(ADDRESS, &challenge) } else { challenge.view() }
 }
 
@@ -170,6 +177,23 @@ fn second_steps(samples: &mut Samples) {
     add(samples, "second-app-alone-locked", || challenge(page::FLOW, &app, Some(Refusal::Blocked), 1));
     add(samples, "second-key-alone", || challenge(page::FLOW, &key, None, 1));
     add(samples, "second-unsupported", || challenge(page::FLOW, &app, None, 0));
+}
+
+fn recovery_steps(samples: &mut Samples) {
+    samples.add("recover", paths::RECOVER, || {
+        let step = address_step(&FlashMessage::default(), at());
+        view! { <CardPage>{step}</CardPage> }
+    });
+
+    let app = [Choice { kind: totp::KIND, name: None, digits: Some(6), delivery: None, next_attempt: UNTHROTTLED }];
+    for (name, choices, refusal) in [
+        ("access-code", &app[..0], None),
+        ("access-code-malformed", &app[..0], Some(Refusal::NotACode)),
+        ("access-code-wrong", &app[..], WRONG_CODE),
+    ] {
+        let flash = refusal.map(FlashMessage::from).unwrap_or_default();
+        add(samples, name, || page::access_code_step(ADDRESS, &new_challenge(page::FLOW, choices, &flash)));
+    }
 }
 
 fn interrupted_form(path: &str) -> RefusedForm {

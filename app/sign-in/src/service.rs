@@ -1,6 +1,8 @@
 //! Sign-in: an email code, then a second factor if the account has one. In between, the anonymous session holds a
 //! pending sign-in, which grants no access.
 
+mod recovery;
+
 use std::sync::Arc;
 
 use postern_core::assurance;
@@ -14,17 +16,17 @@ use postern_core::model::{
 use postern_core::rules::limits;
 use postern_core::rules::sign_up::SignUp;
 use postern_identity::backend::Backend;
-use postern_identity::email::{AccountChange, CodeForm};
+use postern_identity::email::AccountChange;
 use postern_identity::users::records::{InvitationTicket, RecoveryTicket};
 use postern_identity::users::{
-    AuthEvent, Choice, Delivery, FactorAnswer, FactorMethod, FoundAccount, NewAccountSession, Passed, RECOVER,
-    Recipient, SessionState, SignInDevice, SignedIn, UserEdit, UserRepository, Users, VerificationRequest,
-    accept_invitation, address_factor, address_of, check_invitation_link, has_address, inviter_address, is_upheld,
-    log_result, restored_address, session_origin, tables,
+    AuthEvent, Choice, Delivery, FactorAnswer, FactorMethod, FoundAccount, NewAccountSession, Passed, Recipient,
+    SessionState, SignInDevice, SignedIn, UserEdit, UserRepository, Users, VerificationRequest, accept_invitation,
+    address_factor, address_of, check_invitation_link, has_address, inviter_address, is_upheld, log_result,
+    restored_address, session_origin, tables,
 };
 use postern_web::session::Notes;
 
-use crate::factors::email::{EmailCodes, SendReceipt};
+use crate::factors::email::EmailCodes;
 
 /// The result of a correct email code.
 #[derive(Debug)]
@@ -42,6 +44,8 @@ pub struct PendingSignInState {
     pub choices: Vec<Choice>,
     /// Whether the account has no usable second factor, so that sign-in requires a recovery link.
     pub needs_recovery: bool,
+    /// Whether an operator has issued an access code that can complete the sign-in.
+    pub has_access_code: bool,
 }
 
 /// What the link in an invitation offers.
@@ -166,10 +170,9 @@ impl SignIn {
             return Err(Refusal::AccountDisabled.into());
         }
         let link = self.presented_recovery_link(context, &found).await?;
-        if assurance::requires_second_factor(&found.user)
-            && link.is_none()
-            && !self.trusts_browser(&found.user, context, now)
-        {
+        let needs_second_factor =
+            assurance::requires_second_factor(&found.user) && !self.trusts_browser(&found.user, context, now);
+        if link.is_none() && (needs_second_factor || self.expects_access_code(context, &found, now).await?) {
             let epoch = found.user.sign_in_epoch().unwrap_or_default();
             let expires_at = context.session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
             let pending =
@@ -297,8 +300,9 @@ impl SignIn {
         let Some((pending, user)) = self.pending_account(context, now).await? else { return Ok(None) };
         let needs_recovery = assurance::kinds_with_strength(&user, FactorStrength::Code).is_empty();
         let choices = self.choices(context, pending.user, &user, now).await?;
+        let has_access_code = self.redeemable_link(&pending, &user).await?.is_some();
         let PendingSignIn { address, expires_at, .. } = pending;
-        Ok(Some(PendingSignInState { address, expires_at, choices, needs_recovery }))
+        Ok(Some(PendingSignInState { address, expires_at, choices, needs_recovery, has_access_code }))
     }
 
     /// Verifies the second factor of a pending sign-in. One atomic write consumes the response, creates the session
@@ -502,46 +506,6 @@ impl SignIn {
         let ticket = self.backend.open_link(&tables::invitation_ticket(), text).ok_or(Refusal::LinkExpired)?;
         let user = self.repository.load_or_default(ticket.user, self.backend.now()).await?;
         Ok((ticket, user))
-    }
-
-    /// Validates a recovery link and returns the account's email address.
-    ///
-    /// # Errors
-    ///
-    /// [`Refusal::LinkExpired`] if the link is invalid, used, replaced or expired.
-    pub async fn read_recovery_link(&self, text: &str) -> Result<EmailAddress> {
-        let ticket = self.backend.open_link(&tables::recovery_ticket(), text).ok_or(Refusal::LinkExpired)?;
-        let user = self.repository.load_or_default(ticket.user, self.backend.now()).await?;
-        if !is_valid_link(&mut self.backend.begin(), &ticket, &user).await? {
-            return Err(Refusal::LinkExpired.into());
-        }
-        Ok(address_of(&user)?.ok_or(Refusal::LinkExpired)?)
-    }
-
-    /// Emails a sign-in code to the account being recovered. Entering the code in this session redeems the link.
-    ///
-    /// # Errors
-    ///
-    /// As [`Self::read_recovery_link`] and `EmailCodes::send`.
-    pub async fn begin_recovery(&self, context: &SessionContext, text: &str) -> Result<SendReceipt> {
-        let address = self.read_recovery_link(text).await?;
-        self.notes.put_with_ttl(context, RECOVER, &text, limits::VISITOR_SESSION_LIFETIME).await?;
-        self.email_codes.send(context, CodeForm::SignIn, &address.to_string()).await
-    }
-
-    /// Returns the recovery link token stored in this session, if it is valid for the account.
-    async fn presented_recovery_link(
-        &self,
-        context: &SessionContext,
-        found: &FoundAccount,
-    ) -> Result<Option<RecoveryTicket>, InternalError> {
-        if found.user.account.as_ref().is_none_or(|account| account.recovery_link.is_none()) {
-            return Ok(None);
-        }
-        let text: Option<String> = self.notes.get(context, RECOVER).await?;
-        let ticket = text.and_then(|text| self.backend.open_link(&tables::recovery_ticket(), &text));
-        let Some(ticket) = ticket.filter(|ticket| ticket.user == found.id) else { return Ok(None) };
-        Ok(is_valid_link(&mut self.backend.begin(), &ticket, &found.user).await?.then_some(ticket))
     }
 }
 

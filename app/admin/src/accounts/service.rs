@@ -8,7 +8,8 @@ use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::Permission::{self, ManageAccounts, SupportAccounts};
 use postern_core::model::{
-    DeviceHandle, EmailAddress, EnrolmentWindow, FactorId, PendingInvitation, RecoveryLink, Refusal, Secret, User,
+    AccessCode, DeviceHandle, EmailAddress, EnrolmentWindow, FactorId, PendingInvitation, RecoveryLink, Refusal,
+    Secret, User,
 };
 use postern_core::rules::limits;
 use postern_identity::applications::Registry;
@@ -39,8 +40,20 @@ pub struct IssuedRecoveryLink {
     /// The link. It works once, together with an email code.
     #[schema(value_type = String)]
     pub url: Secret<String>,
-    /// When the link expires.
+    /// The temporary access code: 20 digits in groups, to be read aloud and entered at `/recover`. It is the same
+    /// credential as the link, so using one ends both.
+    #[schema(value_type = String)]
+    pub code: Secret<String>,
+    /// When the link and the code expire.
     pub expires_at: String,
+}
+
+impl IssuedRecoveryLink {
+    /// Returns the URL of the page on which a recovery with the code begins.
+    pub fn code_url(&self) -> &str {
+        let url = self.url.expose().as_str();
+        url.split_once('?').map_or(url, |(page, _)| page)
+    }
 }
 
 /// Changes accounts: their factors, sessions, names, addresses, roles and state.
@@ -242,7 +255,7 @@ impl AccountService {
         let url =
             self.backend.seal_link(RECOVER, &tables::recovery_ticket(), &RecoveryTicket { user: found.id, link })?;
         let expires_at = (link.issued_at + limits::RECOVERY_LINK_LIFETIME).rfc3339();
-        Ok(IssuedRecoveryLink { url: Secret::new(url), expires_at })
+        Ok(IssuedRecoveryLink { url: Secret::new(url), code: AccessCode::for_link(&link).grouped(), expires_at })
     }
 
     /// Changes an account's email address. Revokes all access, and all "This wasn't me", recovery and invitation links.

@@ -5,7 +5,7 @@
 
 use postern_admin::AuditEntry;
 use postern_core::factor::{email_code, hotp, recovery_codes, security_key, totp};
-use postern_core::model::{EmailAddress, FactorKind};
+use postern_core::model::{AccessCode, EmailAddress, FactorKind};
 use postern_identity::audit::detail::{SAMPLE_RESET, is_expiry, parse_new_level, parse_renaming};
 use postern_identity::audit::{Action, ActorKind, AuditEvent};
 use postern_identity::i18n::{self, SLOT};
@@ -219,6 +219,7 @@ fn method(kind: Option<&FactorKind>) -> String {
         Some(kind) if *kind == hotp::KIND => t!("console-event-with-token"),
         Some(kind) if *kind == security_key::KIND => t!("console-event-with-passkey"),
         Some(kind) if *kind == recovery_codes::KIND => t!("console-event-with-recovery-code"),
+        Some(kind) if *kind == AccessCode::KIND => t!("console-event-with-access-code"),
         _ => t!("console-event-with-other"),
     }
 }

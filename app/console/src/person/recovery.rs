@@ -1,6 +1,6 @@
 //! Helps somebody who has lost a device: removes what was on it, and issues a recovery link.
 
-use postern_admin::{Administration, Result, parse};
+use postern_admin::{Administration, IssuedRecoveryLink, Result, parse};
 use postern_core::model::Permission::SupportAccounts;
 use postern_core::rules::limits::RECOVERY_LINK_LIFETIME;
 use postern_identity::users::AccountState;
@@ -75,7 +75,7 @@ async fn recover(id: Input, #[server(default)] lost: Vec<String>) -> UiResult {
     };
     let ids = lost.iter().filter(|id| !id.is_empty()).map(|id| parse(id, "factor")).collect::<Result<Vec<_>, _>>()?;
     let link = admin.accounts().recover(&id.text(), &ids).await?;
-    Ok(link_view(&context, link.url.expose().clone(), &lost).into_reply())
+    Ok(link_view(&context, &link, &lost).into_reply())
 }
 
 async fn summarize_recovery(form: Recover) -> UiResult<ActionSummary> {
@@ -84,8 +84,8 @@ async fn summarize_recovery(form: Recover) -> UiResult<ActionSummary> {
     Ok(summary.detail(t!("console-person-recovery", "lost"), lost.join(", ")))
 }
 
-/// Shows a new link. `context` is from before the factors with the ids `removed` were removed.
-pub fn link_view(context: &PersonContext, link: String, removed: &[String]) -> Subpage {
+/// Shows a new link and its code. `context` is from before the factors with the ids `removed` were removed.
+pub fn link_view(context: &PersonContext, link: &IssuedRecoveryLink, removed: &[String]) -> Subpage {
     let name = context.name();
     let removed: Vec<_> = removed.iter().filter_map(|id| context.factor(id)).map(factor_name).collect();
     let factors = &context.account().factors;
@@ -97,16 +97,48 @@ pub fn link_view(context: &PersonContext, link: String, removed: &[String]) -> S
     let removed = (!removed.is_empty())
         .then(|| view! { <p>{t!("console-person-recovery-link", "removed", methods = removed.join(", "))}</p> });
 
+    let panels = (code_panel(link), link_panel(link));
     let label = t!("console-back-to", name = name);
     let href = context.back();
     let content = view! {
-        <Panel is_narrow=true is_padded=true>
-            <p>{t!("console-person-recovery-link", "text", hours = RECOVERY_LINK_LIFETIME.as_secs() / 3600)}</p>
-            <CopyValue id="secret" label=t!("console-person-recovery-link") value=link />
-            {removed}
-            {warning}
-            <div class="actions"><ButtonLink label href /></div>
-        </Panel>
+        <p>{t!("console-person-recovery-link", "text", hours = RECOVERY_LINK_LIFETIME.as_secs() / 3600)}</p>
+        {removed}
+        {warning}
+        <div class="recovery-options">{panels}</div>
+        <div class="actions"><ButtonLink label href /></div>
     };
     context.subpage(t!("console-person-recovery-link", "title", name = name), content.into_any())
+}
+
+fn code_panel(link: &IssuedRecoveryLink) -> AnyView {
+    let open = inline_code(&t!("console-person-access-code", "open", url = link.code_url()));
+    let code = link.code.expose().clone();
+
+    view! {
+        <Panel title=t!("console-person-access-code", "title") is_padded=true>
+            <ol>
+                <li>{open}</li>
+                <li>{t!("console-person-access-code", "email")}</li>
+                <li>{t!("console-person-access-code", "read")}</li>
+            </ol>
+            <div class="access-code">
+                <CopyValue id="access-code" label=t!("console-person-access-code") value=code />
+            </div>
+        </Panel>
+    }
+    .into_any()
+}
+
+fn link_panel(link: &IssuedRecoveryLink) -> AnyView {
+    let url = link.url.expose().clone();
+    let qr_code = view! { <QrCode text=url.clone() label=t!("console-person-recovery-qr") /> }.into_any();
+
+    view! {
+        <Panel title=t!("console-person-recovery-qr", "title") is_padded=true>
+            <p>{t!("console-person-recovery-qr", "text")}</p>
+            {qr_code}
+            <CopyValue id="secret" label=t!("console-person-recovery-link") value=url />
+        </Panel>
+    }
+    .into_any()
 }

@@ -1,10 +1,11 @@
 //! The pages about a person, with fixture data.
 
 use postern_admin::{
-    AccountView, AdminTokenView, DisabledBy, FactorView, Findings, GroupView, Person, Reason, SignInMethod,
+    AccountView, AdminTokenView, DisabledBy, FactorView, Findings, GroupView, IssuedRecoveryLink, Person, Reason,
+    SignInMethod,
 };
 use postern_core::factor::{email_code, recovery_codes, security_key, totp};
-use postern_core::model::{BrowserName, EmailAddress, Event, EventKind, EventSource, Role};
+use postern_core::model::{BrowserName, EmailAddress, Event, EventKind, EventSource, Role, Secret};
 use postern_directory::{LinkStatus, LinkView};
 use postern_identity::applications::{AccessVerdict, ApplicationAccess};
 use postern_identity::users::{AccountState, AccountStatus};
@@ -71,7 +72,12 @@ pub fn samples(samples: &mut Samples, catalog: &FactorCatalog, frame: &dyn Fn(Pa
 
     add("-recovery", paths::PERSON_RECOVERY, Role::HelpDesk, bruno, &|it| recovery::view(it).view);
     add("-recovery-link", paths::PERSON_RECOVERY, Role::HelpDesk, bruno, &|context| {
-        recovery::link_view(context, "http://localhost:3000/recover?ticket=AAAA".into(), &["app".into()]).view
+        let link = IssuedRecoveryLink {
+            url: Secret::new("http://localhost:3000/recover?ticket=AAAA".to_owned()),
+            code: Secret::new("6337 4607 4317 6821 1455".to_owned()),
+            expires_at: String::new(),
+        };
+        recovery::link_view(context, &link, &["app".into()]).view
     });
     add("-details", paths::PERSON_DETAILS, Role::Administrator, bruno, &|it| details::view(it).view);
     add("-groups", paths::PERSON_GROUPS, Role::Administrator, bruno, &|it| groups::view(it, bruno().groups).view);

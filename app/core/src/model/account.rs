@@ -156,7 +156,8 @@ pub struct FormerAddress {
 /// The payload that is encrypted into a recovery link token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RecoveryLink {
-    /// Random bytes that make the link unique.
+    /// Random bytes that make the link unique. They are secret, because its [`AccessCode`](super::AccessCode) follows
+    /// from them.
     pub nonce: [u8; 16],
     /// When the link was issued.
     pub issued_at: Timestamp,

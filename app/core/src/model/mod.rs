@@ -1,6 +1,7 @@
 //! The types of the domain: what is stored, shown and passed around. Nothing here has side effects or depends on a
 //! particular factor kind.
 
+mod access_code;
 mod account;
 mod action_counts;
 mod address;
@@ -35,6 +36,7 @@ mod unlocks;
 mod user;
 mod user_name;
 
+pub use access_code::AccessCode;
 pub use account::{ADDRESS_RESTORE_PERIOD, Account, AssignedToken, FormerAddress, RecoveryLink};
 pub use action_counts::{ActionCounts, MAX_REPETITIONS};
 pub use address::{AddressError, DisplayAddress, EmailAddress};

@@ -81,6 +81,16 @@ pub(super) fn known_browser_sessions(lookup: &LookupKey, account: u32, network: 
     Key::new(lookup.name("account and network", &format!("{account} {network}")), "beginnings")
 }
 
+/// The window of the access codes that unknown browsers in a network have entered for an account.
+pub fn access_code_attempts(lookup: &LookupKey, id: UserId, network: Network) -> Key {
+    Key::new(lookup.name("account and network", &format!("{id} {network}")), "access-codes")
+}
+
+/// The window of the access codes that an account's known browsers have entered.
+pub fn known_browser_access_code_attempts(id: UserId) -> Key {
+    Key::new(id, "access-codes")
+}
+
 /// The account of a normalised address.
 pub fn address(lookup: &LookupKey, normalized: &str) -> RecordKey<AddressEntry> {
     RecordKey::new(Key::identity_slot(lookup.name("account", normalized)), "account-of-address", KIB)

@@ -97,7 +97,7 @@ pub enum AccountsCommand {
     /// Removes all second factors, app passwords and sessions
     #[command(after_help = examples(&["accounts reset-factors ada@example.org"]))]
     ResetFactors(Confirmed<Account>),
-    /// Prints a link for enrolling new factors, valid for 24 hours
+    /// Prints a link and an access code for enrolling new factors
     #[command(after_help = examples(&["accounts recovery-link ada@example.org"]))]
     RecoveryLink(Account),
     /// Approves a security key for level 3 and the account's role

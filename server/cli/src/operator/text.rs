@@ -94,8 +94,18 @@ this portal already has an administrator. Use one of these commands instead:
   postern accounts role grant ACCOUNT administrator  appoints another administrator";
 
 pub fn recovery_link(link: &IssuedRecoveryLink) -> String {
-    let warning = "Verify the owner's identity, and do not send it to their mailbox.";
-    format!("{}\nThis link works once, until {}. {warning}\n", link.url.expose(), link.expires_at)
+    let url = link.url.expose();
+    let code = link.code.expose();
+    let page = link.code_url();
+    let expires_at = &link.expires_at;
+
+    format!(
+        "{url}\n\n\
+         By telephone: ask the owner to open {page}, and read out this temporary access code:\n\
+         {code}\n\n\
+         Either the link or the code works once, until {expires_at}.\n\
+         Verify the owner's identity, and send neither to their mailbox.\n"
+    )
 }
 
 pub fn credentials(key: &ApiKey, secret: &Secret<String>) -> String {

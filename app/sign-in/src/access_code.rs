@@ -1,0 +1,90 @@
+//! The step of `/sign-in` that asks for a temporary access code instead of a second factor.
+
+use postern_core::model::{AccessCode, Hint, Refusal};
+use postern_identity::i18n::{Message, support_contact};
+use postern_web::ui::prelude::*;
+
+use super::challenge::Challenge;
+use super::service::{PendingSignInState, SignIn};
+
+pub fn routes() -> Routes {
+    // Unlike other codes, a refused one stays in its field, so that it can be read back instead of dictated again.
+    Routes::new().form::<VerifyAccessCode>(Page::SIGN_IN, &[field!(VerifyAccessCode.access_code)]).without_expiry()
+}
+
+/// Returns whether to show this step. While there is an access code it comes first, so that nobody types it into the
+/// field for recovery codes.
+pub fn is_selected(pending: &PendingSignInState, challenge: &Challenge<'_>) -> bool {
+    let is_wanted = match challenge.wanted_kind() {
+        Some(kind) => kind == AccessCode::KIND.as_str(),
+        None => pending.has_access_code || challenge.flash.is_from(VerifyAccessCode::PATH),
+    };
+    is_wanted || pending.needs_recovery
+}
+
+#[server(prefix = "/forms", endpoint = "sign-in/access-code", protocol = HtmlForm)]
+async fn verify_access_code(access_code: Input) -> UiResult {
+    let (request, sign_in) = context::<SignIn>()?;
+    let code: AccessCode = access_code.required()?.parse()?;
+
+    let signed_in = sign_in.verify_access_code(&request.context, &code).await?;
+    request.session.sign_in(signed_in).await?;
+    Ok(Reply::redirect(next_page()))
+}
+
+/// Renders the form, and links to the second factors that the account still has.
+pub fn view(address: &str, challenge: &Challenge<'_>) -> AnyView {
+    let refusal = challenge.flash.refusal();
+    let note = refusal.map(|refusal| describe(refusal, challenge.now, &AccessCodeWording));
+    let refused = refusal.is_some_and(Refusal::is_input_error);
+    let value = challenge.flash.echoed(field!(VerifyAccessCode.access_code)).unwrap_or_default().to_owned();
+
+    let lede = t!("sign-in-second-intro", address = address);
+    let contact = support_contact(challenge.support);
+    let intro = if challenge.choices.is_empty() {
+        t!("access-code-intro", "no-factor", contact = contact)
+    } else {
+        t!("access-code-intro", contact = contact)
+    };
+    let others = challenge.links(&challenge.choices.iter().collect::<Vec<_>>());
+
+    view! {
+        <Heading title=t!("access-code-heading") lede />
+        {note.map(|note| view! { <Note note /> })}
+        <p>{intro}</p>
+        <PostForm once=true action=VerifyAccessCode::PATH class="stacked-form">
+            <TextField
+                label=t!("access-code-label")
+                name=field!(VerifyAccessCode.access_code)
+                value
+                autocomplete="off"
+                inputmode="numeric"
+                maxlength=64
+                mono=true
+                hint=t!("access-code-label", "hint")
+                refused
+                autofocus=true
+            >
+                <Submit label=t!("challenge-confirm") />
+            </TextField>
+        </PostForm>
+        <ul class="points">
+            <li>{t!("recovery-have-factor-ready")}</li>
+            <li>{t!("recovery-ends-sessions")}</li>
+        </ul>
+        {others}
+    }
+    .into_any()
+}
+
+struct AccessCodeWording;
+
+impl Wording for AccessCodeWording {
+    fn malformed(&self) -> Message {
+        message!("access-code-malformed")
+    }
+
+    fn wrong(&self, _hint: Option<&Hint>) -> Message {
+        message!("access-code-wrong", contact = contact())
+    }
+}

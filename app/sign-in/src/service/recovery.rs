@@ -1,0 +1,162 @@
+//! Signing in with a recovery link, which is presented before the email code, or with its access code, which is entered
+//! after it.
+
+use std::time::Duration;
+
+use postern_core::engine::{InternalError, Result};
+use postern_core::model::{
+    AccessCode, EmailAddress, NextAttempt, PendingSignIn, Refusal, SessionContext, Timestamp, User, UserId,
+};
+use postern_core::port::{Count, Window};
+use postern_core::rules::limits;
+use postern_identity::email::CodeForm;
+use postern_identity::users::records::RecoveryTicket;
+use postern_identity::users::{AuthEvent, FoundAccount, RECOVER, SignedIn, address_of, log_result, tables};
+
+use super::{MailboxProof, SignIn, is_valid_link};
+use crate::factors::email::SendReceipt;
+
+/// The rate limit on entering access codes. A wait is shorter than the lifetime of a pending sign-in.
+const ATTEMPTS: Window = Window::new(10, Duration::from_mins(5));
+
+/// Names the session note which says that its user has come to enter an access code.
+const HAS_ACCESS_CODE: &str = "has-access-code";
+
+impl SignIn {
+    /// Validates a recovery link and returns the account's email address.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::LinkExpired`] if the link is invalid, used, replaced or expired.
+    pub async fn read_recovery_link(&self, text: &str) -> Result<EmailAddress> {
+        let ticket = self.backend.open_link(&tables::recovery_ticket(), text).ok_or(Refusal::LinkExpired)?;
+        let user = self.repository.load_or_default(ticket.user, self.backend.now()).await?;
+        if !is_valid_link(&mut self.backend.begin(), &ticket, &user).await? {
+            return Err(Refusal::LinkExpired.into());
+        }
+        Ok(address_of(&user)?.ok_or(Refusal::LinkExpired)?)
+    }
+
+    /// Emails a sign-in code to the account being recovered. Entering the code in this session redeems the link.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::read_recovery_link`] and `EmailCodes::send`.
+    pub async fn begin_recovery(&self, context: &SessionContext, text: &str) -> Result<SendReceipt> {
+        let address = self.read_recovery_link(text).await?;
+        self.notes.put_with_ttl(context, RECOVER, &text, limits::VISITOR_SESSION_LIFETIME).await?;
+        self.email_codes.send(context, CodeForm::SignIn, &address.to_string()).await
+    }
+
+    /// Returns the recovery link token stored in this session, if it is valid for the account.
+    pub(super) async fn presented_recovery_link(
+        &self,
+        context: &SessionContext,
+        found: &FoundAccount,
+    ) -> Result<Option<RecoveryTicket>, InternalError> {
+        if found.user.account.as_ref().is_none_or(|account| account.recovery_link.is_none()) {
+            return Ok(None);
+        }
+        let text: Option<String> = self.notes.get(context, RECOVER).await?;
+        let ticket = text.and_then(|text| self.backend.open_link(&tables::recovery_ticket(), &text));
+        let Some(ticket) = ticket.filter(|ticket| ticket.user == found.id) else { return Ok(None) };
+        Ok(is_valid_link(&mut self.backend.begin(), &ticket, &found.user).await?.then_some(ticket))
+    }
+
+    /// Emails a sign-in code to somebody who has an access code. They are then asked for it even where the email code
+    /// would be enough, as in a trusted browser, because such a session could not replace a lost factor.
+    ///
+    /// # Errors
+    ///
+    /// As `EmailCodes::send`.
+    pub async fn begin_recovery_by_code(
+        &self,
+        context: &SessionContext,
+        address: &EmailAddress,
+    ) -> Result<SendReceipt> {
+        self.notes.put_with_ttl(context, HAS_ACCESS_CODE, &true, limits::VISITOR_SESSION_LIFETIME).await?;
+        self.email_codes.send(context, CodeForm::SignIn, &address.to_string()).await
+    }
+
+    /// Returns whether a sign-in that asks for no second factor must wait for an access code.
+    pub(super) async fn expects_access_code(
+        &self,
+        context: &SessionContext,
+        found: &FoundAccount,
+        now: Timestamp,
+    ) -> Result<bool> {
+        if self.valid_link(found.id, &found.user).await?.is_none() {
+            return Ok(false);
+        }
+
+        let note: Option<bool> = self.notes.get(context, HAS_ACCESS_CODE).await?;
+        // Somebody who has no code after all can then sign in as usual.
+        self.notes.delete(context, HAS_ACCESS_CODE).await?;
+
+        Ok(note.is_some() || self.users.has_missed_enrolment(&found.user, now))
+    }
+
+    /// Completes a pending sign-in with an access code, which redeems its recovery link.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::NoSignIn`] if no sign-in is pending, [`Refusal::Throttled`] after too many attempts, and
+    /// [`Refusal::Wrong`] if the code is not that of a valid link.
+    pub async fn verify_access_code(&self, context: &SessionContext, code: &AccessCode) -> Result<SignedIn> {
+        let outcome = self.redeem_access_code(context, code).await;
+        log_result(context, &AccessCode::KIND, AuthEvent::Verified, outcome)
+    }
+
+    async fn redeem_access_code(&self, context: &SessionContext, code: &AccessCode) -> Result<SignedIn> {
+        let now = self.backend.now();
+        let (pending, user) = self.users.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
+        let attempts_left = self.count_access_code_attempt(context, pending, now).await?;
+
+        let ticket = self.redeemable_link(pending, &user).await?;
+        let Some(ticket) = ticket.filter(|ticket| code.matches(&ticket.link)) else {
+            self.users.count_failure(context, &AccessCode::KIND, Some(&pending.address));
+            return Err(Refusal::Wrong { next: NextAttempt::Left(attempts_left), hint: None }.into());
+        };
+
+        let found = FoundAccount { id: pending.user, user };
+        let proof = MailboxProof::CodeAndRecoveryLink(ticket);
+        self.sign_in_by_mailbox(context, &found, pending.address.clone(), proof, now).await
+    }
+
+    /// Counts an attempt, and returns how many are left. There is no limit for the account as a whole, because a reader
+    /// of its mailbox could use that up.
+    async fn count_access_code_attempt(
+        &self,
+        context: &SessionContext,
+        pending: &PendingSignIn,
+        now: Timestamp,
+    ) -> Result<u32> {
+        let key = if self.knows_browser(context, &pending.address).await? {
+            tables::known_browser_access_code_attempts(pending.user)
+        } else {
+            tables::access_code_attempts(&self.backend.lookup, pending.user, context.network)
+        };
+
+        match self.backend.store.count(&key, &ATTEMPTS, now).await.map_err(InternalError::from)? {
+            Count::Within(count) => Ok(ATTEMPTS.limit.saturating_sub(count)),
+            Count::Over(until) => Err(Refusal::Throttled { until }.into()),
+        }
+    }
+
+    /// Returns the link whose access code can complete a pending sign-in. One that restores a former address has not
+    /// proved the account's mailbox, and so can redeem none.
+    pub(super) async fn redeemable_link(&self, pending: &PendingSignIn, user: &User) -> Result<Option<RecoveryTicket>> {
+        if pending.restores.is_some() {
+            return Ok(None);
+        }
+        self.valid_link(pending.user, user).await
+    }
+
+    /// Returns the account's recovery link, if it has one that works.
+    async fn valid_link(&self, id: UserId, user: &User) -> Result<Option<RecoveryTicket>> {
+        let Some(link) = user.account.as_ref().and_then(|account| account.recovery_link) else { return Ok(None) };
+
+        let ticket = RecoveryTicket { user: id, link };
+        Ok(is_valid_link(&mut self.backend.begin(), &ticket, user).await?.then_some(ticket))
+    }
+}
