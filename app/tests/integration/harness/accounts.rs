@@ -16,6 +16,7 @@ use postern_testing::Authenticator;
 use crate::harness::{ADA, ORIGIN, Phone, ResultExt, TestApp, Token, Visitor, code};
 
 pub const BOB: &str = "bob@example.net";
+pub const WRONG_ACCESS_CODE: &str = "1234 5678 9012 3456 7890";
 pub const MINUTE: Duration = Duration::from_mins(1);
 pub const HOUR: Duration = Duration::from_hours(1);
 pub const DECADE: Duration = Duration::from_hours(3_650 * 24);
@@ -213,6 +214,10 @@ impl Visitor {
 
     pub async fn submit_factor(&self, answer: &FactorAnswer) -> Result<SignedIn> {
         self.app.portal.sign_in.verify_second_factor(&self.context, answer, false).await
+    }
+
+    pub async fn submit_access_code(&self, text: &str) -> Result<SignedIn> {
+        self.app.portal.sign_in.verify_access_code(&self.context, &text.parse().expect("an access code")).await
     }
 
     pub async fn sign_in_with(&self, address: &str, answer: &FactorAnswer) -> Self {

@@ -1,5 +1,6 @@
 //! Signing in, signing up and step-up, and the factors that they use.
 
+mod access_codes;
 mod alerts;
 mod codes;
 mod email_limits;

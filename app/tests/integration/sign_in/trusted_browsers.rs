@@ -13,7 +13,7 @@ const MONTH: Duration = Duration::from_hours(30 * 24);
 
 impl Visitor {
     /// Signs in with TOTP and marks this browser as trusted.
-    async fn sign_in_and_trust(&self, phone: &Phone) -> Self {
+    pub(super) async fn sign_in_and_trust(&self, phone: &Phone) -> Self {
         let pending_browser = self.begin_sign_in(ADA).await;
         let code = totp(&phone.code(self.app.now()));
         let browser = pending_browser.with_session(

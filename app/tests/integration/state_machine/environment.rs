@@ -60,6 +60,7 @@ impl Model {
 
     /// Expects all access to have ended, and lets both actors try to get in.
     pub async fn expect_disabled(&mut self, index: Index) {
+        self.recovery_links.void_all();
         self.revoke_access();
         self.expect_logouts_everywhere();
         self.check_grants().await;
@@ -161,21 +162,11 @@ impl Model {
             Event::OperatorSetsAddress => {
                 self.record_address(format!("step{}@example.org", self.step));
                 portal.admin.accounts().set_address(&address, &self.mail_address()).await.done();
+                self.recovery_links.void_all();
                 self.revoke_access();
                 self.invalidate_links(0);
             }
-            Event::OwnerRecovers => {
-                let ticket = self.app.issue_recovery_token(&self.address).await;
-                self.sign_in(Actor::Attacker, &address.to_string(), false, None).await;
-                let browser = self.app.visitor().await;
-                let signed_in = accepted(browser.redeem(&ticket).await)?;
-                self.set_status(Status::Removed, |it| it.status == Status::Suspended);
-                self.revoke_access();
-                self.invalidate_links(0);
-                self.open_session(Actor::Owner, &browser, signed_in);
-                self.recovery = Some((self.browsers[0].context.session.handle, self.app.now(), self.step));
-                self.change(Actor::Owner, *index.get(&[Action::AddKey, Action::AddTotp]), index).await?;
-            }
+            Event::Recovery(event) => Box::pin(self.apply_to_recovery(event, index)).await?,
             Event::BackUp => self.backup = Some(back_up(&portal, self.app.now()).await),
             Event::RestoreBackup => {
                 restore_over(&*self.app.store, self.backup.as_ref()?, self.app.now()).await.expect("a restore");

@@ -84,7 +84,7 @@ pub enum Event {
     Stored(StoredChange),
     Setup(SetupEvent),
     Directory(DirectoryEvent),
-    OwnerRecovers,
+    Recovery(RecoveryEvent),
     BackUp,
     RestoreBackup,
 }
@@ -120,6 +120,17 @@ pub enum SetupEvent {
     /// The owner gets the role while a link is valid, and loses it again.
     AdministratorComesAndGoes,
     LinkExpires,
+}
+
+/// What happens to recovery links and their access codes.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum RecoveryEvent {
+    OperatorIssuesLink,
+    OwnerUsesLink,
+    /// The owner enters the code after the attacker has tried to use up the attempts.
+    OwnerUsesCode,
+    /// The attacker passes the email step, enters the codes that should be void, and then guesses.
+    AttackerTriesCodes,
 }
 
 /// What happens in the directory, and what follows from it.
@@ -232,7 +243,7 @@ const ACTIONS: [(Action, u32); 24] = [
 const SCENARIOS: [Action; 5] =
     [Action::Keep, Action::Approve, Action::RestoreAddress, Action::CreateAdminToken, Action::ChangeInConsole];
 
-const ENVIRONMENT: [(Event, u32); 38] = [
+const ENVIRONMENT: [(Event, u32); 41] = [
     (Event::Wait(Duration::from_mins(11)), 3),
     (Event::Wait(Duration::from_mins(65)), 3),
     (Event::Wait(Duration::from_hours(6 * 24)), 3),
@@ -268,7 +279,10 @@ const ENVIRONMENT: [(Event, u32); 38] = [
     (Event::Directory(DirectoryEvent::AttackerEditsOwnEntry), 4),
     (Event::Directory(DirectoryEvent::AttackerEditsOwnersEntry), 2),
     (Event::Directory(DirectoryEvent::AttackerRecreatesOwnersEntry), 3),
-    (Event::OwnerRecovers, 6),
+    (Event::Recovery(RecoveryEvent::OperatorIssuesLink), 3),
+    (Event::Recovery(RecoveryEvent::OwnerUsesLink), 3),
+    (Event::Recovery(RecoveryEvent::OwnerUsesCode), 3),
+    (Event::Recovery(RecoveryEvent::AttackerTriesCodes), 3),
     (Event::BackUp, 7),
     (Event::RestoreBackup, 6),
 ];

@@ -10,6 +10,7 @@ mod environment;
 mod event;
 mod invariants;
 mod model;
+mod recovery;
 mod scenarios;
 mod setup_links;
 mod stored;
@@ -21,7 +22,7 @@ use proptest::sample::{Index, select};
 use proptest::strategy::ValueTree as _;
 use proptest::test_runner::{RngSeed, TestRunner};
 
-use self::event::{Action, Actor, DirectoryEvent, Event, Threat};
+use self::event::{Action, Actor, DirectoryEvent, Event, RecoveryEvent, Threat};
 use self::model::Model;
 use super::harness::accounts::HOUR;
 
@@ -108,6 +109,26 @@ async fn security_guarantees_hold_when_an_administrator_leaves_and_returns() {
     let events = [Event::OperatorGrantsRole, Event::Directory(DirectoryEvent::DisablesOwner)];
     let successes = Box::pin(run(Threat::MailboxOnly, &[Action::AddKey], 0, &events.map(|it| (it, index)))).await;
     assert_eq!(successes, events);
+}
+
+#[tokio::test]
+async fn whatever_voids_a_recovery_link_voids_its_access_code() {
+    let index = any::<Index>().new_tree(&mut TestRunner::deterministic()).expect("an index").current();
+    let issue = Event::Recovery(RecoveryEvent::OperatorIssuesLink);
+    let attack = Event::Recovery(RecoveryEvent::AttackerTriesCodes);
+
+    for ending in [
+        issue,
+        Event::Recovery(RecoveryEvent::OwnerUsesLink),
+        Event::Recovery(RecoveryEvent::OwnerUsesCode),
+        Event::OperatorDisables,
+        Event::OperatorSetsAddress,
+        Event::Wait(HOUR * 24),
+    ] {
+        let events = [issue, ending, attack];
+        let successes = Box::pin(run(Threat::MailboxOnly, &[Action::AddTotp], 1, &events.map(|it| (it, index)))).await;
+        assert_eq!(successes, events);
+    }
 }
 
 #[test]

@@ -14,6 +14,7 @@ use serde_json::json;
 
 use super::directory::Directory;
 use super::event::{Actor, Threat};
+use super::recovery::RecoveryLinks;
 use super::setup_links::SetupLinks;
 use super::stored::Stored;
 use crate::harness::accounts::{HOUR, MINUTE, hotp, invitation_token, link_token_in, recovery, totp};
@@ -118,6 +119,7 @@ pub struct Model {
     pub links: Vec<Link>,
     /// The tokens of a replaced invitation, and of the one that the owner has accepted.
     pub invitation_links: Vec<String>,
+    pub recovery_links: RecoveryLinks,
     pub setup_links: SetupLinks,
     pub emails_read: usize,
     pub sessions: Vec<Visitor>,
@@ -191,6 +193,7 @@ impl Model {
             credentials: Vec::new(),
             links: Vec::new(),
             invitation_links,
+            recovery_links: RecoveryLinks::default(),
             setup_links: SetupLinks::default(),
             emails_read: 0,
             app_passwords: Vec::new(),

@@ -111,7 +111,7 @@ on_each_store! {
         owner.browser.get("/account").await.page(401, "You are signed out");
         assert_page(&mut reader, &format!("{}x", &path[..path.len() - 4]), "This link no longer works").await;
         assert_page(&mut reader, &path, "This link has already been used").await;
-        pass_email_step(&app, &mut reader, ADA).await.page(200, "You need a recovery link");
+        pass_email_step(&app, &mut reader, ADA).await.page(200, "Enter your access code");
     }
 
     async fn sign_in_page_mentions_sign_up_only_when_enabled(backend: Backend) {

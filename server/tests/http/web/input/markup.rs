@@ -281,6 +281,7 @@ on_each_store! {
             crawler.page(&mut guest, path).await;
         }
 
+        crawler.page(&mut app.browser(), "/recover").await;
         let mut sign_in_browser = visitor(&app).await;
         request_sign_in_code(&app, &mut sign_in_browser, GRACE).await;
         crawler.page(&mut sign_in_browser, "/sign-in").await;
@@ -301,7 +302,7 @@ on_each_store! {
         let mut owner = Owner::sign_up(&app, OWNER).await;
         testkit::account::new_recovery_codes(&mut owner.browser).await;
         let mut pending_browser = pending_sign_in(&app, OWNER).await;
-        for path in ["/sign-in", "/sign-in?with=recovery"] {
+        for path in ["/sign-in", "/sign-in?with=recovery", "/sign-in?with=access-code"] {
             crawler.page(&mut pending_browser, path).await;
         }
         owner.sign_in_again(&app, OWNER).await;

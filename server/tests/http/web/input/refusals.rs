@@ -404,6 +404,8 @@ async fn check_totp_account(app: &TestApp, collector: &mut ErrorCollector) {
                 ("/forms/account/release-address", "not reserved", &[("address", GRACE)]),
                 ("/forms/not-me/restore", "invalid", &[("ticket", "x")]),
                 ("/forms/recover", "invalid", &[("ticket", "x")]),
+                ("/forms/recover/address", "missing", &[("address", "")]),
+                ("/forms/recover/address", "malformed", &[("address", "ada")]),
                 ("/forms/invitation", "invalid", &[("ticket", "x")]),
                 ("/forms/account/keep-codes", "not the newest", &[("set", "x")]),
                 ("/forms/account/app-password", "duration", &[("name", "Calendar"), ("lifetime", "1")]),
@@ -438,6 +440,9 @@ async fn check_totp_account(app: &TestApp, collector: &mut ErrorCollector) {
                 ("/forms/sign-in/hotp", "gone", &[("code", "123456")]),
                 ("/forms/sign-in/security-key", "missing", &[("answer", "")]),
                 ("/forms/sign-in/recovery", "malformed", &[("code", "x")]),
+                ("/forms/sign-in/access-code", "missing", &[("access_code", "")]),
+                ("/forms/sign-in/access-code", "malformed", &[("access_code", "123456")]),
+                ("/forms/sign-in/access-code", "wrong", &[("access_code", "1234 5678 9012 3456 7890")]),
             ],
         )
         .await;

@@ -1,0 +1,121 @@
+//! The temporary access code of a recovery link. The state machine tests what voids it.
+
+use postern_core::model::Refusal;
+use postern_identity::backend::Settings;
+use postern_testing::Authenticator;
+
+use crate::harness::accounts::{
+    BOB, HOUR, MINUTE, WRONG_ACCESS_CODE, email_account, link_token_sent_to, with_key, with_totp,
+};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor, address};
+
+async fn issue_code(app: &TestApp, account: &str) -> String {
+    app.portal.admin.accounts().issue_recovery_link(&account).await.done().code.expose().clone()
+}
+
+/// Returns a browser that has read Ada's email code, and has used up its attempts.
+async fn guess_until_throttled(app: &TestApp) -> Visitor {
+    let guesser = app.visitor().await.begin_sign_in(ADA).await;
+    for _ in 0..10 {
+        assert!(matches!(guesser.submit_access_code(WRONG_ACCESS_CODE).await.refusal(), Refusal::Wrong { .. }));
+    }
+    guesser
+}
+
+#[tokio::test]
+async fn code_works_once_after_the_email_code_and_approves_a_new_key() {
+    let app = TestApp::open().await;
+    let (lost_device, _) = with_key(&app).await;
+    let code = issue_code(&app, ADA).await;
+    let ada = app.visitor().await;
+    assert_eq!(ada.submit_access_code(&code).await.refusal(), Refusal::NoSignIn);
+
+    let ada = ada.begin_sign_in(ADA).await;
+    let ada = ada.with_session(ada.submit_access_code(&code).await.done());
+    ada.register(&mut Authenticator::new(2)).await;
+
+    assert_eq!(ada.level().await, 3);
+    assert!(!lost_device.has_valid_session().await);
+    let listener = app.visitor().await.begin_sign_in(ADA).await;
+    assert!(matches!(listener.submit_access_code(&code).await.refusal(), Refusal::Wrong { .. }));
+}
+
+#[tokio::test]
+async fn guesses_are_slowed_down_across_sessions_and_do_not_void_the_code() {
+    let app = TestApp::open().await;
+    with_totp(&app).await;
+    let code = issue_code(&app, ADA).await;
+    let mut neighbour = app.visitor().await.begin_sign_in(ADA).await;
+    neighbour.context.network = guess_until_throttled(&app).await.context.network;
+
+    let until = app.now() + MINUTE * 5;
+    assert_eq!(neighbour.submit_access_code(&code).await.refusal(), Refusal::Throttled { until });
+
+    app.clock.set(until);
+    neighbour.submit_access_code(&code).await.done();
+}
+
+#[tokio::test]
+async fn guesses_do_not_delay_another_network() {
+    let app = TestApp::open().await;
+    with_totp(&app).await;
+    let code = issue_code(&app, ADA).await;
+    guess_until_throttled(&app).await;
+
+    app.visitor().await.begin_sign_in(ADA).await.submit_access_code(&code).await.done();
+}
+
+#[tokio::test]
+async fn guesses_do_not_delay_a_known_browser_in_the_same_network() {
+    let app = TestApp::open().await;
+    let (ada, _) = with_totp(&app).await;
+    let code = issue_code(&app, ADA).await;
+    let mut ada = ada.new_session().await.begin_sign_in(ADA).await;
+    ada.context.network = guess_until_throttled(&app).await.context.network;
+
+    ada.submit_access_code(&code).await.done();
+}
+
+#[tokio::test]
+async fn former_mailbox_cannot_redeem_the_code() {
+    let app = TestApp::open().await;
+    let (ada, _) = with_totp(&app).await;
+    ada.change_address(BOB).await;
+    let ticket = link_token_sent_to(&app, &address(ADA).to_string()).await;
+    let code = issue_code(&app, BOB).await;
+
+    let mut reader = app.visitor().await;
+    let pending = app.portal.reports.begin_address_restore(&reader.context, &ticket).await.done();
+    reader.context.session = pending.expect("a pending sign-in");
+
+    assert!(matches!(reader.submit_access_code(&code).await.refusal(), Refusal::Wrong { .. }));
+}
+
+#[tokio::test]
+async fn account_that_missed_its_enrolment_is_asked_for_the_code() {
+    let app = TestApp::with(Settings { require_second_factor: true, ..Settings::default() }).await;
+    email_account(&app).await;
+    app.advance(HOUR * 24 * 8);
+    let code = issue_code(&app, ADA).await;
+
+    let ada = app.visitor().await.begin_sign_in(ADA).await;
+    let ada = ada.with_session(ada.submit_access_code(&code).await.done());
+    ada.enrol_totp().await;
+
+    assert_eq!(ada.level().await, 2);
+}
+
+#[tokio::test]
+async fn trusted_browser_is_asked_for_the_code_only_after_the_recovery_page() {
+    let app = TestApp::open().await;
+    let (_, phone) = with_totp(&app).await;
+    let trusted = app.visitor().await.sign_in_and_trust(&phone).await;
+    let code = issue_code(&app, ADA).await;
+    let trusted = trusted.new_session().await.sign_in(ADA).await;
+
+    let ada = trusted.new_session().await;
+    app.portal.sign_in.begin_recovery_by_code(&ada.context, &address(ADA)).await.done();
+    app.advance(MINUTE);
+
+    ada.begin_sign_in(ADA).await.submit_access_code(&code).await.done();
+}
