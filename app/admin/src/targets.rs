@@ -182,5 +182,5 @@ pub(crate) fn account_mut(user: &mut User) -> Result<&mut Account, RequestRefusa
 
 /// Returns whether the account has a usable key with which its role works.
 pub fn has_confirmed_key(user: &User) -> bool {
-    user.factors.iter().any(|factor| assurance::is_confirmed_for_role(user, factor.id))
+    assurance::role_keys(user).next().is_some()
 }

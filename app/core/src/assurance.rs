@@ -8,7 +8,7 @@
 use crate::factor::{Unreadable, email_code, has_second_factor, is_second_factor, recovery_codes, security_key};
 use crate::model::{
     AdminToken, ChangeNumber, DeviceHandle, FactorId, FactorKind, FactorRecord, FactorStrength, FormerAddress, Issuer,
-    Proof, Refusal, SessionHandle, Timestamp, User,
+    KeyResponseError, OwnerConfirmation, Proof, Refusal, SessionHandle, Timestamp, User,
 };
 use crate::rules::level::Level;
 use crate::rules::step_up::{self, MAX_PROOF_AGE};
@@ -323,6 +323,9 @@ pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: imp
     let Some(account) = &mut user.account else { return };
     account.suspended.retain(|factor| !select(factor));
     account.revoke_admin_tokens_if(|token| ids.contains(&token.key));
+    if let Some(grant) = &mut account.role {
+        grant.owner_confirmations.retain(|confirmation| !ids.contains(&confirmation.key));
+    }
     for credential in credentials {
         account.remember_removed_credential(credential);
     }
@@ -405,9 +408,48 @@ pub fn upholds(user: Option<&User>, issuer: Issuer, now: Timestamp) -> bool {
 
 /// Returns whether the account's role works with this factor: a usable, approved key that was confirmed for the role.
 pub fn is_confirmed_for_role(user: &User, key: FactorId) -> bool {
-    !user.is_disabled()
-        && user.role().is_some_and(|grant| grant.confirmed_keys.contains(&key))
-        && is_approved_key(user, key)
+    !user.is_disabled() && user.role().is_some_and(|grant| grant.is_confirmed(key)) && is_approved_key(user, key)
+}
+
+/// Returns the keys with which the account's role works.
+pub fn role_keys(user: &User) -> impl Iterator<Item = &FactorRecord> {
+    user.factors.iter().filter(|factor| is_confirmed_for_role(user, factor.id))
+}
+
+/// Returns whether one of the [`role_keys`] can confirm `key` in this session. The session must have verified `key`, so
+/// that an owner cannot be talked into confirming somebody else's.
+pub fn can_confirm_for_role(user: &User, session: SessionHandle, key: FactorId) -> bool {
+    is_approved_key(user, key)
+        && !is_confirmed_for_role(user, key)
+        && user.proofs(session).iter().any(|proof| proof.factor == key)
+        && role_keys(user).next().is_some()
+}
+
+/// Confirms `key` for the account's role. The caller has verified an assertion that `signer` made for this purpose and
+/// this key: no earlier proof will do, however fresh.
+///
+/// # Errors
+///
+/// [`Refusal::NotEnrolled`] unless [`can_confirm_for_role`]; [`Refusal::BadAssertion`] unless the role works with
+/// `signer`.
+pub fn confirm_for_role(
+    user: &mut User,
+    session: SessionHandle,
+    key: FactorId,
+    signer: FactorId,
+    now: Timestamp,
+) -> Result<(), Refusal> {
+    if !can_confirm_for_role(user, session, key) {
+        return Err(Refusal::NotEnrolled);
+    }
+    if !is_confirmed_for_role(user, signer) {
+        return Err(Refusal::BadAssertion(KeyResponseError::UnknownKey));
+    }
+
+    let account = user.account.as_mut().ok_or(Refusal::NotEnrolled)?;
+    let grant = account.role.as_mut().ok_or(Refusal::NotEnrolled)?;
+    grant.owner_confirmations.push(OwnerConfirmation { key, change: account.changes.advance(now) });
+    Ok(())
 }
 
 /// Returns the admin tokens that work: neither they nor the account have expired, and the role still works with the key
@@ -431,14 +473,23 @@ pub fn is_suspect(factor: &FactorRecord, since: ChangeNumber) -> bool {
     factor.confirmed_at.is_some() && factor.kind != email_code::KIND && factor.provenance.added_by >= since
 }
 
+/// Returns whether the "This wasn't me" link for change `since` would undo the confirmation of `key` for the role.
+pub fn is_confirmation_suspect(user: &User, key: FactorId, since: ChangeNumber) -> bool {
+    user.role().is_some_and(|grant| grant.owner_confirmations.iter().any(|it| it.key == key && it.change >= since))
+}
+
 /// Applies "This wasn't me" from `address` for the change `since`: revokes all access, and suspends the factors and
-/// withdraws the invitations and recovery links of that change and later ones. Removes no confirmed factor and restores
-/// nothing.
+/// withdraws the invitations, recovery links and owner's confirmations of that change and later ones. Removes no confirmed
+/// factor and restores nothing.
 pub fn report(user: &mut User, address: FactorId, since: ChangeNumber, now: Timestamp) {
     remember_required_strength(user);
     revoke_access(user, None);
     let Some(account) = &mut user.account else { return };
     account.suspended.extend(user.factors.extract_if(.., |factor| is_suspect(factor, since)));
+    if let Some(grant) = &mut account.role {
+        // Whatever these keys have confirmed in turn is later still.
+        grant.owner_confirmations.retain(|confirmation| confirmation.change < since);
+    }
     account.forget_devices();
     account.changes.withdraw_since(since, now);
     account.changes.record_report(address, since, now);

@@ -211,8 +211,7 @@ impl Setup {
             self.check_available(&mut tx, new.id, &new.details).await?;
             let mut account = Account::new(new.details.user_name(), context.browser.language, now);
             account.display_name = Some(name.clone());
-            account.role =
-                Some(RoleGrant { role: Role::Administrator, confirmed_keys: vec![key.id], tokens: Vec::new() });
+            account.role = Some(RoleGrant { confirmed_keys: vec![key.id], ..RoleGrant::new(Role::Administrator) });
 
             let mut edit = self.users.create(&mut tx, new.id);
             edit.user.account = Some(account);

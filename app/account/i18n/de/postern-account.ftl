@@ -424,6 +424,7 @@ report-expired = Dieser Link funktioniert nicht mehr
     .next = Waren Sie etwas nicht, verwenden Sie den Link in der neuesten E-Mail dazu, oder melden Sie sich an und beenden Sie Ihre anderen Sitzungen.
 report-ends-sessions = Alle Sitzungen und begonnenen Anmeldungen enden, auch in diesem Browser. Keinem Browser wird mehr vertraut.
 report-will-suspend = „{ $name }“ wird ausgesetzt, bis Sie es prüfen.
+report-will-unconfirm = „{ $name }“ gilt erst nach einer neuen Bestätigung wieder für Ihre Rolle.
 report-will-need-recovery = Sie haben danach keinen nutzbaren zweiten Faktor. Zum Anmelden brauchen Sie einen Link zur Wiederherstellung. Wenden Sie sich dafür an { $contact }.
 
 ## Gate

@@ -424,6 +424,7 @@ report-expired = This link no longer works
     .next = If something wasn’t you, use the link in the newest email about it, or sign in and end your other sessions.
 report-ends-sessions = All sessions and sign-ins in progress end, including in this browser. No browser stays trusted.
 report-will-suspend = “{ $name }” is suspended until you review it.
+report-will-unconfirm = “{ $name }” stops working for your role until it is confirmed again.
 report-will-need-recovery = You will have no usable second factor. To sign in again, you will need a recovery link from { $contact }.
 
 ## Gate

@@ -424,6 +424,7 @@ report-expired = Ce lien ne fonctionne plus
     .next = Pour signaler une action, utilisez le lien du dernier e-mail qui la mentionne, ou connectez-vous et fermez vos autres sessions.
 report-ends-sessions = Toutes les sessions et connexions en cours seront interrompues, y compris dans ce navigateur. Tous les navigateurs de confiance seront révoqués.
 report-will-suspend = Le facteur « { $name } » sera suspendu jusqu’à ce que vous l’examiniez.
+report-will-unconfirm = La clé « { $name } » devra être confirmée à nouveau pour votre rôle.
 report-will-need-recovery = Vous n’aurez plus de second facteur utilisable. Pour vous reconnecter, vous devrez contacter { $contact } pour obtenir un lien de récupération.
 
 ## Gate

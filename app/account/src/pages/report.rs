@@ -142,6 +142,7 @@ fn confirmation(details: ReportLinkDetails, ticket: String, restore: Option<AnyV
         .chain((effects.app_passwords > 0).then(|| t!("report-removes-app-passwords")))
         .chain((effects.admin_tokens > 0).then(|| t!("end-sessions-admin-tokens")))
         .chain(effects.suspended.iter().map(|name| t!("report-will-suspend", name = name)))
+        .chain(effects.unconfirmed_keys.iter().map(|name| t!("report-will-unconfirm", name = name)))
         .chain(effects.needs_recovery.then(|| t!("report-will-need-recovery", contact = contact())));
     let consequences = consequences.map(|consequence| view! { <li>{consequence}</li> }).collect_view();
 

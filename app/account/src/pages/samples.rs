@@ -378,6 +378,7 @@ fn report(samples: &mut Samples) {
     let effects = |needs_recovery| ReportEffects {
         sessions_ended: 3,
         suspended: suspended(),
+        unconfirmed_keys: vec!["The spare key".to_owned()],
         app_passwords: 1,
         admin_tokens: 1,
         needs_recovery,

@@ -41,9 +41,7 @@ impl AccountService {
                 account.revoke_admin_tokens();
                 account.role = None;
             }
-            let (confirmed_keys, tokens) =
-                account.role.take().map(|it| (it.confirmed_keys, it.tokens)).unwrap_or_default();
-            account.role = Some(RoleGrant { role, confirmed_keys, tokens });
+            account.role.get_or_insert_with(|| RoleGrant::new(role)).role = role;
             if let Some(fingerprint) = fingerprint {
                 self.confirm_key(&mut edit, fingerprint)?;
             }

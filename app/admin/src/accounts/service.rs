@@ -188,6 +188,7 @@ impl AccountService {
         if let Some(grant) = &mut account_mut(user)?.role {
             grant.confirmed_keys.retain(|id| others.contains(id));
             grant.confirmed_keys.push(key.id);
+            grant.owner_confirmations.retain(|confirmation| confirmation.key != key.id);
             // The fingerprint stays out of the log, because whoever confirms a key must get it from its owner.
             let event = self.operator.event(Action::RoleKeyConfirmed).about(*id, user);
             effects.audit.push(event.detail(format_args!("{} ({})", key.name, key.id)));

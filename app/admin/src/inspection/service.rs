@@ -314,7 +314,7 @@ fn factor(user: &User, record: &FactorRecord, shows_fingerprint: bool) -> Result
         left: left.map(|codes| codes.remaining()),
         fingerprint: security_key::fingerprint(record).filter(|_| shows_fingerprint),
         needs_approval: record.provenance.needs_approval,
-        confirmed_for_role: user.role().is_some_and(|grant| grant.confirmed_keys.contains(&record.id)),
+        confirmed_for_role: user.role().is_some_and(|grant| grant.is_confirmed(record.id)),
         suspended: user.factor(record.id).is_none(),
     })
 }

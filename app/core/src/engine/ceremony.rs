@@ -13,7 +13,7 @@ use super::{
     refund_if_unverified, reject_not_enrolled,
 };
 use crate::factor::security_key::{KIND, State, usable_credentials};
-use crate::model::{KeyResponseError, Refusal, Timestamp};
+use crate::model::{FactorId, KeyResponseError, Refusal, Timestamp};
 use crate::port::{Count, Key, Window};
 use crate::rules::limits;
 
@@ -32,6 +32,8 @@ pub enum CeremonyKind {
     U2fRegistration,
     /// Authenticating with a security key over raw U2F.
     U2fAuthentication,
+    /// Confirming this key for the account's role, with another key.
+    RoleConfirmation(FactorId),
 }
 
 impl CeremonyKind {
@@ -40,7 +42,11 @@ impl CeremonyKind {
     }
 
     fn key<T>(self, slot: &str, challenge_hash: &str) -> RecordKey<T> {
-        RecordKey::new(slot, format_args!("{}/{challenge_hash}", self.name()), 4 * KIB)
+        let name = match self {
+            Self::RoleConfirmation(key) => format!("{}/{key}", self.name()),
+            _ => self.name().to_owned(),
+        };
+        RecordKey::new(slot, format_args!("{name}/{challenge_hash}"), 4 * KIB)
     }
 }
 

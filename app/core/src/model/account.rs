@@ -83,7 +83,7 @@ pub struct Account {
     pub has_had_second_factor: bool,
     /// Whether a passkey has been offered after a sign-in, which happens only once.
     pub was_offered_passkey: bool,
-    /// When the owner last answered the suggestion of a passkey with "Not now".
+    /// When the owner last answered the suggestion of a passkey or of another device with "Not now".
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub passkey_suggestion_dismissed_at: Option<Timestamp>,
     /// Factors suspended through a "This wasn't me" link. Stored separately, so that they cannot be used.
@@ -440,7 +440,7 @@ mod tests {
     /// Does not compile after a field is added. If that field gives access, add a `CredentialKind` for it.
     const _: fn(User, RoleGrant, Account) = |user, role, account| {
         let User { factors: _, sessions: _, account: _, subject: _ } = user;
-        let RoleGrant { role: _, confirmed_keys: _, tokens: _ } = role;
+        let RoleGrant { role: _, confirmed_keys: _, owner_confirmations: _, tokens: _ } = role;
         let Account {
             // These hold or validate credentials.
             invitation: _,

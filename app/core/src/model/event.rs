@@ -111,6 +111,8 @@ pub enum EventKind {
     Disowned,
     /// A security key was approved for level 3.
     KeyApproved,
+    /// The owner confirmed a security key for the account's role.
+    RoleKeyConfirmed,
     /// An operator issued a recovery link.
     RecoveryLinkIssued,
     /// A sign-in redeemed a recovery link.
@@ -194,7 +196,10 @@ impl fmt::Display for EventKind {
 impl EventKind {
     /// Returns whether the event adds or upgrades a factor, which its "This wasn't me" link would suspend.
     pub const fn adds_factor(self) -> bool {
-        matches!(self, Self::AccountMade | Self::Enrolled | Self::CodesRenewed | Self::KeyApproved)
+        matches!(
+            self,
+            Self::AccountMade | Self::Enrolled | Self::CodesRenewed | Self::KeyApproved | Self::RoleKeyConfirmed
+        )
     }
 
     /// Returns the log category of the event.
@@ -213,6 +218,7 @@ impl EventKind {
             | Self::Deleted
             | Self::Disowned
             | Self::KeyApproved
+            | Self::RoleKeyConfirmed
             | Self::RecoveryLinkIssued
             | Self::RecoveryLinkRedeemed
             | Self::AddressReleased

@@ -67,7 +67,7 @@ pub use key_error::KeyResponseError;
 pub use language::{Language, UnknownLanguage};
 pub use radius::{FAILURE_PERIOD, FAILURES_FOR_LOCKOUT, RadiusFailures, RadiusRefusal};
 pub use refusal::{Hint, NextAttempt, Refusal, SendLimit};
-pub use role::{AdminToken, AdminTokenValue, Permission, Role, RoleGrant, UnknownRole};
+pub use role::{AdminToken, AdminTokenValue, OwnerConfirmation, Permission, Role, RoleGrant, UnknownRole};
 pub use secret::Secret;
 pub use time::{InvalidTime, TimeBounds, Timestamp};
 pub use time_zone::{TimeZone, UnknownTimeZone};

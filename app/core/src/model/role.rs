@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr, VariantArray};
 use subtle::ConstantTimeEq as _;
 
-use super::{AppPasswordId, AppPasswordValue, FactorId, IdError, Secret, Timestamp, secret};
+use super::{AppPasswordId, AppPasswordValue, ChangeNumber, FactorId, IdError, Secret, Timestamp, secret};
 
 /// What an account may do in the admin console and API.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, EnumIter)]
@@ -93,10 +93,34 @@ impl Permission {
 pub struct RoleGrant {
     /// The role.
     pub role: Role,
-    /// The security keys that an administrator confirmed for the role. It works only with one of them.
+    /// The security keys that an operator confirmed for the role.
     pub confirmed_keys: Vec<FactorId>,
+    /// The security keys that the owner confirmed with a confirmed key. A "This wasn't me" report can undo these.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub owner_confirmations: Vec<OwnerConfirmation>,
     /// The account's tokens for the admin API, oldest first.
     pub tokens: Vec<AdminToken>,
+}
+
+impl RoleGrant {
+    /// Returns a grant that works with no key yet.
+    pub const fn new(role: Role) -> Self {
+        Self { role, confirmed_keys: Vec::new(), owner_confirmations: Vec::new(), tokens: Vec::new() }
+    }
+
+    /// Returns whether an operator or the owner has confirmed this key. The role works with no other.
+    pub fn is_confirmed(&self, key: FactorId) -> bool {
+        self.confirmed_keys.contains(&key) || self.owner_confirmations.iter().any(|it| it.key == key)
+    }
+}
+
+/// A security key that the owner of an account has confirmed for its role.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub struct OwnerConfirmation {
+    /// The key that was confirmed.
+    pub key: FactorId,
+    /// The number of the account change that confirmed it.
+    pub change: ChangeNumber,
 }
 
 /// A bearer token for the admin API. Only the hash of its secret is stored.

@@ -99,6 +99,7 @@ report-admin-tokens-revoked =
 report-secure-mailbox = Sichern Sie zuerst Ihr Postfach und ändern Sie sein Passwort. Wer es lesen kann, kann Ihre Codes verwenden.
 report-ask-support = Wird bei der Anmeldung ein zweiter Faktor verlangt, der nicht Ihnen gehört, oder können Sie sich etwas nicht erklären, wenden Sie sich an { $contact }.
 report-factor-suspended = „{ $name }“ wurde ausgesetzt.
+report-key-unconfirmed = „{ $name }“ ist nicht mehr für Ihre Rolle bestätigt.
 report-check-account = Melden Sie sich an und prüfen Sie Ihre Faktoren und die letzten Aktivitäten.
 
 ## Emails
@@ -212,6 +213,8 @@ notification-reported = Alle wurden von Ihrem Konto abgemeldet
 notification-key-approved = Ein Sicherheitsschlüssel Ihres Kontos wurde freigegeben
     .text = „{ $name }“ erreicht jetzt Stufe 3.
     .confirmed = Ein Betreiber hat bestätigt, dass „{ $name }“ Ihnen gehört. Falls Sie eine Rolle haben, funktioniert sie jetzt mit diesem Schlüssel.
+notification-role-key-confirmed = Ein Schlüssel wurde für Ihre Rolle bestätigt
+    .text = „{ $name }“ öffnet jetzt die Verwaltungskonsole. Er wurde mit einem anderen Ihrer Schlüssel bestätigt.
 notification-recovery-link-issued = Ein Betreiber hat einen Link zur Wiederherstellung erstellt
     .text = Sie erhalten ihn vom Betreiber, als Link oder als befristeten Zugangscode. Wir senden ihn nie per E-Mail. Er funktioniert einmal, 24 Stunden lang.
 notification-recovery-link-redeemed = Jemand hat einen Link zur Wiederherstellung verwendet

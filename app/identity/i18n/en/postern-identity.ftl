@@ -102,6 +102,7 @@ report-admin-tokens-revoked =
 report-secure-mailbox = Secure your mailbox first: change its password. Anyone who can read it can use your codes.
 report-ask-support = If signing in asks for a second factor that isn’t yours, or you find something that you can’t explain, contact { $contact }.
 report-factor-suspended = “{ $name }” was suspended.
+report-key-unconfirmed = “{ $name }” is no longer confirmed for your role.
 report-check-account = Sign in, then review your factors and recent activity.
 
 ## Emails
@@ -215,6 +216,8 @@ notification-reported = Everyone was signed out of your account
 notification-key-approved = A security key of your account was approved
     .text = “{ $name }” now gives level 3.
     .confirmed = An operator confirmed that “{ $name }” is yours. If you have a role, it now works with this key.
+notification-role-key-confirmed = A key was confirmed for your role
+    .text = “{ $name }” now opens the admin console. It was confirmed with another of your keys.
 notification-recovery-link-issued = An operator created a recovery link for your account
     .text = The operator will give it to you, as a link or as a temporary access code. We never send it by email. It works once, for 24 hours.
 notification-recovery-link-redeemed = Someone signed in with a recovery link

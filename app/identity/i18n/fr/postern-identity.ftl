@@ -107,6 +107,7 @@ report-admin-tokens-revoked =
 report-secure-mailbox = Sécurisez d’abord votre messagerie en changeant son mot de passe. Quiconque y a accès peut utiliser vos codes.
 report-ask-support = Si un second facteur qui n’est pas le vôtre vous est demandé à la connexion, ou si quelque chose vous semble anormal, contactez { $contact }.
 report-factor-suspended = Le facteur « { $name } » a été suspendu.
+report-key-unconfirmed = La clé « { $name } » n’est plus confirmée pour votre rôle.
 report-check-account = Connectez-vous, puis vérifiez vos facteurs et votre activité récente.
 
 ## Emails
@@ -220,6 +221,8 @@ notification-reported = Toutes les sessions de votre compte ont été fermées
 notification-key-approved = Une clé de sécurité de votre compte a été approuvée
     .text = « { $name } » donne désormais le niveau 3.
     .confirmed = Un administrateur a confirmé que « { $name } » vous appartient. Si vous avez un rôle, il fonctionne désormais avec cette clé.
+notification-role-key-confirmed = Une clé a été confirmée pour votre rôle
+    .text = « { $name } » ouvre désormais la console d’administration. Elle a été confirmée avec une autre de vos clés.
 notification-recovery-link-issued = Un administrateur a créé un lien de récupération pour votre compte
     .text = L’administrateur vous le remettra, sous forme de lien ou de code d’accès temporaire. Nous ne l’envoyons jamais par e-mail. Il ne sert qu’une fois et reste valable 24 heures.
 notification-recovery-link-redeemed = Quelqu’un s’est connecté avec un lien de récupération

@@ -184,6 +184,7 @@ impl From<EventKind> for Action {
             EventKind::AppPasswordCreated => Self::AppPasswordCreated,
             EventKind::AppPasswordRemoved => Self::AppPasswordRemoved,
             EventKind::RoleChanged => Self::RoleGranted,
+            EventKind::RoleKeyConfirmed => Self::RoleKeyConfirmed,
             EventKind::ApiKeyReceived => Self::ApiKeyHandedOver,
             EventKind::TokenAssigned => Self::HardwareTokenAssigned,
             EventKind::AdminTokenCreated => Self::AdminTokenCreated,

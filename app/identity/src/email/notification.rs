@@ -45,6 +45,8 @@ pub enum AccountChange {
     KeyApproved(String),
     /// An operator confirmed a key that was approved already, so there is nothing to report.
     KeyConfirmed(String),
+    /// The owner confirmed a key for the role.
+    RoleKeyConfirmed(String),
     RecoveryLinkIssued,
     RecoveryLinkRedeemed,
     AddressReleased(String),
@@ -90,6 +92,7 @@ impl AccountChange {
             Self::Deleted => EventKind::Deleted,
             Self::Reported(_) => EventKind::Disowned,
             Self::KeyApproved(_) | Self::KeyConfirmed(_) => EventKind::KeyApproved,
+            Self::RoleKeyConfirmed(_) => EventKind::RoleKeyConfirmed,
             Self::RecoveryLinkIssued => EventKind::RecoveryLinkIssued,
             Self::RecoveryLinkRedeemed => EventKind::RecoveryLinkRedeemed,
             Self::AddressReleased(_) => EventKind::AddressReleased,
@@ -115,6 +118,7 @@ impl AccountChange {
             | Self::KeySynced(name)
             | Self::KeyApproved(name)
             | Self::KeyConfirmed(name)
+            | Self::RoleKeyConfirmed(name)
             | Self::AddressReleased(name)
             | Self::AppPasswordCreated(name)
             | Self::AppPasswordRemoved(name)
@@ -152,6 +156,7 @@ impl AccountChange {
             }
             Self::KeyApproved(name) => t!("notification-key-approved", "text", name = name),
             Self::KeyConfirmed(name) => t!("notification-key-approved", "confirmed", name = name),
+            Self::RoleKeyConfirmed(name) => t!("notification-role-key-confirmed", "text", name = name),
             Self::RecoveryLinkIssued => t!("notification-recovery-link-issued", "text"),
             Self::RecoveryLinkRedeemed => t!("notification-recovery-link-redeemed", "text"),
             Self::AddressReleased(name) => t!("notification-address-released", "text", name = name),
@@ -190,6 +195,7 @@ fn title(kind: EventKind) -> String {
         EventKind::Deleted => t!("notification-deleted"),
         EventKind::Disowned => t!("notification-reported"),
         EventKind::KeyApproved => t!("notification-key-approved"),
+        EventKind::RoleKeyConfirmed => t!("notification-role-key-confirmed"),
         EventKind::RecoveryLinkIssued => t!("notification-recovery-link-issued"),
         EventKind::RecoveryLinkRedeemed => t!("notification-recovery-link-redeemed"),
         EventKind::AddressReleased => t!("notification-address-released"),
@@ -227,6 +233,9 @@ pub struct ReportEffects {
     pub sessions_ended: usize,
     /// The names of the factors that are suspended, including recovery codes.
     pub suspended: Vec<String>,
+    /// The names of the keys that stay usable, but no longer work for the account's role.
+    #[serde(default)]
+    pub unconfirmed_keys: Vec<String>,
     /// The number of app passwords that are revoked.
     pub app_passwords: usize,
     /// The number of admin tokens that are revoked.
@@ -241,6 +250,7 @@ impl ReportEffects {
     pub fn summary(&self) -> Vec<String> {
         let mut lines = vec![t!("report-sessions-ended", count = self.sessions_ended)];
         lines.extend(self.suspended.iter().map(|name| t!("report-factor-suspended", name = name)));
+        lines.extend(self.unconfirmed_keys.iter().map(|name| t!("report-key-unconfirmed", name = name)));
         lines.extend((self.app_passwords > 0).then(|| t!("report-app-passwords-removed", count = self.app_passwords)));
         lines.extend((self.admin_tokens > 0).then(|| t!("report-admin-tokens-revoked", count = self.admin_tokens)));
         lines

@@ -50,15 +50,20 @@ impl ReportTicket {
         if account.changes.is_reported(self.scope) {
             return Err(Refusal::LinkUsed);
         }
+
+        let since = self.first_reportable_change(user);
         let (suspect, older): (Vec<&FactorRecord>, _) =
-            user.factors.iter().partition(|factor| assurance::is_suspect(factor, self.first_reportable_change(user)));
+            user.factors.iter().partition(|factor| assurance::is_suspect(factor, since));
         let has_older_factor = older
             .iter()
             .any(|factor| factor.confirmed_at.is_some() && assurance::strength(factor) > FactorStrength::Mail);
+        let unconfirmed = older.iter().filter(|key| assurance::is_confirmation_suspect(user, key.id, since));
         let sessions = user.sessions.iter().filter_map(|session| session.origin.as_ref());
+
         Ok(ReportEffects {
             sessions_ended: sessions.filter(|origin| timeouts.is_live(origin, now)).count(),
             suspended: suspect.into_iter().map(|factor| factor.name.clone()).collect(),
+            unconfirmed_keys: unconfirmed.map(|key| key.name.clone()).collect(),
             app_passwords: account.app_passwords.len(),
             admin_tokens: assurance::valid_admin_tokens(user, now).count(),
             needs_recovery: assurance::requires_second_factor(user) && !has_older_factor,

@@ -47,6 +47,7 @@ fn changes() -> [AccountChange; 28] {
     let effects = ReportEffects {
         sessions_ended: 2,
         suspended: vec![name()],
+        unconfirmed_keys: Vec::new(),
         app_passwords: 1,
         admin_tokens: 1,
         needs_recovery: false,

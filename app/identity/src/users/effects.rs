@@ -211,7 +211,7 @@ impl<'a> Effects<'a> {
             | AccountChange::ApplicationLocked(_)
             | AccountChange::Reported(_)
             | AccountChange::AddressRestored(_) => false,
-            AccountChange::KeyApproved(_) => true,
+            AccountChange::KeyApproved(_) | AccountChange::RoleKeyConfirmed(_) => true,
             _ => !is_recovery && origin.source != EventSource::Operator,
         };
         let link = if is_reportable { report_link::new(backend, self.id, user, &origin, change.kind())? } else { None };

@@ -302,6 +302,7 @@ activity-unlocked = Konto von einem Betreiber entsperrt
 activity-deleted = Konto gelöscht
 activity-address-restored = E-Mail-Adresse wiederhergestellt
 activity-key-approved = Sicherheitsschlüssel freigegeben
+activity-role-key-confirmed = Schlüssel für die Rolle bestätigt
 activity-recovery-link-issued = Link zur Wiederherstellung von einem Betreiber erstellt
 activity-recovery-link-redeemed = Mit einem Link zur Wiederherstellung angemeldet
 activity-address-released = Frühere E-Mail-Adresse freigegeben

@@ -302,6 +302,7 @@ activity-unlocked = Account unlocked by an operator
 activity-deleted = Account deleted
 activity-address-restored = Email address restored
 activity-key-approved = Security key approved
+activity-role-key-confirmed = Key confirmed for the role
 activity-recovery-link-issued = Recovery link created by an operator
 activity-recovery-link-redeemed = Signed in with a recovery link
 activity-address-released = Former email address released

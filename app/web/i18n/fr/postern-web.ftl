@@ -302,6 +302,7 @@ activity-unlocked = Compte débloqué par un administrateur
 activity-deleted = Compte supprimé
 activity-address-restored = Adresse e-mail rétablie
 activity-key-approved = Clé de sécurité approuvée
+activity-role-key-confirmed = Clé confirmée pour le rôle
 activity-recovery-link-issued = Lien de récupération créé par un administrateur
 activity-recovery-link-redeemed = Connexion avec un lien de récupération
 activity-address-released = Ancienne adresse e-mail libérée

@@ -51,6 +51,10 @@ crate::pages! {
     ADD_FACTOR = "/account/add";
     /// Offers only a passkey.
     ADD_PASSKEY = "/account/add/passkey";
+    /// Sets up a phone or tablet from a device that is signed in.
+    ADD_DEVICE = "/account/add/device";
+    /// Confirms a further key for the account's role.
+    ROLE_KEY = "/account/role-key";
     ADD_APP = "/account/add/app";
     RESYNC_TOKEN = "/account/resync";
     /// Asks for the factor that an application will soon require.
