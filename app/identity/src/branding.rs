@@ -10,9 +10,13 @@ use sha2::{Digest as _, Sha256};
 /// The minimum contrast of text (WCAG 2.2, success criterion 1.4.3).
 const MIN_CONTRAST: f64 = 4.5;
 
-// The backgrounds of `style/tokens.css` on which the accent is hardest to read, and those of cards.
-const LIGHT_PAGE: Color = Color([0xf4, 0xf1, 0xea]);
+/// The contrast with a dark card that leaves [`MIN_CONTRAST`] on the tinted backgrounds of the dark theme.
+const DARK_CONTRAST: f64 = 7.0;
+
+// From `style/tokens.css`: the darkest background of the light theme, and the cards of the dark one.
+const LIGHT_SAND: Color = Color([0xe9, 0xe4, 0xd9]);
 const DARK_CARD: Color = Color([0x1b, 0x20, 0x1e]);
+const BLACK: Color = Color([0; 3]);
 const WHITE: Color = Color([0xff; 3]);
 
 /// The maximum size of a logo, in bytes.
@@ -92,6 +96,12 @@ impl Color {
         let channel = |index: usize| u16::from(self.0[index]) * (100 - percent) + u16::from(other.0[index]) * percent;
         Self(std::array::from_fn(|index| u8::try_from(channel(index) / 100).unwrap_or(u8::MAX)))
     }
+
+    /// Mixes in as little of `other` as it takes to reach a contrast with `background`.
+    fn mix_until_readable(self, other: Self, background: Self, contrast: f64) -> Self {
+        let mut shades = (0..100).map(|percent| self.mix(other, percent));
+        shades.find(|shade| shade.contrast(background) >= contrast).unwrap_or(other)
+    }
 }
 
 impl fmt::Display for Color {
@@ -108,15 +118,9 @@ pub struct Accent {
 }
 
 /// Error returned when parsing an [`Accent`] fails.
-#[derive(Debug, PartialEq, thiserror::Error)]
-pub enum InvalidAccent {
-    #[error("expected a colour such as #0e6656")]
-    Malformed,
-    #[error(
-        "the colour has a contrast of {0:.2}:1 with the page, and text needs {MIN_CONTRAST}:1; choose a darker one"
-    )]
-    LowContrast(f64),
-}
+#[derive(Debug, PartialEq, Eq, thiserror::Error)]
+#[error("expected a colour such as #0e6656")]
+pub struct InvalidAccent;
 
 impl Accent {
     /// Postern's own colours.
@@ -135,16 +139,15 @@ impl Accent {
 impl FromStr for Accent {
     type Err = InvalidAccent;
 
-    /// Parses `#rrggbb`, and lightens the colour until it can be read in the dark theme.
+    /// Parses `#rrggbb`, and derives a readable shade of the same hue for each theme.
     fn from_str(text: &str) -> Result<Self, InvalidAccent> {
         let bytes = text.strip_prefix('#').and_then(|hex| HEXLOWER.decode(hex.to_ascii_lowercase().as_bytes()).ok());
-        let light = Color(bytes.and_then(|bytes| bytes.try_into().ok()).ok_or(InvalidAccent::Malformed)?);
-        if light.contrast(LIGHT_PAGE) < MIN_CONTRAST {
-            return Err(InvalidAccent::LowContrast(light.contrast(LIGHT_PAGE)));
-        }
-        // 7:1 leaves enough contrast on tinted backgrounds.
-        let dark = (0..=100).map(|percent| light.mix(WHITE, percent)).find(|color| color.contrast(DARK_CARD) >= 7.0);
-        Ok(Self { light, dark: dark.unwrap_or(WHITE) })
+        let color = Color(bytes.and_then(|bytes| bytes.try_into().ok()).ok_or(InvalidAccent)?);
+
+        Ok(Self {
+            light: color.mix_until_readable(BLACK, LIGHT_SAND, MIN_CONTRAST),
+            dark: color.mix_until_readable(WHITE, DARK_CARD, DARK_CONTRAST),
+        })
     }
 }
 
@@ -156,20 +159,41 @@ fn fingerprint(content: &[u8]) -> String {
 mod tests {
     use super::*;
 
+    /// Returns the value of a variable of `style/tokens.css` in the light and the dark theme. Emails use the same.
+    fn token(name: &str) -> [Color; 2] {
+        let prefix = format!("--{name}: #");
+        let values = include_str!("../../../style/tokens.css").split(&prefix).skip(1);
+        let channels = values.map(|value| HEXLOWER.decode(&value.as_bytes()[..6]).expect("hex digits"));
+        let colors: Vec<Color> = channels.map(|bytes| Color(bytes.try_into().expect("three channels"))).collect();
+        colors.try_into().expect("two themes")
+    }
+
     #[test]
-    fn accepted_accent_is_readable_in_both_themes() {
-        for text in ["#000000", "#0000FF", "#b00020", "#6e6e6e", "#007a00"] {
-            let Accent { light, dark } = text.parse().expect(text);
-            assert!(light.contrast(light.mix(WHITE, 94)) >= MIN_CONTRAST, "{text}");
-            assert!(dark.contrast(dark.mix(DARK_CARD, 88)) >= MIN_CONTRAST, "{text}");
+    fn any_accent_is_readable_on_every_background_of_both_themes() {
+        let backgrounds = ["stone", "slab", "sand", "amber-wash", "rust-wash", "on-patina"].map(token);
+
+        for rgb in (0..0xff_ffff).step_by(9_973).chain([0x00_78d4, 0x63_5bff, 0xe3_0613, 0xff_ff00, 0xff_ffff]) {
+            let text = format!("#{rgb:06x}");
+            let Accent { light, dark } = text.parse().expect("a colour");
+            let washes = [light.mix(WHITE, 94), dark.mix(DARK_CARD, 88)];
+
+            for [in_light, in_dark] in backgrounds.into_iter().chain([washes]) {
+                assert!(light.contrast(in_light) >= MIN_CONTRAST, "{text} on {in_light}");
+                assert!(dark.contrast(in_dark) >= MIN_CONTRAST, "{text} on {in_dark}");
+            }
         }
     }
 
     #[test]
-    fn pale_or_malformed_accent_is_rejected() {
-        assert!(matches!("#ffcc00".parse::<Accent>(), Err(InvalidAccent::LowContrast(contrast)) if contrast < 1.5));
+    fn accent_is_unchanged_in_a_theme_where_it_is_readable() {
+        assert_eq!("#1D4F91".parse::<Accent>().expect("a colour").light.to_string(), "#1d4f91");
+        assert_eq!("#ffcc00".parse::<Accent>().expect("a colour").dark.to_string(), "#ffcc00");
+    }
+
+    #[test]
+    fn malformed_accent_is_rejected() {
         for text in ["", "red", "#fff", "0e6656", "#0e6656;}"] {
-            assert_eq!(text.parse::<Accent>(), Err(InvalidAccent::Malformed), "{text}");
+            assert_eq!(text.parse::<Accent>(), Err(InvalidAccent), "{text}");
         }
     }
 

@@ -191,7 +191,7 @@ settings! {
         logo: Option<Logo> = optional("portal.logo_file", parse::logo),
         /// Image that replaces `portal.logo_file` on pages in the dark theme. If unset, the logo gets a light background.
         logo_dark: Option<Logo> = optional("portal.logo_dark_file", parse::logo),
-        /// Colour of links and buttons, such as `#0e6656`. It needs a contrast of 4.5:1 with the light page.
+        /// Colour of links and buttons, such as `#0e6656`. It is darkened or lightened until it is readable.
         accent: Option<Accent> = optional("portal.accent", parse::accent),
     }
 }
