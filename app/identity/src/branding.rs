@@ -5,6 +5,7 @@ use std::str::FromStr;
 use std::sync::Arc;
 
 use data_encoding::HEXLOWER;
+use roxmltree::{Document, ParsingOptions};
 use sha2::{Digest as _, Sha256};
 
 /// The minimum contrast of text (WCAG 2.2, success criterion 1.4.3).
@@ -22,12 +23,22 @@ const WHITE: Color = Color([0xff; 3]);
 /// The maximum size of a logo, in bytes.
 const MAX_LOGO_BYTES: usize = 256 << 10;
 
+/// The ratio of width to height from which a logo is taken to spell the organisation's name.
+const WORDMARK_ASPECT_RATIO: f64 = 2.0;
+
 #[derive(Clone, Debug, Default)]
 pub struct Branding {
     pub logo: Option<Logo>,
     /// Replaces `logo` on pages in the dark theme.
     pub logo_dark: Option<Logo>,
     pub accent: Option<Accent>,
+}
+
+impl Branding {
+    /// Returns whether the logo spells the organisation's name, which is then not repeated beside it.
+    pub fn has_wordmark(&self) -> bool {
+        self.logo.as_ref().is_some_and(|logo| logo.is_wordmark)
+    }
 }
 
 /// An image that replaces Postern's mark.
@@ -37,6 +48,7 @@ pub struct Logo {
     pub path: String,
     pub media_type: &'static str,
     pub content: Arc<[u8]>,
+    is_wordmark: bool,
 }
 
 /// Error returned when a file cannot be used as a logo.
@@ -57,10 +69,13 @@ impl Logo {
             _ if str::from_utf8(content).is_ok_and(|text| text.contains("<svg")) => ("image/svg+xml", "svg"),
             _ => return Err(InvalidLogo),
         };
+        let aspect_ratio = raster_aspect_ratio(content).or_else(|| svg_aspect_ratio(content));
+
         Ok(Self {
             path: format!("/assets/logo.{}.{extension}", fingerprint(content)),
             media_type,
             content: content.into(),
+            is_wordmark: aspect_ratio.is_some_and(|ratio| ratio >= WORDMARK_ASPECT_RATIO),
         })
     }
 }
@@ -69,6 +84,30 @@ impl fmt::Debug for Logo {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.path)
     }
+}
+
+fn raster_aspect_ratio(content: &[u8]) -> Option<f64> {
+    let size = imagesize::blob_size(content).ok()?;
+    let pixels = |length: usize| u32::try_from(length).ok().map(f64::from);
+    Some(pixels(size.width)? / pixels(size.height)?)
+}
+
+/// Uses `width` and `height` unless they are relative, and otherwise `viewBox` (SVG 2 §8.12).
+fn svg_aspect_ratio(content: &[u8]) -> Option<f64> {
+    // Drawing programs write a DTD.
+    let options = ParsingOptions { allow_dtd: true, ..ParsingOptions::default() };
+    let document = Document::parse_with_options(str::from_utf8(content).ok()?, options).ok()?;
+    let root = document.root_element();
+
+    let length = |name: &str| root.attribute(name)?.trim_end_matches(char::is_alphabetic).parse::<f64>().ok();
+    if let (Some(width), Some(height)) = (length("width"), length("height")) {
+        return Some(width / height);
+    }
+
+    let view_box = root.attribute("viewBox")?.split([' ', ',']);
+    let numbers: Vec<f64> = view_box.filter_map(|number| number.parse().ok()).collect();
+    let [_, _, width, height] = numbers[..] else { return None };
+    Some(width / height)
 }
 
 /// An sRGB colour.
@@ -194,6 +233,22 @@ mod tests {
     fn malformed_accent_is_rejected() {
         for text in ["", "red", "#fff", "0e6656", "#0e6656;}"] {
             assert_eq!(text.parse::<Accent>(), Err(InvalidAccent), "{text}");
+        }
+    }
+
+    #[test]
+    fn only_a_wide_logo_is_a_wordmark() {
+        let cases: [(&[u8], bool); 7] = [
+            (b"\x89PNG\r\n\x1a\n\0\0\0\x0dIHDR\0\0\0\x40\0\0\0\x20", true),
+            (b"\x89PNG\r\n\x1a\n\0\0\0\x0dIHDR\0\0\0\x3f\0\0\0\x20", false),
+            (br#"<svg width="52.5mm" height="10mm"/>"#, true),
+            (br#"<!DOCTYPE svg><svg width="100%" height="100%" viewBox="0, 0, 200, 40"/>"#, true),
+            (br#"<svg width="40" height="40" viewBox="0 0 200 40"/>"#, false),
+            (br#"<svg viewBox="0 0 48 40"/>"#, false),
+            (b"<svg/>", false),
+        ];
+        for (content, expected) in cases {
+            assert_eq!(Logo::new(content).expect("a logo").is_wordmark, expected, "{}", content.escape_ascii());
         }
     }
 

@@ -157,6 +157,7 @@ pub fn routes<S: Clone + Send + Sync + 'static>(branding: &Branding) -> (Router<
         accent: accent.as_ref().map(|(path, _)| path.clone()),
         logo: branding.logo.as_ref().map(|logo| logo.path.clone()),
         logo_dark: branding.logo_dark.as_ref().map(|logo| logo.path.clone()),
+        has_wordmark: branding.has_wordmark(),
         card_stylesheet: path("card.css").to_owned(),
         site_stylesheet: path("site.css").to_owned(),
         employee_stylesheet: path("employee.css").to_owned(),

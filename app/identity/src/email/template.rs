@@ -78,6 +78,7 @@ struct Html<'a> {
     portal: &'a str,
     /// The URL of the operator's logo.
     logo: Option<String>,
+    has_wordmark: bool,
     accent: Accent,
     subject: &'a str,
     language: Language,
@@ -96,7 +97,16 @@ impl Content {
         let text = Secret::new(PlainText { email: self, sender }.to_string());
         let logo = branding.logo.as_ref().map(|logo| format!("{origin}{}", logo.path));
         let accent = branding.accent.unwrap_or(Accent::DEFAULT);
-        let html = Html { email: self, sender, portal, logo, accent, subject: &subject, language: i18n::current() };
+        let html = Html {
+            email: self,
+            sender,
+            portal,
+            logo,
+            has_wordmark: branding.has_wordmark(),
+            accent,
+            subject: &subject,
+            language: i18n::current(),
+        };
         let html = Secret::new(html.to_string());
         let expires_at = created_at + ttl;
         Email {

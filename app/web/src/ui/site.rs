@@ -111,6 +111,8 @@ pub struct Assets {
     pub logo: Option<String>,
     /// The operator's logo for the dark theme.
     pub logo_dark: Option<String>,
+    /// Whether the logo spells the portal's name.
+    pub has_wordmark: bool,
     pub icon: String,
     /// The icon on home screens.
     pub touch_icon: String,
