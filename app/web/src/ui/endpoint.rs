@@ -30,7 +30,7 @@ use super::document::to_html;
 use super::error_page::{ErrorPage, error_reply};
 use super::flash::FormRefusal;
 use super::form::FormBody;
-use super::multipart;
+use super::multipart::{self, FileKind};
 use super::path::{self, Page};
 use super::pending_step_up::{PendingStepUp, handle_refusal};
 use super::refused_form::{ActionSummary, RefusedForm};
@@ -76,8 +76,8 @@ pub(super) struct FormHandler {
     /// The page to redirect to on error. `None` for sessionless forms.
     pub page: Option<Page>,
     pub echoed: Vec<&'static str>,
-    /// Whether the body may be large, and `multipart/form-data`.
-    pub accepts_file: bool,
+    /// If set, the body may be large, and `multipart/form-data`.
+    pub file: Option<FileKind>,
     pub accepts_expired_token: bool,
     pub summarize: Option<Summarizer>,
 }
@@ -221,8 +221,8 @@ impl Endpoint<FormHandler> {
         if body.len() > multipart::MAX_PUBLIC_BYTES && !site.demo && !has_role(&parts).await {
             return StatusCode::PAYLOAD_TOO_LARGE.into_response();
         }
-        let body = match multipart::boundary(&parts.headers).filter(|_| self.handler.accepts_file) {
-            Some(boundary) => match multipart::to_urlencoded(boundary, body).await {
+        let body = match multipart::boundary(&parts.headers).zip(self.handler.file) {
+            Some((boundary, kind)) => match multipart::to_urlencoded(boundary, body, kind).await {
                 Some(body) => body,
                 None => return StatusCode::BAD_REQUEST.into_response(),
             },

@@ -5,6 +5,7 @@ use std::future::ready;
 use std::str::FromStr;
 
 use axum::body::Bytes;
+use data_encoding::BASE64URL_NOPAD;
 use http::Method;
 use leptos::server_fn::client::Client;
 use leptos::server_fn::server::Server;
@@ -79,6 +80,11 @@ impl Input {
     /// Returns the trimmed text, unless it is blank.
     pub fn optional(&self) -> Option<&str> {
         Some(self.text().trim()).filter(|text| !text.is_empty())
+    }
+
+    /// Returns the file of a [binary upload](super::Routes::binary_upload_form), or `None` if the field is no file.
+    pub fn bytes(&self) -> Option<Vec<u8>> {
+        BASE64URL_NOPAD.decode(self.text().as_bytes()).ok()
     }
 
     /// Returns this field, or `other` if this one is blank.

@@ -1,8 +1,9 @@
-//! Forms that upload a text file (RFC 7578). They are converted to URL-encoded forms, in which the file is a field.
+//! Forms that upload a file (RFC 7578). They are converted to URL-encoded forms, in which the file is a field.
 
 use std::convert::Infallible;
 
 use axum::body::Bytes;
+use data_encoding::BASE64URL_NOPAD;
 use futures::stream;
 use http::HeaderMap;
 use multer::Multipart;
@@ -16,20 +17,33 @@ const MAX_FIELDS: usize = 64;
 /// The largest form that is decoded for somebody without a role. Decoding can take ten times its size in memory.
 pub(super) const MAX_PUBLIC_BYTES: usize = 64 * 1024;
 
+/// How an uploaded file becomes the value of a field.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum FileKind {
+    /// By [`decode_text`].
+    Text,
+    /// As base64url, for [`Input::bytes`](super::Input::bytes).
+    Binary,
+}
+
 /// Returns the boundary if the body is `multipart/form-data`.
 pub(super) fn boundary(headers: &HeaderMap) -> Option<String> {
     multer::parse_boundary(header::text(headers, "content-type")).ok()
 }
 
 /// Returns `None` if the body is malformed or has too many fields.
-pub(super) async fn to_urlencoded(boundary: String, body: Bytes) -> Option<Bytes> {
+pub(super) async fn to_urlencoded(boundary: String, body: Bytes, kind: FileKind) -> Option<Bytes> {
     let mut multipart = Multipart::new(stream::iter([Ok::<_, Infallible>(body)]), boundary);
     let mut fields = Vec::new();
     while let Some(field) = multipart.next_field().await.ok()? {
         if fields.len() == MAX_FIELDS {
             return None;
         }
-        fields.push((field.name()?.to_owned(), decode_text(&field.bytes().await.ok()?)));
+
+        let name = field.name()?.to_owned();
+        let is_binary = kind == FileKind::Binary && field.file_name().is_some();
+        let bytes = field.bytes().await.ok()?;
+        fields.push((name, if is_binary { BASE64URL_NOPAD.encode(&bytes) } else { decode_text(&bytes) }));
     }
     Some(Serializer::new(String::new()).extend_pairs(fields).finish().into())
 }
@@ -67,7 +81,7 @@ mod tests {
     #[tokio::test]
     async fn file_becomes_a_field_and_truncated_body_is_rejected() {
         let part = "--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.csv\"\r\n\r\na,b&c\r\n";
-        let convert = async |body: String| to_urlencoded("b".to_owned(), body.into()).await;
+        let convert = async |body: String| to_urlencoded("b".to_owned(), body.into(), FileKind::Text).await;
         assert_eq!(convert(format!("{part}--b--\r\n")).await.as_deref(), Some(&b"file=a%2Cb%26c"[..]));
         assert_eq!(convert(part.to_owned()).await, None);
         assert_eq!(convert(part.repeat(MAX_FIELDS + 1) + "--b--\r\n").await, None);

@@ -16,6 +16,7 @@ use serde::de::DeserializeOwned;
 use super::context::SessionPolicy;
 use super::endpoint::{Endpoint, FormHandler, PageHandler};
 use super::form::{HtmlForm, action, decode};
+use super::multipart::FileKind;
 use super::path::Page;
 use super::refused_form::ActionSummary;
 use super::reply::{Reply, UiError, UiResult};
@@ -114,11 +115,20 @@ impl Routes {
         self.add_form::<F>(SessionPolicy::Required, action::<F>(scope), Some(page), echoed)
     }
 
-    /// Like [`form`](Self::form), for a form with a file: its body may be large. Render it with `multipart=true`.
+    /// Like [`form`](Self::form), for a form with a text file: its body may be large. Render it with `multipart=true`.
     pub fn upload_form<F: ServerForm>(self, page: Page, echoed: &[&'static str]) -> Self {
+        self.add_upload_form::<F>(FileKind::Text, page, echoed)
+    }
+
+    /// Like [`upload_form`](Self::upload_form), for a file that is read with [`Input::bytes`](super::Input::bytes).
+    pub fn binary_upload_form<F: ServerForm>(self, page: Page, echoed: &[&'static str]) -> Self {
+        self.add_upload_form::<F>(FileKind::Binary, page, echoed)
+    }
+
+    fn add_upload_form<F: ServerForm>(self, kind: FileKind, page: Page, echoed: &[&'static str]) -> Self {
         let mut upload = Self::new().form::<F>(page, echoed);
         for form in &mut upload.forms {
-            form.handler.accepts_file = true;
+            form.handler.file = Some(kind);
         }
         self.merge(upload)
     }
@@ -162,7 +172,7 @@ impl Routes {
             run,
             page,
             echoed: echoed.to_vec(),
-            accepts_file: false,
+            file: None,
             accepts_expired_token: false,
             summarize: None,
         };
@@ -305,7 +315,7 @@ impl Routes {
         for form in std::mem::take(&mut self.forms) {
             let has_page = page_paths.contains(&form.path);
             let path = form.path.clone();
-            self = if form.handler.accepts_file {
+            self = if form.handler.file.is_some() {
                 self.api(ApiRouter::new().route(&path, form.into_route(has_page)).with_large_bodies())
             } else {
                 self.route(&path, form.into_route(has_page))
