@@ -1,6 +1,6 @@
 //! The refusals of the use cases for applications.
 
-use postern_identity::applications::{HostProblem, InvalidField};
+use postern_identity::applications::{HostProblem, IconImage, InvalidField, InvalidIcon};
 use postern_web::api::problem_kind::BAD_SETTING;
 use postern_web::api::{Problem, ToProblem};
 use serde::{Deserialize, Serialize};
@@ -24,6 +24,7 @@ pub enum ApplicationRefusal {
     NameTaken,
     TooMany,
     Invalid(InvalidField),
+    InvalidIcon(InvalidIcon),
     /// No account has this address, which is an entry of `who`.
     UnknownAddress(String),
     InvalidHost {
@@ -62,6 +63,11 @@ impl ApplicationRefusal {
             Self::NameTaken => t!("admin-refusal-application-name"),
             Self::TooMany => t!("admin-refusal-too-many-applications", count = MAX_APPLICATIONS),
             Self::Invalid(field) => invalid_because(field.name(), &field.expectation()),
+            Self::InvalidIcon(InvalidIcon::Format) => t!("admin-refusal-icon-format"),
+            Self::InvalidIcon(InvalidIcon::FileSize) => t!("admin-refusal-icon-file-size", size = IconImage::MAX_KIB),
+            Self::InvalidIcon(InvalidIcon::Dimensions) => {
+                t!("admin-refusal-icon-dimensions", pixels = IconImage::MAX_PIXELS)
+            }
             Self::UnknownAddress(address) => {
                 invalid_because("who", &t!("admin-refusal-unknown-address", address = address))
             }
@@ -87,9 +93,11 @@ impl ToProblem for ApplicationRefusal {
             Self::ReadOnly => APPLICATION_READ_ONLY,
             Self::NameTaken => APPLICATION_NAME_TAKEN,
             Self::TooMany => TOO_MANY_APPLICATIONS,
-            Self::Invalid(_) | Self::UnknownAddress(_) | Self::InvalidHost { .. } | Self::RadiusClientTaken { .. } => {
-                BAD_SETTING
-            }
+            Self::Invalid(_)
+            | Self::InvalidIcon(_)
+            | Self::UnknownAddress(_)
+            | Self::InvalidHost { .. }
+            | Self::RadiusClientTaken { .. } => BAD_SETTING,
             Self::GateNeedsHttps => HTTPS_REQUIRED,
             Self::NoSecret => NO_SECRET,
             Self::PreviousSecretExists => PREVIOUS_SECRET_EXISTS,

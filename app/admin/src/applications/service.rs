@@ -7,10 +7,10 @@ use postern_core::engine::Transaction;
 use postern_core::model::Permission::{ManageApplications, ReadAccounts};
 use postern_core::model::{GroupId, GroupName, Secret, Timestamp};
 use postern_identity::applications::{
-    AccessVerdict, Application, ApplicationFields, Catalog, Connection, InvalidField, Monitor, Registry, SecretHash,
-    Source, changed_values, is_local_url,
+    AccessVerdict, Application, ApplicationFields, Catalog, Connection, IconImage, InvalidField, Monitor, Registry,
+    SecretHash, Source, changed_values, is_local_url, tables,
 };
-use postern_identity::audit::{Action, AuditEvent, AuditLog, detail};
+use postern_identity::audit::{Action, AuditEvent, AuditLog, AuditValue, detail};
 use postern_identity::backend::Backend;
 use postern_identity::users::{People, UserRepository};
 use postern_sso::oidc::{Claims, Provider};
@@ -231,6 +231,40 @@ impl ApplicationService {
             self.stage_application(&mut tx, &stored, event.detail(changed_settings(current, &changed))).await?;
             if tx.commit().await?.is_done() {
                 return Ok(change);
+            }
+        }
+    }
+
+    /// Sets the icon of an application, or removes it.
+    ///
+    /// # Errors
+    /// Fails if the operator may not manage applications, the file cannot be an icon, or the application is not in the
+    /// store.
+    pub async fn set_icon(&self, application: &str, file: Option<Vec<u8>>) -> Result<()> {
+        self.operator.require(ManageApplications)?;
+        let image = file.map(IconImage::new).transpose().map_err(ApplicationRefusal::InvalidIcon)?;
+        let icon_id = image.is_some().then(|| HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>()));
+
+        let mut tx = self.backend.begin();
+        loop {
+            let catalog = self.registry.read(&mut tx).await?;
+            let current = find_stored(&catalog, application)?;
+            if current.icon_id == icon_id {
+                return Ok(());
+            }
+
+            let key = tables::icon(&current.id);
+            match &image {
+                Some(image) => tx.put(&key, image, None)?,
+                None => tx.delete(&key),
+            }
+
+            let changed = Application { icon_id: icon_id.clone(), ..current.clone() };
+            let mut event = self.application_event(Action::ApplicationChanged, &changed).detail("icon");
+            event.values = vec![AuditValue::change("icon", current.icon_id.as_deref(), icon_id.as_deref())];
+            self.stage_application(&mut tx, &with_group_ids(&catalog, &changed)?, event).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
             }
         }
     }

@@ -22,6 +22,9 @@ pub struct Application<G = GroupName, C = Connection<G>> {
     pub source: Source,
     pub name: String,
     pub description: Option<String>,
+    /// Identifies the uploaded icon in its URL. It is random, and new for each upload.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub icon_id: Option<String>,
     /// Where people open the application, if that does not follow from its connection.
     pub url: Option<String>,
     /// Who is admitted, at which level and with how fresh a proof. Path rules can differ.
@@ -111,6 +114,7 @@ impl<G, C> Application<G, C> {
             source: self.source,
             name: self.name.clone(),
             description: self.description.clone(),
+            icon_id: self.icon_id.clone(),
             url: self.url.clone(),
             requirement: self.requirement.map_groups(convert),
             upcoming_level: self.upcoming_level,

@@ -39,6 +39,8 @@ pub struct Catalog {
     applications: Vec<Arc<Application>>,
     by_id: HashMap<String, Arc<Application>>,
     clients: HashMap<String, Arc<OpenIdApplication>>,
+    /// By the name of the application. No two stored ones share it.
+    icon_ids: HashMap<String, String>,
     stored_hosts: HashMap<String, StoredHost>,
     /// The source ranges of all RADIUS clients, narrowest first.
     radius_clients: Vec<(IpNet, Arc<Application>)>,
@@ -106,6 +108,7 @@ impl Catalog {
 
         Self {
             portal_host: origin.map(|origin| origin.host().to_owned()).unwrap_or_default(),
+            icon_ids: applications.iter().filter_map(|it| Some((it.name.clone(), it.icon_id.clone()?))).collect(),
             stored_hosts: stored_hosts(&applications, &declarations.gate.rules),
             radius_clients: radius_clients(&applications),
             rule_index: RuleIndex::new(&applications),
@@ -145,6 +148,11 @@ impl Catalog {
     pub fn find(&self, text: &str) -> Option<&Application> {
         let name = text.to_lowercase();
         self.by_id.get(text).map(Arc::as_ref).or_else(|| self.applications().find(|it| it.audit_name() == name))
+    }
+
+    /// Returns the id of the icon of the application with exactly this name.
+    pub fn icon_id(&self, name: &str) -> Option<&str> {
+        self.icon_ids.get(name).map(String::as_str)
     }
 
     /// Returns the application with this client id, which is untrusted input.

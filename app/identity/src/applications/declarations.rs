@@ -103,6 +103,7 @@ fn describe_host(gate: &GateSettings, host: &HostPattern) -> Application {
         description: None,
         url: None,
         requirement,
+        icon_id: None,
         upcoming_level: None,
         restrictions: Vec::new(),
         sent_groups: sent_groups.map(|(_, list)| list.clone()).unwrap_or_default(),

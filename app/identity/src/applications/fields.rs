@@ -172,6 +172,7 @@ impl ApplicationFields {
 
         let mut changed = Application {
             upcoming_level,
+            icon_id: current.icon_id.clone(),
             restrictions: current.restrictions.clone(),
             ..fields.application(current.id.clone(), current.source, connection)?
         };
@@ -253,6 +254,7 @@ impl ApplicationFields {
                 allows_app_passwords: self.allow_app_passwords.unwrap_or_default(),
                 otherwise: None,
             },
+            icon_id: None,
             upcoming_level: None,
             restrictions: Vec::new(),
             sent_groups: optional(self.send_groups.as_deref(), SentGroups::parse, InvalidField::SendGroups)?

@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `application` | what all applications have |
 //! | `openid`, `scope`, `algorithm`, `proxy`, `radius` | their connections: OpenID Connect, a reverse proxy or RADIUS |
+//! | `icon` | the image that stands for one |
 //! | `recipe` | the recipe with which one was added |
 //! | `restriction` | the stricter settings that older OpenID grants must still meet |
 //! | `sent_groups` | the groups that an application receives |
@@ -25,6 +26,7 @@ mod catalog;
 mod declarations;
 mod fields;
 mod groups;
+mod icon;
 mod invalid_field;
 mod level_3;
 mod lists;
@@ -50,6 +52,7 @@ pub use declarations::{Declarations, GateSettings, RemoteUser};
 pub use fields::{ApplicationFields, PathRuleFields};
 pub use fields::{DEFAULT_LEVEL, MAX_MEMBERS, changed_values, checked_description};
 pub use groups::Groups;
+pub use icon::{IconImage, InvalidIcon};
 pub use invalid_field::InvalidField;
 pub use monitor::Monitor;
 pub use openid::OpenIdConnection;

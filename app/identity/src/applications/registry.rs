@@ -17,6 +17,7 @@ use super::catalog::{Catalog, StoredRecords};
 use super::declarations::Declarations;
 use super::fields::changed_values;
 use super::groups::Groups;
+use super::icon::IconImage;
 use super::tables::{self, DeclaredApplication, DeclaredApplications};
 use crate::audit::{Action, Actor, AuditLog, AuditedApplication};
 use crate::backend::Backend;
@@ -126,6 +127,20 @@ impl Registry {
             None if Application::is_client_id(client_id) => self.refresh().await?.client(client_id),
             found => Ok(found),
         }
+    }
+
+    /// Returns the icon with this id, which is untrusted input. One that was just uploaded on another instance is
+    /// found too.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the icon's record is unreadable.
+    pub async fn load_icon(&self, icon_id: &str) -> Result<Option<IconImage>, InternalError> {
+        let catalog = self.refresh().await?;
+        let owner = catalog.applications().find(|it| it.icon_id.as_deref() == Some(icon_id));
+        let Some(owner) = owner else { return Ok(None) };
+
+        let found = self.backend.records.load(&tables::icon(&owner.id), self.backend.now()).await?;
+        Ok(found.map(|(image, _)| image))
     }
 
     /// Returns how often this process has seen an OpenID Connect application get stricter: by a change in the store or
@@ -259,12 +274,13 @@ impl Registry {
         self.mark_changed(tx)
     }
 
-    /// Deletes an application, with what is known about its requests.
+    /// Deletes an application, with its icon and what is known about its requests.
     ///
     /// # Errors
     /// Fails only if the catalog's marker cannot be sealed.
     pub fn delete_application(&self, tx: &mut Transaction<'_>, id: &str) -> Result<(), InternalError> {
         tx.delete(&tables::application(id));
+        tx.delete(&tables::icon(id));
         tx.delete(&tables::last_request(id));
         tx.clear_log(tables::refused_accounts(id).untyped());
         tx.clear_log(tables::refused_requests(id).untyped());

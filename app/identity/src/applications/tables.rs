@@ -9,6 +9,7 @@ use postern_core::port::{IndexRange, Key, Order};
 use serde::{Deserialize, Serialize};
 
 use super::application::Application;
+use super::icon::IconImage;
 
 const APPLICATIONS: &str = "application";
 const GROUPS: &str = "group";
@@ -64,6 +65,11 @@ pub fn is_application(key: &Key) -> bool {
 /// The first page of the stored applications.
 pub(super) fn applications() -> IndexRange {
     first_page(APPLICATIONS)
+}
+
+/// The icon of the stored application with this id. It is a record of its own, so that the catalog does not load it.
+pub fn icon(id: &str) -> RecordKey<IconImage> {
+    RecordKey::new(slot(), format_args!("application-icon/{id}"), (IconImage::MAX_KIB + 1) * KIB)
 }
 
 /// A group, or `None` as the tombstone of a deleted one.
