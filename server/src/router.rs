@@ -23,7 +23,7 @@ use postern_web::reference;
 use postern_web::session::Sessions;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::path::Page;
-use postern_web::ui::{Routes, Site, SiteData};
+use postern_web::ui::{Routes, Site, SiteData, application_icons};
 use serde_json::json;
 use tower_http::CompressionLevel;
 use tower_http::compression::CompressionLayer;
@@ -69,6 +69,7 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
         ),
         postern_account::invitation_routes(services.accounts.clone(), services.sign_in.clone()),
         postern_account::hardware_token_routes(services.hardware_tokens.clone()),
+        application_icons::routes(),
         gate::routes(services.gate.clone()),
         oidc::routes(services.oidc.clone()),
         postern_admin::routes(&services.admin, Arc::clone(&dependencies.process)),
@@ -104,7 +105,13 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let features = config.settings.features;
     let is_walkthrough_public = features.walkthrough == Availability::Everyone;
     let walkthrough_is_home = is_walkthrough_public && (config.is_demo() || config.front == FrontPage::Walkthrough);
-    let site = SiteData::new(Arc::clone(&services.backend), services.users.clone(), assets, walkthrough_is_home);
+    let site = SiteData::new(
+        Arc::clone(&services.backend),
+        services.users.clone(),
+        services.applications.clone(),
+        assets,
+        walkthrough_is_home,
+    );
 
     let gate = services.gate.clone();
     let proxies = Proxies::new(&config.trusted_proxies);

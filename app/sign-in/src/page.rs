@@ -264,7 +264,7 @@ fn already_signed_in() -> Reply {
 pub fn SignInPage(application: Option<ReturnApplication>, step: AnyView) -> impl IntoView {
     let application = application.map(|ReturnApplication { name, .. }| {
         let text = t!("sign-in-to-open", name = &name);
-        view! { <p class="destination"><Monogram name />{text}</p> }
+        view! { <p class="destination"><ApplicationIcon name />{text}</p> }
     });
     view! { <CardPage class="sign-in">{application} {step}</CardPage> }
 }
@@ -343,7 +343,7 @@ impl FirstStep {
             Some(lede) => view! { <Heading title lede /> }.into_any(),
             None => view! { <Heading title /> }.into_any(),
         };
-        view! { <Monogram name />{heading} }.into_any()
+        view! { <ApplicationIcon name />{heading} }.into_any()
     }
 }
 

@@ -36,9 +36,6 @@ const PREFIX: &str = Assets::PREFIX;
 const CSS: &str = "text/css; charset=utf-8";
 pub(crate) const JAVASCRIPT: &str = "text/javascript; charset=utf-8";
 
-/// `Cache-Control` value for fingerprinted assets: one year, without revalidation (RFC 8246).
-const CACHE_CONTROL_IMMUTABLE: &str = "public, max-age=31536000, immutable";
-
 /// All assets with their URL paths. Modules in subdirectories use relative imports, so they share a fingerprint.
 static FILES: LazyLock<Vec<(&Source, String)>> = LazyLock::new(|| {
     let mut modules_hash = Sha256::new();
@@ -115,7 +112,7 @@ impl Source {
         };
         let response_headers = [
             (header::CONTENT_TYPE, self.content_type()),
-            (header::CACHE_CONTROL, CACHE_CONTROL_IMMUTABLE),
+            (header::CACHE_CONTROL, Assets::CACHE_CONTROL),
             (header::VARY, "accept-encoding"),
         ];
         let mut response = (response_headers, body).into_response();
@@ -187,7 +184,7 @@ pub fn routes<S: Clone + Send + Sync + 'static>(branding: &Branding) -> (Router<
 }
 
 const fn immutable(content_type: &'static str) -> [(HeaderName, &'static str); 2] {
-    [(header::CONTENT_TYPE, content_type), (header::CACHE_CONTROL, CACHE_CONTROL_IMMUTABLE)]
+    [(header::CONTENT_TYPE, content_type), (header::CACHE_CONTROL, Assets::CACHE_CONTROL)]
 }
 
 #[cfg(test)]

@@ -124,7 +124,7 @@ fn tile(application: ApplicationVerdict, has_unapproved_key: bool) -> AnyView {
     view! {
         <li>
             <a class="tile" class:locked=is_locked href=href>
-                <Monogram name=name.clone() />
+                <ApplicationIcon name=name.clone() />
                 <span class="tile-words">
                     <span class="tile-name">{name}</span>
                     {caption.map(|caption| view! { <span class="tile-small">{caption}</span> })}

@@ -127,7 +127,7 @@ fn InvitationPage(
 #[component]
 fn Applications(names: Vec<String>) -> impl IntoView {
     let more = names.len().saturating_sub(MAX_APPLICATIONS);
-    let item = |name: String| view! { <li><Monogram name=name.clone() /><span>{name}</span></li> };
+    let item = |name: String| view! { <li><ApplicationIcon name=name.clone() /><span>{name}</span></li> };
     view! {
         <div class="panel granted">
             <p>{t!("invitation-applications")}</p>

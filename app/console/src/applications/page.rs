@@ -120,7 +120,7 @@ pub fn view(frame: &Frame, profile: &ApplicationProfile, current: Tab, content: 
     };
     let tabs: Vec<NavLink> = Tab::iter().map(tab).collect();
     let title = application.name.clone();
-    let emblem = view! { <Monogram name=title.clone() /> }.into_any();
+    let emblem = view! { <ApplicationIcon name=title.clone() /> }.into_any();
     let badges = [kind_name(application.connection)].into_iter().chain(source_name(application.source));
     let badge = badges.map(|text| view! { <Badge text /> }).collect_view().into_any();
     let lede = lede(frame, application);

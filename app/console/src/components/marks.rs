@@ -90,11 +90,11 @@ pub fn person_mention(person: &NamedPerson) -> AnyView {
     view! { <a href=href><bdi>{name}</bdi></a>{user_name} }.into_any()
 }
 
-/// An application's monogram and name, as a link to its page.
+/// An application's icon and name, as a link to its page.
 #[component]
 pub fn ApplicationLink(#[prop(into)] id: String, #[prop(into)] name: String) -> impl IntoView {
-    let monogram = view! { <Monogram name=name.clone() /> };
-    view! { <a class="named" href=application_url(&id)>{monogram}<bdi>{name}</bdi></a> }.into_any()
+    let icon = view! { <ApplicationIcon name=name.clone() /> };
+    view! { <a class="named" href=application_url(&id)>{icon}<bdi>{name}</bdi></a> }.into_any()
 }
 
 /// Names, each in a small frame.

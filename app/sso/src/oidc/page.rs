@@ -287,7 +287,7 @@ fn ConfirmationPage(name: String, account: String, address: String, is_native: b
     let lede = t!("gate-signed-in-as", address = &address);
     view! {
         <CardPage>
-            <Monogram name />
+            <ApplicationIcon name />
             <Heading title lede />
             <Card>
                 {warning.map(|warning| view! { <p>{warning}</p> })}

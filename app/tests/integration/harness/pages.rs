@@ -74,7 +74,13 @@ impl Pages {
         let routes = postern_sign_in::routes(portal.sign_in.clone(), portal.security_keys.clone(), &catalog)
             .merge(postern_console::routes(&portal.admin, Arc::new(HealthyProcess)))
             .provide(catalog);
-        let site = SiteData::new(Arc::clone(&portal.backend), portal.users.clone(), Assets::default(), false);
+        let site = SiteData::new(
+            Arc::clone(&portal.backend),
+            portal.users.clone(),
+            portal.applications.clone(),
+            Assets::default(),
+            false,
+        );
         let store = EncryptedSessionStore::new(portal.backend.clone());
         Self {
             router: Description::new(ORIGIN).register(routes.into_router()).with_state(site),

@@ -12,9 +12,11 @@
 //! | `document`, `components`, `rail` | shared markup |
 //! | `error_page`, `notice`, `refusals` | pages and texts for errors |
 //! | `activity`, `sign_out` | texts and pages that several features show |
+//! | `application_icons` | the route of uploaded icons |
 //! | `factor` | the interface of a kind of factor |
 
 pub mod activity;
+pub mod application_icons;
 mod browser_nonce;
 pub mod components;
 mod context;

@@ -7,6 +7,7 @@ use postern_core::engine::Records;
 use postern_core::model::{TimeZone, Timestamp};
 use postern_core::rules::features::Features;
 use postern_core::rules::session_timeouts::SessionTimeouts;
+use postern_identity::applications::Registry;
 use postern_identity::backend::Backend;
 use postern_identity::i18n::support_contact;
 use postern_identity::users::Users;
@@ -21,6 +22,7 @@ pub type Site = Arc<SiteData>;
 pub struct SiteData {
     pub(super) backend: Arc<Backend>,
     pub(super) users: Users,
+    pub(super) applications: Registry,
     pub(super) notes: Notes,
     pub(super) submissions: Submissions,
     pub assets: Assets,
@@ -33,9 +35,16 @@ pub struct SiteData {
 }
 
 impl SiteData {
-    pub fn new(backend: Arc<Backend>, users: Users, assets: Assets, walkthrough_is_home: bool) -> Site {
+    pub fn new(
+        backend: Arc<Backend>,
+        users: Users,
+        applications: Registry,
+        assets: Assets,
+        walkthrough_is_home: bool,
+    ) -> Site {
         Arc::new(Self {
             users,
+            applications,
             notes: Notes::new(Arc::clone(&backend)),
             submissions: Submissions::new(Arc::clone(&backend)),
             assets,
@@ -68,6 +77,11 @@ impl SiteData {
 
     pub fn session_timeouts(&self) -> SessionTimeouts {
         self.backend.settings.session_timeouts
+    }
+
+    /// Returns the path of the icon of the application with this name, if it has one. Does not call the store.
+    pub fn application_icon(&self, name: &str) -> Option<String> {
+        self.applications.last_known().icon_id(name).map(Assets::application_icon)
     }
 
     /// Returns the page with the walkthrough.
@@ -134,6 +148,14 @@ pub struct Script {
 impl Assets {
     /// The start of every asset's path.
     pub const PREFIX: &str = "/assets/";
+
+    /// An asset that changes gets a new path, so browsers may keep each for a year.
+    pub const CACHE_CONTROL: &str = "public, max-age=31536000, immutable";
+
+    /// Returns the path of the uploaded icon with this id.
+    pub(super) fn application_icon(id: &str) -> String {
+        format!("{}icons/{id}", Self::PREFIX)
+    }
 
     /// Returns a script by its path below `public/`.
     pub fn script(&self, name: &str) -> Option<&Script> {

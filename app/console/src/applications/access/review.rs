@@ -110,7 +110,7 @@ pub fn view(frame: Frame, review: &Review) -> AnyView {
     };
     let title = review.question().title;
     let parents = parents(before);
-    let emblem = view! { <Monogram name=before.name.clone() /> }.into_any();
+    let emblem = view! { <ApplicationIcon name=before.name.clone() /> }.into_any();
     let lede = t!("console-access-not-saved").into_any();
     let actions = effects::level_change(review).into_any();
     view! { <ConsolePage frame title parents emblem lede actions>{content}</ConsolePage> }.into_any()

@@ -84,11 +84,11 @@ pub fn view(ApplicationView { slug, name, authorization_url, session }: Applicat
         }
         .into_any(),
     };
-    let monogram = view! { <Monogram name=name.clone() /> };
+    let icon = view! { <ApplicationIcon name=name.clone() /> };
     view! {
         <BarePage class="sample-application">
             <div class="application-bar">
-                {monogram}
+                {icon}
                 <p><strong>{name}</strong>" "<span>{NAME}</span></p>
                 <a href=Page::ACCOUNT.path()>{t!("console-your-applications")}</a>
             </div>

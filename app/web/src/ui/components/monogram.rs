@@ -1,8 +1,19 @@
-//! Initials that stand for an application or a person. The stylesheet draws them, so they are not read aloud or copied.
+//! What stands for an application or a person. The stylesheet draws initials, so they are not read aloud or copied.
 
 use leptos::prelude::*;
 
+use crate::ui::site::Site;
+
 const FILLS: [&str; 4] = ["monogram", "monogram ink", "monogram wash", "monogram sand"];
+
+/// The uploaded icon of the application with this name, or else its [`Monogram`].
+#[component]
+pub fn ApplicationIcon(#[prop(into)] name: String) -> impl IntoView {
+    match use_context::<Site>().and_then(|site| site.application_icon(&name)) {
+        Some(path) => view! { <img class="monogram" src=path alt="" loading="lazy" /> }.into_any(),
+        None => view! { <Monogram name /> }.into_any(),
+    }
+}
 
 /// The first letter of an application on a square. The fill follows from the name, so it is the same on every page.
 #[component]

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 
 use super::icon::{Icon, IconName};
 use super::layout::Link;
-use super::monogram::Monogram;
+use super::monogram::ApplicationIcon;
 
 /// A heading and its explanation, beside a card.
 #[component]
@@ -44,7 +44,8 @@ pub fn ItemLabel(
 ) -> impl IntoView {
     let facts = facts.into_iter().enumerate().map(|(index, fact)| ((index > 0).then_some(" · "), fact));
     let applications = (!applications.is_empty()).then(|| {
-        let application = |name: String| view! { <span><Monogram name=name.clone() /><span>{name}</span></span>" " };
+        let application =
+            |name: String| view! { <span><ApplicationIcon name=name.clone() /><span>{name}</span></span>" " };
         view! { <span class="item-applications">{applications.into_iter().map(application).collect_view()}</span> }
     });
     view! {
