@@ -32,6 +32,7 @@ postern_web::pages! {
     NEW_PROXY_APPLICATION = "/admin/applications/new/reverse-proxy";
     NEW_OPENID_APPLICATION = "/admin/applications/new/openid-connect";
     NEW_RADIUS_APPLICATION = "/admin/applications/new/radius";
+    APPLICATION_ICON = "/admin/applications/icon";
     APPLICATION_SETTINGS = "/admin/applications/settings";
     CHECK_ACCESS = "/admin/applications/check";
     REPLACE_SECRET = "/admin/applications/replace-secret";
@@ -74,6 +75,7 @@ pub(crate) const GUIDE_OF_PAGE: &[(Page, &str)] = &[
     (NEW_OPENID_APPLICATION, "tasks/add-an-oidc-application"),
     (NEW_RADIUS_APPLICATION, "concepts/radius"),
     (PATH_RULE, "tasks/add-a-path-rule"),
+    (APPLICATION_ICON, "tasks/add-your-logo"),
     (REPLACE_SECRET, "tasks/replace-a-client-secret"),
     (ROTATE_SIGNING_KEYS, "tasks/rotate-signing-keys"),
     (AUDIT, "tasks/search-the-audit-log"),

@@ -9,7 +9,7 @@
 //! | `people`, `check`, `refusals` | whom it admits, and why somebody is refused |
 //! | `connection`, `recipe`, `proxies`, `radius`, `secrets` | what to enter in the application or its proxy |
 //! | `sent_groups` | the groups that it receives |
-//! | `settings`, `fields`, `delete` | its name and addresses, and deleting it |
+//! | `settings`, `fields`, `icon`, `delete` | its name, addresses and icon, and deleting it |
 //! | `signing_keys` | rotating the keys that sign the ID tokens of all applications |
 
 mod access;
@@ -19,6 +19,7 @@ mod choice;
 mod connection;
 mod delete;
 mod fields;
+mod icon;
 mod list;
 mod new;
 mod new_from_recipe;
@@ -54,6 +55,7 @@ pub fn routes(authorizer: &Authorizer) -> Routes {
         check::routes(),
         sent_groups::routes(),
         settings::routes(),
+        icon::routes(),
         secrets::routes(),
         signing_keys::routes(),
         delete::routes(),

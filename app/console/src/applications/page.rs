@@ -120,13 +120,30 @@ pub fn view(frame: &Frame, profile: &ApplicationProfile, current: Tab, content: 
     };
     let tabs: Vec<NavLink> = Tab::iter().map(tab).collect();
     let title = application.name.clone();
-    let emblem = view! { <ApplicationIcon name=title.clone() /> }.into_any();
+    let emblem = emblem(frame, application);
     let badges = [kind_name(application.connection)].into_iter().chain(source_name(application.source));
     let badge = badges.map(|text| view! { <Badge text /> }).collect_view().into_any();
     let lede = lede(frame, application);
     let actions = actions(frame, profile);
     let frame = frame.clone();
     view! { <ConsolePage frame title emblem badge lede actions tabs>{content}</ConsolePage> }.into_any()
+}
+
+/// Renders the icon, as a link to changing it if the operator can do that.
+fn emblem(frame: &Frame, application: &ApplicationView) -> AnyView {
+    let icon = view! { <ApplicationIcon name=application.name.clone() /> }.into_any();
+    if !can_change(frame, application) {
+        return icon;
+    }
+
+    let href = url(paths::APPLICATION_ICON, &[("id", application.id.as_str())]);
+    view! {
+        <a class="change-icon" href=href aria-label=t!("console-app-icon") title=t!("console-app-icon")>
+            {icon}
+            <Icon name=IconName::Upload />
+        </a>
+    }
+    .into_any()
 }
 
 fn lede(frame: &Frame, application: &ApplicationView) -> AnyView {
@@ -151,6 +168,7 @@ fn actions(frame: &Frame, profile: &ApplicationProfile) -> AnyView {
     let more = can_change(frame, &profile.application).then(|| {
         let links = vec![
             NavLink::new(t!("console-app-edit"), url(paths::APPLICATION_SETTINGS, &id)),
+            NavLink::new(t!("console-app-icon"), url(paths::APPLICATION_ICON, &id)),
             NavLink::new(t!("console-app-delete"), url(paths::DELETE_APPLICATION, &id)),
         ];
         view! { <Menu id="more" label=t!("console-more") links /> }

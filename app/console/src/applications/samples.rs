@@ -21,7 +21,7 @@ use super::page::{self, Tab};
 use super::proxies::{Proxy, ProxyFile};
 use super::recipe::AppliedRecipe;
 use super::refusals::RefusedRequest;
-use super::{choice, delete, new, new_from_recipe, people, secrets, sent_groups, settings, signing_keys, tabs};
+use super::{choice, delete, icon, new, new_from_recipe, people, secrets, sent_groups, settings, signing_keys, tabs};
 use crate::audit::sample_entries;
 use crate::{Frame, paths};
 
@@ -49,6 +49,7 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     add("application-replace-secret", paths::REPLACE_SECRET, &|frame| secrets::replace_view(frame, &forge()));
     add("application-remove-secret", paths::REMOVE_SECRET, &|frame| secrets::remove_view(frame, &forge()));
     add("application-rotate-keys", paths::ROTATE_SIGNING_KEYS, &signing_keys::view);
+    add("application-icon", paths::APPLICATION_ICON, &|frame| icon::view(frame, &forge(), true));
     add("application-delete", paths::DELETE_APPLICATION, &|frame| delete::view(frame, &forge(), admitted()));
 
     add("application-credentials", paths::NEW_OPENID_APPLICATION, &|frame| {

@@ -76,11 +76,18 @@ pub fn Select(
 }
 
 #[component]
-pub fn FileField(name: &'static str, #[prop(into)] label: String, #[prop(into)] hint: String) -> impl IntoView {
+pub fn FileField(
+    name: &'static str,
+    #[prop(into)] label: String,
+    #[prop(into)] hint: String,
+    /// The media types that the file picker offers.
+    #[prop(optional)]
+    accept: Option<&'static str>,
+) -> impl IntoView {
     view! {
         <div class="field">
             <label for=name>{label}</label>
-            <input class="file" type="file" id=name name=name required=true aria-describedby="file-hint" />
+            <input class="file" type="file" id=name name=name accept=accept required=true aria-describedby="file-hint" />
             <p class="hint" id="file-hint">{hint}</p>
         </div>
     }

@@ -1,0 +1,83 @@
+//! `/admin/applications/icon`: uploading and removing the icon of an application.
+
+use postern_admin::{Administration, ApplicationView, Result};
+use postern_core::model::Permission::ManageApplications;
+use postern_identity::applications::{IconImage, Source};
+use postern_web::ui::prelude::*;
+
+use super::page::{Tab, parents, summarize};
+use crate::components::{ConsolePage, FileField, FormPanel, SCRIPTS, application_url};
+use crate::{Frame, authorize, done, load, paths, requested_id};
+
+const PAGE: Page = paths::APPLICATION_ICON;
+
+/// A step-up cannot keep a file, so the upload has no summary. The page is shown again instead.
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(PAGE, || load(PAGE, load_page))
+        .binary_upload_form::<UploadIcon>(PAGE, &[field!(UploadIcon.id)])
+        .form::<RemoveIcon>(paths::APPLICATION, &[field!(RemoveIcon.id)])
+        .with_summary(async |form: RemoveIcon| summarize(t!("console-app-icon", "remove"), &form.id).await)
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageApplications)?;
+    let application = admin.applications().get(&requested_id()).await?.application;
+    if application.source != Source::Store {
+        return Ok(Reply::redirect_to(&Tab::Settings.url(&application.id)));
+    }
+
+    let has_icon = site().application_icon(&application.name).is_some();
+    Ok(Reply::page(t!("console-app-icon"), SCRIPTS, view(frame, &application, has_icon)))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/applications/upload-icon", protocol = HtmlForm)]
+async fn upload_icon(id: Input, file: Input) -> UiResult {
+    let admin = authorize().await?;
+    let file = file.bytes().unwrap_or_default();
+    admin.applications().set_icon(id.text(), Some(file)).await?;
+    Ok(done(paths::APPLICATION, t!("console-app-icon", "saved")).for_id(id.text()))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/applications/remove-icon", protocol = HtmlForm)]
+async fn remove_icon(id: Input) -> UiResult {
+    let admin = authorize().await?;
+    admin.applications().set_icon(id.text(), None).await?;
+    Ok(done(paths::APPLICATION, t!("console-app-icon", "removed")).for_id(id.text()))
+}
+
+pub fn view(frame: Frame, application: &ApplicationView, has_icon: bool) -> AnyView {
+    let parents = parents(application);
+    let emblem = view! { <ApplicationIcon name=application.name.clone() /> }.into_any();
+    let lede = t!("console-app-icon", "lede").into_any();
+    let remove = has_icon.then(|| remove_button(application));
+
+    let hidden = vec![(field!(UploadIcon.id), application.id.clone())];
+    let hint = t!("console-app-icon-file", "hint", size = IconImage::MAX_KIB, pixels = IconImage::MAX_PIXELS);
+    let label = t!("console-app-icon", "upload");
+    let cancel = application_url(&application.id);
+
+    view! {
+        <ConsolePage frame title=t!("console-app-icon") parents emblem lede>
+            <FormPanel action=UploadIcon::PATH multipart=true hidden label cancel>
+                <FileField
+                    name=field!(UploadIcon.file)
+                    label=t!("console-app-icon-file")
+                    hint
+                    accept="image/png,image/webp"
+                />
+            </FormPanel>
+            {remove}
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+fn remove_button(application: &ApplicationView) -> AnyView {
+    let hidden = vec![(field!(RemoveIcon.id), application.id.clone())];
+    let label = t!("console-app-icon", "remove");
+    view! {
+        <div class="actions"><ButtonForm once=true action=RemoveIcon::PATH label hidden kind=Kind::Outlined /></div>
+    }
+    .into_any()
+}
