@@ -28,8 +28,8 @@ use serde_json::json;
 use tower_http::CompressionLevel;
 use tower_http::compression::CompressionLayer;
 
-/// Lets search engines index only the front page (RFC 9309).
-const ROBOTS: &str = "User-agent: *\nAllow: /$\nAllow: /assets/\nDisallow: /\n";
+/// Lets search engines index only the front page, and the sign-in page to which it can lead (RFC 9309).
+const ROBOTS: &str = "User-agent: *\nAllow: /$\nAllow: /sign-in$\nAllow: /assets/\nDisallow: /\n";
 
 /// The dependencies of the router.
 pub struct RouterConfig<'a> {
@@ -81,11 +81,16 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
             postern_vault::routes(dependencies.vaults.clone(), postern_assets::text("vault-worker.js")),
         ),
         unless_off(features.quorum, postern_quorum::routes(quorum, dependencies.streams.clone())),
-        walkthrough::routes(services.users.clone(), features.walkthrough, store),
+        walkthrough::routes(services.users.clone(), features.walkthrough, walkthrough_is_home(config), store),
     ]);
 
     let routes = if services.backend.settings.is_demo { with_demo(routes, services) } else { routes };
     routes.provide(factors.clone())
+}
+
+fn walkthrough_is_home(config: &Config) -> bool {
+    let is_public = config.settings.features.walkthrough == Availability::Everyone;
+    is_public && (config.is_demo() || config.front == FrontPage::Walkthrough)
 }
 
 /// Adds the sample company, the outbox and the demo's authenticator.
@@ -103,14 +108,12 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let (asset_routes, assets) = postern_assets::routes(&config.branding);
 
     let features = config.settings.features;
-    let is_walkthrough_public = features.walkthrough == Availability::Everyone;
-    let walkthrough_is_home = is_walkthrough_public && (config.is_demo() || config.front == FrontPage::Walkthrough);
     let site = SiteData::new(
         Arc::clone(&services.backend),
         services.users.clone(),
         services.applications.clone(),
         assets,
-        walkthrough_is_home,
+        walkthrough_is_home(config),
     );
 
     let gate = services.gate.clone();

@@ -14,10 +14,6 @@ session-label = Ihre Sitzung
 ## Home page
 
 home-title = Startseite
-home-intro = { $portal } schützt Ihr Konto mit einem Passkey, einer Authenticator-App oder einem Sicherheitsschlüssel. Der Zugriff auf Ihr Postfach reicht dann nicht, um sich anzumelden.
-home-sign-in = Anmelden
-home-account = Zu Ihrem Konto
-home-walkthrough = Ohne Konto ausprobieren
 
 ## Walkthrough
 

@@ -14,10 +14,6 @@ session-label = Your session
 ## Home page
 
 home-title = Home
-home-intro = { $portal } protects your account with a passkey, an authenticator app or a security key, so that access to your mailbox is not enough to sign in.
-home-sign-in = Sign in
-home-account = Go to your account
-home-walkthrough = Try it without an account
 
 ## Walkthrough
 

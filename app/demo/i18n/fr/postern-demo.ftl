@@ -14,10 +14,6 @@ session-label = Votre session
 ## Home page
 
 home-title = Accueil
-home-intro = { $portal } protège votre compte avec une clé d’accès, une application d’authentification ou une clé de sécurité : accéder à votre messagerie ne suffit plus pour se connecter.
-home-sign-in = Se connecter
-home-account = Accéder à votre compte
-home-walkthrough = Essayer sans compte
 
 ## Walkthrough
 

@@ -20,9 +20,9 @@ use postern_web::ui::path::Page;
 pub use demo::Demo;
 pub use session_card::StoreKind;
 
-/// Returns the routes of the front page and the walkthrough.
-pub fn routes(users: Users, availability: Availability, store: StoreKind) -> Routes {
-    let front = overview::front_routes().provide(users.clone());
+/// Returns the routes of the front page and the walkthrough. `is_home` says whether they are the same.
+pub fn routes(users: Users, availability: Availability, is_home: bool, store: StoreKind) -> Routes {
+    let front = overview::front_routes(is_home).provide(users.clone());
     if availability == Availability::Off {
         return front;
     }

@@ -1,4 +1,4 @@
-//! The factor walkthrough (`/try`) and the home page (`/`), which shows the walkthrough or a short introduction.
+//! The factor walkthrough (`/try`) and the home page (`/`), which shows the walkthrough or leads to the sign-in.
 
 use postern_identity::users::Users;
 use postern_web::ui::prelude::*;
@@ -9,23 +9,18 @@ use crate::sample_company::{self, EntryCards, LeaveButton, is_employee};
 
 const SCRIPTS: &[&str] = &["countdown.js"];
 
-pub fn front_routes() -> Routes {
-    Routes::new().page(Page::OVERVIEW, load_front_page).form::<StartOver>(Page::OVERVIEW, &[])
+pub fn front_routes(walkthrough_is_home: bool) -> Routes {
+    let routes = Routes::new().form::<StartOver>(Page::OVERVIEW, &[]);
+    if walkthrough_is_home {
+        routes.page(Page::OVERVIEW, || load_walkthrough(t!("home-title")))
+    } else {
+        // That page sends somebody who is signed in on to their applications.
+        routes.public_page(Page::OVERVIEW, || async { Ok(Reply::redirect(Page::SIGN_IN)) })
+    }
 }
 
 pub fn routes() -> Routes {
     Routes::new().page(Page::WALKTHROUGH, || load_walkthrough(t!("walkthrough-title")))
-}
-
-async fn load_front_page() -> UiResult {
-    let request = request()?;
-    if request.app.walkthrough_is_home {
-        return load_walkthrough(t!("home-title")).await;
-    }
-    let is_signed_in = request.context.is_signed_in();
-    let has_walkthrough = request.app.features().walkthrough.check(is_signed_in).is_ok();
-    let page = view! { <FrontPage portal=request.app.name() is_signed_in has_walkthrough /> };
-    Ok(Reply::page(t!("home-title"), SCRIPTS, page))
 }
 
 async fn load_walkthrough(title: String) -> UiResult {
@@ -48,25 +43,6 @@ async fn start_over() -> UiResult {
     request.session.begin().await?;
     users.end_session(&request.context).await?;
     Ok(Reply::redirect(request.app.walkthrough()))
-}
-
-#[component]
-fn FrontPage(#[prop(into)] portal: String, is_signed_in: bool, has_walkthrough: bool) -> impl IntoView {
-    let (label, next) =
-        if is_signed_in { (t!("home-account"), Page::ACCOUNT) } else { (t!("home-sign-in"), Page::SIGN_IN) };
-    let lede = t!("home-intro", portal = &portal);
-    let walkthrough = has_walkthrough
-        .then(|| view! { <ButtonLink label=t!("home-walkthrough") href=Page::WALKTHROUGH.path() kind=Kind::Quiet /> });
-    view! {
-        <SingleColumn class="front">
-            <Door state=FactorCardState::Next />
-            <Heading title=portal lede=lede />
-            <div class="actions">
-                <ButtonLink label=label href=next.path() />
-                {walkthrough}
-            </div>
-        </SingleColumn>
-    }
 }
 
 /// `can_save` says whether the visitor can save the factors to a new account. Only the demo describes Postern, and
@@ -167,13 +143,6 @@ fn sample_company_offer() -> AnyView {
 pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
     use FactorCardState::{Closed, Next, Passed};
     use postern_sign_in::factors::samples::{account_session, factor_cards, session};
-
-    samples.add("front", "/", || view! { <FrontPage portal="Postern" has_walkthrough=true is_signed_in=false /> });
-    samples.add(
-        "front-signed-in",
-        "/",
-        || view! { <FrontPage portal="Postern" has_walkthrough=true is_signed_in=true /> },
-    );
 
     for (name, passed, level) in [("new", 0, 0), ("one", 1, 1), ("both", 2, 2), ("three", 3, 2), ("all", 4, 3)] {
         let mut cards = factor_cards(Closed, Closed, Closed);

@@ -163,6 +163,11 @@ impl Document<'_> {
         links
     }
 
+    /// Returns whether this is the sign-in card as the front page, where visitors find the tools that are open to them.
+    fn is_front_card(&self) -> bool {
+        !self.lists_tools_in_header && self.here == Page::SIGN_IN.path() && ReturnAddress::current().is_none()
+    }
+
     fn is_in_footer(&self, tool: &Link) -> bool {
         !self.lists_tools_in_header || tool.path == Page::CLIENTS.path()
     }

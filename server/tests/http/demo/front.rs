@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::Path;
 
+use testkit::account::signed_in;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::TestResponse;
 
@@ -23,15 +24,20 @@ fn owned(links: &[(&str, &str)]) -> Vec<(String, String)> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn front_page_describes_portal_and_links_to_sign_in_and_walkthrough() {
+async fn front_page_is_the_sign_in_card_and_links_to_public_tools() {
     let app = default_portal().await;
     let mut browser = app.browser();
-    let page = browser.get("/").await;
-    page.page(200, "Castle");
-    assert!(page.text().contains("Castle protects your account with a passkey, an authenticator app or a security key, so that access to your mailbox is not enough to sign in."), "{}", page.text());
-    let expected = [("Sign in", "/sign-in"), ("Try it without an account", "/try")];
-    assert_eq!(links(&page, "main"), owned(&expected));
+    let page = browser.open("/").await;
+    assert_eq!(page.path, "/sign-in");
+    assert_eq!(page.attributes(".footer a", "href"), ["/try", "/vault", "/quorum", "/clients"]);
     browser.get("/try").await.page(200, "Four ways to prove it’s you");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn front_page_leads_to_applications_after_sign_in() {
+    let app = default_portal().await;
+    let mut browser = signed_in(&app, "ada@example.org").await;
+    assert_eq!(browser.open("/").await.path, "/account");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -47,7 +53,7 @@ async fn tools_are_in_the_navigation_only_where_the_walkthrough_is_the_front_pag
     let showcase = TestApp::with(Backend::Embedded, &[("POSTERN_PORTAL_FRONT", "walkthrough")]).await;
     // Pages without a session cannot tell whether the user is signed in, so they have no account link.
     let sign_in = Some("/sign-in");
-    for (path, account) in [("/", sign_in), ("/totp", sign_in), ("/vault", sign_in), ("/quorum", None)] {
+    for (path, account) in [("/try", sign_in), ("/totp", sign_in), ("/vault", sign_in), ("/quorum", None)] {
         let page = showcase.browser().get(path).await;
         assert_eq!(links(&page, ".nav-row"), header, "{path}");
         assert_eq!(links(&page, ".nav-menu"), header, "{path}");
@@ -136,7 +142,7 @@ async fn robots_txt_allows_only_front_page() {
     let robots = app.browser().get("/robots.txt").await;
     assert_eq!((robots.status, robots.header("content-type")), (200, Some("text/plain; charset=utf-8")));
     assert!(robots.body.contains("Allow: /$\n") && robots.body.contains("Disallow: /\n"));
-    let page = app.browser().get("/").await;
+    let page = app.browser().open("/").await;
     let picture = page.attributes("meta[property='og:image']", "content").concat();
     let path = picture.strip_prefix(&app.origin).expect("a same-origin URL");
     assert_eq!(app.browser().get(path).await.header("content-type"), Some("image/png"));
