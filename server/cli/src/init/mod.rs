@@ -67,7 +67,7 @@ pub struct InitArgs {
 pub(super) fn after_help() -> String {
     let text = "On a terminal, it asks for what is missing. Without one, it needs --name, --domain, --public-origin, \
                 --smtp-url (or --smtp-url-file) and --mail-from. Every other setting that you pass is also written to \
-                the configuration, such as --tls-acme-contact, --tls-certificate-file or --trusted-proxies.";
+                the configuration, such as --support-contact, --tls-acme-contact or --trusted-proxies.";
     format!("{text}\n\n{}", examples(&["init", "init --name Example --domain example.org --tls proxy"]))
 }
 
@@ -98,6 +98,8 @@ async fn initialise(args: &InitArgs, sources: &ConfigSources) -> Result<Report> 
 
     organisation::set_name(&mut draft, args.name.as_deref())?;
     let domain = organisation::set_domain(&mut draft, args.domain.as_deref())?;
+    organisation::set_contact(&mut draft, &domain)?;
+    organisation::set_time_zone(&mut draft);
     let origin = organisation::set_origin(&mut draft, &domain)?;
     mail::configure(&mut draft, &domain).await?;
     let termination = tls::choose(&draft, args.tls, &origin)?;

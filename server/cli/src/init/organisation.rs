@@ -1,4 +1,4 @@
-//! The organisation's name and domain, and the public origin.
+//! The organisation's name, domain, support contact and time zone, and the public origin.
 
 use anyhow::{Context as _, Result, bail, ensure};
 use postern_config::PublicOrigin;
@@ -32,6 +32,22 @@ fn parse_domain(text: &str) -> Result<String> {
         (Ok(AllowListEntry::Domain(_)), Ok(Host::Domain(domain))) if !domain.ends_with('.') => Ok(domain),
         _ => bail!("expected a domain such as example.org, got {text:?}"),
     }
+}
+
+/// Asks whom pages and emails name when somebody needs help. Scripts may leave it out.
+pub(super) fn set_contact(draft: &mut Draft, domain: &str) -> Result<()> {
+    if draft.has("support.contact") || !prompt::is_interactive() {
+        return Ok(());
+    }
+
+    eprintln!("Whom should people contact when they cannot sign in? Anyone who opens the portal can read this.");
+    draft.ask("support.contact", &format!("Contact, such as it@{domain} or a phone number"), None)
+}
+
+/// Uses the time zone of this machine, unless `portal.time_zone` is set.
+pub(super) fn set_time_zone(draft: &mut Draft) {
+    let zone = postern_platform::system_time_zone().unwrap_or_default();
+    draft.set_default("portal.time_zone", &zone.to_string());
 }
 
 pub(super) fn set_origin(draft: &mut Draft, domain: &str) -> Result<PublicOrigin> {

@@ -10,7 +10,9 @@ const HEADER: &str = "\
 # Add settings as dotted keys, such as `session.idle_timeout = \"8h\"`, without [section] headers.";
 
 /// The paragraphs of the file: a comment, and the beginnings of the names below it. The first match counts.
-const PARAGRAPHS: [(&str, &[&str]); 8] = [
+const PARAGRAPHS: [(&str, &[&str]); 10] = [
+    ("Pages and emails show times in this zone, and dates begin and end in it.", &["portal.time_zone"]),
+    ("Whom people are told to contact when they need help.", &["support."]),
     ("Shown on pages, in emails and in authenticator apps.", &["portal."]),
     ("Passkeys and security keys are bound to this host, and stop working if it changes.", &["public_origin"]),
     ("Where Postern listens, and what terminates TLS.", &["address", "trusted_proxies", "tls."]),

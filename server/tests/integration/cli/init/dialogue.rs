@@ -6,6 +6,7 @@ use testkit::terminal::Terminal;
 
 use super::Installation;
 
+const CONTACT_QUESTION: &str = "Contact, such as it@example.org or a phone number: ";
 const PROXIES_QUESTION: &str = "IP addresses, separated by commas (empty for none): ";
 
 #[tokio::test(flavor = "multi_thread")]
@@ -14,6 +15,7 @@ async fn defaults_follow_from_earlier_answers_and_the_password_is_not_shown() {
     let mut terminal = Terminal::start(&installation.process.command(&["init"]));
     terminal.answer("Organisation name: ", "Example, Inc.");
     terminal.answer("Domain, such as example.org: ", "example.org");
+    terminal.answer(CONTACT_QUESTION, "IT, extension 42");
     terminal.answer("Public address [https://mfa.example.org]: ", "");
     terminal.answer("Mail server [smtp.example.org:587]: ", &installation.smtp.address.to_string());
     terminal.answer("User name (empty for none): ", USER);
@@ -26,6 +28,7 @@ async fn defaults_follow_from_earlier_answers_and_the_password_is_not_shown() {
 
     let config = installation.config();
     assert_eq!(config.settings.name, "Example, Inc.");
+    assert_eq!(config.settings.support.as_deref(), Some("IT, extension 42"));
     let Mail::Smtp(smtp) = config.mail else { panic!("not a demo") };
     assert_eq!(smtp.server.credentials.expect("a login").1.expose(), PASSWORD);
 }
@@ -40,6 +43,8 @@ async fn bad_answers_are_explained_and_asked_again() {
     assert!(terminal.answer("Organisation name: ", "Example").contains("expected a value"));
     terminal.answer("Domain, such as example.org: ", "org");
     assert!(terminal.answer("Domain, such as example.org: ", "example.org").contains("top-level domain"));
+    terminal.answer(CONTACT_QUESTION, "");
+    assert!(terminal.answer(CONTACT_QUESTION, "it@example.org").contains("expected a value"));
     terminal.answer("Public address [", "https://example.org/auth");
     assert!(terminal.answer("Public address [", "").contains("needs a host of its own"));
 

@@ -42,6 +42,17 @@ async fn result_starts_on_the_port_of_a_localhost_origin_and_is_closed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn contact_is_optional_and_a_flag_replaces_the_time_zone_of_the_machine() {
+    let mut installation = Installation::new().await;
+    installation.flags.remove("--support-contact");
+    installation.init(&[("--portal-time-zone", "Asia/Tokyo")]);
+
+    let settings = installation.config().settings;
+    assert_eq!(settings.support, None);
+    assert_eq!(settings.time_zone.to_string(), "Asia/Tokyo");
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn new_directory_and_its_files_are_private() {
     let installation = Installation::new().await;
     installation.write("postern.toml", "a file in the working directory is not read");

@@ -16,7 +16,7 @@ use serde_json::Value;
 use testkit::process::Process;
 use testkit::smtp::{SmtpEncryption, SmtpServer};
 
-/// An empty working directory, a mail server that requires a login, and a valid value for each required flag.
+/// An empty working directory, a mail server that requires a login, and a valid value for each question before TLS.
 struct Installation {
     /// Has no settings of its own, so it uses the `postern.toml` in its working directory.
     process: Process,
@@ -29,12 +29,14 @@ impl Installation {
         let mut process = Process::new(&[]);
         process.set("POSTERN_ADDRESS", "");
         process.set("POSTERN_DATA_DIR", "");
+        process.set("TZ", "Europe/Berlin");
         // The resolver sends no queries, so no public name resolves.
         process.set("RES_OPTIONS", "attempts:0");
         let smtp = SmtpServer::start_with(SmtpEncryption::None, true).await;
         let flags = BTreeMap::from([
             ("--name", "Example".to_owned()),
             ("--domain", "example.org".to_owned()),
+            ("--support-contact", "it@example.org".to_owned()),
             ("--public-origin", "https://mfa.example.org".to_owned()),
             ("--smtp-url", smtp.url()),
             ("--mail-from", "mfa@example.org".to_owned()),
