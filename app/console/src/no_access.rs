@@ -12,7 +12,7 @@ use super::components::{ConsolePage, SCRIPTS};
 /// Tells an operator why a page was refused, with the status that the admin API gives for the same reason.
 pub fn refusal_reply(frame: Frame, refusal: &AdminRefusal) -> Reply {
     let message = match refusal {
-        AdminRefusal::Request(RequestRefusal::Forbidden) => message!("admin-no-access"),
+        AdminRefusal::Request(RequestRefusal::Forbidden) => message!("admin-no-access", contact = contact()),
         _ => Message::new(t!("console-cannot-show"), refusal.message()),
     };
     Reply::page(message.title.clone(), SCRIPTS, refused_view(frame, message)).status(refusal.to_problem().status())
@@ -59,7 +59,7 @@ pub fn key_needed_view(keys: Vec<(String, String)>, demo_form: Option<&'static s
 pub fn no_role_view(demo_form: Option<&'static str>) -> AnyView {
     let Some(action) = demo_form else {
         let back = view! { <ButtonLink label=t!("console-your-applications") href=Page::ACCOUNT.path() /> };
-        return card(IconName::Lock, message!("admin-no-access"), back.into_any());
+        return card(IconName::Lock, message!("admin-no-access", contact = contact()), back.into_any());
     };
     let actions = view! {
         <div class="actions">

@@ -89,7 +89,7 @@ fn no_access_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame)
     samples.add("admin-no-role", Page::ADMIN, || no_access::no_role_view(None));
     samples.add("admin-demo", Page::ADMIN, || no_access::no_role_view(Some(postern_web::ui::path::OPEN_DEMO_CONSOLE)));
     samples.add("admin-forbidden", paths::AUDIT, || {
-        no_access::refused_view(frame(paths::AUDIT, Role::HelpDesk), message!("admin-no-access"))
+        no_access::refused_view(frame(paths::AUDIT, Role::HelpDesk), message!("admin-no-access", contact = contact()))
     });
 }
 

@@ -146,7 +146,7 @@ fn obstacle(application: &ApplicationVerdict, add_app_url: String) -> Option<Any
             let label = t!("connect-locked", "action");
             let hidden = vec![(field!(UnlockApplication.id), application.id.clone())];
             let action = view! { <ButtonForm once=true action=UnlockApplication::PATH label hidden /> };
-            (t!("connect-locked"), t!("connect-locked", "text"), action.into_any())
+            (t!("connect-locked"), t!("connect-locked", "text", contact = contact()), action.into_any())
         }
         AccessVerdict::NoAuthenticator => {
             let action = view! { <ButtonLink label=t!("connect-no-app", "action") href=add_app_url /> };

@@ -56,7 +56,7 @@ import-more-entries = und { $count } weitere
 
 admin-title = Verwaltung
 admin-no-access = Sie haben keinen Zugang zu dieser Seite
-    .text = Sie brauchen eine Verwaltungsrolle, die das erlaubt. Ein Administrator kann sie vergeben.
+    .text = Sie brauchen eine Verwaltungsrolle, die das erlaubt. Wenden Sie sich dafür an { $contact }.
 admin-key-needed = Ihre Rolle braucht einen bestätigten Sicherheitsschlüssel
     .text = Fügen Sie einen Sicherheitsschlüssel oder Passkey hinzu oder prüfen Sie einen. Lesen Sie dann seinen Fingerabdruck einem Administrator vor. Dieser bestätigt ihn für Ihre Rolle.
     .button = Schlüssel hinzufügen oder prüfen

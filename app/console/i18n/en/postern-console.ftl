@@ -57,7 +57,7 @@ import-more-entries = and { $count } more
 
 admin-title = Administration
 admin-no-access = You do not have access to this page
-    .text = It needs an administrative role that allows it. An administrator can grant one.
+    .text = It needs an administrative role that allows it. To get one, contact { $contact }.
 admin-key-needed = Your role needs a confirmed security key
     .text = Add or verify a security key or passkey. Then read its fingerprint to an administrator, who confirms it for your role.
     .button = Add or verify a key

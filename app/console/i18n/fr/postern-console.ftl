@@ -56,7 +56,7 @@ import-more-entries = et { $count } de plus
 
 admin-title = Administration
 admin-no-access = Vous n’avez pas accès à cette page
-    .text = Elle exige un rôle d’administration qui y donne accès. Un administrateur peut en attribuer un.
+    .text = Elle exige un rôle d’administration qui y donne accès. Pour en obtenir un, contactez { $contact }.
 admin-key-needed = Votre rôle exige une clé de sécurité confirmée
     .text = Ajoutez ou vérifiez une clé de sécurité ou une clé d’accès. Lisez ensuite son empreinte à un administrateur, qui la confirmera pour votre rôle.
     .button = Ajouter ou vérifier une clé

@@ -89,6 +89,7 @@ gate-ambiguous-path = Die Adresse enthält Zeichen, die Programme verschieden le
 gate-too-many = Zu viele Anmeldungen bei Anwendungen
     .text = Warten Sie eine Minute und versuchen Sie es dann noch einmal.
 gate-cookie-missing = { $host } erkennt Sie nicht
+    .text = { $explanation } Wenn das wieder passiert, wenden Sie sich an { $contact }.
 gate-without-https = Sie sind angemeldet, aber { $host } wurde ohne https geöffnet, und Browser senden das Cookie für die Anmeldung nur über https. Öffnen Sie die Adresse mit https. Wenn Sie das getan haben, meldet der Reverse Proxy das falsche Schema.
 gate-host-cookie-lost = Sie sind angemeldet, aber das Cookie für die Anmeldung kommt nicht an. Erlauben Sie Cookies für { $host } und versuchen Sie es noch einmal. Sind sie erlaubt, muss der Reverse Proxy die Kopfzeilen Cookie und Set-Cookie weitergeben, wenn er dieses Portal fragt.
 gate-other-cookie = Sie sind angemeldet, aber eine andere Anwendung hat ein Cookie mit demselben Namen gesetzt. Löschen Sie in Ihrem Browser die Cookies dieser Domain und versuchen Sie es noch einmal.

@@ -89,6 +89,7 @@ gate-ambiguous-path = The address has characters that programs read in different
 gate-too-many = Too many sign-ins to applications
     .text = Wait a minute, then try again.
 gate-cookie-missing = { $host } does not recognise you
+    .text = { $explanation } If this happens again, contact { $contact }.
 gate-without-https = You are signed in, but { $host } was opened without https, and browsers send the cookie for the sign-in only over https. Open the address with https. If you did, its reverse proxy reports the wrong scheme.
 gate-host-cookie-lost = You are signed in, but the cookie for the sign-in does not arrive. Allow cookies for { $host } and try again. If they are allowed, its reverse proxy has to pass on the Cookie and Set-Cookie headers when it asks this portal.
 gate-other-cookie = You are signed in, but another application has set a cookie with the same name. Delete the cookies of this domain in your browser and try again.

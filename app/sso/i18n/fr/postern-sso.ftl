@@ -89,6 +89,7 @@ gate-ambiguous-path = L’adresse contient des caractères dont l’interprétat
 gate-too-many = Trop de connexions aux applications
     .text = Patientez une minute, puis réessayez.
 gate-cookie-missing = { $host } ne vous reconnaît pas
+    .text = { $explanation } Si cela se reproduit, contactez { $contact }.
 gate-without-https = Votre session est active, mais { $host } a été ouvert sans https. Or, les navigateurs n’envoient le cookie de connexion qu’en https. Ouvrez l’adresse en https. Si c’était déjà le cas, son proxy inverse indique le mauvais protocole.
 gate-host-cookie-lost = Votre session est active, mais le cookie de connexion ne nous parvient pas. Autorisez les cookies pour { $host } et réessayez. S’ils le sont déjà, son proxy inverse doit transmettre les en-têtes Cookie et Set-Cookie lorsqu’il interroge ce portail.
 gate-other-cookie = Votre session est active, mais une autre application a déposé un cookie du même nom. Supprimez les cookies de ce domaine dans votre navigateur et réessayez.

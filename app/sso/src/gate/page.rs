@@ -248,12 +248,13 @@ pub fn no_rule(site: &Site, unmatched: Unmatched, host: &str) -> Reply {
 fn redirect_loop(target: &Target, state: PassState, is_shared: bool) -> Notice {
     let has_cookie = cookies::contains(&expect_context::<Parts>().headers, SHARED_COOKIE);
     let host = target.host();
-    let text = match state {
+    let explanation = match state {
         _ if !target.is_https() => t!("gate-without-https", host = host),
         _ if !is_shared => t!("gate-host-cookie-lost", host = host),
         PassState::Several | PassState::Invalid => t!("gate-other-cookie"),
         _ if has_cookie => t!("gate-cookie-not-verified-on", host = host),
         _ => t!("gate-cookie-refused"),
     };
+    let text = t!("gate-cookie-missing", "text", explanation = explanation, contact = contact());
     Notice::new(t!("gate-cookie-missing", host = host), text, t!("gate-try-again"), target.to_string())
 }
