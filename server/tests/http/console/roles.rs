@@ -75,6 +75,7 @@ const PAGES: &[(&str, &[Role])] = &[
     ("/applications/replace-secret?id=Wiki", MANAGE),
     ("/applications/remove-secret?id=Wiki", MANAGE),
     ("/applications/rotate-keys", MANAGE),
+    ("/applications/icon?id=Wiki", MANAGE),
     ("/applications/delete?id=Wiki", MANAGE),
     ("/applications/rule?id=Notes", MANAGE),
     ("/applications/review?{draft}", MANAGE),
@@ -132,6 +133,8 @@ const FORMS: &[(&str, Fields<'_>, &[Role])] = &[
     ("applications/replace-secret", &[("id", "Wiki")], MANAGE),
     ("applications/remove-previous-secret", &[("id", "Wiki")], MANAGE),
     ("applications/rotate-keys", &[], MANAGE),
+    ("applications/upload-icon", &[("id", "Wiki"), ("file", "iVBORw0KGgoAAAANSUhEUgAAAAEAAAAB")], MANAGE),
+    ("applications/remove-icon", &[("id", "Wiki")], MANAGE),
     ("applications/remove", &[("id", "Wiki")], MANAGE),
     ("groups/create", &[("name", "sales")], MANAGE),
     ("groups/change", &[("id", "{group}"), ("name", "trainees")], MANAGE),
@@ -173,9 +176,10 @@ const PERSON_FORMS: &[(&str, (&str, &str), &[Role])] = &[
 ];
 
 /// The forms that are shown only after an edit, a preview, a replaced secret, a new key or a year, so no link leads to them.
-const OCCASIONAL_FORMS: [&str; 7] = [
+const OCCASIONAL_FORMS: [&str; 8] = [
     "/forms/admin/applications/rotate-keys",
     "/forms/admin/applications/access",
+    "/forms/admin/applications/remove-icon",
     "/forms/admin/directory/confirm",
     "/forms/admin/directory/link",
     "/forms/admin/invitations/import",

@@ -170,7 +170,7 @@ async fn requests() -> Vec<(Method, String, &'static str)> {
         proxy_report::PATH,
     ];
     let stateless = |path: &str| {
-        path.starts_with("/assets/")
+        (path.starts_with("/assets/") && !path.starts_with("/assets/icons/"))
             || path.starts_with("/api/docs")
             || stateless_paths.contains(&path)
             || path.trim_end_matches('/') == "/api/v1/vault"

@@ -14,7 +14,8 @@ pub const HASH: &str = "2NEpo7TZRRrLZSi2U0vQ8k";
 pub const BLOB: &str = "8rBiAZ5WvqVUtaDQnN9mJn";
 
 /// The routes that are expected to take a file.
-const UPLOADS: [&str; 5] = [
+const UPLOADS: [&str; 6] = [
+    "/forms/admin/applications/upload-icon",
     "/forms/admin/invitations/preview",
     "/forms/admin/invitations/import",
     "/forms/admin/hardware-tokens/import",

@@ -5,6 +5,7 @@ pub mod setup;
 mod changes;
 mod files;
 mod groups;
+mod icons;
 mod impact;
 mod level_start;
 mod named_accounts;

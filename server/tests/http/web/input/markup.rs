@@ -58,7 +58,7 @@ const UNLINKED_FORMS: [(&str, &[&str]); 24] = [
 ];
 
 /// The forms that an administrator posts directly, because most of them need other fields to be valid.
-const ADMIN_FORMS: [(&str, &[&str]); 29] = [
+const ADMIN_FORMS: [(&str, &[&str]); 31] = [
     ("/forms/account/hardware-token", &["serial", "code", "next_code"]),
     ("/forms/admin/api-keys/hand-over", &["id", "account"]),
     ("/forms/admin/api-keys/resume", &["id"]),
@@ -67,6 +67,8 @@ const ADMIN_FORMS: [(&str, &[&str]); 29] = [
     ("/forms/admin/api-tokens/revoke", &["token"]),
     ("/forms/admin/applications/add-proxy", &["name", "hosts", "level", "group"]),
     ("/forms/admin/applications/remove", &["id"]),
+    ("/forms/admin/applications/remove-icon", &["id"]),
+    ("/forms/admin/applications/upload-icon", &["id", "file"]),
     ("/forms/admin/applications/replace-secret", &["id"]),
     ("/forms/admin/hardware-tokens/add", &["serial", "seed", "kind"]),
     ("/forms/admin/hardware-tokens/assign", &["serial", "account"]),

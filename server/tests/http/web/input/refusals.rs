@@ -232,7 +232,9 @@ async fn check_applications(app: &TestApp, browser: &mut Browser, collector: &mu
         collector.expect_errors(browser, &[(form, reason, &fields)]).await;
     }
     declare(app, "forge", None, application_fields("Forge"));
-    let rows: [Row<'_>; 8] = [
+    let rows: [Row<'_>; 10] = [
+        ("/forms/admin/applications/upload-icon", "no image", &[("id", &id), ("file", "https://example.org/a.png")]),
+        ("/forms/admin/applications/remove-icon", "read-only", &[("id", "forge")]),
         ("/forms/admin/applications/add-from-recipe", "no address", &[("id", "nextcloud"), ("level", "2")]),
         ("/forms/admin/applications/groups", "no name", &[("id", &id), ("new_group", "*")]),
         ("/forms/admin/applications/access", "outdated", &[("draft", &format!("id={id}&version=old&level=3"))]),
