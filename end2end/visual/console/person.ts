@@ -60,7 +60,7 @@ export const personScenarios: Record<string, ConsoleScenario> = {
     await checkpoint("console-person-edit-refused");
     await admin.go(`/people/person/role?id=amir@example.org`);
     await checkpoint("console-person-role");
-    await admin.go(`/people/person/approve-key?id=${ADMINISTRATOR.address}`);
+    await admin.go(`/people/person/approve-key?id=amir@example.org`);
     await admin.submit("person/approve-key", { fingerprint: "1A2B-3C4D" });
     await checkpoint("console-person-key-refused");
   },

@@ -16,7 +16,8 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// `NotWithToken`, `UnknownFingerprint`, or `LastAdministrator` if no other would remain.
+    /// `NotWithToken`, `UnknownFingerprint`, `OwnAccount` for a key of the operator's own, or `LastAdministrator` if no
+    /// other would remain.
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn grant_role(&self, account: AccountRef<'_>, role: Role, fingerprint: Option<&str>) -> Result<()> {
         let id = self.targets.find_target(ManageRoles, account).await?.id;

@@ -163,7 +163,7 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// `UnknownFingerprint`, or `NotWithToken` for an account with a role.
+    /// `UnknownFingerprint`, `OwnAccount` for the operator's own, or `NotWithToken` for an account with a role.
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn approve_key(&self, account: AccountRef<'_>, fingerprint: &str) -> Result<()> {
         self.targets
@@ -179,6 +179,11 @@ impl AccountService {
         if user.role().is_some() {
             self.operator.require_person()?;
         }
+        // Otherwise a hijacked session could turn one recent proof into a key of its own that opens the console.
+        if self.operator.actor().id == Some(*id) {
+            return Err(AccountRefusal::OwnAccount.into());
+        }
+
         let key = security_key::find_by_fingerprint(user.all_factors(), fingerprint);
         let key = key.ok_or(AccountRefusal::UnknownFingerprint)?.clone();
         let was_approved = assurance::is_approved_key(user, key.id);

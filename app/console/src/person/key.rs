@@ -22,6 +22,7 @@ pub fn offers_approval(context: &PersonContext) -> bool {
     let has_role = context.account().role.is_some();
     let mut keys = context.account().factors.iter().filter(|factor| is_key(factor));
     context.may(SupportAccounts)
+        && !context.person.is_operator
         && keys.any(|key| key.needs_approval || key.suspended || (has_role && !key.confirmed_for_role))
 }
 

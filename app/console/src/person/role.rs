@@ -43,13 +43,16 @@ pub fn view(context: &PersonContext) -> Subpage {
     let value = context.frame.entered(GrantRole::PATH, name, "");
     let label = t!("console-person-grant-role", "key");
     let hint = t!("console-person-grant-role", "hint");
+    let fingerprint = (!context.person.is_operator).then(|| {
+        view! { <TextField name label value hint mono=true presence=Presence::Optional autocomplete="off" /> }
+    });
 
     let hidden = context.id_field();
     let cancel = context.back();
     let content = view! {
         <FormPanel action=GrantRole::PATH hidden label=t!("console-person-grant-role") cancel>
             <Fieldset legend=t!("console-person-role")>{cards}</Fieldset>
-            <TextField name label value hint mono=true presence=Presence::Optional autocomplete="off" />
+            {fingerprint}
             {replacement}
         </FormPanel>
     };

@@ -165,7 +165,7 @@ async fn check_administrator(collector: &mut ErrorCollector) {
         ("/forms/admin/person/name", "too long", &[("id", id), ("name", &OVERLONG_NAME.repeat(2))]),
         ("/forms/admin/person/address", "malformed", &[("id", id), ("address", "ada")]),
         ("/forms/admin/person/role", "no role", &[("id", id)]),
-        ("/forms/admin/person/approve-key", "unknown", &[("id", id), ("fingerprint", "1A2B")]),
+        ("/forms/admin/person/approve-key", "own account", &[("id", id), ("fingerprint", "1A2B")]),
         ("/forms/admin/person/change", "own account", &change("reset-factors")),
         ("/forms/admin/person/change", "last administrator", &change("disable")),
         ("/forms/admin/person/recover", "own account", &[("id", id)]),
