@@ -49,6 +49,16 @@ export function withoutPasskey(publicKey) {
 }
 
 /**
+ * Narrows the options of an authentication to one credential, if they allow it.
+ * @param {any} publicKey
+ * @param {string | undefined} id unpadded base64url
+ */
+export function withCredential(publicKey, id) {
+  const credential = publicKey.allowCredentials?.find((/** @type {any} */ item) => encode(item.id) === id);
+  return credential ? { ...publicKey, allowCredentials: [credential] } : publicKey;
+}
+
+/**
  * Adds the PRF extension, used to unlock a vault. Some keys enable it only at registration.
  * @param {any} publicKey
  */
@@ -196,7 +206,7 @@ function start() {
     setBusy(true);
     notify("waiting");
     try {
-      const publicKey = await fetchOptions(form.dataset.options ?? "", name);
+      const publicKey = withCredential(await fetchOptions(form.dataset.options ?? "", name), form.dataset.credential);
       const credential = isCreate ? await create(form, publicKey) : await navigator.credentials.get({ publicKey });
       send(form, credential);
     } catch (error) {

@@ -45,6 +45,7 @@ pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, r
         .merge_guarded(pages::profile::routes())
         .merge_guarded(pages::lost_device::routes())
         .merge(pages::rename_factor::routes())
+        .merge(pages::role_key::routes())
         .provide(gate)
         .provide(SecurityKeys::new(users.clone()))
         .merge(pages::save_session::routes())

@@ -54,6 +54,8 @@ pub struct Method {
     pub is_passkey: bool,
     /// Present for a key that this session has registered or verified.
     pub fingerprint: Option<String>,
+    /// Present for the keys of an account that has a role.
+    pub is_confirmed_for_role: Option<bool>,
 }
 
 impl Method {
@@ -74,6 +76,7 @@ impl Method {
             None if record.kind == totp::KIND => Authenticator::App,
             None => Authenticator::Other,
         };
+        let role = state.user().role().filter(|_| key.is_some());
         let is_discoverable = key.is_some_and(|key| key.discoverable != Some(false));
         let kind = if is_token { hotp::KIND } else { record.kind.clone() };
         Self {
@@ -82,6 +85,7 @@ impl Method {
             authenticator,
             is_passkey: is_discoverable && assurance::allows_passkey_sign_in(record).unwrap_or(false),
             fingerprint: state.fingerprint(record),
+            is_confirmed_for_role: role.map(|grant| grant.is_confirmed(record.id)),
         }
     }
 
@@ -109,7 +113,14 @@ impl Method {
             Some(badge(t!("security-second-factor")))
         };
         let approval = self.needs_approval().then(|| badge(t!("security-needs-approval")));
-        let badges = role.into_iter().chain(approval).collect();
+        let confirmation = self.is_confirmed_for_role.map(|is_confirmed| {
+            if is_confirmed {
+                positive_badge(t!("security-role-key"))
+            } else {
+                badge(t!("security-role-key", "not-confirmed"))
+            }
+        });
+        let badges = role.into_iter().chain(approval.or(confirmation)).collect();
         self.label_with(badges, last_used(self.record.last_used_at, now))
     }
 

@@ -18,6 +18,7 @@ pub(super) mod profile;
 pub(super) mod remove_factor;
 pub(super) mod rename_factor;
 pub(super) mod report;
+pub(super) mod role_key;
 #[cfg(debug_assertions)]
 pub(super) mod samples;
 pub(super) mod save_session;

@@ -42,6 +42,7 @@ pub fn samples(samples: &mut Samples) {
     super::home::samples(samples);
     super::connect::samples(samples);
     super::add_factor::samples(samples);
+    super::role_key::samples(samples);
     security(samples);
     activity_and_profile(samples);
     lost_device(samples);
@@ -75,7 +76,7 @@ fn method(id: u8, authenticator: Authenticator, name: &str, used: Option<i64>) -
     record.provenance.needs_approval = is_key && used.is_none();
     let is_used_here = is_key && used.is_none_or(|secs| secs < 3600);
     let fingerprint = is_used_here.then(|| "1A2B-3C4D-5E6F-7A8B-9C0D".to_owned());
-    Method { record, kind_name, authenticator, is_passkey: is_key, fingerprint }
+    Method { record, kind_name, authenticator, is_passkey: is_key, fingerprint, is_confirmed_for_role: None }
 }
 
 fn events() -> Vec<Event> {
@@ -207,6 +208,9 @@ fn security(samples: &mut Samples) {
     let new_key = || method(5, Authenticator::Platform, "Windows Hello", None);
     let mut with_new_key = usual();
     with_new_key.methods.push(new_key());
+    let mut with_role = usual();
+    with_role.methods[0].is_confirmed_for_role = Some(true);
+    with_role.methods[1].is_confirmed_for_role = Some(false);
     let added = FlashMessage::from(Outcome::FactorAdded).with("name", "iCloud Keychain");
 
     for (name, security) in [
@@ -216,6 +220,7 @@ fn security(samples: &mut Samples) {
         ("assigned-token", Security { tokens: vec!["TK0001".to_owned()], ..usual() }),
         ("many-devices", Security { access: access(), admin_tokens: vec![admin_token()], ..usual() }),
         ("unapproved-key", with_new_key),
+        ("role", with_role),
         ("suspended", Security { suspended: vec![new_key()], ..usual() }),
         ("few-codes", with_codes(3)),
         ("no-codes", with_codes(0)),

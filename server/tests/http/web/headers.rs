@@ -106,6 +106,7 @@ fn request_cases(browser: &Browser, method: &Method, path: &str) -> Vec<(&'stati
         "/forms/sign-in/key-options",
         "/setup/passkey-options",
         "/api/v1/security-keys/authentication",
+        "/api/v1/security-keys/AAAAAAAAAAAAAAAAAAAAAA/role-confirmation",
         "/api/v1/passkeys/authentication",
         "/api/v1/quorum/drills/AAAAAAAAAAAAAAAAAAAAAA/restart",
     ];

@@ -132,6 +132,12 @@ fn method_row(method: &Method, approval: Option<AnyView>, is_open: bool, now: Ti
         let href = returning_to(Page::RESYNC_TOKEN, PAGE);
         view! { <ButtonLink label=t!("security-resync") href kind=Kind::Outlined /> }
     });
+    let confirm = (method.is_confirmed_for_role == Some(false) && !method.needs_approval()).then(|| {
+        let href = returning_to(format!("{}?id={}", Page::ROLE_KEY, method.record.id), PAGE);
+        let label = t!("security-role-key", "confirm");
+        let described = format!("{label}: {}", method.record.name);
+        view! { <ButtonLink label href kind=Kind::Outlined described /> }
+    });
     let href = format!("{}?factor={}", paths::RENAME_FACTOR, method.record.id);
     let described = t!("security-rename", "label", name = &method.record.name);
     let added_at = method.added_at();
@@ -147,6 +153,7 @@ fn method_row(method: &Method, approval: Option<AnyView>, is_open: bool, now: Ti
                     <dl>{fingerprint}<Fact name=t!("security-added")><Day at=added_at /></Fact></dl>
                     <div class="item-actions">
                         {resync}
+                        {confirm}
                         <ButtonLink label=t!("security-rename") href kind=Kind::Outlined described />
                         {method.remove_link()}
                     </div>

@@ -1,8 +1,8 @@
 //! The page that shows new recovery codes once. The first set is created together with the first second factor, later
 //! ones from the security page.
 
-use postern_core::metrics;
 use postern_core::model::{FactorId, Refusal};
+use postern_core::{assurance, metrics};
 use postern_identity::users::Users;
 use postern_web::ui::prelude::*;
 
@@ -23,7 +23,7 @@ pub fn routes(users: &Users) -> Routes {
 #[server(prefix = "/forms", endpoint = "account/recovery-codes", protocol = HtmlForm)]
 async fn generate_codes() -> UiResult {
     let (request, service) = context::<RecoveryCodeService>()?;
-    show_new_codes(&request, &service, None).await
+    show_new_codes(&request, &service, None, Page::SECURITY.path()).await
 }
 
 /// Activates the new recovery codes once the user confirms having saved them.
@@ -39,6 +39,7 @@ fn summary(label: String) -> ActionSummary {
 }
 
 /// Responds to a completed enrolment: shows initial recovery codes if there are none, or continues on the next page.
+/// Somebody with a role is first offered to confirm a new key for it.
 ///
 /// # Errors
 /// Fails if the session's state cannot be loaded or its recovery codes are unreadable. A failure to create new codes is
@@ -49,25 +50,37 @@ pub async fn after_setup(request: &RequestContext, users: &Users, factor: Factor
     let name = state.enrolled().find(|record| record.id == factor).map_or("", |record| &record.name);
     let flash = FlashMessage::from(Outcome::FactorAdded).with("name", name);
     metrics::best_effort("message", request.set_flash(next_page(), &flash).await);
+
+    let next = if assurance::can_confirm_for_role(state.user(), state.session.handle, factor) {
+        Page::ROLE_KEY.with_query(&format!("id={factor}"))
+    } else {
+        next_page().to_string()
+    };
     if state.recovery_codes_left()?.is_none() {
         // Best effort: the factor stays enrolled, and recovery codes can be generated later from the security page.
-        match show_new_codes(request, &RecoveryCodeService::new(users.clone()), Some(name.to_owned())).await {
+        match show_new_codes(request, &RecoveryCodeService::new(users.clone()), Some(name.to_owned()), &next).await {
             Ok(page) => return Ok(page),
             Err(UiError::Internal(error)) => _ = metrics::best_effort("recovery codes", Err::<(), _>(error)),
             Err(_) => {}
         }
     }
-    Ok(Reply::redirect(next_page()))
+    Ok(Reply::redirect_to(&with_return_address(&next)))
 }
 
-async fn show_new_codes(request: &RequestContext, service: &RecoveryCodeService, added: Option<String>) -> UiResult {
+async fn show_new_codes(
+    request: &RequestContext,
+    service: &RecoveryCodeService,
+    added: Option<String>,
+    next: &str,
+) -> UiResult {
     let set = if added.is_some() {
         service.generate_after_enrolment(&request.context).await?
     } else {
         service.generate(&request.context).await?
     };
     let address = request.state().await?.address()?.map(|address| address.to_string()).unwrap_or_default();
-    let page = view! { <RecoveryCodesPage set portal=site().name() origin=site().origin() address added /> };
+    let href = next.to_owned();
+    let page = view! { <RecoveryCodesPage set portal=site().name() origin=site().origin() address added href /> };
     Ok(Reply::page(t!("recovery-codes-title"), SHEET_SCRIPTS, page))
 }
 
@@ -79,15 +92,16 @@ fn RecoveryCodesPage(
     address: String,
     /// The name of the second factor that was just added.
     added: Option<String>,
+    /// Where to continue, unless the codes have to be activated.
+    href: String,
 ) -> impl IntoView {
     let pending_set = set.pending_set;
-    let destination = if added.is_some() { next_page() } else { Page::SECURITY };
     let lede = added
         .map_or_else(|| t!("recovery-codes-intro"), |factor| t!("recovery-codes-intro-after-setup", factor = &factor));
     let label = t!("recovery-codes-saved");
     let next = match pending_set.map(|set| vec![(field!(ActivateCodes.set), set.to_string())]) {
         Some(hidden) => view! { <ButtonForm once=true action=ActivateCodes::PATH label hidden /> }.into_any(),
-        None => view! { <p class="next-step"><ButtonLink label href=destination.path() /></p> }.into_any(),
+        None => view! { <p class="next-step"><ButtonLink label href /></p> }.into_any(),
     };
     view! {
         <CardPage class="codes-page">
@@ -145,7 +159,8 @@ pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
         let set = NewRecoveryCodes { codes, created_at: postern_web::ui::samples::at(), pending_set };
         let origin = "http://localhost:3000";
         let address = "ada@example.org".to_owned();
-        let page = || view! { <RecoveryCodesPage set portal="Postern" origin address added /> };
+        let href = if added.is_some() { Page::ACCOUNT } else { Page::SECURITY }.to_string();
+        let page = || view! { <RecoveryCodesPage set portal="Postern" origin address added href /> };
         samples.add(name, "/account/recovery-codes", page);
     }
 }

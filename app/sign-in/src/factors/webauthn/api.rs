@@ -18,6 +18,7 @@ pub(super) fn routes(vault: Availability) -> ApiRouter<SecurityKeys> {
     let routes = ApiRouter::tagged(TAG)
         .merge(routes!(begin_registration, finish_registration))
         .merge(routes!(begin_authentication, finish_authentication))
+        .merge(routes!(begin_role_confirmation))
         .merge(routes!(rename, remove));
     if vault == Availability::Off { routes } else { routes.merge(routes!(list_vault_keys, store_vault_id)) }
 }
@@ -151,6 +152,30 @@ async fn finish_authentication(
 ) -> ApiResult<impl IntoResponse> {
     let passed = keys.finish_authentication(&context, &response).await?;
     Ok(Json(Verified { status: true, id: passed.factor.to_string() }))
+}
+
+/// Start to confirm a key for a role
+///
+/// Asks a key that is confirmed for the account's role to confirm another approved key, which this session has verified.
+/// Only the portal's own page accepts the response, and only for this key.
+#[utoipa::path(
+    post,
+    path = "/api/v1/security-keys/{id}/role-confirmation",
+    operation_id = "beginRoleConfirmation",
+    tag = TAG.name,
+    security(("session" = [])),
+    params(("id" = String, Path, description = "The id of the key to confirm.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
+    responses(
+        (status = OK, description = "The options for the browser.", body = RequestOptions),
+        ErrorResponses<(SessionRoute, StateChange, EnrolledFactor, ChallengeRequest)>,
+    ),
+)]
+async fn begin_role_confirmation(
+    State(keys): State<SecurityKeys>,
+    ActiveSession { context, .. }: ActiveSession,
+    Path(id): Path<String>,
+) -> ApiResult<impl IntoResponse> {
+    Ok(Json(keys.begin_role_confirmation(&context, parse_id(&id)?).await?))
 }
 
 /// The new name of a key.

@@ -1,5 +1,6 @@
 //! The markup that `public/security-key.js` and `public/passkeys.js` work with, and the challenge forms built from it.
 
+use data_encoding::BASE64URL_NOPAD;
 use postern_core::model::{FactorId, Refusal, Timestamp};
 use postern_identity::i18n::Message;
 use postern_web::ui::Site;
@@ -118,6 +119,9 @@ pub fn CeremonyForm(
     /// Whether to enable passkey autofill (conditional mediation).
     #[prop(optional)]
     autofill: bool,
+    /// The id of the only credential to ask for. Otherwise browsers prefer the passkey of their own device.
+    #[prop(optional_no_strip)]
+    credential: Option<Vec<u8>>,
     children: Children,
 ) -> impl IntoView {
     view! {
@@ -130,6 +134,7 @@ pub fn CeremonyForm(
             data-ceremony=ceremony
             data-options=options
             data-offered=autofill.then_some("")
+            data-credential=credential.map(|id| BASE64URL_NOPAD.encode(&id))
         >
             {submission_token()}
             <input type="hidden" name="answer" value="" />

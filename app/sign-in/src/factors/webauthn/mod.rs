@@ -9,6 +9,7 @@ mod explanation;
 mod forms;
 mod list;
 mod page;
+mod role_confirmation;
 #[cfg(debug_assertions)]
 mod samples;
 pub mod schemas;

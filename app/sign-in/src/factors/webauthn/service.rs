@@ -64,8 +64,8 @@ pub struct PasskeyDetails {
 /// Registers and verifies security keys and passkeys.
 #[derive(Clone)]
 pub struct SecurityKeys {
-    backend: Arc<Backend>,
-    users: Users,
+    pub(super) backend: Arc<Backend>,
+    pub(super) users: Users,
 }
 
 impl SecurityKeys {
@@ -233,20 +233,21 @@ impl SecurityKeys {
     ) -> Result<Passed> {
         // Signatures cannot be guessed. A counter would only let a mailbox or a stolen session lock an account's keys.
         let is_counted = !request.context.is_signed_in();
-        let outcome = self.authenticate(request, response, is_counted).await;
+        let outcome = self.authenticate(request, CeremonyKind::Authentication, response, is_counted).await;
         self.users.log_verification(request.context, &KIND, outcome)
     }
 
     /// Verifies the `AuthenticationResponseJSON` of a visitor's own attack, which must not lock their keys.
     pub(super) async fn verify_uncounted(&self, context: &SessionContext, answer: &str) -> Result<Passed> {
         let response = AuthenticationResponse::parse(answer).map_err(Refusal::BadAssertion)?;
-        let outcome = self.authenticate(context.into(), &response, false).await;
+        let outcome = self.authenticate(context.into(), CeremonyKind::Authentication, &response, false).await;
         self.users.log_verification(context, &KIND, outcome)
     }
 
-    async fn authenticate(
+    pub(super) async fn authenticate(
         &self,
         request: VerificationRequest<'_>,
+        kind: CeremonyKind,
         response: &AuthenticationResponse,
         is_counted: bool,
     ) -> Result<Passed> {
@@ -254,7 +255,7 @@ impl SecurityKeys {
         let now = self.backend.now();
         let bad_assertion = Refusal::BadAssertion;
         let hash = response.challenge_hash().map_err(bad_assertion)?;
-        let scope = (&*context.session.handle.to_string(), CeremonyKind::Authentication);
+        let scope = (&*context.session.handle.to_string(), kind);
 
         let verification = self.users.verification(request);
         let loaded = if is_counted {

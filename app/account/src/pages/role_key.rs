@@ -1,0 +1,232 @@
+//! `/account/role-key`: confirms a further key for the account's role, with a key that is confirmed already.
+
+use postern_core::assurance;
+use postern_core::factor::security_key::{self, AuthenticationResponse};
+use postern_core::model::{FactorId, FactorRecord, KeyResponseError, Refusal, Timestamp};
+use postern_identity::i18n::Message;
+use postern_identity::users::SessionState;
+use postern_sign_in::factors::webauthn::{CeremonyForm, NoScript, ScriptNotes, SecurityKeys};
+use postern_web::ui::prelude::*;
+
+const PAGE: Page = Page::ROLE_KEY;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .account_page(PAGE, load_page)
+        .sign_in_steps()
+        .form::<VerifyKey>(PAGE, &[field!(VerifyKey.id)])
+        .form::<ConfirmKey>(PAGE, &[field!(ConfirmKey.id)])
+}
+
+/// What has to happen next for the key.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Step {
+    /// The session has yet to show that it holds the key.
+    Verify,
+    /// The role works with no key.
+    AskOperator,
+    Approve,
+    Confirm,
+    Done,
+}
+
+impl Step {
+    fn of(state: &SessionState, key: FactorId) -> Self {
+        let user = state.user();
+        if assurance::is_confirmed_for_role(user, key) {
+            Self::Done
+        } else if assurance::can_confirm_for_role(user, state.session.handle, key) {
+            Self::Confirm
+        } else if state.verified_at(key).is_none() {
+            Self::Verify
+        } else if assurance::role_keys(user).next().is_none() {
+            Self::AskOperator
+        } else {
+            Self::Approve
+        }
+    }
+}
+
+/// The view model of the page.
+struct RoleKeyCard {
+    step: Step,
+    key: FactorRecord,
+    /// Present once the session has verified the key.
+    fingerprint: Option<String>,
+    /// The names of the keys with which the role works.
+    role_keys: Vec<String>,
+    refusal: Option<Refusal>,
+}
+
+async fn load_page() -> UiResult {
+    let request = request()?;
+    let state = request.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
+    let (Some(id), Some(_)) = (query("id"), state.user().role()) else { return Ok(Reply::redirect(Page::SECURITY)) };
+    let Some(key) = state.enrolled().find(|it| it.kind == security_key::KIND && it.id.to_string() == id) else {
+        return Ok(Reply::flash(Refusal::NotEnrolled, Page::SECURITY));
+    };
+
+    let flash = request.flash(PAGE).await?.filter(|flash| flash.echoed("id") == Some(id.as_str()));
+    let card = RoleKeyCard {
+        step: Step::of(&state, key.id),
+        key: key.clone(),
+        fingerprint: state.fingerprint(key),
+        role_keys: assurance::role_keys(state.user()).map(|key| key.name.clone()).collect(),
+        refusal: flash.and_then(|flash| flash.refusal().cloned()),
+    };
+
+    let title = card.heading().title;
+    Ok(Reply::page(title, &["countdown.js", "security-key.js"], card.view(request.app.origin(), state.now)))
+}
+
+#[server(prefix = "/forms", endpoint = "account/role-key/verify", protocol = HtmlForm)]
+async fn verify_key(id: Input, answer: Input) -> UiResult {
+    let (request, keys) = context::<SecurityKeys>()?;
+    request.state().await?.account().ok_or(Refusal::NoSession)?;
+    let (key, response) = parse(&id, &answer)?;
+
+    if keys.finish_authentication(&request.context, &response).await?.factor != key {
+        return Err(Refusal::BadAssertion(KeyResponseError::UnknownKey).into());
+    }
+    Ok(Reply::redirect(PAGE).for_id(id.text()))
+}
+
+#[server(prefix = "/forms", endpoint = "account/role-key/confirm", protocol = HtmlForm)]
+async fn confirm_key(id: Input, answer: Input) -> UiResult {
+    let (request, keys) = context::<SecurityKeys>()?;
+    request.state().await?.account().ok_or(Refusal::NoSession)?;
+    let (key, response) = parse(&id, &answer)?;
+
+    keys.finish_role_confirmation(&request.context, key, &response).await?;
+    Ok(Reply::redirect(PAGE).for_id(id.text()))
+}
+
+fn parse(id: &Input, answer: &Input) -> Result<(FactorId, AuthenticationResponse), Refusal> {
+    let key = id.text().parse().map_err(|_| Refusal::NotEnrolled)?;
+    let response = AuthenticationResponse::parse(answer.text()).map_err(Refusal::BadAssertion)?;
+    Ok((key, response))
+}
+
+impl RoleKeyCard {
+    fn heading(&self) -> Message {
+        let name = self.key.name.as_str();
+        let text = match self.step {
+            Step::Verify => t!("role-key", "verify"),
+            Step::AskOperator => t!("role-key", "no-key"),
+            Step::Approve => t!("role-key", "approve"),
+            Step::Confirm => t!("role-key", "confirm"),
+            Step::Done => return Message::new(t!("role-key-done", name = name), t!("role-key-done", "text")),
+        };
+        Message::new(t!("role-key", name = name), text)
+    }
+
+    fn view(self, origin: String, now: Timestamp) -> AnyView {
+        let Message { title, text } = self.heading();
+        let content = match self.step {
+            Step::Verify => (self.notes(origin, now), self.verification_form()).into_any(),
+            Step::AskOperator => self.operator_help(),
+            Step::Approve => {
+                view! { <ButtonLink label=t!("role-key-security") href=Page::SECURITY.path() /> }.into_any()
+            }
+            Step::Confirm => (self.notes(origin, now), self.confirmation_form()).into_any(),
+            Step::Done => view! { <ButtonLink label=t!("lost-continue") href=next_page().path() /> }.into_any(),
+        };
+        let help = matches!(self.step, Step::Approve | Step::Confirm).then(|| {
+            let help = self.operator_help();
+            view! { <Disclosure summary=t!("role-key-operator")>{help}</Disclosure> }
+        });
+        let skip = (self.step != Step::Done).then(|| {
+            let label = t!("passkey-offer-skip");
+            view! { <div class="links"><ButtonLink label href=next_page().path() kind=Kind::Quiet /></div> }
+        });
+
+        view! {
+            <CardPage>
+                <Emblem icon=IconName::ShieldCheck />
+                <Heading title lede=text />
+                {content}
+                {help}
+                {skip}
+            </CardPage>
+        }
+        .into_any()
+    }
+
+    fn notes(&self, origin: String, now: Timestamp) -> AnyView {
+        let note = self.refusal.as_ref().map(|refusal| describe(refusal, now, &RoleKeyWording));
+        view! {
+            <NoScript>{t!("role-key-no-scripts")}</NoScript>
+            <ScriptNotes note origin />
+        }
+        .into_any()
+    }
+
+    fn verification_form(&self) -> AnyView {
+        let id = self.key.id.to_string();
+        let credential = security_key::State::of(&self.key).map(|key| key.credential_id);
+        let label = t!("role-key-use", name = &self.key.name);
+        view! {
+            <CeremonyForm action=VerifyKey::PATH options="/api/v1/security-keys/authentication" ceremony="get" credential>
+                <input type="hidden" name=field!(VerifyKey.id) value=id />
+                <Submit label icon=IconName::Key />
+            </CeremonyForm>
+        }
+        .into_any()
+    }
+
+    fn confirmation_form(&self) -> AnyView {
+        let id = self.key.id.to_string();
+        let options = format!("/api/v1/security-keys/{id}/role-confirmation");
+        let label = t!("role-key-confirm-with", name = self.role_keys.join(" / "));
+        view! {
+            <CeremonyForm action=ConfirmKey::PATH options ceremony="get">
+                <input type="hidden" name=field!(ConfirmKey.id) value=id />
+                <Submit label icon=IconName::Key />
+            </CeremonyForm>
+        }
+        .into_any()
+    }
+
+    fn operator_help(&self) -> AnyView {
+        let fingerprint = self.fingerprint.clone();
+        view! {
+            <div class="panel">
+                <p>{t!("role-key-operator", "text")}</p>
+                <p><code class="fingerprint">{fingerprint}</code></p>
+            </div>
+        }
+        .into_any()
+    }
+}
+
+struct RoleKeyWording;
+
+impl Wording for RoleKeyWording {
+    fn unknown_key(&self) -> Message {
+        message!("role-key-other")
+    }
+}
+
+#[cfg(debug_assertions)]
+pub(super) fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    use postern_core::model::Secret;
+    use postern_web::ui::samples::at;
+
+    let state = Secret::new(Vec::new());
+    let key = FactorRecord::confirmed([1; 16].into(), security_key::KIND, "The spare key".to_owned(), state, at());
+
+    for (name, step, refusal) in [
+        ("verify", Step::Verify, None),
+        ("ask-operator", Step::AskOperator, None),
+        ("approve", Step::Approve, None),
+        ("confirm", Step::Confirm, None),
+        ("other-key", Step::Confirm, Some(Refusal::BadAssertion(KeyResponseError::UnknownKey))),
+        ("done", Step::Done, None),
+    ] {
+        let fingerprint = Some("1A2B-3C4D-5E6F-7A8B-9C0D".to_owned());
+        let role_keys = vec!["The blue key".to_owned()];
+        let card = RoleKeyCard { step, key: key.clone(), fingerprint, role_keys, refusal };
+        samples.add(format!("role-key-{name}"), PAGE, || card.view("http://localhost:3000".to_owned(), at()));
+    }
+}

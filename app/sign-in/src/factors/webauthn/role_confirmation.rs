@@ -1,0 +1,63 @@
+//! Confirming a key for the account's role, with a key that is confirmed already.
+
+use postern_core::assurance;
+use postern_core::engine::Result;
+use postern_core::engine::ceremony::{self, CeremonyKind};
+use postern_core::factor::security_key::{
+    AuthenticationCeremony, AuthenticationResponse, KIND, RequestChallengeResponse, State,
+};
+use postern_core::model::{FactorId, Refusal, SessionContext};
+use postern_identity::email::AccountChange;
+
+use super::service::SecurityKeys;
+
+impl SecurityKeys {
+    /// Asks one of the role's keys for an assertion, which can confirm `key` and no other.
+    ///
+    /// # Errors
+    /// [`Refusal::NotEnrolled`] unless [`assurance::can_confirm_for_role`]; [`Refusal::TooManyChallenges`].
+    pub async fn begin_role_confirmation(
+        &self,
+        context: &SessionContext,
+        key: FactorId,
+    ) -> Result<RequestChallengeResponse> {
+        let state = self.users.load_session_state(context).await?;
+        if !assurance::can_confirm_for_role(state.user(), context.session.handle, key) {
+            return Err(Refusal::NotEnrolled.into());
+        }
+
+        let signers: Vec<State> = assurance::role_keys(state.user()).filter_map(State::of).collect();
+        let (ceremony, options) = AuthenticationCeremony::begin(self.relying_party(), &signers)?;
+        let scope = (&*context.session.handle.to_string(), CeremonyKind::RoleConfirmation(key));
+        ceremony::store(&self.backend.records, scope, &ceremony.challenge_hash(), &ceremony, state.now).await?;
+        Ok(options)
+    }
+
+    /// Verifies the assertion, which also counts as a step-up, and confirms `key` for the role.
+    ///
+    /// # Errors
+    /// Fails if the assertion is invalid or was requested for anything else, and as [`assurance::confirm_for_role`].
+    pub async fn finish_role_confirmation(
+        &self,
+        context: &SessionContext,
+        key: FactorId,
+        response: &AuthenticationResponse,
+    ) -> Result<()> {
+        let outcome = self.authenticate(context.into(), CeremonyKind::RoleConfirmation(key), response, false).await;
+        let signer = self.users.log_verification(context, &KIND, outcome)?.factor;
+
+        self.users
+            .update(context, |user, effects| {
+                assurance::confirm_for_role(user, context.session.handle, key, signer, effects.now)?;
+
+                let name = &user.factor(key).ok_or(Refusal::NotEnrolled)?.name;
+                effects.record(user, context, &KIND, &AccountChange::RoleKeyConfirmed(name.clone()))?;
+                // Names can change and repeat, so the audit log gets the id too, as when an operator confirms a key.
+                if let Some(event) = effects.audit.last_mut() {
+                    event.detail = Some(format!("{name} ({key})"));
+                }
+                Ok(())
+            })
+            .await
+    }
+}
