@@ -8,6 +8,7 @@
 //! | `challenge` | the request for a factor, which sign-in and step-up share |
 //! | `access_code` | the request for a temporary access code, in place of a factor |
 //! | `page`, `enter_code`, `step_up`, `recovery_link`, `help` | one page each, with its forms |
+//! | `insufficient_proof` | why a step-up follows an accepted proof |
 //! | `session` | the sign-out page, and the forms that begin and end sessions |
 //! | `api` | passkeys and security key options as JSON |
 
@@ -24,6 +25,7 @@ mod challenge;
 mod enter_code;
 pub mod factors;
 mod help;
+mod insufficient_proof;
 mod page;
 pub mod paths;
 mod problems;

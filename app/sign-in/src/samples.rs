@@ -13,6 +13,7 @@ use postern_web::ui::{RefusedForm, ReturnApplication, SignOutPage};
 use super::challenge::{Challenge, Flow};
 use super::enter_code::OtherBrowserPage;
 use super::help::HelpPage;
+use super::insufficient_proof::InsufficientProof;
 use super::page::{self, FirstStep, SignInPage, code_step, second_factor_step};
 use super::recovery_link::address_step;
 use super::step_up::{self, StepUpPage, challenge_step, confirmed_step};
@@ -236,7 +237,7 @@ fn step_ups(samples: &mut Samples) {
             || view! { <StepUpPage back=Page::ACCOUNT.path() step=step() /> },
         );
     };
-    let ask = |path, challenge| challenge_step(Some(&interrupted_form(path)), false, challenge);
+    let ask = |path, challenge| challenge_step(Some(&interrupted_form(path)), None, challenge);
     let factor = |kind, refusal| challenge(step_up::FLOW, &kind, refusal, 4);
     let email = |is_sent, refusal| {
         let to = ADDRESS.to_owned();
@@ -264,6 +265,13 @@ fn step_ups(samples: &mut Samples) {
     add("role", &|| ask("role", factor(security_key::KIND, None)));
     add("key", &|| ask("end-others", factor(security_key::KIND, None)));
     add("app-wrong", &|| ask("remove", factor(totp::KIND, WRONG_CODE)));
+
+    let again =
+        |path, reason| challenge_step(Some(&interrupted_form(path)), Some(reason), factor(security_key::KIND, None));
+    let spare = || "The spare key".to_owned();
+    add("not-confirmed", &|| again("role", InsufficientProof::KeyNotConfirmed { id: [1; 16].into(), name: spare() }));
+    add("not-approved", &|| again("delete", InsufficientProof::KeyNotApproved { name: spare() }));
+    add("too-weak", &|| again("delete", InsufficientProof::TooWeak));
 
     add("confirmed", &|| confirmed_step(interrupted_form("address/send")));
     add("confirmed-role", &|| confirmed_step(interrupted_form("role")));

@@ -11,6 +11,7 @@ use postern_web::ui::{PendingStepUp, RefusedForm, ReturnAddress, ReturnApplicati
 
 use super::challenge::{Challenge, FACTOR_PARAM, Flow, SCRIPTS, read_challenge_response, verification_routes};
 use super::factors::webauthn::demo::{DemoKey, DemoKeyPanel};
+use super::insufficient_proof::InsufficientProof;
 use super::service::SignIn;
 
 const PAGE: Page = Page::STEP_UP;
@@ -38,6 +39,7 @@ async fn load_page() -> UiResult {
     let state = request.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
 
+    let reason = pending.as_ref().and_then(|pending| InsufficientProof::find(&state, pending));
     let (form, kinds, is_confirmed) =
         pending.map(|pending| (Some(pending.form), pending.accepted_kinds, pending.is_confirmed)).unwrap_or_default();
     // Tabs share the form. If another tab has used or replaced it, the application's page decides again what this tab
@@ -59,9 +61,9 @@ async fn load_page() -> UiResult {
             confirmed_step(form)
         }
         form => {
-            let has_unapproved_key = state.user().has_unapproved_key();
-            let challenge = load_challenge(&request, &sign_in, &state, &kinds).await?;
-            challenge_step(form.as_ref(), has_unapproved_key && kinds == [security_key::KIND], challenge)
+            let flash = request.flash(PAGE).await?.unwrap_or_default();
+            let challenge = load_challenge(&request, &sign_in, &state, &kinds, &flash).await?;
+            challenge_step(form.as_ref(), reason.filter(|_| flash.refusal().is_none()), challenge)
         }
     };
     Ok(Reply::page(t!("step-up-title"), SCRIPTS, view! { <StepUpPage back step /> }))
@@ -73,13 +75,13 @@ async fn load_challenge(
     sign_in: &SignIn,
     state: &SessionState,
     kinds: &[FactorKind],
+    flash: &FlashMessage,
 ) -> UiResult<AnyView> {
-    let flash = request.flash(PAGE).await?.unwrap_or_default();
     let mut choices = sign_in.step_up_choices(&request.context, state, kinds == [email_code::KIND]).await?;
     choices.retain(|choice| kinds.is_empty() || kinds.contains(&choice.kind));
 
     DemoKeyPanel::provide(state.user(), VerifyDemoKey::PATH);
-    Ok(Challenge::new(request, FLOW, &choices, &flash).view())
+    Ok(Challenge::new(request, FLOW, &choices, flash).view())
 }
 
 #[server(prefix = "/forms", endpoint = "step-up/{kind}", protocol = HtmlForm)]
@@ -87,7 +89,7 @@ async fn verify_factor(code: Input, answer: Input) -> UiResult {
     let (request, sign_in) = context::<SignIn>()?;
     let result = async {
         sign_in.step_up(&request.context, &read_challenge_response(&code, &answer)?).await?;
-        Ok(resume(&request).await)
+        Ok(resume(&request, &sign_in.users).await)
     };
     show_refusal_on_page(result.await, &expect_context())
 }
@@ -99,7 +101,7 @@ async fn verify_demo_key() -> UiResult {
     let result = async {
         let answer = demo_key.answer(&request.context).await?;
         sign_in.step_up(&request.context, &FactorAnswer::new(security_key::KIND, answer.as_str())).await?;
-        Ok(resume(&request).await)
+        Ok(resume(&request, &sign_in.users).await)
     };
     show_refusal_on_page(Box::pin(result).await, &security_key::KIND)
 }
@@ -111,10 +113,19 @@ fn show_refusal_on_page(result: UiResult, kind: &FactorKind) -> UiResult {
 }
 
 /// Offers to resubmit the interrupted form. Returns to its page if some fields were not saved, or if it has no summary.
-async fn resume(request: &RequestContext) -> Reply {
+async fn resume(request: &RequestContext, users: &Users) -> Reply {
     let Some(mut pending) = metrics::best_effort("intent", PendingStepUp::load(request).await).flatten() else {
         return continue_without_form();
     };
+
+    // The form keeps waiting for the right key. This only spares a detour: whoever needs the proof checks it again.
+    if pending.accepted_kinds == [security_key::KIND]
+        && let Ok(state) = users.load_session_state(&request.context).await
+        && InsufficientProof::is_wrong_key(&state, &pending)
+    {
+        return Reply::redirect(PAGE);
+    }
+
     if pending.form.has_all_fields && pending.form.summary.is_some() {
         pending.is_confirmed = true;
         metrics::best_effort("intent", pending.save(request).await);
@@ -149,7 +160,7 @@ pub fn StepUpPage(#[prop(into)] back: String, step: AnyView) -> impl IntoView {
     }
 }
 
-pub fn challenge_step(form: Option<&RefusedForm>, needs_approved_key: bool, challenge: AnyView) -> AnyView {
+pub fn challenge_step(form: Option<&RefusedForm>, reason: Option<InsufficientProof>, challenge: AnyView) -> AnyView {
     let lede = match form {
         Some(RefusedForm { summary: Some(summary), .. }) => summary.intro.clone(),
         Some(form) if form.page.opens_application() => {
@@ -159,10 +170,11 @@ pub fn challenge_step(form: Option<&RefusedForm>, needs_approved_key: bool, chal
         _ => t!("step-up-intro-change"),
     };
     let details = form.and_then(|form| details(form.summary.as_ref()?));
+    let reason = reason.zip(form).map(|(reason, form)| reason.view(form));
     view! {
         <Heading title=t!("step-up-heading") lede />
         {details.map(|details| view! { <Card>{details}</Card> })}
-        {needs_approved_key.then(|| view! { <p>{t!("recovery-use-approved-key")}</p> })}
+        {reason}
         {challenge}
     }
     .into_any()

@@ -16,8 +16,8 @@ pub(super) enum AccountOutcome {
     FactorRenamed,
     FactorRemoved(String),
     KeyApproved,
-    /// A key was verified in order to see its fingerprint.
-    KeyVerified(FactorId),
+    /// A key was verified in order to see its fingerprint. Holds its name too, as another key may have answered.
+    KeyVerified(FactorId, String),
     /// No key that waits for approval has the fingerprint that was entered.
     UnknownFingerprint,
     SessionEnded,
@@ -51,7 +51,7 @@ impl AccountOutcome {
                 Message::new(t!("account-factor-removed", name = name), t!("account-factor-removed", "text"))
             }
             Self::KeyApproved => message!("recovery-approved"),
-            Self::KeyVerified(_) => message!("security-key-verified"),
+            Self::KeyVerified(_, name) => message!("security-key-verified", name = name),
             Self::SessionEnded => message!("account-session-ended"),
             Self::OtherSessionsEnded => message!("account-others-ended"),
             Self::TrustRevoked => message!("account-trust-ended"),

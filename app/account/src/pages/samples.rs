@@ -225,7 +225,7 @@ fn security(samples: &mut Samples) {
         ("few-codes", with_codes(3)),
         ("no-codes", with_codes(0)),
         ("added", usual_account(added)),
-        ("key-verified", after(AccountOutcome::KeyVerified([1; 16].into()))),
+        ("key-verified", after(AccountOutcome::KeyVerified([1; 16].into(), "iCloud Keychain".to_owned()))),
         ("removed", after(AccountOutcome::FactorRemoved("The old phone".to_owned()))),
         ("last-needed", usual_account(Refusal::SecondFactorNeeded)),
         ("codes-renewed", usual_account(Outcome::CodesRenewed)),

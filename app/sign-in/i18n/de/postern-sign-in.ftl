@@ -574,7 +574,6 @@ step-up-confirmed = Identität bestätigt.
 
 ## Account recovery
 
-recovery-use-approved-key = Verwenden Sie einen freigegebenen Sicherheitsschlüssel. Ein Schlüssel, der auf die Freigabe wartet, genügt nicht.
 recovery-address-restored = Ihre E-Mail-Adresse wurde wiederhergestellt.
     .text = Melden Sie sich an und fügen Sie einen zweiten Faktor hinzu.
 recovery-title = Konto wiederherstellen
@@ -609,6 +608,15 @@ role-help-desk = Helpdesk
 email-code-only-if-invited = Aus Ihrem Netzwerk wurden viele Codes angefordert
     .text = Wir haben nur dann einen Code gesendet, wenn diese Adresse ein Konto hat oder eingeladen ist, eines zu erstellen. Kommt keine E-Mail an, versuchen Sie es in einer Stunde erneut.
 step-up-intro-admin = Sie möchten die Verwaltungskonsole verwenden. Verwenden Sie den Sicherheitsschlüssel, der für Ihre Rolle bestätigt wurde.
+step-up-not-confirmed = „{ $name }“ ist nicht für Ihre Rolle bestätigt.
+    .text = Der Schlüssel meldet Sie an, öffnet aber nicht die Verwaltungskonsole. Bestätigen Sie ihn oder verwenden Sie einen bestätigten Schlüssel.
+    .link = „{ $name }“ für Ihre Rolle bestätigen
+step-up-not-approved = „{ $name }“ wartet auf die Freigabe.
+    .text = Der Schlüssel meldet Sie an, genügt hierfür aber nicht. Lassen Sie ihn freigeben oder verwenden Sie einen freigegebenen Schlüssel.
+    .link = So wird er freigegeben
+step-up-needs-mailbox = Hierfür ist auch ein Code per E-Mail nötig. Er zeigt, dass Ihre Adresse noch Ihnen gehört.
+step-up-needs-stronger = Ihr Code wurde angenommen, aber hierfür ist eine stärkere Methode nötig.
+step-up-needs-newer = Ihre letzte Bestätigung wurde angenommen, aber hierfür ist eine neue nötig.
 
 ## Admin console
 

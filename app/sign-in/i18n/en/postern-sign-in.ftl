@@ -574,7 +574,6 @@ step-up-confirmed = Identity confirmed.
 
 ## Account recovery
 
-recovery-use-approved-key = Use an approved security key. A key that is waiting for approval is not enough.
 recovery-address-restored = Your email address has been restored.
     .text = Sign in and add a second factor.
 recovery-title = Recover your account
@@ -609,6 +608,15 @@ role-help-desk = Help desk
 email-code-only-if-invited = Your network has requested many codes
     .text = We sent a code only if this address has an account or is invited to create one. If no email arrives, try again in an hour.
 step-up-intro-admin = You are about to use the admin console. Verify the security key that was confirmed for your role.
+step-up-not-confirmed = “{ $name }” is not confirmed for your role.
+    .text = It signs you in, but does not open the admin console. Confirm it, or use a key that is confirmed.
+    .link = Confirm “{ $name }” for your role
+step-up-not-approved = “{ $name }” is waiting for approval.
+    .text = It signs you in, but is not enough for this. Get it approved, or use a key that is approved.
+    .link = See how to get it approved
+step-up-needs-mailbox = This also needs a code by email, to check that your address is still yours.
+step-up-needs-stronger = Your code was accepted, but this needs a stronger method.
+step-up-needs-newer = Your last confirmation was accepted, but this needs a new one.
 
 ## Admin console
 

@@ -574,7 +574,6 @@ step-up-confirmed = Identité confirmée.
 
 ## Account recovery
 
-recovery-use-approved-key = Utilisez une clé de sécurité approuvée. Une clé en attente d’approbation ne suffit pas.
 recovery-address-restored = Votre adresse e-mail a été rétablie.
     .text = Connectez-vous et ajoutez un second facteur.
 recovery-title = Récupérer votre compte
@@ -609,6 +608,15 @@ role-help-desk = Assistance
 email-code-only-if-invited = Votre réseau a demandé de nombreux codes
     .text = Nous n’avons envoyé un code que si cette adresse a un compte ou est invitée à en créer un. Si aucun e-mail n’arrive, réessayez dans une heure.
 step-up-intro-admin = Vous allez utiliser la console d’administration. Utilisez la clé de sécurité confirmée pour votre rôle.
+step-up-not-confirmed = La clé « { $name } » n’est pas confirmée pour votre rôle.
+    .text = Elle vous connecte, mais n’ouvre pas la console d’administration. Confirmez-la ou utilisez une clé confirmée.
+    .link = Confirmer « { $name } » pour votre rôle
+step-up-not-approved = La clé « { $name } » est en attente d’approbation.
+    .text = Elle vous connecte, mais ne suffit pas ici. Faites-la approuver ou utilisez une clé approuvée.
+    .link = Voir comment la faire approuver
+step-up-needs-mailbox = Un code par e-mail est aussi nécessaire, pour vérifier que votre adresse est toujours la vôtre.
+step-up-needs-stronger = Votre code a été accepté, mais une méthode plus sûre est nécessaire ici.
+step-up-needs-newer = Votre dernière confirmation a été acceptée, mais une nouvelle est nécessaire ici.
 
 ## Admin console
 

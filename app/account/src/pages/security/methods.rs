@@ -30,10 +30,13 @@ pub fn routes() -> Routes {
 #[server(prefix = "/forms", endpoint = "account/fingerprint", protocol = HtmlForm)]
 async fn show_fingerprint(answer: Input) -> UiResult {
     let (request, keys) = context::<SecurityKeys>()?;
-    request.state().await?.account().ok_or(Refusal::NoSession)?;
+    let state = request.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
     let answer = AuthenticationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadAssertion)?;
     let passed = keys.finish_authentication(&request.context, &answer).await?;
-    Ok(AccountOutcome::KeyVerified(passed.factor).redirect())
+
+    let name = state.factor_name(&passed.factor.to_string())?;
+    Ok(AccountOutcome::KeyVerified(passed.factor, name).redirect())
 }
 
 #[server(prefix = "/forms", endpoint = "account/keep-factor", protocol = HtmlForm)]
@@ -104,7 +107,7 @@ pub fn Methods(
             view! { <div class="key-approval"><p>{t!("recovery-needs-approval", contact = &contact)}</p>{form}</div> }
                 .into_any()
         });
-        let was_verified = matches!(flash.get(), Some(AccountOutcome::KeyVerified(id)) if id == method.record.id);
+        let was_verified = matches!(flash.get(), Some(AccountOutcome::KeyVerified(id, _)) if id == method.record.id);
         method_row(method, approval, was_verified || method.needs_approval(), now)
     };
     let rows: Vec<_> = methods.iter().map(row).collect();

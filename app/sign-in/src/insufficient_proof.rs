@@ -1,0 +1,114 @@
+//! Why a step-up is needed although the session has just verified a factor.
+
+use postern_core::assurance;
+use postern_core::factor::{email_code, security_key};
+use postern_core::model::{FactorId, FactorKind, FactorStrength, Proof};
+use postern_core::rules::step_up::MAX_PROOF_AGE;
+use postern_identity::i18n::Message;
+use postern_identity::users::SessionState;
+use postern_web::ui::prelude::*;
+use postern_web::ui::{Destination, PendingStepUp, RefusedForm, ReturnAddress, Site};
+
+/// What the session's latest proof lacks.
+pub enum InsufficientProof {
+    KeyNotConfirmed {
+        id: FactorId,
+        name: String,
+    },
+    KeyNotApproved {
+        name: String,
+    },
+    MailboxNeeded,
+    TooWeak,
+    /// It predates an application's request, is older than its rule allows, or is used up.
+    TooOld,
+}
+
+impl InsufficientProof {
+    /// Explains a step-up that is still needed. Returns `None` if there is no recent proof to wonder about.
+    pub fn find(state: &SessionState, pending: &PendingStepUp) -> Option<Self> {
+        // There, the owner has asked for the step-up.
+        if pending.form.page == Page::LOST_DEVICE {
+            return None;
+        }
+
+        let user = state.user();
+        let session = state.session.handle;
+        let is_fresh = |proof: &Proof| state.now <= proof.at + MAX_PROOF_AGE;
+        let latest = user.proofs(session).last().filter(|proof| is_fresh(proof))?;
+        let factor = user.factor(latest.factor)?;
+        let kinds: &[FactorKind] = &pending.accepted_kinds;
+
+        if !kinds.contains(&factor.kind) {
+            return Some(if kinds == [email_code::KIND] { Self::MailboxNeeded } else { Self::TooWeak });
+        }
+
+        let name = factor.name.clone();
+        let needs_role_key = pending.form.page.is_admin()
+            && user.role().is_some()
+            && !assurance::role_proof(user, session).is_some_and(is_fresh);
+        Some(if needs_role_key && !assurance::is_confirmed_for_role(user, factor.id) {
+            Self::KeyNotConfirmed { id: factor.id, name }
+        } else if kinds == [security_key::KIND] && factor.provenance.needs_approval {
+            Self::KeyNotApproved { name }
+        } else {
+            Self::TooOld
+        })
+    }
+
+    /// Returns whether the key that was just verified cannot complete the step-up. In any other case, the page or form
+    /// that has asked for it decides.
+    pub fn is_wrong_key(state: &SessionState, pending: &PendingStepUp) -> bool {
+        match Self::find(state, pending) {
+            Some(Self::KeyNotConfirmed { .. }) => true,
+            // An account that has nothing but keys is asked for one even where an unapproved one will do.
+            Some(Self::KeyNotApproved { .. }) => {
+                assurance::kinds_with_strength(state.user(), FactorStrength::Code) != pending.accepted_kinds
+            }
+            _ => false,
+        }
+    }
+
+    pub fn view(self, form: &RefusedForm) -> AnyView {
+        match self {
+            Self::KeyNotConfirmed { id, name } => {
+                let title = t!("step-up-not-confirmed", name = &name);
+                let message = Message::new(title, t!("step-up-not-confirmed", "text"));
+                with_remedy(message, t!("step-up-not-confirmed", "link", name = &name), confirmation_url(id, form))
+            }
+            Self::KeyNotApproved { name } => {
+                let title = t!("step-up-not-approved", name = &name);
+                let message = Message::new(title, t!("step-up-not-approved", "text"));
+                with_remedy(message, t!("step-up-not-approved", "link"), Page::SECURITY.to_string())
+            }
+            Self::MailboxNeeded => paragraph(t!("step-up-needs-mailbox")),
+            Self::TooWeak => paragraph(t!("step-up-needs-stronger")),
+            Self::TooOld => paragraph(t!("step-up-needs-newer")),
+        }
+    }
+}
+
+fn paragraph(text: String) -> AnyView {
+    view! { <p class="panel">{text}</p> }.into_any()
+}
+
+fn with_remedy(message: Message, label: String, href: String) -> AnyView {
+    view! {
+        <Note note=NoteView::wait(message) />
+        <a class=Kind::Outlined.class() href=href>{label}</a>
+    }
+    .into_any()
+}
+
+/// Returns the URL at which a key is confirmed. It leads on to the requested page, or back to the form that waits.
+fn confirmation_url(key: FactorId, form: &RefusedForm) -> String {
+    let url = format!("{}?id={key}", Page::ROLE_KEY);
+    let next = if form.is_page() {
+        Destination::PageWithQuery(form.page, form.query.clone())
+    } else {
+        Destination::Page(Page::STEP_UP)
+    };
+
+    let address = use_context::<Site>().and_then(|site| ReturnAddress::new(&site, next).ok());
+    address.map(|address| address.append_to(&url)).unwrap_or(url)
+}
