@@ -49,6 +49,16 @@ export function withoutPasskey(publicKey) {
 }
 
 /**
+ * Returns the same options for a phone or tablet, so that the browser offers its QR code instead of this device. The
+ * attachment is for browsers that ignore hints (WebAuthn Level 3, 5.8.8).
+ * @param {any} publicKey
+ */
+export function onAnotherDevice(publicKey) {
+  const authenticatorSelection = { ...publicKey.authenticatorSelection, authenticatorAttachment: "cross-platform" };
+  return { ...publicKey, authenticatorSelection, hints: ["hybrid"] };
+}
+
+/**
  * Narrows the options of an authentication to one credential, if they allow it.
  * @param {any} publicKey
  * @param {string | undefined} id unpadded base64url
@@ -195,7 +205,8 @@ function start() {
   /** @param {HTMLFormElement} form @param {any} publicKey */
   function create(form, publicKey) {
     const plain = /** @type {HTMLInputElement | null} */ (form.querySelector("[data-without-passkey] input"))?.checked;
-    return navigator.credentials.create({ publicKey: withPrf(plain ? withoutPasskey(publicKey) : publicKey) });
+    const located = "hybrid" in form.dataset ? onAnotherDevice(publicKey) : publicKey;
+    return navigator.credentials.create({ publicKey: withPrf(plain ? withoutPasskey(located) : located) });
   }
 
   /** @param {HTMLFormElement} form */

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { HttpError, NetworkError, serialize, decode, encode, withPrf, options, tryNetwork, messageKey, withoutPasskey } from "../security-key.js";
+import { HttpError, NetworkError, serialize, decode, encode, withPrf, options, tryNetwork, messageKey, withoutPasskey, withCredential, onAnotherDevice } from "../security-key.js";
 
 const bytes = (...numbers) => Uint8Array.from(numbers).buffer;
 
@@ -112,4 +112,17 @@ test("server errors are left to the page, except rate limits and outages", () =>
   for (const status of [401, 404, 409]) assert.equal(messageKey(new HttpError(status)), null);
   assert.equal(messageKey(new HttpError(429)), "often");
   assert.equal(messageKey(new HttpError(503)), "away");
+});
+
+test("authentication is narrowed only to a credential that it allows", () => {
+  const publicKey = { allowCredentials: [{ id: bytes(1) }, { id: bytes(2) }] };
+  assert.deepEqual(withCredential(publicKey, "Ag").allowCredentials, [{ id: bytes(2) }]);
+  for (const id of ["Aw", undefined]) assert.equal(withCredential(publicKey, id), publicKey);
+});
+
+test("registration on another device rules out this one", () => {
+  assert.deepEqual(onAnotherDevice({ authenticatorSelection: { residentKey: "preferred" } }), {
+    authenticatorSelection: { residentKey: "preferred", authenticatorAttachment: "cross-platform" },
+    hints: ["hybrid"],
+  });
 });

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use postern_core::engine::Result;
-use postern_core::factor::security_key;
+use postern_core::factor::{is_second_factor, security_key};
 use postern_core::model::{Account, EmailAddress, Refusal, SessionContext};
 use postern_identity::applications::{AccessVerdict, ApplicationVerdict, Principal, UpcomingLevel};
 use postern_identity::hardware_tokens::HardwareTokens;
@@ -14,7 +14,7 @@ use super::service::Accounts;
 /// With this many recovery codes or fewer, new ones are recommended.
 pub(super) const FEW_RECOVERY_CODES: usize = 3;
 
-/// How long "Not now" hides the suggestion of a passkey.
+/// How long "Not now" hides the suggestion of a passkey or of another device.
 const DISMISSAL_PERIOD: Duration = Duration::from_hours(30 * 24);
 
 /// A suggestion. The most urgent one comes first.
@@ -40,6 +40,8 @@ pub enum Suggestion {
     AddPasskey {
         needed_by: Option<String>,
     },
+    /// The only second factor is a passkey that cannot leave its device.
+    SetUpAnotherDevice,
 }
 
 impl Accounts {
@@ -75,9 +77,13 @@ impl Accounts {
 
         let dismissed_at = state.account().and_then(|account| account.passkey_suggestion_dismissed_at);
         let is_dismissed = dismissed_at.is_some_and(|at| state.now < at + DISMISSAL_PERIOD);
-        if is_dismissed || state.enrolled().any(|factor| factor.kind == security_key::KIND) {
+        if is_dismissed {
             return Ok(None);
         }
+        if state.enrolled().any(|factor| factor.kind == security_key::KIND) {
+            return Ok(is_bound_to_one_device(state).then_some(Suggestion::SetUpAnotherDevice));
+        }
+
         let locked = applications.iter().find(|it| matches!(it.access, AccessVerdict::LevelTooLow { .. }));
         Ok(Some(Suggestion::AddPasskey { needed_by: locked.map(|it| it.name.clone()) }))
     }
@@ -94,7 +100,7 @@ impl Accounts {
         Ok(levels.map(|(application, upcoming)| (application.name.clone(), upcoming)).collect())
     }
 
-    /// Hides the suggestion of a passkey for 30 days, on all devices.
+    /// Hides the suggestion of a passkey or of another device for 30 days, on all devices.
     ///
     /// # Errors
     /// [`Refusal::NoSession`] unless the session is signed in.
@@ -106,6 +112,12 @@ impl Accounts {
             })
             .await
     }
+}
+
+fn is_bound_to_one_device(state: &SessionState) -> bool {
+    let factors: Vec<_> = state.enrolled().filter(|factor| is_second_factor(factor)).collect();
+    let [only] = factors[..] else { return false };
+    security_key::State::of(only).is_some_and(|key| !key.backed_up && !key.is_hardware_key())
 }
 
 /// Somebody who has left an address on purpose is not urged to return to it.

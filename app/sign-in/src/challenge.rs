@@ -1,7 +1,7 @@
 //! The challenge for a factor in sign-in and step-up, with links to the account's other factors.
 
 use postern_core::engine::UseCaseError;
-use postern_core::factor::Factor;
+use postern_core::factor::{Factor, recovery_codes, security_key};
 use postern_core::model::{AccessCode, FactorKind, FactorStrength, NextAttempt, Refusal, Timestamp};
 use postern_identity::i18n::{Message, support_contact};
 use postern_identity::users::{Choice, FactorAnswer};
@@ -73,6 +73,10 @@ impl<'a> Challenge<'a> {
             return form;
         }
 
+        let other_device = (self.flow.page == Page::SIGN_IN && self.has_only_keys()).then(|| {
+            let Message { title, text } = message!("sign-in-other-device");
+            view! { <div class="panel"><p><strong>{title}</strong></p><p>{text}</p></div> }
+        });
         let lost_device = (self.flow.page == Page::STEP_UP)
             .then(|| view! { <ButtonLink label=t!("lost-title") href=Page::LOST_DEVICE.path() kind=Kind::Outlined /> });
         let access_code = (self.flow.page == Page::SIGN_IN).then(|| {
@@ -81,6 +85,7 @@ impl<'a> Challenge<'a> {
         });
         view! {
             {form}
+            {other_device}
             {links}
             <Disclosure summary=t!("challenge-no-factor")>
                 <p class="quiet">{t!("challenge-no-factor-text", contact = contact)}</p>
@@ -89,6 +94,12 @@ impl<'a> Challenge<'a> {
             </Disclosure>
         }
         .into_any()
+    }
+
+    /// Returns whether a device without one of the account's keys could only use a recovery code.
+    fn has_only_keys(&self) -> bool {
+        let kinds = self.choices.iter().map(|choice| choice.kind.clone());
+        kinds.filter(|kind| *kind != recovery_codes::KIND).eq([security_key::KIND])
     }
 
     /// Returns whether `choice` is the email factor, which is shown without a title or lost-factor help.

@@ -17,6 +17,7 @@ async fn load_page() -> UiResult {
 pub fn HelpPage(contact: String) -> impl IntoView {
     let topics = [
         message!("sign-in-help-no-passkey"),
+        message!("sign-in-other-device"),
         message!("sign-in-help-no-email"),
         message!("sign-in-help-lost"),
         Message::new(t!("sign-in-help-locked-out"), t!("sign-in-help-locked-out", "text", contact = contact)),

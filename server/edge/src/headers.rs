@@ -30,11 +30,13 @@ const VAULT_CSP: HeaderValue = HeaderValue::from_static(
 ///
 /// The list is central on purpose: each entry lets scripts call the API with the visitor's session, so all of them are
 /// reviewed in one place, beside the policy that they relax.
-const FETCH_PATHS: [&str; 10] = [
+const FETCH_PATHS: [&str; 12] = [
     Page::SECURITY_KEYS.path(),
     Page::SECURITY.path(),
     Page::ADD_FACTOR.path(),
     Page::ADD_PASSKEY.path(),
+    Page::ADD_DEVICE.path(),
+    Page::ROLE_KEY.path(),
     Page::UPCOMING_LEVEL.path(),
     Page::PASSKEY_OFFER.path(),
     Page::SIGN_IN.path(),

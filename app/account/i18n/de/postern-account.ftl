@@ -64,6 +64,12 @@ add-factor-needs-approval = Mit einem neuen Schlüssel können Sie sich sofort a
 add-factor-codes-follow = Danach speichern Sie Ihre Wiederherstellungscodes.
 add-factor-other = Andere Methode wählen
 add-factor-cancel = Abbrechen
+another-device = Weiteres Gerät einrichten
+    .intro = Melden Sie sich auch auf einem Telefon oder Tablet an. Dieses Gerät funktioniert weiter.
+    .bluetooth = Schalten Sie auf beiden Geräten Bluetooth ein.
+    .scan = Wählen Sie die Schaltfläche unten und scannen Sie den QR-Code Ihres Browsers mit der Kamera des Telefons.
+    .sign-in = Melden Sie sich auf dem Telefon mit dem neuen Passkey an.
+    .app = Eine Authenticator-App braucht kein Bluetooth und meldet Sie auf jedem Gerät an. Anwendungen, die einen Passkey verlangen, öffnet sie nicht.
 applications-heading = Ihre Anwendungen
 applications-none = Noch keine Anwendungen
     .text = Sie erscheinen hier, sobald Sie Zugriff haben. Wenn Ihnen eine fehlt, wenden Sie sich an { $contact }.
@@ -89,6 +95,8 @@ suggest-codes = Holen Sie sich Wiederherstellungscodes
 suggest-passkey = Anmelden, ohne Codes einzutippen
     .text = Ein Passkey verwendet Fingerabdruck, Gesicht oder PIN.
     .application = Ein Passkey verwendet Fingerabdruck, Gesicht oder PIN. Sie brauchen ihn auch, um { $name } zu öffnen.
+suggest-device = Auch auf Ihren anderen Geräten anmelden
+    .text = Ihr Passkey ist nur auf einem Gerät gespeichert.
 
 ## How to connect to an application that uses RADIUS.
 
@@ -290,6 +298,9 @@ profile-address-proposed = Diese Adresse steht für Sie im Verzeichnis Ihrer Org
     .action = Adresse bestätigen
 lost-title = Telefon oder Schlüssel verloren?
 lost-intro = Sorgen Sie für Ersatz und dafür, dass niemand den Fund nutzen kann.
+lost-nothing = Nichts verloren, nur ein neues Gerät?
+    .text = Dann entfernen Sie nichts. Öffnen Sie auf dem Gerät mit Ihrem Passkey „Sicherheit“ und wählen Sie „Weiteres Gerät einrichten“.
+    .skip = Diese Schritte überspringen
 lost-confirm = Bestätigen Sie zuerst, dass Sie es sind. Wählen Sie etwas, das Sie noch haben.
     .nothing-left = Haben Sie nichts davon, wenden Sie sich an { $contact }. Dort kann man Verlorenes entfernen und Ihnen einen Link zur Wiederherstellung geben.
 lost-add = Neue Methode hinzufügen

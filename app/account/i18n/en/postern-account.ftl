@@ -64,6 +64,12 @@ add-factor-needs-approval = A new key signs you in at once. For applications tha
 add-factor-codes-follow = Next, you will save your recovery codes.
 add-factor-other = Choose another method
 add-factor-cancel = Cancel
+another-device = Set up another device
+    .intro = Sign in on a phone or tablet too. This device keeps working.
+    .bluetooth = Turn on Bluetooth on both devices.
+    .scan = Select the button below, and scan your browser’s QR code with the phone’s camera.
+    .sign-in = On the phone, sign in with the new passkey.
+    .app = An authenticator app needs no Bluetooth, and signs you in on any device. It does not open applications that need a passkey.
 applications-heading = Your applications
 applications-none = No applications yet
     .text = They appear here when you get access. If you are missing one, contact { $contact }.
@@ -89,6 +95,8 @@ suggest-codes = Get recovery codes
 suggest-passkey = Sign in without typing codes
     .text = A passkey uses your fingerprint, face or PIN.
     .application = A passkey uses your fingerprint, face or PIN. You also need one to open { $name }.
+suggest-device = Sign in on your other devices too
+    .text = Your passkey is stored on one device only.
 
 ## How to connect to an application that uses RADIUS.
 
@@ -290,6 +298,9 @@ profile-address-proposed = Your organization’s directory has this address for 
     .action = Confirm address
 lost-title = Lost a phone or key?
 lost-intro = Replace it, so that whoever finds it cannot use it.
+lost-nothing = Nothing lost, just a new device?
+    .text = Then remove nothing. On the device that has your passkey, open “Security” and select “Set up another device”.
+    .skip = Skip these steps
 lost-confirm = First confirm that it’s you. Choose something that you still have.
     .nothing-left = If you have none of these, contact { $contact }. They can remove what you lost and give you a recovery link.
 lost-add = Add the new method

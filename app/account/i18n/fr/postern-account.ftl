@@ -64,6 +64,12 @@ add-factor-needs-approval = Une nouvelle clé vous connecte tout de suite. Pour 
 add-factor-codes-follow = Ensuite, vous enregistrerez vos codes de récupération.
 add-factor-other = Choisir une autre méthode
 add-factor-cancel = Annuler
+another-device = Configurer un autre appareil
+    .intro = Connectez-vous aussi sur un téléphone ou une tablette. Cet appareil continue de fonctionner.
+    .bluetooth = Activez le Bluetooth sur les deux appareils.
+    .scan = Choisissez le bouton ci-dessous et scannez le code QR de votre navigateur avec le téléphone.
+    .sign-in = Sur le téléphone, connectez-vous avec la nouvelle clé d’accès.
+    .app = Une application d’authentification se passe de Bluetooth et vous connecte sur tout appareil. Elle n’ouvre pas les applications exigeant une clé d’accès.
 applications-heading = Vos applications
 applications-none = Pas encore d’applications
     .text = Elles apparaissent ici dès que vous y avez accès. S’il vous en manque une, contactez { $contact }.
@@ -89,6 +95,8 @@ suggest-codes = Obtenez des codes de récupération
 suggest-passkey = Connectez-vous sans saisir de codes
     .text = Une clé d’accès utilise votre empreinte, votre visage ou votre code PIN.
     .application = Une clé d’accès utilise votre empreinte, votre visage ou votre code PIN. Il vous en faut aussi une pour ouvrir { $name }.
+suggest-device = Connectez-vous aussi sur vos autres appareils
+    .text = Votre clé d’accès n’est enregistrée que sur un appareil.
 
 ## How to connect to an application that uses RADIUS.
 
@@ -290,6 +298,9 @@ profile-address-proposed = L’annuaire de votre organisation indique cette adre
     .action = Confirmer l’adresse
 lost-title = Téléphone ou clé perdus ?
 lost-intro = Remplacez ce que vous avez perdu, pour que personne ne puisse s’en servir.
+lost-nothing = Rien de perdu, juste un nouvel appareil ?
+    .text = Ne supprimez rien. Sur l’appareil qui a votre clé d’accès, ouvrez « Sécurité » et choisissez « Configurer un autre appareil ».
+    .skip = Ignorer ces étapes
 lost-confirm = Confirmez d’abord votre identité. Choisissez ce que vous avez encore.
     .nothing-left = Si vous n’avez rien de tout cela, contactez { $contact } pour faire supprimer ce que vous avez perdu et obtenir un lien de récupération.
 lost-add = Ajoutez la nouvelle méthode

@@ -1,4 +1,4 @@
-//! The card on which an account chooses a sign-in method to add. Four pages show it, for different reasons.
+//! The card on which an account chooses a sign-in method to add. Five pages show it, for different reasons.
 
 use postern_core::assurance;
 use postern_core::factor::security_key::{self, RegistrationResponse};
@@ -8,7 +8,7 @@ use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::i18n::SLOT;
 use postern_identity::users::SessionState;
 use postern_sign_in::factors::recovery::after_setup;
-use postern_sign_in::factors::webauthn::{SecurityKeys, create_passkey_form};
+use postern_sign_in::factors::webauthn::{PasskeyLocation, SecurityKeys, create_passkey_form};
 use postern_web::ui::factor::{FactorCatalog, FactorModule};
 use postern_web::ui::path::{RETURN_PARAMETER, SIGN_OUT};
 use postern_web::ui::prelude::*;
@@ -17,7 +17,8 @@ use postern_web::ui::{return_application, sign_in_first};
 use crate::pages::confirm_token::confirmation_url;
 use crate::service::Accounts;
 
-const PAGES: [Page; 4] = [Page::ADD_FACTOR, Page::ADD_PASSKEY, Page::PASSKEY_OFFER, Page::UPCOMING_LEVEL];
+const PAGES: [Page; 5] =
+    [Page::ADD_FACTOR, Page::ADD_DEVICE, Page::ADD_PASSKEY, Page::PASSKEY_OFFER, Page::UPCOMING_LEVEL];
 
 pub fn routes() -> Routes {
     let routes = PAGES.map(|page| {
@@ -50,6 +51,8 @@ pub(super) enum Reason {
     Offer,
     /// The person has asked for it, or has accepted an invitation.
     Choice,
+    /// The person wants to sign in on a phone or tablet too.
+    AnotherDevice,
 }
 
 /// The view model of the card.
@@ -84,7 +87,8 @@ async fn load_page() -> UiResult {
     let catalog = catalog();
     let count = |kind: FactorKind| state.enrolled().filter(|factor| factor.kind == kind).count();
     let kinds = catalog.by_recommendation().filter(|it| it.strength() >= minimum && it.can_add(count(it.kind())));
-    let tokens = HardwareTokens::unconfirmed(state.user()).filter(|_| minimum < FactorStrength::Key);
+    let tokens =
+        HardwareTokens::unconfirmed(state.user()).filter(|_| minimum < FactorStrength::Key && page != Page::ADD_DEVICE);
 
     let has_key = !assurance::kinds_with_strength(state.user(), FactorStrength::Key).is_empty();
     // A fresh code is enough to add a key, so no step-up with an approved key will come first.
@@ -117,6 +121,10 @@ async fn find_reason(
     state: &SessionState,
     page: Page,
 ) -> UiResult<Option<(Reason, FactorStrength)>> {
+    if page == Page::ADD_DEVICE && !state.must_enrol {
+        return Ok(Some((Reason::AnotherDevice, FactorStrength::Code)));
+    }
+
     let application = return_application().map(|application| application.name);
     if page == Page::UPCOMING_LEVEL {
         let levels = accounts.upcoming_levels(state).await?;
@@ -165,6 +173,7 @@ impl AddFactorCard {
     fn title(&self) -> String {
         match self.reason {
             Reason::Offer => t!("passkey-offer-heading"),
+            Reason::AnotherDevice => t!("another-device"),
             _ if self.has_second_factor && !self.is_for_passkey_only() => t!("add-factor-heading"),
             _ => t!("passkey-create"),
         }
@@ -172,6 +181,7 @@ impl AddFactorCard {
 
     fn lede(&self) -> AnyView {
         match (&self.reason, self.is_for_passkey_only()) {
+            (Reason::AnotherDevice, _) => t!("another-device", "intro").into_any(),
             (Reason::Recovery, _) => t!("recovery-enrol-intro").into_any(),
             (Reason::Application(name), true) => t!("add-factor-needed", "passkey", name = name).into_any(),
             (Reason::Application(name), false) => t!("add-factor-needed", name = name).into_any(),
@@ -183,12 +193,16 @@ impl AddFactorCard {
     pub(super) fn view(self, catalog: &FactorCatalog, origin: &str, now: Timestamp) -> AnyView {
         let title = self.title();
         let lede = self.lede();
-        let passkey = create_passkey_form(&self.flash, action::<CreatePasskey>(form_scope(self.page)), origin, now);
+        let is_for_another_device = matches!(self.reason, Reason::AnotherDevice);
+        let location = if is_for_another_device { PasskeyLocation::AnotherDevice } else { PasskeyLocation::Any };
+        let passkey =
+            create_passkey_form(&self.flash, action::<CreatePasskey>(form_scope(self.page)), location, origin, now);
         let passkey_form = self.kinds.contains(&security_key::KIND).then_some(passkey.form);
         let explanation = match &self.approver {
             Some(contact) => {
                 view! { <p class="panel">{t!("add-factor-needs-approval", contact = contact)}</p> }.into_any()
             }
+            None if is_for_another_device => another_device_steps(),
             None => benefits(),
         };
 
@@ -196,12 +210,13 @@ impl AddFactorCard {
         let (apps, rare): (Vec<_>, Vec<_>) = others.partition(|module| module.kind() == totp::KIND);
         let apps: Vec<_> = apps.into_iter().map(|module| begin_button(module, Kind::Outlined)).collect();
         // Somebody who was handed a token would take "Use an HOTP token" for the way to confirm it.
-        let rare = rare.into_iter().filter(|_| self.tokens.is_empty());
+        let rare = rare.into_iter().filter(|_| self.tokens.is_empty() && !is_for_another_device);
         let rare: Vec<_> = rare.map(|module| begin_button(module, Kind::Quiet)).collect();
         let tokens: Vec<_> = self.tokens.iter().map(|serial| token_link(serial, Kind::Outlined)).collect();
 
         let footnote = match self.reason {
             Reason::Offer => Some(t!("passkey-offer-text")),
+            Reason::AnotherDevice => Some(t!("another-device", "app")),
             _ => (!self.has_recovery_codes).then(|| t!("add-factor-codes-follow")),
         };
         // The application may be meant for another account.
@@ -233,7 +248,9 @@ impl AddFactorCard {
                 return view! { <ButtonForm action=SIGN_OUT label=t!("layout-sign-out") kind /> }.into_any();
             }
             Reason::Choice if self.has_second_factor => t!("add-factor-cancel"),
-            Reason::Choice | Reason::Offer | Reason::UpcomingLevel(..) => t!("passkey-offer-skip"),
+            Reason::Choice | Reason::Offer | Reason::UpcomingLevel(..) | Reason::AnotherDevice => {
+                t!("passkey-offer-skip")
+            }
         };
         view! { <ButtonLink label href=next_page().path() kind /> }.into_any()
     }
@@ -260,6 +277,12 @@ fn benefits() -> AnyView {
     let benefits = [t!("passkey-benefit-no-codes"), t!("passkey-benefit-phishing"), t!("passkey-benefit-strongest")];
     let items = benefits.map(|text| view! { <li><Icon name=IconName::Check />{text}</li> });
     view! { <ul class="panel benefits">{items}</ul> }.into_any()
+}
+
+fn another_device_steps() -> AnyView {
+    let steps = [t!("another-device", "bluetooth"), t!("another-device", "scan"), t!("another-device", "sign-in")];
+    let items = steps.map(|text| view! { <li>{text}</li> });
+    view! { <div class="panel"><ol class="steps">{items}</ol></div> }.into_any()
 }
 
 fn begin_button(module: &dyn FactorModule, kind: Kind) -> Option<AnyView> {
@@ -302,6 +325,7 @@ pub(super) fn samples(samples: &mut postern_web::ui::samples::Samples) {
         ("token-taken-back", AddFactorCard { flash: Refusal::NotEnrolled.into(), ..first(Reason::Required) }),
         ("recovery", another(Reason::Recovery)),
         ("another", another(Reason::Choice)),
+        ("device", another(Reason::AnotherDevice)),
         ("for-application", first(Reason::Application("Wiki".to_owned()))),
         ("passkey-for-application", passkey(Reason::Application("Payroll".to_owned()))),
         ("passkey-upcoming", passkey(Reason::UpcomingLevel("Payroll".to_owned(), at()))),

@@ -138,6 +138,11 @@ fn tile(application: ApplicationVerdict, has_unapproved_key: bool) -> AnyView {
 
 fn nudge(suggestion: Suggestion) -> AnyView {
     let link = |label: String, page: Page| view! { <ButtonLink label href=page.path() /> }.into_any();
+    let dismiss = || {
+        let label = t!("passkey-offer-skip");
+        view! { <ButtonForm once=true action=DismissSuggestion::PATH label kind=Kind::Quiet /> }
+    };
+
     let (icon, title, text, actions) = match suggestion {
         Suggestion::ReviewSuspended => {
             let action = link(t!("suggest-review", "action"), Page::SECURITY);
@@ -171,10 +176,12 @@ fn nudge(suggestion: Suggestion) -> AnyView {
                 Some(name) => t!("suggest-passkey", "application", name = name),
                 None => t!("suggest-passkey", "text"),
             };
-            let label = t!("passkey-offer-skip");
-            let dismiss = view! { <ButtonForm once=true action=DismissSuggestion::PATH label kind=Kind::Quiet /> };
-            let actions = (dismiss, link(t!("passkey-create"), Page::ADD_PASSKEY)).into_any();
+            let actions = (dismiss(), link(t!("passkey-create"), Page::ADD_PASSKEY)).into_any();
             (IconName::Key, t!("suggest-passkey"), text.into_any(), actions)
+        }
+        Suggestion::SetUpAnotherDevice => {
+            let actions = (dismiss(), link(t!("another-device"), Page::ADD_DEVICE)).into_any();
+            (IconName::Smartphone, t!("suggest-device"), t!("suggest-device", "text").into_any(), actions)
         }
     };
 
@@ -210,6 +217,7 @@ pub(super) fn samples(samples: &mut postern_web::ui::samples::Samples) {
     for (name, suggestion) in [
         ("passkey", Suggestion::AddPasskey { needed_by: Some("Payroll".to_owned()) }),
         ("factor", Suggestion::AddSecondFactor),
+        ("device", Suggestion::SetUpAnotherDevice),
         ("codes", Suggestion::GetRecoveryCodes { left: 2 }),
         ("address", Suggestion::ConfirmAddress { address: "ada.king@example.org".to_owned() }),
         ("suspended", Suggestion::ReviewSuspended),

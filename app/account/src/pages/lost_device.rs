@@ -93,6 +93,17 @@ pub(super) fn LostDevicePage(lost: LostDevice, now: Timestamp) -> impl IntoView 
     let note = flash_note(&lost.flash, lost.codes_left, now);
     let contact = support_contact(lost.support.as_deref());
     let next = lost.next;
+    // A recovery code leads here, and is also how people get in on a device that merely lacks their passkey.
+    let has_bound_passkey = lost.methods.iter().any(|method| method.authenticator == Authenticator::Platform);
+    let nothing_lost = (has_bound_passkey && lost.is_confirmed && !lost.has_fresh_key).then(|| {
+        view! {
+            <div class="panel">
+                <p><strong>{t!("lost-nothing")}</strong></p>
+                <p>{t!("lost-nothing", "text")}</p>
+                <ButtonLink label=t!("lost-nothing", "skip") href=next.path() kind=Kind::Outlined />
+            </div>
+        }
+    });
     let (lede, content) = if lost.is_confirmed {
         (t!("lost-intro"), steps(lost, &contact, now))
     } else {
@@ -104,6 +115,7 @@ pub(super) fn LostDevicePage(lost: LostDevice, now: Timestamp) -> impl IntoView 
             <Emblem icon=IconName::LifeBuoy />
             <Heading title=t!("lost-title") lede />
             {note.map(|note| view! { <Note note /> })}
+            {nothing_lost}
             {content}
             <div class="actions"><ButtonLink label href=next.path() kind=Kind::Outlined /></div>
         </CardPage>

@@ -62,10 +62,14 @@ async fn load_page() -> UiResult {
     let request = request()?;
     let state = request.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
-    let (Some(id), Some(_)) = (query("id"), state.user().role()) else { return Ok(Reply::redirect(Page::SECURITY)) };
+    let Some(id) = query("id") else { return Ok(Reply::redirect(Page::SECURITY)) };
     let Some(key) = state.enrolled().find(|it| it.kind == security_key::KIND && it.id.to_string() == id) else {
         return Ok(Reply::flash(Refusal::NotEnrolled, Page::SECURITY));
     };
+    // The console explains that the role is gone.
+    if state.user().role().is_none() {
+        return Ok(Reply::redirect(Page::ADMIN));
+    }
 
     let flash = request.flash(PAGE).await?.filter(|flash| flash.echoed("id") == Some(id.as_str()));
     let card = RoleKeyCard {

@@ -287,6 +287,7 @@ fn lost_device(samples: &mut Samples) {
     for (name, lost) in [
         ("confirm", LostDevice { is_confirmed: false, ..with(all()) }),
         ("several", with(all())),
+        ("bound-passkey", with(vec![method(1, Authenticator::Platform, "Windows Hello", Some(900_000))])),
         ("only-key", LostDevice { flash: Outcome::RecoveryUsed.into(), next: Page::GATE, ..with(vec![key()]) }),
         ("new-key", with(vec![key(), method(2, Authenticator::SecurityKey, "The red key", None)])),
         ("token", with(vec![method(1, Authenticator::Token, "Hardware token", Some(900_000))])),

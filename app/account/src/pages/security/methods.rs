@@ -96,6 +96,10 @@ pub fn Methods(
         let href = returning_to(Page::ADD_PASSKEY, PAGE);
         view! { <ButtonLink label=t!("security-add-passkey") href icon=IconName::Plus /> }
     });
+    let add_device = (!methods.is_empty()).then(|| {
+        let href = returning_to(Page::ADD_DEVICE, PAGE);
+        view! { <ButtonLink label=t!("another-device") href kind=Kind::Outlined /> }
+    });
 
     // Every approval form accepts the fingerprint of any key, so a rejected one returns to the first.
     let mut refused_fingerprint = flash.echoed(field!(ApproveKey.fingerprint)).map(str::to_owned);
@@ -122,6 +126,7 @@ pub fn Methods(
             </ul>
             <div class="topic-actions">
                 {add_passkey}
+                {add_device}
                 <ButtonLink label=t!("account-add") href=returning_to(Page::ADD_FACTOR, PAGE) kind=Kind::Outlined />
                 <a class="topic-link" href=Page::LOST_DEVICE.path()>{t!("lost-title")}</a>
             </div>

@@ -49,8 +49,9 @@ pub fn passkey_form(
     origin: &str,
 ) -> ChallengeForm {
     let removed = removed.map(|id| view! { <template data-removed-passkey=id.to_owned()></template> });
+    let cancelled = Some(Message::new(t!("webauthn-browser-cancelled"), t!("sign-in-other-device", "text")));
     let banner = view! {
-        <ScriptNotes note origin />
+        <ScriptNotes note origin cancelled />
         {removed}
     };
     let form = view! {
@@ -61,22 +62,44 @@ pub fn passkey_form(
     ChallengeForm { note: banner.into_any(), form: form.into_any() }
 }
 
+/// Where a new passkey is to be stored.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum PasskeyLocation {
+    /// Wherever the browser suggests.
+    Any,
+    /// On a phone or tablet, which scans the browser's QR code (the `hybrid` transport).
+    AnotherDevice,
+}
+
 /// Returns a form that registers a passkey under a generated name. `flash` says how the previous attempt went.
-pub fn create_passkey_form(flash: &FlashMessage, action: String, origin: &str, now: Timestamp) -> ChallengeForm {
+pub fn create_passkey_form(
+    flash: &FlashMessage,
+    action: String,
+    location: PasskeyLocation,
+    origin: &str,
+    now: Timestamp,
+) -> ChallengeForm {
     let note = match (flash.outcome(), flash.refusal()) {
         (Some(Outcome::SubmitAgain), _) => Some(NoteView::done(message!("step-up-confirmed"))),
         // A registration needs no existing key, so this is about another factor.
         (_, Some(gone @ Refusal::NotEnrolled)) => Some(describe(gone, now, &DefaultWording)),
         (_, refusal) => refusal.map(|it| describe(it, now, &KeyWording { key_name: None, in_challenge: false })),
     };
+    let hybrid = location == PasskeyLocation::AnotherDevice;
+    let (label, cancelled) = if hybrid {
+        (t!("passkey-on-phone"), Some(message!("passkey-on-phone-cancelled")))
+    } else {
+        (t!("passkey-create"), None)
+    };
+
     let banner = view! {
         <NoScript>{t!("passkey-no-scripts")}</NoScript>
-        <ScriptNotes note origin registers=true />
+        <ScriptNotes note origin registers=true cancelled />
     };
     let form = view! {
-        <CeremonyForm action options="/api/v1/security-keys/registration" ceremony="create">
-            <WithoutPasskey />
-            <Submit label=t!("passkey-create") icon=IconName::Key />
+        <CeremonyForm action options="/api/v1/security-keys/registration" ceremony="create" hybrid>
+            {(!hybrid).then(|| view! { <WithoutPasskey /> })}
+            <Submit label icon=IconName::Key />
         </CeremonyForm>
     };
     ChallengeForm { note: banner.into_any(), form: form.into_any() }
@@ -119,6 +142,9 @@ pub fn CeremonyForm(
     /// Whether to enable passkey autofill (conditional mediation).
     #[prop(optional)]
     autofill: bool,
+    /// Whether to create the credential on another device.
+    #[prop(optional)]
+    hybrid: bool,
     /// The id of the only credential to ask for. Otherwise browsers prefer the passkey of their own device.
     #[prop(optional_no_strip)]
     credential: Option<Vec<u8>>,
@@ -134,6 +160,7 @@ pub fn CeremonyForm(
             data-ceremony=ceremony
             data-options=options
             data-offered=autofill.then_some("")
+            data-hybrid=hybrid.then_some("")
             data-credential=credential.map(|id| BASE64URL_NOPAD.encode(&id))
         >
             {submission_token()}
@@ -154,13 +181,16 @@ pub fn ScriptNotes(
     /// What a browser without WebAuthn shows, such as the web view of an app.
     #[prop(default = message!("webauthn-browser-unsupported"))]
     unsupported: Message,
+    /// Replaces the usual advice for when no key has answered.
+    #[prop(optional_no_strip)]
+    cancelled: Option<Message>,
 ) -> impl IntoView {
     let is_insecure = use_context::<Site>().is_some_and(|site| !site.allows_webauthn());
     let with_cause = |message| if is_insecure { message!("webauthn-insecure-origin") } else { message };
     let wrong_origin = t!("webauthn-browser-elsewhere", "text", origin = origin);
 
     let mut errors = vec![
-        ("cancelled", message!("webauthn-browser-cancelled")),
+        ("cancelled", cancelled.clone().unwrap_or_else(|| message!("webauthn-browser-cancelled"))),
         ("pin", message!("webauthn-browser-pin")),
         ("elsewhere", with_cause(Message::new(t!("webauthn-browser-elsewhere"), wrong_origin))),
         ("unsupported", with_cause(unsupported)),
@@ -169,7 +199,7 @@ pub fn ScriptNotes(
         ("failed", message!("webauthn-browser-failed")),
     ];
     if registers {
-        errors.push(("cancelled-new", message!("webauthn-browser-cancelled-new")));
+        errors.push(("cancelled-new", cancelled.unwrap_or_else(|| message!("webauthn-browser-cancelled-new"))));
         errors.push(("already", message!("webauthn-already-registered")));
     }
     view! {

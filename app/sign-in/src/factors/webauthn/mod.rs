@@ -29,7 +29,7 @@ use postern_web::ui::prelude::{FactorLabel, IconName, Page, Routes};
 
 pub use ceremony_cookie::CeremonyCookie;
 pub use components::{
-    CeremonyForm, NoScript, PASSKEYS_SCRIPT, Passkeys, ScriptNotes, create_passkey_form, passkey_form,
+    CeremonyForm, NoScript, PASSKEYS_SCRIPT, PasskeyLocation, Passkeys, ScriptNotes, create_passkey_form, passkey_form,
 };
 #[cfg(debug_assertions)]
 pub use samples::samples;

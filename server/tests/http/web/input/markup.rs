@@ -29,8 +29,11 @@ const PAYLOADS: [&str; 5] = [
 ];
 
 /// Actions and field names of forms that the crawler cannot reach. These are posted directly.
-const UNLINKED_FORMS: [(&str, &[&str]); 24] = [
+const UNLINKED_FORMS: [(&str, &[&str]); 27] = [
     ("/forms/account/add", &["answer"]),
+    ("/forms/account/add/device", &["answer"]),
+    ("/forms/account/role-key/verify", &["id", "answer"]),
+    ("/forms/account/role-key/confirm", &["id", "answer"]),
     ("/forms/account/add/passkey", &["answer"]),
     ("/forms/account/add/soon", &["answer"]),
     ("/forms/account/hotp/resync", &["code", "next_code"]),

@@ -132,8 +132,9 @@ async fn check_adding_methods(collector: &mut ErrorCollector) {
             browser.post(&page, &format!("/forms/account/{kind}/check"), &[("code", &code)]).await;
         }
     }
-    let rows: [Row<'_>; 8] = [
+    let rows: [Row<'_>; 9] = [
         ("/forms/account/add", "no answer", &[]),
+        ("/forms/account/add/device", "no answer", &[]),
         ("/forms/account/add/passkey", "no answer", &[]),
         ("/forms/account/add/soon", "no answer", &[]),
         ("/forms/account/totp/begin", "too many", &[]),
@@ -401,6 +402,8 @@ async fn check_totp_account(app: &TestApp, collector: &mut ErrorCollector) {
                 ("/forms/account/passkey", "malformed", &[("answer", "{}")]),
                 ("/forms/account/remove", "gone", &[("factor", "x")]),
                 ("/forms/account/fingerprint", "missing", &[]),
+                ("/forms/account/role-key/verify", "gone", &[("id", "x")]),
+                ("/forms/account/role-key/confirm", "gone", &[("id", "x")]),
                 ("/forms/account/keep-factor", "not suspended", &[("factor", &id)]),
                 ("/forms/account/approve-key", "unknown", &[("fingerprint", "x")]),
                 ("/forms/account/release-address", "not reserved", &[("address", GRACE)]),
