@@ -48,6 +48,12 @@ export const applicationsScenarios: Record<string, ConsoleScenario> = {
     await checkpoint("console-application-check-refused");
     await admin.go("/applications/settings?id=Wiki");
     await checkpoint("console-application-settings-proxy");
+    await admin.follow("/applications/icon");
+    await admin.submit("applications/upload-icon", { file: { file: "<svg/>" } });
+    await checkpoint("console-application-icon-refused");
+    await page.locator('[name="file"]').setInputFiles(`${import.meta.dirname}/../../../public/touch-icon.png`);
+    await admin.submit("applications/upload-icon");
+    await checkpoint("console-application-icon-saved");
     await admin.follow("/applications/delete");
     await checkpoint("console-application-delete");
 
