@@ -3,6 +3,7 @@
 use axum::body::Bytes;
 use http::header::{COOKIE, HOST};
 use http::{Method, Request};
+use postern_admin::ApplicationView;
 use postern_core::model::UserId;
 use postern_testing::Authenticator;
 use serde_json::json;
@@ -13,14 +14,25 @@ use testkit::smtp::SmtpServer;
 use crate::load::{Measurement, Server};
 
 /// The headings of the times that [`measure`] returns.
-pub const PAGES: [&str; 8] =
-    ["Overview", "People", "People, searched", "A person", "Groups", "An application", "Its people", "Audit search"];
+pub const PAGES: [&str; 11] = [
+    "Overview",
+    "People",
+    "People, searched",
+    "A person",
+    "Groups",
+    "An application",
+    "Its people",
+    "Its activity",
+    "Access check",
+    "Preview of a change",
+    "Audit search",
+];
 
 const REQUESTS: usize = 50;
 
 /// Starts a server, and returns the CPU time of each of [`PAGES`], in milliseconds, with that of Redis. Each `run`
-/// on a store, counted from 1, creates its own administrator and application.
-pub async fn measure(postern: &mut Postern, run: u8, person: UserId) -> Vec<f64> {
+/// on a store, counted from 1, creates its own administrator.
+pub async fn measure(postern: &mut Postern, run: u8, person: UserId, application: &ApplicationView) -> Vec<f64> {
     let mail = SmtpServer::start().await;
     let origin = postern.process.origin();
     postern.process.set("POSTERN_PUBLIC_ORIGIN", &origin);
@@ -30,15 +42,19 @@ pub async fn measure(postern: &mut Postern, run: u8, person: UserId) -> Vec<f64>
     server.redis_pids.extend(postern.redis.as_ref().map(testkit::redis::RedisServer::pid));
     let mut browser = appoint_administrator(postern, &origin, &mail, run).await;
 
-    let application = add_application(postern, &format!("Forge {run}"));
+    let id = &application.id;
+    let draft = format!("id={id}&version={}&domain=a.test&level=3", application.settings.version());
     let paths: [&str; PAGES.len()] = [
         "/admin",
         "/admin/people",
         "/admin/people?search=a.test",
         &format!("/admin/people/person?id={person}"),
         "/admin/groups",
-        &format!("/admin/applications/application?id={application}"),
-        &format!("/admin/applications/application?id={application}&tab=people"),
+        &format!("/admin/applications/application?id={id}"),
+        &format!("/admin/applications/application?id={id}&tab=people"),
+        &format!("/admin/applications/application?id={id}&tab=activity"),
+        &format!("/admin/applications/check?id={id}&search=a.test"),
+        &format!("/admin/applications/review?{draft}"),
         "/admin/audit?search=nothing-matches",
     ];
 
@@ -53,15 +69,6 @@ pub async fn measure(postern: &mut Postern, run: u8, person: UserId) -> Vec<f64>
         times.push((cpu + redis_cpu) / 1e3);
     }
     times
-}
-
-/// Adds an application that admits everyone, and returns its id.
-fn add_application(postern: &Postern, name: &str) -> String {
-    let args = ["apps", "add", name, "--redirect-uri", "https://forge.example.org/callback", "--json"];
-    let output = postern.process.command(&args).output().expect("the binary is built");
-    assert!(output.status.success(), "{output:?}");
-    let added: serde_json::Value = serde_json::from_slice(&output.stdout).expect("JSON");
-    added["id"].as_str().expect("an id").to_owned()
 }
 
 /// Signs up, adds a key, grants the role, and returns the browser once that key has proved its session.

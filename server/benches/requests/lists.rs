@@ -1,15 +1,18 @@
-//! What lists, searches, audit queries and console pages cost with few and with many accounts and events.
+//! What lists, searches, audit queries, exports and console pages cost with few and with many accounts and events.
 
 use std::ops::RangeInclusive;
 use std::time::Instant;
 
 use futures::TryStreamExt as _;
-use postern_admin::{AccountQuery, AuditQuery, ExportFormat};
+use futures::stream::BoxStream;
+use postern_admin::{AccountQuery, ApplicationView, AuditQuery, ExportFormat, ReviewFormat};
 use postern_app::Services;
-use postern_core::model::UserId;
+use postern_core::engine::InternalError;
+use postern_core::model::{GroupName, UserId};
 use postern_core::port::Entropy;
 use postern_identity::audit::{Action, AuditEvent, Subject};
 use postern_platform::SystemEntropy;
+use serde_json::json;
 use testkit::operator::{ADA, Postern};
 
 use crate::console;
@@ -22,18 +25,21 @@ pub const MODE: &str = "lists";
 const SIZES: [(usize, usize); 2] = [(1_000, 1_000), (100_000, 1_000_000)];
 /// One person gets this many of the events that are added for each size. In a large log, one request finds few of them.
 const EVENTS_OF_PERSON: usize = 100;
+/// Everybody is in this many groups, and has a row in the access review for as many applications.
+const APPLICATIONS: usize = 5;
 const BATCH_SIZE: usize = 1_000;
 const ROUNDS: usize = 201;
 
 pub async fn measure() {
     println!(
-        "| Store | Accounts | Events | Size | Page of accounts | Search | Sorted substring search | Page of events | One person's events | Export | Memory growth |"
+        "| Store | Accounts | Events | Size | Page of accounts | Search | Sorted substring search | Page of events | One person's events | Export | Memory growth | Access review | Memory growth |"
     );
-    println!("|---|---|---|---|---|---|---|---|---|---|---|");
+    println!("|---|---|---|---|---|---|---|---|---|---|---|---|---|");
     let mut page_rows = Vec::new();
     for postern in [Postern::redis(), Postern::embedded().await] {
         let mut postern = postern.with_account().await;
         let (services, store) = postern.services().await;
+        let application = add_applications(&services).await;
         let template = account_values(&*store).await;
         let mut present = (1, 0);
         let person: UserId =
@@ -70,12 +76,10 @@ pub async fn measure() {
                 median_ms(1..=50, async || event_page(&of_person).await).await,
             ];
 
-            let started_at = Instant::now();
-            let before = anonymous_mib();
-            let export = admin.audit().export(&everything, ExportFormat::Jsonl).await.expect("an export");
-            let peak = export.try_fold(before, async |peak, _| Ok(peak.max(anonymous_mib()))).await.expect("a store");
-            let export = started_at.elapsed().as_secs_f64();
-            let growth = peak - before;
+            let export = async { admin.audit().export(&everything, ExportFormat::Jsonl).await.expect("an export") };
+            let export = measure_export(export).await;
+            let review = async { admin.access_review().export(None, ReviewFormat::Csv).await.expect("a review") };
+            let review = measure_export(review).await;
             let (kind, bytes) = postern.redis.as_ref().map_or_else(
                 || {
                     (
@@ -86,14 +90,11 @@ pub async fn measure() {
                 |redis| ("Redis", dataset_bytes(redis)),
             );
             let times = times.map(|time| format!("{time:.2} ms")).join(" | ");
-            println!(
-                "| {kind} | {accounts} | {events} | {} MiB | {times} | {export:.1} s | {growth} MiB |",
-                bytes >> 20
-            );
+            println!("| {kind} | {accounts} | {events} | {} MiB | {times} | {export} | {review} |", bytes >> 20);
 
             // Only one process at a time can open the embedded store.
             drop((services, store));
-            let times = console::measure(&mut postern, run, person).await;
+            let times = console::measure(&mut postern, run, person, &application).await;
             let times: Vec<_> = times.iter().map(|time| format!("{time:.1} ms")).collect();
             page_rows.push(format!("| {kind} | {accounts} | {events} | {} |", times.join(" | ")));
         }
@@ -101,6 +102,35 @@ pub async fn measure() {
     println!("\nCPU time for each request of a console page:\n");
     println!("| Store | Accounts | Events | {} |", console::PAGES.join(" | "));
     println!("|---|---|---|{}\n{}", "---|".repeat(console::PAGES.len()), page_rows.join("\n"));
+}
+
+/// Puts the account that is copied into groups, and adds an application for each. Returns the first.
+async fn add_applications(services: &Services) -> ApplicationView {
+    let admin = &services.admin;
+    for number in 0..APPLICATIONS {
+        let group: GroupName = format!("team-{number}").parse().expect("a name");
+        admin.groups().add_member(&ADA, &group).await.expect("a member");
+
+        let fields = json!({
+            "name": format!("Forge {number}"),
+            "redirect_uris": ["https://forge.example.org/callback"],
+            "who": [format!("group:{group}"), "@a.test", ADA],
+        });
+        admin
+            .applications()
+            .register(&serde_json::from_value(fields).expect("settings"))
+            .await
+            .expect("an application");
+    }
+    admin.applications().get("Forge 0").await.expect("an application").application
+}
+
+/// Returns two cells: how long an export takes, and by how much the memory grows meanwhile.
+async fn measure_export(begin: impl Future<Output = BoxStream<'static, Result<String, InternalError>>>) -> String {
+    let started_at = Instant::now();
+    let before = anonymous_mib();
+    let peak = begin.await.try_fold(before, async |peak, _| Ok(peak.max(anonymous_mib()))).await.expect("a store");
+    format!("{:.1} s | {} MiB", started_at.elapsed().as_secs_f64(), peak - before)
 }
 
 async fn add_events(services: &Services, person: UserId, count: usize) {
