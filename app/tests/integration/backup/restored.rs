@@ -113,6 +113,18 @@ async fn restore_does_not_revive_the_link_in_an_accepted_invitation() {
 }
 
 #[tokio::test]
+async fn restored_account_does_not_claim_to_know_the_accesses_since_the_backup() {
+    let app = TestApp::open().await;
+    let id = app.account(ADA).await.context.session.user;
+    let backup = backup(&app).await;
+    app.advance(Duration::from_hours(1));
+
+    let (restored, _) = restore(&app, &backup, Arc::default()).await;
+    let user = restored.portal.users.repository().load_or_default(id, app.now()).await.expect("a store");
+    assert_eq!(user.account.expect("an account").last_accesses.complete_since(), Some(app.now()));
+}
+
+#[tokio::test]
 async fn restore_invalidates_recovery_links() {
     let app = TestApp::open().await;
     app.account(ADA).await.enrol_totp().await;

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use futures::TryStreamExt as _;
 use postern_backup::{Dataset, MIGRATIONS, Migration, OpenError, Restorer, STORE_VERSION, Step, Upgrade, version_key};
 use postern_core::engine::{InternalError, KIB, RecordKey, records};
-use postern_core::model::{EnrolmentWindow, Secret, TimeZone, Timestamp, User};
+use postern_core::model::{EnrolmentWindow, LastAccesses, Secret, TimeZone, Timestamp, User};
 use postern_core::port::{Key, PORTAL_SLOT, Store as _};
 use postern_core::rules::settling::Settling;
 use postern_core::seal::Sealer;
@@ -113,12 +113,13 @@ fn migrations_lead_from_0_2_0_to_this_version_without_a_gap() {
 }
 
 #[tokio::test]
-async fn upgrade_from_0_2_0_opens_the_enrolment_window_of_an_account() {
+async fn upgrade_from_0_2_0_opens_the_enrolment_window_and_begins_to_record_accesses() {
     let app = TestApp::open().await;
     let records = &app.portal.backend.records;
     let key = tables::user(app.account(ADA).await.context.session.user);
     let (mut user, _) = records.load(&key, app.now()).await.expect("a store").expect("a user");
     user.account.as_mut().expect("an account").enrolment_window = EnrolmentWindow::default();
+    user.account.as_mut().expect("an account").last_accesses = LastAccesses::default();
     records.put(&key, &user, None, app.now()).await.expect("a store");
     app.store.put(version_key(), b"7".to_vec(), None, app.now()).await.expect("a store");
     app.advance(HOUR);
@@ -130,7 +131,9 @@ async fn upgrade_from_0_2_0_opens_the_enrolment_window_of_an_account() {
     upgrade.finish().await.expect("an upgrade");
 
     let (user, _) = records.load(&key, app.now()).await.expect("a store").expect("a user");
-    assert_eq!(user.account.expect("an account").enrolment_window, EnrolmentWindow::starting_at(app.now()));
+    let account = user.account.expect("an account");
+    assert_eq!(account.last_accesses.complete_since(), Some(app.now()));
+    assert_eq!(account.enrolment_window, EnrolmentWindow::starting_at(app.now()));
 }
 
 #[tokio::test]

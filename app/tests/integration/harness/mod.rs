@@ -1,5 +1,6 @@
 //! Shared fixtures: an application with a manual clock and captured emails, and simulated browsers.
 
+mod access_review;
 pub mod accounts;
 mod answer;
 mod app;

@@ -46,6 +46,10 @@ async fn application_with_path_rules_is_added_to_a_running_portal() {
         "Last refusals none",
     ];
     expect(&postern, "apps show wiki", 0, &settings);
+    expect(&postern, "apps access", 0, &["Wiki,/admin,,level-too-low,everyone,3,totp,2,no record,", "Rows: 3,"]);
+    let review = expect(&postern, "apps --json access wiki", 0, &[]);
+    assert_eq!(serde_json::from_str::<Vec<serde_json::Value>>(&review).expect("JSON").len(), 3);
+    expect(&postern, "apps access nothing", 1, &[]);
     expect(&postern, "apps list", 0, &["Wiki - 2 everyone store wiki.example.org"]);
     expect(&postern, "gate check ada@example.org https://wiki.example.org/", 0, &[]);
     expect(&postern, "gate check ada@example.org https://wiki.example.org/admin", 1, &["level 3"]);

@@ -41,6 +41,21 @@ fn affected(impact: &Impact) -> [String; 3] {
 }
 
 #[tokio::test]
+async fn people_who_differ_only_in_what_admits_them_are_told_apart() {
+    let app = portal().await;
+    for address in ["a@example.org", "b+x@example.org", "c@example.com", "d@example.com", "e@example.org"] {
+        member(&app, address, &[]).await;
+    }
+    member(&app, "f@example.com", &["it"]).await;
+    member(&app, "g@example.com", &["sales"]).await;
+    add(&app, json!({})).await.done();
+
+    let impact = preview(&app, json!({ "who": ["@example.org", "c@example.com", "e@example.org", "group:it"] })).await;
+    assert_eq!(affected(&impact), ["b+x d g", "", ""]);
+    assert_eq!((impact.ready, impact.may_need_email_code.total), (4, 1));
+}
+
+#[tokio::test]
 async fn change_of_who_lists_those_who_lose_and_gain_access() {
     let app = organisation().await;
     let impact = preview(&app, json!({ "who": ["group:it"] })).await;

@@ -2,6 +2,7 @@
 
 pub mod setup;
 
+mod access_review;
 mod changes;
 mod files;
 mod groups;

@@ -14,6 +14,20 @@ use crate::harness::accounts::{BOB, STEP_UP_WINDOW, with_totp};
 use crate::harness::{ADA, Log, ResultExt, TestApp};
 
 #[tokio::test]
+async fn access_review_has_the_last_login_and_who_lacks_an_authenticator() {
+    let (ssh, _, phone) = ssh_and_ada().await;
+    let app = &ssh.app;
+    app.visitor().await.sign_in(BOB).await;
+    app.advance(STEP);
+    assert_eq!(ssh.log_in_with(&phone).await, Accept);
+    let of_ada = format!("allowed {}", app.now().rfc3339());
+
+    app.advance(DAY);
+    ssh.guess(&phone, 1).await;
+    assert_eq!(app.access_review(&["access", "last_used_at"]).await, [of_ada.as_str(), "no-authenticator null"]);
+}
+
+#[tokio::test]
 async fn login_gives_no_session_and_no_proof() {
     let (ssh, ada, phone) = ssh_and_ada().await;
     let app = &ssh.app;
