@@ -135,10 +135,11 @@ impl Services {
             api_keys: api_keys.clone(),
             provider: oidc.clone(),
             monitor: monitor.clone(),
+            registry: registry.clone(),
             deletion: deletion.clone(),
         };
         let directory = DirectorySync::new(backend.clone());
-        let admin = administration(&upkeep, &directory, &emails, &hardware_tokens, &registry);
+        let admin = administration(&upkeep, &directory, &emails, &hardware_tokens);
         let sample_company = Self::sample_company(&backend, &identity, &audit, &registry, &methods);
         let maintenance =
             Maintenance::new(backend.clone(), users.clone(), emails.clone(), hardware_tokens.clone(), identity);
@@ -240,16 +241,16 @@ fn administration(
     directory: &DirectorySync,
     emails: &EmailQueue,
     hardware_tokens: &HardwareTokens,
-    registry: &Registry,
 ) -> Administration {
-    let Upkeep { backend, users, repository, people, audit, api_keys, provider, monitor, deletion } = upkeep.clone();
+    let Upkeep { backend, users, repository, people, audit, api_keys, provider, monitor, registry, deletion } =
+        upkeep.clone();
     Administration::new(Dependencies {
         activity: ActivityLog::new(backend.clone()),
         directory: directory.clone(),
         emails: emails.clone(),
         hardware_tokens: hardware_tokens.clone(),
-        registry: registry.clone(),
         upkeep: upkeep.clone(),
+        registry,
         backend,
         users,
         repository,

@@ -7,7 +7,7 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::metrics;
 use postern_core::model::{ChangeNumber, EmailAddress, FactorStrength, TimeBounds, Timestamp, UserId};
 use postern_core::port::Lane;
-use postern_identity::applications::Monitor;
+use postern_identity::applications::{Monitor, Registry};
 use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog, Subject, merge_failures};
 use postern_identity::backend::Backend;
 use postern_identity::deletion::{AccountDeletion, DeletionReason};
@@ -33,6 +33,7 @@ pub struct Upkeep {
     pub api_keys: Arc<dyn ApiKeys>,
     pub provider: Provider,
     pub monitor: Monitor,
+    pub registry: Registry,
     pub deletion: AccountDeletion,
 }
 
@@ -218,8 +219,8 @@ impl Upkeep {
         Ok(())
     }
 
-    /// Erases the activity that is older than `activity_days`. A log expires by itself only with its newest entry, so
-    /// never while its account is in use. A failure for one account is only logged.
+    /// Erases the activity of accounts and the refusals of applications that are past their retention. A log expires by
+    /// itself only with its newest entry, so never while it is in use. A failure for one of them is only logged.
     ///
     /// # Errors
     /// Fails if the store is unavailable.
@@ -230,6 +231,11 @@ impl Upkeep {
             if let Some(id) = tables::owner_of_slot(&slot) {
                 metrics::best_effort("erasure of old activity", activity.erase_expired(id).await);
             }
+        }
+
+        let ids: Vec<String> = self.registry.current().await?.applications().map(|it| it.id.clone()).collect();
+        for id in ids {
+            metrics::best_effort("erasure of old activity", self.monitor.erase_expired_refusals(&id).await);
         }
         Ok(())
     }

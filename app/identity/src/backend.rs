@@ -152,6 +152,29 @@ impl Backend {
         std::iter::once(per_network).chain(per_site)
     }
 
+    /// Erases the entries of `logs` that have expired by the settled time. Unreadable entries stay, because a newer
+    /// version may have written them. The logs share a placement.
+    pub(crate) async fn erase_expired_entries<T: DeserializeOwned>(
+        &self,
+        logs: &[RecordKey<T>],
+        expires_at: impl Fn(T) -> Timestamp,
+    ) -> Result<(), InternalError> {
+        let earliest = self.time_bounds().earliest;
+        let keys: Vec<_> = logs.iter().map(RecordKey::untyped).collect();
+        let entries_per_log = self.store.recent_each(&keys, usize::MAX, earliest).await?;
+
+        for (log, entries) in logs.iter().zip(entries_per_log) {
+            let mut kept = entries.clone();
+            kept.retain(|sealed| !self.records.open(log, sealed).is_ok_and(|entry| expires_at(entry) <= earliest));
+
+            if kept.len() < entries.len() {
+                // A log that has just got a new entry is left to the next call.
+                self.store.replace_entries(&log.untyped(), &entries, &kept).await?.ignore_conflict();
+            }
+        }
+        Ok(())
+    }
+
     /// Begins a transaction at the current time.
     pub fn begin(&self) -> Transaction<'_> {
         Transaction::new(&self.records, self.now())

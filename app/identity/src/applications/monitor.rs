@@ -162,4 +162,13 @@ impl Monitor {
         refusals.sort_by_key(|refusal| Reverse(refusal.at));
         Ok(refusals)
     }
+
+    /// Erases an application's refusals that are older than 30 days.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn erase_expired_refusals(&self, id: &str) -> Result<(), InternalError> {
+        let logs = [tables::refused_accounts(id), tables::refused_requests(id)];
+        self.backend.erase_expired_entries(&logs, |refusal| refusal.at + REFUSAL_RETENTION).await
+    }
 }

@@ -69,55 +69,30 @@ impl ActivityLog {
     /// # Errors
     /// Fails if the store is unavailable. Unreadable records are logged and skipped.
     pub async fn list(&self, id: UserId, now: Timestamp) -> Result<Vec<Event>, InternalError> {
+        let logs: Vec<_> = ActivityCategory::iter().map(|category| tables::activity(id, category)).collect();
+        let keys: Vec<_> = logs.iter().map(RecordKey::untyped).collect();
+        let entries_per_log = self.backend.store.recent_each(&keys, ActivityCategory::MAX_CAPACITY, now).await?;
         let mut events = Vec::new();
-        for (log, entries) in self.load_logs(id, now).await? {
+        for (log, entries) in logs.iter().zip(entries_per_log) {
             for ciphertext in entries {
-                let event = self.backend.records.open::<Event>(&log, &ciphertext).map(Some);
+                let event = self.backend.records.open::<Event>(log, &ciphertext).map(Some);
                 events.extend(InternalError::skip_unreadable(event)?);
             }
         }
-        events.retain(|event| !self.has_expired(event, now));
+        events.retain(|event| now < event.at + self.backend.settings.activity_retention);
         // The sort is stable: entries of one log with the same time stay in their order.
         events.sort_by_key(|event| std::cmp::Reverse(event.at));
         Ok(events)
     }
 
-    /// Erases a user's events that are past their retention by the settled time. Unreadable entries stay, because a newer
-    /// version may have written them.
+    /// Erases a user's events that are past their retention.
     ///
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn erase_expired(&self, id: UserId) -> Result<(), InternalError> {
-        let earliest = self.backend.time_bounds().earliest;
-
-        for (log, entries) in self.load_logs(id, earliest).await? {
-            let has_expired = |entry: &[u8]| {
-                self.backend.records.open::<Event>(&log, entry).is_ok_and(|event| self.has_expired(&event, earliest))
-            };
-            let kept: Vec<_> = entries.iter().filter(|entry| !has_expired(entry)).cloned().collect();
-
-            if kept.len() < entries.len() {
-                // A log that has just got a new entry is left to the next call.
-                self.backend.store.replace_entries(&log.untyped(), &entries, &kept).await?.ignore_conflict();
-            }
-        }
-        Ok(())
-    }
-
-    fn has_expired(&self, event: &Event, now: Timestamp) -> bool {
-        event.at + self.backend.settings.activity_retention <= now
-    }
-
-    /// Returns each of a user's logs with its encrypted entries, newest first.
-    async fn load_logs(
-        &self,
-        id: UserId,
-        now: Timestamp,
-    ) -> Result<Vec<(RecordKey<Event>, Vec<Vec<u8>>)>, InternalError> {
         let logs: Vec<_> = ActivityCategory::iter().map(|category| tables::activity(id, category)).collect();
-        let keys: Vec<_> = logs.iter().map(RecordKey::untyped).collect();
-        let entries_per_log = self.backend.store.recent_each(&keys, ActivityCategory::MAX_CAPACITY, now).await?;
-        Ok(logs.into_iter().zip(entries_per_log).collect())
+        let retention = self.backend.settings.activity_retention;
+        self.backend.erase_expired_entries(&logs, |event| event.at + retention).await
     }
 }
 

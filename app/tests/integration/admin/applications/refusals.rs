@@ -63,6 +63,24 @@ async fn repeated_refusal_is_kept_once_in_10_minutes_and_for_30_days() {
 }
 
 #[tokio::test]
+async fn upkeep_erases_old_refusals_from_a_log_in_use() {
+    let app = portal().await;
+    let start = app.now();
+    add(&app, json!({ "who": [] })).await.done();
+    for address in [BOB, CAROL] {
+        assert_eq!(open(&member(&app, address, &[]).await, WIKI).await, NOT_LISTED);
+        app.advance(HOUR * 24 * 20);
+    }
+
+    app.portal.upkeep.erase_expired_activity().await.expect("a store");
+
+    // A refusal that was only hidden would show again.
+    app.clock.set(start + HOUR * 24 * 21);
+    let accounts: Vec<_> = refusals(&app).await.into_iter().filter_map(|refusal| refusal.account).collect();
+    assert_eq!(accounts, ["carol"]);
+}
+
+#[tokio::test]
 async fn refusals_of_strangers_are_bounded_and_do_not_push_out_those_of_accounts() {
     let app = TestApp::open().await;
     let wiki = Client { id: "wiki", level: 1, who: Some(CAROL) };
