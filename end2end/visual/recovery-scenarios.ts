@@ -36,7 +36,7 @@ export const recoveryLink: Scenario = async (visitor, checkpoint, portal) => {
   await visitor.account.open();
   await checkpoint("message-signed-out");
   await visitor.signInByEmail();
-  await expect(visitor.stepUp.code).toHaveCount(0);
+  await expect(visitor.page.locator("input[name=code]")).toHaveCount(0);
   await checkpoint("sign-in-needs-recovery");
   const link = visitor.at(portal.accounts("recovery-link", ADA).url ?? "");
   await link.open();
@@ -50,6 +50,36 @@ export const recoveryLink: Scenario = async (visitor, checkpoint, portal) => {
   await link.open();
   await expect(visitor.page.locator('form[action="/forms/recover"]')).toHaveCount(0);
   await checkpoint("recover-used");
+};
+
+export const accessCode: Scenario = async (visitor, checkpoint, portal) => {
+  const { account, page } = visitor;
+  await visitor.signInByEmail();
+  await visitor.enrolTotp();
+  const code = portal.accounts("recovery-link", ADA).code ?? "";
+
+  await visitor.at("/recover").open();
+  await checkpoint("recover-address");
+  await page.locator("input[name=address]").fill(ADA);
+  await submit(visitor, "/forms/recover/address");
+  await visitor.signIn.type(await visitor.readCode());
+  await checkpoint("sign-in-access-code");
+
+  const field = page.locator("input[name=access_code]");
+  await field.fill("1234 5678 9012 3456 7890");
+  await submit(visitor, "/forms/sign-in/access-code");
+  await expect(field).toHaveAttribute("aria-invalid", "true");
+  await checkpoint("sign-in-access-code-wrong");
+
+  await account.navigate(() => page.locator("a.method").first().press("Enter"));
+  await expect(field).toHaveCount(0);
+  await page.locator("details:has(a[href*=access-code]) summary").press("Enter");
+  await checkpoint("sign-in-no-method");
+  await account.navigate(() => page.locator("a[href*=access-code]").press("Enter"));
+
+  await field.fill(code);
+  await submit(visitor, "/forms/sign-in/access-code");
+  await expect(page).toHaveURL(/\/account\/add/);
 };
 
 export const keyApproval: Scenario = async (visitor, checkpoint, portal) => {
@@ -94,6 +124,7 @@ export const addressRestore: Scenario = async (visitor, checkpoint, portal) => {
 export const recoveryScenarios: Record<string, Scenario> = {
   "report and review": review,
   "recovery link": recoveryLink,
+  "access code": accessCode,
   "key approval": keyApproval,
   "address restore": addressRestore,
 };

@@ -29,6 +29,37 @@ test("help with a lost phone", { tag: "@slow" }, async ({ adminConsole: admin, c
   await expect(admin.main).toContainText("Signed in with a recovery link");
 });
 
+test("recovery by telephone", async ({ adminConsole: admin, company }) => {
+  await company.joinWithApp(BRUNO);
+  await admin.task(async () => {
+    await admin.click(admin.section("People"));
+    await admin.click(admin.link(BRUNO.name));
+    await admin.click(admin.link("Issue recovery link"));
+    await admin.main.getByRole("checkbox", { name: "Authenticator app" }).check();
+    await admin.click(admin.button("Issue recovery link"));
+  }, 4); // The checkbox is the fifth click.
+  await expect(admin.main.getByRole("img", { name: "QR code of the recovery link" })).toBeVisible();
+  const code = await admin.main.locator("#access-code").innerText();
+
+  const bruno = await company.newBrowser(BRUNO, PHONE);
+  const recovery = bruno.at(await admin.main.locator("li code").innerText());
+  await recovery.open();
+  await bruno.signIn.requestCode(BRUNO.address);
+  await bruno.signIn.type(await bruno.readCode(BRUNO.address));
+
+  const field = bruno.page.getByLabel("Temporary access code");
+  await field.fill(code.slice(1));
+  await recovery.press("Confirm");
+  await recovery.expectMessage("An access code has 20 digits.");
+  await expect(field).toHaveValue(code.slice(1));
+  await field.fill(code.replaceAll(" ", "-"));
+  await recovery.press("Confirm");
+  await bruno.addApp();
+
+  await admin.click(admin.link(`Back to ${BRUNO.name}`));
+  await expect(admin.main).toContainText("Bruno Keller can sign in. They have a second factor, but no passkey.");
+});
+
 test("disable a leaver", { tag: "@slow" }, async ({ adminConsole: admin, company }) => {
   company.addApplications("Wiki", "Payroll");
   const [bruno] = await company.joinWithApp(BRUNO);
