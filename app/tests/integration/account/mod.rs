@@ -9,4 +9,5 @@ mod names;
 pub mod reports;
 mod sessions;
 mod several_apps;
+mod suggestions;
 mod unused;

@@ -11,6 +11,7 @@ mod invitations;
 mod issuers;
 mod leavers;
 mod people;
+mod role_keys;
 pub mod roles;
 pub mod setup_link;
 pub mod support;

@@ -51,7 +51,7 @@ async fn role_works_only_with_a_key_confirmed_when_or_after_it_was_granted() {
     ada.step_up_with(&mut key).await;
     assert!(ada.as_operator().await.is_ok());
 
-    // The owner can approve a second key for level 3, but not for the role.
+    // A second key gives level 3 at once, but not the role.
     let mut second = Authenticator::new(2);
     ada.register(&mut second).await;
     app.advance(MINUTE);

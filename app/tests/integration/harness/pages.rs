@@ -50,6 +50,10 @@ impl Page {
         self.location.as_ref().is_some_and(|location| location == path)
     }
 
+    pub fn contains(&self, text: &str) -> bool {
+        self.body.contains(text)
+    }
+
     /// Returns the fields of the form that posts to `action`, if the page has one.
     pub fn form(&self, action: &str) -> Option<Vec<(String, String)>> {
         let inputs = Selector::parse(&format!("form[action='{action}'] input")).expect("a selector");

@@ -1,0 +1,49 @@
+//! The step-up page after a proof that was accepted, but is not enough.
+
+use postern_core::model::Role;
+use postern_testing::Authenticator;
+use serde_json::json;
+
+use crate::admin::roles::operator;
+use crate::harness::accounts::{MINUTE, STEP_UP_WINDOW};
+use crate::harness::{ADA, CookieJar, ORIGIN, Pages, ResultExt, TestApp};
+
+#[tokio::test]
+async fn console_form_keeps_waiting_and_says_why_until_a_confirmed_key_is_used() {
+    const FORM: &str = "/forms/admin/person/role";
+
+    let app = TestApp::open().await;
+    let (ada, key) = operator(&app, ADA, Role::Administrator).await;
+    let mut spare = Authenticator::new(2);
+    ada.register(&mut spare).await;
+    app.advance(STEP_UP_WINDOW + MINUTE);
+
+    let pages = Pages::new(&app);
+    let jar = &mut CookieJar::default();
+    assert!(pages.post(&ada, jar, FORM, &[("id", ADA), ("role", "auditor")]).await.redirects_to("/step-up"));
+    assert!(!pages.get(&ada, jar, "/step-up").await.contains("is not confirmed for your role"));
+
+    for (mut key, is_confirmed) in [(spare, false), (key, true)] {
+        let options = json!(app.portal.security_keys.begin_authentication(&ada.context).await.done());
+        let answer = key.get(&options, ORIGIN, |_| {}).to_string();
+        pages.post(&ada, jar, "/forms/step-up/security-key", &[("answer", &answer)]).await;
+
+        let page = pages.get(&ada, jar, "/step-up").await;
+        assert_eq!(page.contains("is not confirmed for your role"), !is_confirmed);
+        assert_eq!(page.form(FORM).is_some(), is_confirmed);
+    }
+}
+
+#[tokio::test]
+async fn step_up_after_a_sign_in_by_code_says_that_a_code_is_too_weak() {
+    let app = TestApp::open().await;
+    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let phone = ada.enrol_totp().await;
+    app.advance(MINUTE);
+    let ada = app.visitor().await.sign_in_with_totp(&phone).await;
+
+    let pages = Pages::new(&app);
+    let jar = &mut CookieJar::default();
+    assert!(pages.get(&ada, jar, "/admin").await.redirects_to("/step-up"));
+    assert!(pages.get(&ada, jar, "/step-up").await.contains("this needs a stronger method"));
+}
