@@ -251,6 +251,7 @@ impl Model {
                 assert_eq!(actor, Actor::Owner, "G7: the attacker created an admin token");
                 self.admin_tokens.push((token.expose().clone(), false));
             }
+            Action::ConfirmForRole => Box::pin(self.confirm_any_key(actor, index)).await?,
             Action::SignOutDevice => Box::pin(self.sign_out_device(Some(actor), index)).await?,
             Action::ChangeInConsole => self.change_in_console(actor, index).await?,
             Action::ChangeAddress => {

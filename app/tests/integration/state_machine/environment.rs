@@ -112,6 +112,7 @@ impl Model {
             }
             Event::HelpDesk(abuse) if self.threat == Threat::HelpDesk => self.abuse_help_desk(abuse, index).await?,
             Event::StealCookie | Event::ThiefPostsDuringStepUp | Event::HelpDesk(_) => return None,
+            Event::ConfirmationIsReported => Box::pin(self.report_confirmations(index)).await?,
             Event::StrangerFloods => self.flood(index).await?,
             Event::OperatorResets => {
                 portal.admin.accounts().reset_factors(&address).await.done();
@@ -144,6 +145,7 @@ impl Model {
             }
             Event::OperatorRevokesRole => {
                 self.role_keys.take()?;
+                self.owner_confirmations.clear();
                 portal.admin.accounts().revoke_role(&address).await.done();
                 self.revoke_admin_tokens();
             }

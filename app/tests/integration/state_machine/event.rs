@@ -45,6 +45,8 @@ pub enum Action {
     Remove,
     Keep,
     Approve,
+    /// Confirms a key for the role with another key.
+    ConfirmForRole,
     CreateAppPassword,
     CreateAdminToken,
     /// Submits a form of the console, and goes through the step-up that it leads to.
@@ -62,6 +64,8 @@ pub enum Event {
     Scenario(Action),
     Wait(Duration),
     StealCookie,
+    /// The owner confirms a key, and another with that one. The first confirmation is then reported.
+    ConfirmationIsReported,
     /// The thief keeps posting a form of their own while the owner confirms a change in the console.
     ThiefPostsDuringStepUp,
     HelpDesk(Abuse),
@@ -213,7 +217,7 @@ impl Threat {
     }
 }
 
-const ACTIONS: [(Action, u32); 24] = [
+const ACTIONS: [(Action, u32); 25] = [
     (Action::SignIn, 5),
     (Action::SignInAndTrust, 3),
     (Action::SignInWithPasskey, 3),
@@ -231,6 +235,7 @@ const ACTIONS: [(Action, u32); 24] = [
     (Action::Remove, 3),
     (Action::Keep, 5),
     (Action::Approve, 4),
+    (Action::ConfirmForRole, 3),
     (Action::CreateAppPassword, 3),
     (Action::CreateAdminToken, 3),
     (Action::ChangeInConsole, 4),
@@ -240,15 +245,22 @@ const ACTIONS: [(Action, u32); 24] = [
     (Action::DeleteAccount, 3),
 ];
 
-const SCENARIOS: [Action; 5] =
-    [Action::Keep, Action::Approve, Action::RestoreAddress, Action::CreateAdminToken, Action::ChangeInConsole];
+const SCENARIOS: [Action; 6] = [
+    Action::Keep,
+    Action::Approve,
+    Action::ConfirmForRole,
+    Action::RestoreAddress,
+    Action::CreateAdminToken,
+    Action::ChangeInConsole,
+];
 
-const ENVIRONMENT: [(Event, u32); 41] = [
+const ENVIRONMENT: [(Event, u32); 42] = [
     (Event::Wait(Duration::from_mins(11)), 3),
     (Event::Wait(Duration::from_mins(65)), 3),
     (Event::Wait(Duration::from_hours(6 * 24)), 3),
     (Event::Wait(Duration::from_hours(8 * 24)), 3),
     (Event::StrangerFloods, 3),
+    (Event::ConfirmationIsReported, 3),
     (Event::OperatorResets, 2),
     (Event::OperatorRemoves, 3),
     (Event::OperatorApproves, 3),

@@ -5,7 +5,7 @@ use postern_core::model::Network;
 use postern_sign_in::factors::totp::TotpStatus;
 
 use super::event::{Actor, Threat};
-use super::model::{ACCOMPLICE, Credential, Grant, Model, Status};
+use super::model::{ACCOMPLICE, Grant, Model, Status};
 use crate::harness::ResultExt;
 use crate::harness::oidc::{accepted, deliver_logouts, has_access};
 use crate::sso::app_passwords::{WIKI, send};
@@ -41,8 +41,7 @@ impl Model {
             assert!(authorizer.for_token(token, Network::LOCAL).await.is_err(), "G6, G7: a revoked admin token works");
         }
         if self.browsers[0].as_operator().await.is_ok() {
-            let is_confirmed = |it: &Credential| self.role_keys.iter().flatten().any(|id| *id == it.id);
-            let has_key = self.credentials.iter().any(|it| it.status == Status::Usable && is_confirmed(it));
+            let has_key = self.credentials.iter().any(|it| it.status == Status::Usable && self.is_confirmed(it.id));
             assert!(has_key, "G7: a role works without a confirmed key");
         }
         let is_attacker_operator = self.threat != Threat::StaleCookie && self.browsers[1].as_operator().await.is_ok();
@@ -54,6 +53,7 @@ impl Model {
                 self.credentials.iter().rfind(|it| it.id.to_string() == factor.id).expect("a known factor");
             let status = if factor.suspended { Status::Suspended } else { Status::Usable };
             assert_eq!(status, credential.status, "G3, G4: the status of a {}", factor.kind);
+            assert_eq!(factor.confirmed_for_role, self.is_confirmed(credential.id), "G3, G7: the keys of the role");
         }
         let Some(state) = accepted(self.app.portal.users.load_session_state(&self.browsers[1].context).await) else {
             return;

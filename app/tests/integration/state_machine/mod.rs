@@ -11,6 +11,7 @@ mod event;
 mod invariants;
 mod model;
 mod recovery;
+mod role_keys;
 mod scenarios;
 mod setup_links;
 mod stored;
@@ -70,7 +71,7 @@ async fn run(threat: Threat, factors: &[Action], age_days: u32, events: &[(Event
     model.app.advance(HOUR * 24 * age_days);
     let mut successes = Vec::new();
     for (event, index) in events {
-        if model.apply(*event, *index).await.is_some() {
+        if Box::pin(model.apply(*event, *index)).await.is_some() {
             successes.push(*event);
         }
         model.check_grants().await;
@@ -128,6 +129,15 @@ async fn whatever_voids_a_recovery_link_voids_its_access_code() {
         let events = [issue, ending, attack];
         let successes = Box::pin(run(Threat::MailboxOnly, &[Action::AddTotp], 1, &events.map(|it| (it, index)))).await;
         assert_eq!(successes, events);
+    }
+}
+
+#[tokio::test]
+async fn security_guarantees_hold_when_confirmations_for_a_role_are_reported() {
+    let index = any::<Index>().new_tree(&mut TestRunner::deterministic()).expect("an index").current();
+    let events = [Event::ConfirmationIsReported, Event::Scenario(Action::ConfirmForRole)];
+    for event in events {
+        assert_eq!(Box::pin(run(Threat::MailboxOnly, &[Action::AddKey], 8, &[(event, index)])).await, [event]);
     }
 }
 

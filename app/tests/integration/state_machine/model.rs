@@ -129,6 +129,8 @@ pub struct Model {
     pub revoked: (usize, usize),
     /// The keys that the operator has confirmed for the account's role. `None` without a role.
     pub role_keys: Option<Vec<FactorId>>,
+    /// The keys that were confirmed with another key, each with its model step.
+    pub owner_confirmations: Vec<(FactorId, usize)>,
     /// The admin tokens, each with whether it must have stopped working.
     pub admin_tokens: Vec<(String, bool)>,
     /// The second factors that each session has verified.
@@ -199,6 +201,7 @@ impl Model {
             app_passwords: Vec::new(),
             revoked: (0, 0),
             role_keys: None,
+            owner_confirmations: Vec::new(),
             admin_tokens: Vec::new(),
             proofs: Vec::new(),
             is_in_group: false,
@@ -338,6 +341,7 @@ impl Model {
     pub fn record_report(&mut self, since: usize) {
         self.revoke_access();
         self.set_status(Status::Suspended, |it| it.step >= since);
+        self.owner_confirmations.retain(|(_, step)| *step < since);
         // An earlier "This wasn't me" link stays valid only if it covers a factor that was not just suspended.
         let last_added = self.credentials.iter().map(|it| it.step).filter(|step| *step < since).max();
         self.invalidate_links(last_added.map_or(0, |step| step + 1));

@@ -16,6 +16,11 @@ impl Model {
                 self.report(self.links.len() - 1).await?;
             }
             Action::Approve => self.add_unapproved_key(index).await?,
+            Action::ConfirmForRole => {
+                let signer = self.sign_in_with_role_key(index).await?;
+                let spare = self.add_spare_key(index).await?;
+                return self.confirm_key(Owner, spare, signer).await;
+            }
             Action::RestoreAddress => {
                 let first_link = self.links.len();
                 self.take_step(Action::ChangeAddress, index).await?;
@@ -33,7 +38,7 @@ impl Model {
         self.act(Owner, action, index).await
     }
 
-    async fn take_step(&mut self, action: Action, index: Index) -> Option<()> {
+    pub async fn take_step(&mut self, action: Action, index: Index) -> Option<()> {
         let result = Box::pin(self.act(Owner, action, index)).await;
         self.next_step().await;
         result

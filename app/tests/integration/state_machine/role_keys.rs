@@ -1,0 +1,64 @@
+//! Keys that confirm other keys for the account's role.
+
+use postern_core::model::FactorId;
+use proptest::sample::Index;
+
+use super::event::{Action, Actor};
+use super::model::{Credential, Device, Model, Status};
+use crate::harness::oidc::accepted;
+
+impl Model {
+    pub fn is_confirmed(&self, key: FactorId) -> bool {
+        self.role_keys.iter().flatten().chain(self.owner_confirmations.iter().map(|(id, _)| id)).any(|id| *id == key)
+    }
+
+    /// Tries to confirm anybody's key with any key of the actor.
+    pub async fn confirm_any_key(&mut self, actor: Actor, index: Index) -> Option<()> {
+        let is_key = |it: &Credential| matches!(it.device, Device::Key(_));
+        let key = self.choose(index, |it| is_key(it) && !self.is_confirmed(it.id))?;
+        let signer = self.choose(index, |it| is_key(it) && it.user == actor)?;
+        self.confirm_key(actor, key, signer).await
+    }
+
+    /// Confirms the credential at the position `key` with the one at `signer`.
+    pub async fn confirm_key(&mut self, actor: Actor, key: usize, signer: usize) -> Option<()> {
+        let browser = &self.browsers[actor as usize];
+        let Credential { id, user, status, is_approved_key, .. } = self.credentials[key];
+        let Device::Key(device) = &mut self.credentials[signer].device else { return None };
+        accepted(browser.confirm_for_role(id, device).await)?;
+
+        assert_eq!((actor, user), (Actor::Owner, Actor::Owner), "G7: the attacker had a part in a confirmation");
+        assert!(self.is_confirmed(self.credentials[signer].id), "G7: an unconfirmed key confirmed one");
+        assert!(is_approved_key && status == Status::Usable, "G7: an unapproved or revoked key was confirmed");
+
+        self.record_proof(browser.context.session.handle, signer);
+        self.owner_confirmations.push((id, self.step));
+        Some(())
+    }
+
+    /// Gives the owner the role, and returns the position of the confirmed key with which she has signed in.
+    pub async fn sign_in_with_role_key(&mut self, index: Index) -> Option<usize> {
+        self.grant_role(index).await?;
+        self.next_step().await;
+        self.choose(index, |it| it.status == Status::Usable && self.is_confirmed(it.id))
+    }
+
+    /// Adds a key of the owner, and returns its position.
+    pub async fn add_spare_key(&mut self, index: Index) -> Option<usize> {
+        self.take_step(Action::AddKey, index).await?;
+        Some(self.credentials.len() - 1)
+    }
+
+    pub async fn report_confirmations(&mut self, index: Index) -> Option<()> {
+        let first = self.sign_in_with_role_key(index).await?;
+        let second = self.add_spare_key(index).await?;
+        let third = self.add_spare_key(index).await?;
+
+        let step = self.step;
+        for (key, signer) in [(second, first), (third, second)] {
+            self.confirm_key(Actor::Owner, key, signer).await?;
+            self.next_step().await;
+        }
+        self.report(self.links.iter().position(|link| link.step == step)?).await
+    }
+}
