@@ -23,6 +23,7 @@ pub struct Export {
     pub user_name: String,
     pub display_name: Option<String>,
     pub created_at: String,
+    pub ends_at: Option<String>,
     pub groups: Vec<GroupName>,
     /// The entry of the directory that the account follows.
     pub directory: Option<LinkView>,
@@ -127,6 +128,7 @@ impl Accounts {
 
         Ok(Export {
             exported_at: state.now.rfc3339(),
+            ends_at: state.user().ends_at().map(Timestamp::rfc3339),
             address: state.address()?.map(|address| address.to_string()).unwrap_or_default(),
             user_name: user_name.to_string(),
             display_name: display_name.clone(),

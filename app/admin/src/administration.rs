@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use http::request::Parts;
+use postern_core::model::TimeZone;
 use postern_directory::DirectorySync;
 use postern_identity::applications::{Monitor, Registry};
 use postern_identity::audit::{ActorKind, AuditLog};
@@ -90,5 +91,10 @@ impl Administration {
         let Dependencies { backend, users, audit, .. } = &*dependencies;
         let operator = Operator::new(identity, Arc::clone(backend), users.clone(), audit.clone());
         Self { dependencies, operator }
+    }
+
+    /// Returns the zone in which operators enter dates.
+    pub fn time_zone(&self) -> &TimeZone {
+        &self.dependencies.backend.settings.time_zone
     }
 }

@@ -9,7 +9,7 @@ use postern_identity::audit::AuditValue;
 const ACCOUNT_PARAMETERS: [&str; 4] = ["account", "id", "person", "address"];
 
 /// The other parameters that name an action or its target. The rest may be secret.
-const OTHER_PARAMETERS: [&str; 7] = ["action", "application", "group", "name", "role", "serial", "to"];
+const OTHER_PARAMETERS: [&str; 8] = ["action", "application", "end_date", "group", "name", "role", "serial", "to"];
 
 /// The method, the path and the telling parameters of a request. It always fits into one audit event.
 #[derive(Clone, Debug, Default)]

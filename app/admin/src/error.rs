@@ -116,6 +116,9 @@ pub enum RequestRefusal {
     Invalid(String),
     /// This text in a list of groups is not a group name.
     InvalidGroup(String),
+    /// This text is not an end date.
+    InvalidEndDate(String),
+    EndDateInPast,
     /// A setting names a group that does not exist.
     UnknownGroup {
         field: String,
@@ -135,6 +138,9 @@ impl RequestRefusal {
             Self::Ambiguous => t!("admin-refusal-ambiguous"),
             Self::FormerAddress => t!("admin-refusal-former-address"),
             Self::Invalid(field) | Self::Shared(Refusal::BadSetting(field)) => postern_identity::import::invalid(field),
+            Self::InvalidEndDate(text) if text.is_empty() => t!("admin-refusal-end-date", "missing"),
+            Self::InvalidEndDate(text) => t!("admin-refusal-end-date", value = text.as_str()),
+            Self::EndDateInPast => t!("admin-refusal-end-date", "in-past"),
             Self::InvalidGroup(name) => t!("import-invalid-group", name = name),
             Self::UnknownGroup { field, name } => {
                 invalid_because(field, &t!("admin-refusal-no-group", name = name.as_str()))
@@ -163,6 +169,8 @@ impl ToProblem for RequestRefusal {
             Self::FormerAddress => FORMER_ADDRESS,
             Self::Invalid(_)
             | Self::InvalidGroup(_)
+            | Self::InvalidEndDate(_)
+            | Self::EndDateInPast
             | Self::UnknownGroup { .. }
             | Self::Shared(Refusal::BadSetting(_)) => BAD_SETTING,
             Self::Shared(Refusal::AddressTaken) => ADDRESS_TAKEN,

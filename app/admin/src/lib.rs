@@ -48,6 +48,7 @@ mod diagnosis;
 mod digest;
 mod directory;
 mod email;
+mod end_date;
 mod error;
 mod groups;
 mod hardware_tokens;
@@ -89,6 +90,7 @@ pub use audit::{
 pub use diagnosis::{Diagnosis, DiagnosisService, Findings, Person, Reason, SignInMethod};
 pub use directory::{DirectoryDetails, DirectoryRefusal, DirectoryRequest, DirectoryRun, DirectoryService, RunResult};
 pub use email::{EmailRefusal, EmailService, MailStatus, Reminder};
+pub use end_date::{parse_end_date, parse_end_date_or_never};
 pub use error::{AdminError, RequestRefusal, parse};
 pub use groups::{GroupApplication, GroupDetails, GroupFields, GroupRefusal, GroupService, GroupView};
 pub use hardware_tokens::{

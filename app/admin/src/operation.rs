@@ -7,6 +7,7 @@ use super::access::Authorizer;
 use super::accounts::{AccountUpdate, IssuedRecoveryLink};
 use super::administration::Administration;
 use super::api::{ACCOUNTS_TAG, AccountPath};
+use super::end_date::parse_end_date_or_never;
 use super::error::parse;
 use super::groups::MembershipUpdate;
 use super::hardware_tokens::TokenAssignment;
@@ -22,7 +23,8 @@ pub(crate) fn routes() -> ApiRouter<Authorizer> {
 /// `open-enrolment` and `delete` need `accounts:manage`, and the role actions `roles:manage`.
 /// Changing an account that has a role needs `roles:manage` as well. An admin token cannot `grant-role`, nor
 /// `approve-key` or `enable` for an account with a role. `enable` also needs `accounts:manage` for an account with a
-/// group or an outside address, and `applications:manage` for one that an access rule names.
+/// group or an outside address, and `applications:manage` for one that an access rule names. `set-end-date` needs
+/// the same as `enable` to extend or remove a date.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema, strum::IntoStaticStr)]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
@@ -38,6 +40,7 @@ pub enum OperationKind {
     AssignToken,
     SetName,
     SetAddress,
+    SetEndDate,
     AddGroup,
     RemoveGroup,
     GrantRole,
@@ -53,7 +56,8 @@ pub struct AccountOperation {
     pub action: OperationKind,
     /// The factor id for `remove-factor`, the device id for `sign-out-device`, the fingerprint for `approve-key`, the
     /// serial number for `assign-token`, the new name or address, the name of an existing group, or the role:
-    /// `administrator`, `help-desk` or `auditor`.
+    /// `administrator`, `help-desk` or `auditor`. For `set-end-date`: the last day of access in the portal's time zone,
+    /// such as `2030-03-31`, an RFC 3339 time, or `never`.
     #[schema(example = "staff")]
     pub value: Option<String>,
     /// For `grant-role`: the fingerprint of the key to confirm for the role.
@@ -69,6 +73,7 @@ impl AccountOperation {
             OperationKind::SetName => "name",
             OperationKind::SetAddress => "address",
             OperationKind::AddGroup | OperationKind::RemoveGroup => "group",
+            OperationKind::SetEndDate => "end_date",
             OperationKind::GrantRole => "role",
             _ => "item",
         };
@@ -104,6 +109,9 @@ impl Administration {
             OperationKind::AssignToken => self.hardware_tokens().assign(value, Some(account)).await?,
             OperationKind::SetName => self.accounts().set_display_name(account, value).await?,
             OperationKind::SetAddress => self.accounts().set_address(account, &parse(value, "address")?).await?,
+            OperationKind::SetEndDate => {
+                self.accounts().set_end_date(account, parse_end_date_or_never(value, self.time_zone())?).await?;
+            }
             OperationKind::AddGroup => {
                 self.groups().change_memberships(account, &[parse(value, "group")?], &[]).await?;
             }

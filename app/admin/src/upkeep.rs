@@ -18,11 +18,13 @@ use postern_identity::users::{
 use postern_sso::oidc::Provider;
 
 use crate::attempt::named_account;
+use crate::end_date::disable_if_ended;
 
 /// How long a follow-up is hidden from other workers. It can be repeated, so a slow one may run twice.
 const LEASE: Duration = Duration::from_secs(30);
 
-/// Runs follow-ups, writes summarised failures, corrects times, opens enrolment windows and deletes unused accounts.
+/// Runs follow-ups, writes summarised failures, corrects times, opens enrolment windows, disables accounts at their
+/// end date and deletes unused accounts.
 #[derive(Clone)]
 pub struct Upkeep {
     pub backend: Arc<Backend>,
@@ -306,9 +308,43 @@ impl Upkeep {
         Ok(())
     }
 
+    /// Disables the accounts whose end date has passed, which queues their logouts. They are refused already. This goes
+    /// by the settled time, because it cannot be undone. A failure for one account is only logged.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn disable_ended_accounts(&self) -> Result<(), InternalError> {
+        let earliest = self.backend.time_bounds().earliest;
+        let mut ids = Vec::new();
+        let select = |id, row: &PersonRow| {
+            if row.has_ended(earliest) && row.standing.state != AccountState::Disabled {
+                ids.push(id);
+            }
+        };
+        self.people.for_each(select).await?;
+
+        for id in ids {
+            metrics::best_effort("end dates", self.disable_ended_account(id, earliest).await);
+        }
+        Ok(())
+    }
+
+    async fn disable_ended_account(&self, id: UserId, time: Timestamp) -> Result<()> {
+        let mut tx = self.backend.begin();
+        while let Some(mut edit) = self.users.edit(&mut tx, id).await?
+            && disable_if_ended(&mut tx, &mut edit, time, &*self.api_keys, &self.audit).await?
+        {
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await?.is_done() {
+                break;
+            }
+        }
+        Ok(())
+    }
+
     /// Deletes the accounts that nobody has used for `unused_days`, except those that are invited, are disabled, have a
-    /// role or follow the directory. Time before the first call with that setting does not count, so that switching it on
-    /// deletes nobody at once. A failure for one account is only logged.
+    /// role or an end date, or follow the directory. Time before the first call with that setting does not count, so that
+    /// switching it on deletes nobody at once. A failure for one account is only logged.
     ///
     /// # Errors
     /// Fails if the store is unavailable.

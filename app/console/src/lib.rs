@@ -20,6 +20,7 @@ mod components;
 mod directory;
 mod download;
 mod email;
+mod end_date;
 mod groups;
 mod guides;
 mod hardware_tokens;

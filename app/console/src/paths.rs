@@ -13,6 +13,7 @@ postern_web::pages! {
     PERSON_RECOVERY = "/admin/people/person/recovery-link";
     PERSON_DETAILS = "/admin/people/person/edit";
     PERSON_GROUPS = "/admin/people/person/groups";
+    PERSON_END_DATE = "/admin/people/person/end-date";
     PERSON_ROLE = "/admin/people/person/role";
     PERSON_KEY = "/admin/people/person/approve-key";
     INVITE = "/admin/people/invite";

@@ -165,6 +165,7 @@ pub(super) fn summary() -> AccountSummary {
         disabled_at: None,
         directory: None,
         has_unsent_invitation: false,
+        ends_at: None,
         role: Some(Role::Auditor),
         factors: vec!["totp".into()],
         sessions: 1,

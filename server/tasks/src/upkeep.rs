@@ -20,12 +20,15 @@ const UNUSED_INTERVAL: Duration = Duration::from_hours(1);
 const ACTIVITY_INTERVAL: Duration = Duration::from_hours(24);
 /// How long after startup that first happens. It reads every account's logs, which would slow a start down.
 const ACTIVITY_DELAY: Duration = Duration::from_mins(10);
+/// How often accounts are disabled whose end date has passed.
+const END_DATE_INTERVAL: Duration = Duration::from_mins(1);
 /// The limit for the last round, so that a store outage cannot delay an exit.
 const EXIT_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Adds the tasks for accounts.
 pub fn schedule(tasks: &mut Tasks, upkeep: Upkeep, maintenance: Maintenance) {
     tasks.add(run_follow_ups(upkeep.clone()));
+    tasks.add(disable_ended_accounts(upkeep.clone()));
     tasks.add(record_failures(upkeep.clone()));
     tasks.add(erase_expired_activity(upkeep.clone()));
     tasks.add(maintain_accounts(upkeep, maintenance));
@@ -37,6 +40,14 @@ async fn run_follow_ups(upkeep: Upkeep) {
     loop {
         log_limit.warn_on_error("follow-ups could not be run and will be repeated", upkeep.run_follow_ups().await);
         _ = timeout(POLL_INTERVAL, upkeep.wait_for_follow_up()).await;
+    }
+}
+
+/// Disables the accounts whose end date has passed. Access does not wait for this, but logouts do.
+async fn disable_ended_accounts(upkeep: Upkeep) {
+    loop {
+        sleep(END_DATE_INTERVAL).await;
+        best_effort("end dates", upkeep.disable_ended_accounts().await);
     }
 }
 

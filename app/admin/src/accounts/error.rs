@@ -5,7 +5,9 @@ use postern_web::api::problem_kind::BAD_SETTING;
 use postern_web::api::{Problem, ToProblem};
 use serde::{Deserialize, Serialize};
 
-use super::problems::{DISABLED_BY_DIRECTORY, LAST_ADMINISTRATOR, OWN_ACCOUNT, STILL_IN_DIRECTORY, TOO_MANY_UNLOCKS};
+use super::problems::{
+    DISABLED_BY_DIRECTORY, END_DATE_PASSED, LAST_ADMINISTRATOR, OWN_ACCOUNT, STILL_IN_DIRECTORY, TOO_MANY_UNLOCKS,
+};
 use crate::email::EmailRefusal;
 use crate::error::{AdminError, RequestRefusal, wraps};
 use crate::problems::NAME_FROM_DIRECTORY;
@@ -19,6 +21,10 @@ pub enum AccountRefusal {
     /// None of the account's keys has the fingerprint.
     UnknownFingerprint,
     LastAdministrator,
+    /// Nobody extends or removes their own end date.
+    OwnEndDate,
+    /// The account cannot be enabled until its end date is moved or removed.
+    EndDatePassed,
     /// The directory sets the account's name.
     NameFromDirectory,
     /// Only the directory has disabled the account, and its entry is not back.
@@ -43,6 +49,8 @@ impl AccountRefusal {
             Self::Email(refusal) => refusal.message(),
             Self::OwnAccount => t!("admin-refusal-own-account"),
             Self::UnknownFingerprint => t!("admin-refusal-unknown-fingerprint"),
+            Self::OwnEndDate => t!("admin-refusal-end-date", "own"),
+            Self::EndDatePassed => t!("admin-refusal-end-date", "passed"),
             Self::LastAdministrator => t!("admin-refusal-last-administrator"),
             Self::NameFromDirectory => t!("admin-refusal-name-from-directory"),
             Self::DisabledByDirectory => t!("admin-refusal-disabled-by-directory"),
@@ -60,7 +68,8 @@ impl ToProblem for AccountRefusal {
             Self::Request(refusal) => return refusal.to_problem(),
             Self::Email(refusal) => return refusal.to_problem(),
             Self::TooManyUnlocks { until } => return Problem::new(TOO_MANY_UNLOCKS, self.message()).retry_at(*until),
-            Self::OwnAccount => OWN_ACCOUNT,
+            Self::OwnAccount | Self::OwnEndDate => OWN_ACCOUNT,
+            Self::EndDatePassed => END_DATE_PASSED,
             Self::UnknownFingerprint => BAD_SETTING,
             Self::LastAdministrator => LAST_ADMINISTRATOR,
             Self::NameFromDirectory => NAME_FROM_DIRECTORY,

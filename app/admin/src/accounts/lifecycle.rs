@@ -1,16 +1,17 @@
-//! Disables, enables and deletes accounts.
+//! Disables, enables and deletes accounts, and sets their end dates.
 
 use postern_core::assurance;
 use postern_core::engine::Transaction;
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
-use postern_core::model::{Refusal, SourceEntry};
+use postern_core::model::{Refusal, SourceEntry, Timestamp};
 use postern_identity::audit::Action;
 use postern_identity::deletion::DeletionReason;
 use postern_identity::email::AccountChange;
-use postern_identity::users::{Suspension, UserEdit, address_of, tables};
+use postern_identity::users::{AccountState, Suspension, UserEdit, address_of, tables};
 
 use super::error::{AccountRefusal, Result};
 use super::service::AccountService;
+use crate::end_date::{EndDateChange, disable_if_ended};
 use crate::error::RequestRefusal;
 use crate::privileges::permissions_to_enable;
 use crate::targets::{AccountRef, account_mut, has_confirmed_key};
@@ -44,7 +45,7 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// `DisabledByDirectory`, `NotWithToken` for an account with a role, or an address that is taken.
+    /// `DisabledByDirectory`, `EndDatePassed`, `NotWithToken` for an account with a role, or an address that is taken.
     /// Also fails if the account is not found, or the operator could not grant what it has.
     pub async fn enable(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_target(SupportAccounts, account).await?.id;
@@ -53,6 +54,9 @@ impl AccountService {
         loop {
             let mut edit = self.targets.edit(&mut tx, id).await?;
             self.check_may_enable(&edit).await?;
+            if edit.user.has_ended(tx.now) {
+                return Err(AccountRefusal::EndDatePassed.into());
+            }
 
             let account = account_mut(&mut edit.user)?;
             account.accept_return();
@@ -65,6 +69,48 @@ impl AccountService {
                 return Ok(());
             }
         }
+    }
+
+    /// Sets the first instant at which an account has no access, or removes it. A later date, or none, needs the same
+    /// permissions as [`Self::enable`]. Returns the account's state: one whose date had passed stays disabled.
+    ///
+    /// # Errors
+    ///
+    /// `EndDateInPast`, `OwnEndDate`, or `LastAdministrator` if no other without an end date would remain.
+    /// Also fails if the account is not found, or the operator may not change it.
+    pub async fn set_end_date(&self, account: AccountRef<'_>, ends_at: Option<Timestamp>) -> Result<AccountState> {
+        let id = self.targets.find_target(SupportAccounts, account).await?.id;
+
+        let mut tx = self.backend.begin();
+        loop {
+            let now = tx.now;
+            let mut edit = self.targets.edit(&mut tx, id).await?;
+            let change = EndDateChange { old: edit.user.ends_at(), new: ends_at };
+            change.check_in_future(now)?;
+            if change.is_extension() {
+                self.check_may_extend(&edit).await?;
+            } else if ends_at.is_some() {
+                require_other_administrator(&mut tx, &edit).await?;
+            }
+
+            // If the upkeep has not run yet, the new date would revive sessions and tokens.
+            disable_if_ended(&mut tx, &mut edit, now, &*self.api_keys, &self.audit).await?;
+            account_mut(&mut edit.user)?.ends_at = ends_at;
+            self.api_keys.suspend_keys(&mut tx, id, &edit.user, Suspension::EndDateChanged).await?;
+
+            let state = AccountState::of(&edit.user);
+            self.targets.save(&mut tx, edit, change.event(&self.operator).into()).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(state);
+            }
+        }
+    }
+
+    async fn check_may_extend(&self, edit: &UserEdit<'_>) -> Result<()> {
+        if self.operator.actor().id == Some(edit.id) {
+            return Err(self.operator.refuse(AccountRefusal::OwnEndDate, "own end date").into());
+        }
+        self.check_may_enable(edit).await
     }
 
     /// Checks that the operator could grant everything that the account would get back.
@@ -124,8 +170,8 @@ impl AccountService {
     }
 }
 
-/// Checks that an administrator whose role is about to end leaves another one who could take over. The commit fails if
-/// that one loses the role meanwhile.
+/// Checks that an administrator whose role is about to end leaves another one who could take over, and has no end
+/// date. The commit fails if that one loses the role meanwhile.
 pub(crate) async fn require_other_administrator(tx: &mut Transaction<'_>, leaver: &UserEdit<'_>) -> Result<()> {
     if !leaver.user.is_administrator() {
         return Ok(());
@@ -133,7 +179,8 @@ pub(crate) async fn require_other_administrator(tx: &mut Transaction<'_>, leaver
     let others = tx.get(&tables::administrators()).await?.unwrap_or_default();
     for id in others.into_iter().filter(|id| *id != leaver.id) {
         let other = tx.get(&tables::user(id)).await?.unwrap_or_default();
-        if other.is_administrator() && (has_confirmed_key(&other) || !has_confirmed_key(&leaver.user)) {
+        let stays = other.is_administrator() && other.ends_at().is_none();
+        if stays && (has_confirmed_key(&other) || !has_confirmed_key(&leaver.user)) {
             return Ok(());
         }
     }

@@ -7,11 +7,14 @@ use crate::email::TOO_MANY_EMAILS;
 use crate::problems::{ADDRESS_NOT_RESERVED, ADDRESS_RESERVED, NAME_FROM_DIRECTORY, NOT_WITH_TOKEN, TARGET_DISABLED};
 
 problem_kinds! {
-    OWN_ACCOUNT: FORBIDDEN "own-account" "Own account" "Operators change their own factors on their account pages.";
+    OWN_ACCOUNT: FORBIDDEN "own-account" "Own account"
+        "Operators change their own factors on their account pages, and can't extend their own end date.";
     LAST_ADMINISTRATOR: CONFLICT "last-administrator" "Last administrator"
         "The change would leave the portal without an administrator.";
     DISABLED_BY_DIRECTORY: CONFLICT "disabled-by-directory" "Disabled by the directory"
         "The account can't be enabled while its entry in the directory is disabled or missing.";
+    END_DATE_PASSED: CONFLICT "end-date-passed" "End date passed"
+        "The account can't be enabled until its end date is moved or removed.";
     STILL_IN_DIRECTORY: CONFLICT "still-in-directory" "Still in the directory"
         "The account can't be deleted while its entry in the directory is enabled.";
     TOO_MANY_UNLOCKS: TOO_MANY_REQUESTS "too-many-unlocks" "Too many unlocks"
@@ -21,6 +24,6 @@ problem_kinds! {
 refusal_sets! {
     AccountUpdate: NOT_WITH_TOKEN, OWN_ACCOUNT, LAST_ADMINISTRATOR, TARGET_DISABLED, ADDRESS_TAKEN, ADDRESS_RESERVED,
         ALREADY_ENROLLED, NAME_FROM_DIRECTORY, DISABLED_BY_DIRECTORY, STILL_IN_DIRECTORY, TOO_MANY_EMAILS,
-        TOO_MANY_UNLOCKS;
+        TOO_MANY_UNLOCKS, END_DATE_PASSED;
     AddressRelease: ADDRESS_NOT_RESERVED;
 }

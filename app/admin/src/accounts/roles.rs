@@ -6,6 +6,7 @@ use postern_identity::audit::Action;
 use postern_identity::email::AccountChange;
 
 use super::error::Result;
+use super::lifecycle::require_other_administrator;
 use super::service::AccountService;
 use crate::error::RequestRefusal;
 use crate::targets::{AccountRef, Change, account_mut};
@@ -45,6 +46,9 @@ impl AccountService {
             account.role.get_or_insert_with(|| RoleGrant::new(role)).role = role;
             if let Some(fingerprint) = fingerprint {
                 self.confirm_key(&mut edit, fingerprint)?;
+            }
+            if old != Some(role) && edit.user.ends_at().is_some() {
+                require_other_administrator(&mut tx, &edit).await?;
             }
 
             self.targets

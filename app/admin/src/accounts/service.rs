@@ -66,7 +66,7 @@ pub struct AccountService {
     pub(super) backend: Arc<Backend>,
     users: Users,
     pub(super) repository: UserRepository,
-    audit: AuditLog,
+    pub(super) audit: AuditLog,
     pub(super) registry: Registry,
     pub(super) api_keys: Arc<dyn ApiKeys>,
     pub(super) deletion: AccountDeletion,
@@ -242,7 +242,7 @@ impl AccountService {
             let issuer = self.operator.issue(&mut tx).await?;
             let link = RecoveryLink { nonce: self.backend.entropy.id(), issued_at: tx.now, issuer };
             let mut edit = self.targets.edit(&mut tx, found.id).await?;
-            if edit.user.is_disabled() {
+            if edit.user.is_disabled_or_ended(tx.now) {
                 return Err(Refusal::AccountDisabled.into());
             }
             for id in lost {

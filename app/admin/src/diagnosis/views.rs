@@ -17,6 +17,8 @@ pub enum Reason {
     DisabledByDirectory,
     /// The entry is back in the directory, and an administrator must enable the account.
     AwaitsEnabling,
+    /// The account's end date has passed.
+    Ended { at: String },
     /// There is no account. Signing in creates one.
     NoAccount,
     /// There is no account, and the sign-up policy does not allow creating one.

@@ -285,8 +285,13 @@ impl Applier {
         account.directory = Some(Box::new(DirectoryLink { entry, disabled_at, login_name }));
         if enables {
             account.accept_return();
-            self.accounts.resume_if_enabled(tx, edit).await?;
-            events.push(self.operator.event(Action::AccountEnabled));
+            if edit.user.has_ended(tx.time_bounds().earliest) {
+                // The upkeep has skipped the account while the directory had it disabled.
+                assurance::disable(&mut edit.user, tx.now);
+            } else {
+                self.accounts.resume_if_enabled(tx, edit).await?;
+                events.push(self.operator.event(Action::AccountEnabled));
+            }
         } else if !is_enabled && disabled_at.is_none() {
             self.mark_disabled(tx, edit, change.after.status).await?;
             events.push(self.operator.event(Action::AccountDisabled));

@@ -10,7 +10,7 @@ use utoipa::ToSchema;
 use super::last_email::LastEmail;
 use crate::views::AddressMembers;
 
-/// Who has disabled an account. Neither can enable it for the other.
+/// Who has disabled an account. Neither can enable it for the other. An end date counts as an operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum DisabledBy {
@@ -60,6 +60,8 @@ pub struct AccountSummary {
     pub last_used_at: Option<String>,
     /// When the account was disabled, or null if it is enabled.
     pub disabled_at: Option<String>,
+    /// When the account's access ends, or null if it has no end date.
+    pub ends_at: Option<String>,
     /// `administrator`, `help-desk`, `auditor` or null.
     #[schema(value_type = Option<String>)]
     pub role: Option<Role>,
@@ -116,6 +118,8 @@ pub struct AccountView {
     pub last_used_at: Option<String>,
     /// When the account was disabled, or null if it is enabled.
     pub disabled_at: Option<String>,
+    /// When the account's access ends, or null if it has no end date.
+    pub ends_at: Option<String>,
     /// `administrator`, `help-desk`, `auditor` or null.
     #[schema(value_type = Option<String>)]
     pub role: Option<Role>,

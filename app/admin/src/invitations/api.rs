@@ -66,14 +66,14 @@ async fn list_invitations(admin: Administration, Query(query): Query<Cursor>) ->
 )]
 async fn invite(admin: Administration, Json(fields): Json<InviteeFields>) -> ApiResult<Json<Invitation>> {
     let admin = admin.with_parameters([("address", &fields.address)]);
-    Ok(Json(admin.invitations().invite(fields.parse(&[], Language::English)?).await?))
+    Ok(Json(admin.invitations().invite(fields.parse(&[], Language::English, admin.time_zone())?).await?))
 }
 
 /// A list of people to invite.
 #[derive(Deserialize, ToSchema)]
 struct InvitationFile {
-    /// CSV with the columns `address`, and optionally `name`, `username`, `groups` and `language`; or a user export
-    /// of Google Workspace or Microsoft Entra.
+    /// CSV with the columns `address`, and optionally `name`, `username`, `groups`, `language` and `end_date`; or a
+    /// user export of Google Workspace or Microsoft Entra.
     #[schema(example = "address,name\nada@example.org,Ada Lovelace")]
     file: String,
     /// Groups for everybody in the file, separated by commas.

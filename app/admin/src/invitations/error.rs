@@ -26,6 +26,8 @@ pub enum InvitationRefusal {
     UserNameTaken,
     /// The directory sets the account's name.
     NameFromDirectory,
+    /// The end date of an account with a role needs checks that an invitation does not make.
+    EndDateWithRole,
     /// A change would no longer do what its preview has shown.
     ChangedSincePreview,
     /// Nothing was imported.
@@ -48,6 +50,7 @@ impl InvitationRefusal {
             Self::OutsideAddress => t!("admin-refusal-outside-address"),
             Self::UserNameTaken => t!("import-name-taken"),
             Self::NameFromDirectory => t!("admin-refusal-name-from-directory"),
+            Self::EndDateWithRole => t!("admin-refusal-end-date", "role"),
             Self::ChangedSincePreview => t!("admin-refusal-changed-since-preview"),
             Self::InvalidFile(_) => t!("admin-refusal-invalid-file"),
         }
@@ -71,7 +74,7 @@ impl ToProblem for InvitationRefusal {
             Self::UserNameTaken => USER_NAME_TAKEN,
             Self::NameFromDirectory => NAME_FROM_DIRECTORY,
             Self::ChangedSincePreview => CHANGED_SINCE_PREVIEW,
-            Self::InvalidFile(_) => BAD_SETTING,
+            Self::EndDateWithRole | Self::InvalidFile(_) => BAD_SETTING,
         };
         Problem::new(kind, [vec![self.message()], self.details()].concat().join(" "))
     }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use postern_core::model::Permission::SupportAccounts;
-use postern_core::model::{EmailAddress, GroupName, Language, Refusal};
+use postern_core::model::{EmailAddress, GroupName, Language, Refusal, Timestamp};
 use postern_identity::applications::Groups;
 use postern_identity::import::FileProblem;
 use postern_identity::users::Invitee;
@@ -58,7 +58,22 @@ impl InvitationService {
     ///
     /// `InvalidFile` with the bad rows.
     pub async fn import(&self, csv: &str, groups: &[GroupName], language: Language) -> Result<InvitationReport> {
-        let plan = self.try_import(csv, groups, language).await?;
+        self.import_until(csv, groups, language, None).await
+    }
+
+    /// Like [`Self::import`], with an end date for the rows that have none.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::import`].
+    pub async fn import_until(
+        &self,
+        csv: &str,
+        groups: &[GroupName],
+        language: Language,
+        ends_at: Option<Timestamp>,
+    ) -> Result<InvitationReport> {
+        let plan = self.try_import(csv, groups, language, ends_at).await?;
         self.commit_import(plan).await
     }
 
@@ -74,7 +89,7 @@ impl InvitationService {
         language: Language,
         digest: &str,
     ) -> Result<InvitationReport> {
-        let plan = self.try_import(csv, groups, language).await?;
+        let plan = self.try_import(csv, groups, language, None).await?;
         if plan.digest != digest {
             return Err(InvitationRefusal::ChangedSincePreview.into());
         }
@@ -96,7 +111,7 @@ impl InvitationService {
     ///
     /// As [`Self::import`].
     pub async fn preview_import(&self, csv: &str, groups: &[GroupName], language: Language) -> Result<ImportPreview> {
-        let ImportPlan { trials, mut report, digest } = self.try_import(csv, groups, language).await?;
+        let ImportPlan { trials, mut report, digest } = self.try_import(csv, groups, language, None).await?;
         let mut people = Vec::new();
         for (invitee, Staged { invitation, earlier_groups, is_new, .. }) in trials {
             report.add(&invitation, &earlier_groups);
@@ -115,17 +130,25 @@ impl InvitationService {
     }
 
     /// Checks a file, and changes nothing.
-    async fn try_import(&self, csv: &str, groups: &[GroupName], language: Language) -> Result<ImportPlan> {
+    async fn try_import(
+        &self,
+        csv: &str,
+        groups: &[GroupName],
+        language: Language,
+        ends_at: Option<Timestamp>,
+    ) -> Result<ImportPlan> {
         self.operator.require(SupportAccounts)?;
         let InviteeFile { rows, skipped, ignored_columns } =
-            InviteeFile::read(csv, groups, language).map_err(InvitationRefusal::from)?;
+            InviteeFile::read(csv, groups, language, &self.backend.settings.time_zone)
+                .map_err(InvitationRefusal::from)?;
 
         let mut report = InvitationReport { skipped, ignored_columns, ..InvitationReport::default() };
         let mut problems = Vec::new();
         let mut trials = Vec::new();
         let mut first_places = BTreeMap::<String, String>::new();
         let mut emails_per_mailbox = BTreeMap::<String, u32>::new();
-        for (place, invitee) in rows {
+        for (place, mut invitee) in rows {
+            invitee.ends_at = invitee.ends_at.or(ends_at);
             self.require_for(&invitee)?;
             let Invitee { address, user_name, .. } = &invitee;
             let keys = [Some(address.normalized()), user_name.as_ref().map(ToString::to_string)];
@@ -179,7 +202,8 @@ fn import_digest(trials: &[(Invitee, Staged)], groups: &Groups) -> String {
     let rows = trials.iter().map(|(invitee, Staged { invitation, earlier_groups, is_new, .. })| {
         let user_name = invitee.user_name.as_ref().map(ToString::to_string);
         let address = invitee.address.normalized();
-        json!([address, user_name, invitation.display_name, invitation.groups, earlier_groups, is_new])
+        let Invitation { display_name, groups, ends_at, .. } = invitation;
+        json!([address, user_name, display_name, groups, ends_at, earlier_groups, is_new])
     });
     let names = trials.iter().flat_map(|(invitee, _)| invitee.groups.iter().cloned());
     plan_digest(&serde_json::Value::Array(rows.collect()), names, groups)

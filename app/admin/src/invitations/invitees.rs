@@ -3,12 +3,13 @@
 
 use std::collections::BTreeSet;
 
-use postern_core::model::{EmailAddress, GroupName, Language, MAX_MEMBERSHIPS};
+use postern_core::model::{EmailAddress, GroupName, Language, MAX_MEMBERSHIPS, TimeZone};
 use postern_identity::import::{Csv, Field, FileProblem, Row, column_key, non_blank, quoted};
 use postern_identity::users::{Invitee, checked_display_name};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
+use crate::end_date::parse_end_date;
 use crate::error::RequestRefusal;
 
 /// Beside one of the other names, `address` is a postal address.
@@ -26,11 +27,14 @@ const GROUPS: Field = &["groups", "group"];
 
 const LANGUAGE: Field = &["language"];
 
+const END_DATE: Field = &["enddate", "until", "endsat"];
+
 const STATUS: Field = &["accountenabled", "status", "enabled"];
 
 const SUSPENDED: Field = &["suspended", "disabled", "accountdisabled"];
 
-const FIELDS: [Field; 9] = [ADDRESS, NAME, FIRST_NAME, LAST_NAME, USER_NAME, GROUPS, LANGUAGE, STATUS, SUSPENDED];
+const FIELDS: [Field; 10] =
+    [ADDRESS, NAME, FIRST_NAME, LAST_NAME, USER_NAME, GROUPS, LANGUAGE, END_DATE, STATUS, SUSPENDED];
 
 /// A person to invite.
 #[derive(Clone, Debug, Deserialize, ToSchema)]
@@ -51,6 +55,10 @@ pub struct InviteeFields {
     /// The language of the email.
     #[schema(example = "en")]
     pub language: Option<String>,
+    /// The last day of access in the portal's time zone, or the RFC 3339 time at which access ends. Without it,
+    /// somebody who was invited before keeps their end date.
+    #[schema(example = "2099-03-31")]
+    pub end_date: Option<String>,
 }
 
 impl InviteeFields {
@@ -59,7 +67,12 @@ impl InviteeFields {
     /// # Errors
     ///
     /// Fails for the first invalid field.
-    pub fn parse(&self, groups: &[GroupName], default_language: Language) -> Result<Invitee, RequestRefusal> {
+    pub fn parse(
+        &self,
+        groups: &[GroupName],
+        default_language: Language,
+        zone: &TimeZone,
+    ) -> Result<Invitee, RequestRefusal> {
         let invalid = RequestRefusal::invalid;
         let name = self.name.as_deref().unwrap_or_default();
         let user_name = non_blank(self.username.as_ref()).map(str::parse).transpose();
@@ -71,7 +84,7 @@ impl InviteeFields {
             groups: parse_groups(self.groups.as_deref().unwrap_or_default(), groups)?,
             language: language.map_err(|_| invalid("language"))?,
             default_language,
-            ends_at: None,
+            ends_at: non_blank(self.end_date.as_ref()).map(|text| parse_end_date(text, zone)).transpose()?,
         })
     }
 }
@@ -112,7 +125,12 @@ enum Person {
 impl InviteeFile {
     /// Reads a file. Without a header, it is a list of addresses. `groups` are added to those of each row, and
     /// `language` is the default. Fails with the problems of all rows.
-    pub fn read(text: &str, groups: &[GroupName], language: Language) -> Result<Self, Vec<FileProblem>> {
+    pub fn read(
+        text: &str,
+        groups: &[GroupName],
+        language: Language,
+        zone: &TimeZone,
+    ) -> Result<Self, Vec<FileProblem>> {
         let mut csv = Csv::parse(text).map_err(|problem| vec![problem])?;
         let no_address_column = || vec![FileProblem::new("", t!("import-no-address-column"))];
         let header = match csv.take_header(&FIELDS) {
@@ -132,7 +150,7 @@ impl InviteeFile {
         let people = table.convert(|row| match row.get(ADDRESS) {
             None if is_from_directory => Ok(Person::WithoutMailbox),
             Some(address) if !is_active(row)? => Ok(Person::Inactive { address: address.to_owned() }),
-            _ => read_invitee(row, groups, language).map(Person::Active),
+            _ => read_invitee(row, groups, language, zone).map(Person::Active),
         })?;
 
         let mut file = Self { rows: Vec::new(), skipped: Vec::new(), ignored_columns: table.ignored_columns() };
@@ -164,7 +182,7 @@ fn is_active(row: &Row<'_>) -> Result<bool, String> {
     }
 }
 
-fn read_invitee(row: &Row<'_>, groups: &[GroupName], language: Language) -> Result<Invitee, String> {
+fn read_invitee(row: &Row<'_>, groups: &[GroupName], language: Language, zone: &TimeZone) -> Result<Invitee, String> {
     let address = row.get(ADDRESS).ok_or_else(|| t!("import-no-address"))?;
     if address.parse::<EmailAddress>().is_err() {
         return Err(t!("import-invalid-address", value = quoted(address)));
@@ -184,8 +202,9 @@ fn read_invitee(row: &Row<'_>, groups: &[GroupName], language: Language) -> Resu
         username: cell(USER_NAME),
         groups: cell(GROUPS),
         language: cell(LANGUAGE),
+        end_date: cell(END_DATE),
     };
-    fields.parse(groups, language).map_err(|refusal| refusal.message())
+    fields.parse(groups, language, zone).map_err(|refusal| refusal.message())
 }
 
 #[cfg(test)]
@@ -193,7 +212,7 @@ mod tests {
     use super::*;
 
     fn read(text: &str) -> Result<InviteeFile, Vec<FileProblem>> {
-        InviteeFile::read(text, &[], Language::English)
+        InviteeFile::read(text, &[], Language::English, &TimeZone::UTC)
     }
 
     #[test]

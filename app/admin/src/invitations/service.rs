@@ -6,7 +6,7 @@ use postern_core::engine::{Paged, Transaction};
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
 use postern_core::model::{
     Account, EmailAddress, EnrolmentWindow, FactorRecord, GroupId, GroupName, MAX_MEMBERSHIPS, PendingInvitation,
-    Refusal, User, UserId, UserName,
+    Refusal, Timestamp, User, UserId, UserName,
 };
 use postern_core::rules::limits;
 use postern_identity::applications::{Groups, Registry};
@@ -24,10 +24,11 @@ use super::error::{InvitationRefusal, Result};
 use super::views::Invitation;
 use crate::administration::Administration;
 use crate::email::EmailService;
+use crate::end_date::EndDateChange;
 use crate::error::{AdminError, RequestRefusal};
 use crate::groups::{GroupRefusal, GroupService};
 use crate::operator::Operator;
-use crate::privileges::is_outside;
+use crate::privileges::{is_outside, permissions_to_enable};
 use crate::targets::{AccountRef, Targets, account_mut};
 
 /// The number of invitations on a page.
@@ -216,6 +217,7 @@ impl InvitationService {
         account.groups.retain(|id| groups.all.name(*id).is_some());
 
         let earlier = account.clone();
+        let new_end_date = invitee.ends_at.filter(|ends_at| Some(*ends_at) != earlier.ends_at);
         let is_from_administrator = self.operator.has(ManageAccounts);
         let invitation = if is_from_administrator || !has_administrators_grants(&edit.user) {
             self.check_may_invite(&invitee.address)?;
@@ -223,6 +225,9 @@ impl InvitationService {
                 replace_groups(account_mut(&mut edit.user)?, &groups.ids)?;
             }
             self.apply_invitee(tx, &mut edit, invitee).await?;
+            if let Some(ends_at) = new_end_date {
+                self.apply_end_date(&mut edit, ends_at).await?;
+            }
             PendingInvitation {
                 expires_at: tx.now,
                 is_revoked: false,
@@ -236,7 +241,8 @@ impl InvitationService {
         } else {
             // The help desk can only send an administrator's invitation again.
             let changes_name = invitee.display_name.is_some() && invitee.display_name != earlier.display_name;
-            let Some(invitation) = earlier.invitation.filter(|it| !it.is_revoked && !changes_name) else {
+            let is_unchanged = !changes_name && new_end_date.is_none();
+            let Some(invitation) = earlier.invitation.filter(|it| !it.is_revoked && is_unchanged) else {
                 return Err(self.operator.refuse(InvitationRefusal::FromAdministrator, ManageAccounts.scope()).into());
             };
             PendingInvitation { resent_by: issuer, ..invitation }
@@ -268,6 +274,25 @@ impl InvitationService {
         Ok(())
     }
 
+    /// Gives an invited account an end date. A later one needs the permissions to grant what the account has.
+    async fn apply_end_date(&self, edit: &mut UserEdit<'_>, ends_at: Timestamp) -> Result<()> {
+        let change = EndDateChange { old: edit.user.ends_at(), new: Some(ends_at) };
+        change.check_in_future(edit.effects.now)?;
+        if edit.user.role().is_some() {
+            return Err(InvitationRefusal::EndDateWithRole.into());
+        }
+        if change.is_extension() {
+            let catalog = self.registry.refresh().await?;
+            for permission in permissions_to_enable(&self.backend, &catalog, edit.id, &edit.user) {
+                self.operator.require(permission)?;
+            }
+        }
+
+        account_mut(&mut edit.user)?.ends_at = change.new;
+        edit.effects.audit.push(change.event(&self.operator).about(edit.id, &edit.user));
+        Ok(())
+    }
+
     async fn create_invited(&self, tx: &mut Transaction<'_>, invitee: &Invitee) -> Result<UserEdit<'_>> {
         let id = self.backend.entropy.id();
         let user_name = self.user_name_for(tx, id, invitee).await?;
@@ -294,7 +319,7 @@ impl InvitationService {
         if !edit.user.is_invited() {
             return Err(Refusal::AddressTaken.into());
         }
-        if edit.user.is_disabled() {
+        if edit.user.is_disabled_or_ended(tx.now) {
             return Err(Refusal::AccountDisabled.into());
         }
         self.operator.check_target(&edit.user)?;
@@ -372,5 +397,9 @@ pub(crate) fn has_administrators_grants(user: &User) -> bool {
 }
 
 fn gives_the_same(a: &Account, b: &Account) -> bool {
-    a.user_name == b.user_name && a.display_name == b.display_name && a.groups == b.groups && a.language == b.language
+    a.user_name == b.user_name
+        && a.display_name == b.display_name
+        && a.groups == b.groups
+        && a.language == b.language
+        && a.ends_at == b.ends_at
 }

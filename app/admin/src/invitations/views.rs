@@ -29,6 +29,8 @@ pub struct Invitation {
     /// Those of the groups that sending the invitation has created.
     #[schema(value_type = Vec<String>)]
     pub created_groups: Vec<GroupName>,
+    /// When the account's access ends, or null if it has no end date.
+    pub ends_at: Option<String>,
     /// When the invitation expires.
     pub until: String,
     /// Whether it has expired.
@@ -50,6 +52,7 @@ impl Invitation {
             user_name: account.user_name.to_string(),
             groups: groups.names(&account.groups),
             created_groups: Vec::new(),
+            ends_at: account.ends_at.map(Timestamp::rfc3339),
             until: invitation.expires_at.rfc3339(),
             expired: sent && !now.is_within_last(INVITATION_LIFETIME, invitation.expires_at),
             sent,

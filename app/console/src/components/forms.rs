@@ -20,11 +20,12 @@ pub fn Form(
     /// Whether the form posts a file.
     #[prop(optional)]
     multipart: bool,
+    #[prop(optional)] validated_by: ValidatedBy,
     children: Children,
 ) -> impl IntoView {
     let cancel = cancel.map(|href| view! { <ButtonLink label=t!("console-cancel") href kind=Kind::Outlined /> });
     view! {
-        <PostForm once=true action multipart class="form">
+        <PostForm once=true action multipart validated_by class="form">
             <Hidden fields=hidden />
             {children()}
             <div class="actions"><Submit label kind />{cancel}</div>
@@ -42,9 +43,13 @@ pub fn FormPanel(
     #[prop(optional)] kind: Kind,
     #[prop(optional, into)] cancel: Option<String>,
     #[prop(optional)] multipart: bool,
+    #[prop(optional)] validated_by: ValidatedBy,
     children: Children,
 ) -> impl IntoView {
-    let form = view! { <Form action hidden label kind multipart nostrip:cancel=cancel>{children()}</Form> }.into_any();
+    let form = view! {
+        <Form action hidden label kind multipart validated_by nostrip:cancel=cancel>{children()}</Form>
+    }
+    .into_any();
     view! { <Panel is_narrow=true is_padded=true>{form}</Panel> }.into_any()
 }
 

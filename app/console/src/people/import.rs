@@ -15,6 +15,7 @@ use crate::components::{
     Banner, Bullets, Column, Columns, ConsolePage, FileField, GroupPicker, NavLink, Panel, Place, SCRIPTS, Section,
     Table, Tags,
 };
+use crate::end_date::last_moment;
 use crate::{Frame, IMPORT_SUMMARY_LIMIT, authorize, done, load, paths};
 
 const PAGE: Page = paths::IMPORT;
@@ -162,28 +163,36 @@ fn planned_people(people: Vec<PlannedInvitation>) -> AnyView {
         t!("console-import-counts", new = i18n::number(new), again = i18n::number(people.len() - new)).into_any();
     let omitted = people.len().saturating_sub(MAX_ROWS);
     let omitted = (omitted > 0).then(|| view! { <p class="hint">{t!("import-more-entries", count = omitted)}</p> });
-    let rows = people.into_iter().take(MAX_ROWS).map(planned_person).collect();
-    let columns = vec![
+
+    let has_end_dates = people.iter().any(|person| person.invitation.ends_at.is_some());
+    let rows = people.into_iter().take(MAX_ROWS).map(|person| planned_person(person, has_end_dates)).collect();
+    let mut columns = vec![
         Column::new(t!("console-name"), Place::FirstLine),
         Column::new(t!("console-email"), Place::SecondLine),
         Column::new(t!("console-groups"), Place::SecondLine),
-        Column::new(t!("console-status"), Place::End),
     ];
+    columns.extend(has_end_dates.then(|| Column::new(t!("console-end-date"), Place::SecondLine)));
+    columns.push(Column::new(t!("console-status"), Place::End));
+
     view! { <Panel title=t!("console-people") note><Table columns rows /></Panel>{omitted} }.into_any()
 }
 
-fn planned_person(person: PlannedInvitation) -> Vec<AnyView> {
+fn planned_person(person: PlannedInvitation, has_end_dates: bool) -> Vec<AnyView> {
     let PlannedInvitation { invitation, is_new, has_chosen_user_name, .. } = person;
     let user_name = has_chosen_user_name.then(|| view! { " "<span class="hint">{invitation.user_name}</span> });
     let groups: Vec<String> = invitation.groups.into_iter().map(String::from).collect();
     let (text, tone) =
         if is_new { (t!("console-import-new"), Tone::Positive) } else { (t!("console-import-again"), Tone::Warning) };
-    vec![
+    let last_day = last_moment(invitation.ends_at.as_deref()).map(i18n::time::day).unwrap_or_default();
+
+    let mut cells = vec![
         view! { <bdi>{invitation.display_name}</bdi>{user_name} }.into_any(),
         view! { <bdi>{invitation.address.ascii_address}</bdi> }.into_any(),
         groups.join(", ").into_any(),
-        view! { <Badge text tone /> }.into_any(),
-    ]
+    ];
+    cells.extend(has_end_dates.then(|| last_day.into_any()));
+    cells.push(view! { <Badge text tone /> }.into_any());
+    cells
 }
 
 /// Lists the groups, the ignored columns and who is skipped.

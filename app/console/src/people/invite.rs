@@ -9,6 +9,7 @@ use postern_identity::i18n;
 use postern_web::ui::prelude::*;
 
 use crate::components::{Columns, ConsolePage, FormPanel, GroupPicker, SCRIPTS, Section, Select};
+use crate::end_date::{end_date_field, last_moment};
 use crate::{Frame, action_summary, authorize, done, load, paths};
 
 const PAGE: Page = paths::INVITE;
@@ -20,6 +21,7 @@ pub fn routes() -> Routes {
         field!(Invite.username),
         field!(Invite.language),
         field!(Invite.groups),
+        field!(Invite.end_date),
     ];
     Routes::new().page(PAGE, || load(PAGE, load_page)).form::<Invite>(PAGE, &echoed).with_summary(summarize)
 }
@@ -36,6 +38,7 @@ async fn invite(
     name: Input,
     username: Input,
     language: Input,
+    end_date: Input,
     #[server(default)] groups: Vec<String>,
 ) -> UiResult {
     let admin = authorize().await?;
@@ -43,10 +46,11 @@ async fn invite(
         address: address.text().to_owned(),
         name: Some(name.text().to_owned()),
         username: Some(username.text().to_owned()),
+        end_date: Some(end_date.text().to_owned()),
         groups: Some(groups.join(",")),
         language: Some(language.text().to_owned()),
     };
-    let invitation = admin.invitations().invite(fields.parse(&[], i18n::current())?).await?;
+    let invitation = admin.invitations().invite(fields.parse(&[], i18n::current(), admin.time_zone())?).await?;
 
     let address = invitation.address.address;
     let sent = if site().demo {
@@ -55,6 +59,9 @@ async fn invite(
         t!("admin-invited", address = address)
     };
     let mut lines = vec![sent];
+    if let Some(at) = last_moment(invitation.ends_at.as_deref()) {
+        lines.push(t!("console-end-date", "invited", day = i18n::time::day(at)));
+    }
     lines.extend(invitation.created_groups.iter().map(|group| t!("admin-group-created", name = group.as_str())));
     Ok(done(paths::PEOPLE, lines.join("\n")).with_query("status=invited&sort=newest"))
 }
@@ -64,6 +71,7 @@ async fn summarize(form: Invite) -> UiResult<ActionSummary> {
         .detail(t!("console-email-address"), form.address.text())
         .detail(t!("console-name"), form.name.text())
         .detail(t!("account-user-name"), form.username.text())
+        .detail(t!("console-end-date"), form.end_date.text())
         .detail(t!("console-groups"), form.groups.join(", ")))
 }
 
@@ -77,12 +85,15 @@ pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
     let name = field(field!(Invite.name), t!("console-invite-name"), Presence::Optional);
     let grants = frame.has(ManageAccounts).then(|| group_and_user_name_fields(&frame, groups));
     let language = language_field(&frame);
+    let last_day = frame.entered(Invite::PATH, field!(Invite.end_date), "");
+    let end_date = end_date_field(&frame, field!(Invite.end_date), last_day, Presence::Optional);
+    let label = t!("console-invite", "button");
     let side = alternatives(&frame);
     view! {
         <ConsolePage frame title=t!("console-invite-person")>
             <Columns side>
-                <FormPanel action=Invite::PATH label=t!("console-invite", "button") cancel=paths::PEOPLE.path()>
-                    {[Some(address), Some(name), grants, Some(language)]}
+                <FormPanel action=Invite::PATH label cancel=paths::PEOPLE.path() validated_by=ValidatedBy::Browser>
+                    {[Some(address), Some(name), grants, Some(end_date), Some(language)]}
                 </FormPanel>
             </Columns>
         </ConsolePage>

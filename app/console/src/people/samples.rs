@@ -84,6 +84,7 @@ fn person(number: u8, name: &str, state: AccountState) -> ListedPerson {
         disabled_at: None,
         directory: None,
         has_unsent_invitation: false,
+        ends_at: None,
         role: None,
         factors: Vec::new(),
         sessions: 0,
@@ -158,6 +159,7 @@ fn preview() -> ImportPreview {
         groups: vec!["sales".parse().expect("a group")],
         sent: true,
         created_groups: Vec::new(),
+        ends_at: Some("2030-04-01T00:00:00Z".to_owned()),
         until: at().rfc3339(),
         expired: false,
     };

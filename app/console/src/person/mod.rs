@@ -5,7 +5,7 @@
 //! | `context` | the person as all of these pages get them, and who may change them |
 //! | `page`, `status`, `methods`, `applications`, `devices`, `activity`, `directory` | the page and its tabs |
 //! | `action`, `confirm`, `recovery` | the changes that take no input, and the pages that ask first |
-//! | `details`, `groups`, `role`, `key` | the changes that do |
+//! | `details`, `end_date`, `groups`, `role`, `key` | the changes that do |
 
 mod action;
 mod activity;
@@ -15,6 +15,7 @@ mod context;
 mod details;
 mod devices;
 mod directory;
+mod end_date;
 mod groups;
 mod key;
 mod methods;
@@ -37,6 +38,7 @@ pub fn routes() -> Routes {
         confirm::routes(),
         recovery::routes(),
         details::routes(),
+        end_date::routes(),
         groups::routes(),
         role::routes(),
         key::routes(),

@@ -10,12 +10,13 @@ use postern_web::ui::prelude::*;
 use super::action::PersonAction;
 use super::applications::{self, CheckedUrl};
 use super::context::PersonContext;
-use super::{activity, devices, directory, key, methods, recovery, role, status};
+use super::{activity, devices, directory, end_date, key, methods, recovery, role, status};
 use crate::components::{
     AccountStatusBadge, Chips, Columns, ConsolePage, EmptyLine, Menu, NavLink, SCRIPTS, Section, TimeOrNever,
     directory_badge, group_url, in_one_line, section_link,
 };
 use crate::email::last_email_section;
+use crate::end_date::last_moment;
 use crate::{Frame, load, paths};
 
 const PAGE: Page = paths::PERSON;
@@ -109,6 +110,9 @@ fn actions(context: &PersonContext) -> AnyView {
     let secondary = revoke.or_else(|| disable.take_if(|_| is_enabled)).map(|link| button(link, Kind::Danger));
 
     let more = [
+        context
+            .may(SupportAccounts)
+            .then(|| NavLink::new(end_date::title(context), context.url(paths::PERSON_END_DATE))),
         context.may(ManageRoles).then(|| NavLink::new(role::role_label(context), context.url(paths::PERSON_ROLE))),
         PersonAction::RevokeRole.link(context),
         key::offers_approval(context)
@@ -146,11 +150,13 @@ fn details(context: &PersonContext) -> AnyView {
     let day = |at: &str| at.parse().ok().map(|at| view! { <Day at /> }.into_any());
     let former = (!account.former_addresses.is_empty()).then(|| with_addresses(&account.former_addresses.join(", ")));
     let role = account.role.map_or_else(|| t!("console-person-role", "none"), i18n::role);
+    let end_date = last_moment(account.ends_at.as_deref()).map(|at| i18n::time::full(at).into_any());
     let facts = [
         (t!("account-user-name"), Some(account.user_name.clone().into_any())),
         (t!("console-person-role"), Some(role.into_any())),
         (t!("console-person-details", "created"), day(&account.created_at)),
         (t!("console-person-details", "inviter"), context.person.inviter.as_deref().map(with_addresses)),
+        (t!("console-end-date"), end_date),
         (t!("console-people-status", "disabled"), account.disabled_at.as_deref().and_then(day)),
         (t!("console-person-details", "former-addresses"), former),
         (t!("console-person-details", "id"), Some(view! { <code>{account.id.clone()}</code> }.into_any())),

@@ -18,7 +18,7 @@ use super::action::PersonAction;
 use super::applications::CheckedUrl;
 use super::context::PersonContext;
 use super::page::{self, Tab};
-use super::{confirm, details, groups, key, recovery, role};
+use super::{confirm, details, end_date, groups, key, recovery, role};
 use crate::samples::link;
 use crate::{Frame, paths};
 
@@ -81,6 +81,8 @@ pub fn samples(samples: &mut Samples, catalog: &FactorCatalog, frame: &dyn Fn(Pa
     });
     add("-details", paths::PERSON_DETAILS, Role::Administrator, bruno, &|it| details::view(it).view);
     add("-groups", paths::PERSON_GROUPS, Role::Administrator, bruno, &|it| groups::view(it, bruno().groups).view);
+    add("-ended", paths::PERSON, Role::Administrator, former_contractor, &overview);
+    add("-end-date", paths::PERSON_END_DATE, Role::Administrator, former_contractor, &|it| end_date::view(it).view);
     add("-role", paths::PERSON_ROLE, Role::Administrator, locked_operator, &|it| role::view(it).view);
     add("-key", paths::PERSON_KEY, Role::Administrator, locked_operator, &|it| key::view(it).view);
 }
@@ -117,6 +119,7 @@ fn account() -> AccountView {
         disabled_by: Vec::new(),
         directory: None,
         has_unsent_invitation: false,
+        ends_at: None,
         role: None,
         groups: vec!["staff".parse().expect("a group")],
         factors: vec![factor("app", totp::KIND.as_str(), "Authenticator app"), codes],
@@ -199,6 +202,13 @@ fn joiner() -> Person {
     person.account.has_unsent_invitation = true;
     person.sign_in.reasons = vec![Reason::InvitationNotSent];
     person.inviter = None;
+    person
+}
+
+fn former_contractor() -> Person {
+    let mut person = bruno();
+    person.account.ends_at = Some(at().rfc3339());
+    person.sign_in = Findings { methods: Vec::new(), reasons: vec![Reason::Ended { at: at().rfc3339() }] };
     person
 }
 

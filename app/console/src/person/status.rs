@@ -10,8 +10,10 @@ use postern_web::ui::prelude::*;
 
 use super::action::PersonAction;
 use super::context::{PersonContext, factor_name};
+use super::end_date;
 use super::key::offers_approval;
 use crate::components::{Banner, Bullets, quiet_link};
+use crate::end_date::last_moment;
 use crate::paths;
 
 pub fn banner(context: &PersonContext) -> AnyView {
@@ -101,8 +103,12 @@ fn remedy(context: &PersonContext) -> Option<AnyView> {
     let is_rejected = context.has_reason(|reason| matches!(reason, Reason::EmailRejected { .. }));
     let new_address = || quiet_link(t!("console-person-set-address"), context.url(paths::PERSON_DETAILS));
     let approval = || quiet_link(t!("console-person-approve-key"), context.url(paths::PERSON_KEY));
+    let has_ended = context.has_reason(|reason| matches!(reason, Reason::Ended { .. }));
+    let new_end_date = || quiet_link(end_date::title(context), context.url(paths::PERSON_END_DATE));
+
     PersonAction::Unblock
         .button(context, Kind::Quiet)
+        .or_else(|| (has_ended && end_date::may_extend(context)).then(new_end_date))
         .or_else(|| is_mail_down.then(|| quiet_link(t!("console-check-mail-server"), paths::SETTINGS.to_string())))
         .or_else(|| (is_rejected && context.may(ManageAccounts)).then(new_address))
         .or_else(|| offers_approval(context).then(approval))
@@ -124,6 +130,10 @@ fn describe(reason: &Reason, context: &PersonContext) -> String {
             t!("console-reason-disabled", "entry-missing")
         }
         Reason::DisabledByDirectory => t!("console-reason-disabled", "entry-disabled"),
+        Reason::Ended { at } => {
+            let day = last_moment(Some(at.as_str())).map(time::day).unwrap_or_default();
+            t!("console-end-date", "passed", day = day)
+        }
         Reason::AwaitsEnabling => t!("console-reason-disabled", "entry-back"),
         Reason::NoAccount | Reason::SignUpClosed | Reason::AddressReserved | Reason::MailboxDisabled => {
             t!("admin-refusal-no-account")

@@ -143,6 +143,14 @@ pub enum AccountsCommand {
         /// The new name. An empty one removes it
         name: String,
     },
+    /// Sets or removes the date on which an account's access ends
+    #[command(after_help = examples(&["accounts set-end-date ada 2030-03-31", "accounts set-end-date ada never"]))]
+    SetEndDate {
+        #[command(flatten)]
+        account: Account,
+        /// The last day of access in the portal's time zone, an RFC 3339 time, or never
+        date: String,
+    },
     /// Ends all access of an account, but keeps its history
     #[command(after_help = examples(&["accounts disable ada@example.org"]))]
     Disable(Account),
@@ -182,7 +190,7 @@ pub struct InviteArgs {
     /// The email addresses
     #[arg(value_name = "ADDRESS", required_unless_present = "file", conflicts_with = "file")]
     pub addresses: Vec<EmailAddress>,
-    /// A file with the column address, and optionally name, username, groups and language
+    /// A file with the column address, and optionally name, username, groups, language and until
     #[arg(long, value_name = "CSV", value_parser = read_text)]
     pub file: Option<Secret<String>>,
     /// A group for the new accounts, which is created if necessary. Can be repeated
@@ -192,6 +200,9 @@ pub struct InviteArgs {
     /// The language of the email, such as en or de. The default is that of an earlier invitation, or else en
     #[arg(long, value_name = "LANGUAGE")]
     pub language: Option<Language>,
+    /// The last day of access in the portal's time zone, such as 2030-03-31, or an RFC 3339 time
+    #[arg(long, value_name = "DATE")]
+    pub until: Option<String>,
 }
 
 #[derive(Debug, Subcommand, Serialize, Deserialize)]
@@ -471,7 +482,7 @@ impl Request {
     }
 
     pub(super) const fn sends_email(&self) -> bool {
-        use AccountsCommand::{Disable, Enable, Group, List, ReleaseAddress, SetName, Show, Why};
+        use AccountsCommand::{Disable, Enable, Group, List, ReleaseAddress, SetEndDate, SetName, Show, Why};
         match self {
             Self::Accounts(
                 List { .. }
@@ -480,6 +491,7 @@ impl Request {
                 | ReleaseAddress { .. }
                 | Group(_)
                 | SetName { .. }
+                | SetEndDate { .. }
                 | Disable(_)
                 | Enable(_),
             ) => false,

@@ -28,7 +28,8 @@ pub fn json_line(value: &impl Serialize) -> String {
 
 pub fn invitation(invitation: &Invitation) -> String {
     let created: String = invitation.created_groups.iter().map(created_group).collect();
-    format!("{created}{} is invited until {}.\n", address(&invitation.address), invitation.until)
+    let end = invitation.ends_at.as_ref().map(|at| format!("Access ends at {at}.\n")).unwrap_or_default();
+    format!("{created}{} is invited until {}.\n{end}", address(&invitation.address), invitation.until)
 }
 
 pub fn created_group(name: &GroupName) -> String {
@@ -229,6 +230,7 @@ pub fn account(account: &AccountView) -> String {
         ("created", Some(account.created_at.clone())),
         ("last used", Some(last_used(account.last_used_at.as_deref()))),
         ("invited", account.has_unsent_invitation.then(|| "not yet".to_owned())),
+        ("ends", account.ends_at.clone()),
         ("disabled", disabled(account)),
         ("locked", locked_applications(account)),
         ("role", account.role.map(|role| role.name().to_owned())),
@@ -371,6 +373,9 @@ fn refused_application(ApplicationVerdict { name, access, .. }: &ApplicationVerd
 fn reason_text(reason: &Reason) -> String {
     match reason {
         Reason::Disabled => "the account is disabled. Run `postern accounts enable`.".to_owned(),
+Reason::Ended { at } => {
+format!("access ended at {at}. Run `postern accounts set-end-date`, then `postern accounts enable`.")
+}
         Reason::AwaitsEnabling => {
             "the entry is back in the directory. If the person has returned, run `postern accounts enable`.".to_owned()
         }
@@ -479,6 +484,7 @@ mod tests {
             disabled_at: factors.is_empty().then(|| "2027-01-17T08:00:00Z".to_owned()),
             directory: None,
             has_unsent_invitation: false,
+            ends_at: None,
             role: Some(Role::Auditor),
             address: display_address(address),
             created_at: "2027-01-15T08:00:00Z".to_owned(),
@@ -562,6 +568,7 @@ mod tests {
                 proposed_address: None,
             }),
             has_unsent_invitation: false,
+            ends_at: None,
             role: None,
             groups: Vec::new(),
             unconfirmed_tokens: Vec::new(),

@@ -124,6 +124,7 @@ fn bruno() -> AccountSummary {
         disabled_at: None,
         directory: None,
         has_unsent_invitation: false,
+        ends_at: None,
         role: None,
         factors: vec!["totp".into()],
         sessions: 1,

@@ -12,7 +12,7 @@ use futures::{Stream, TryStreamExt as _, stream};
 use postern_admin::status_api::Process;
 use postern_admin::{
     AccountQuery, AdminError, AdminRefusal, Administration, ApplicationCredentials, AuditQuery, ExportFormat,
-    GroupFields, ReviewFormat,
+    GroupFields, ReviewFormat, parse_end_date, parse_end_date_or_never,
 };
 use postern_backup_files::Export;
 use postern_core::engine::{InternalError, Paged, UseCaseError};
@@ -20,7 +20,7 @@ use postern_core::metrics::best_effort;
 use postern_core::model::{Language, Refusal, Secret};
 use postern_identity::applications::{ApplicationFields, RecipeChoice};
 use postern_identity::audit::Action;
-use postern_identity::users::{AccountOrder, Invitee};
+use postern_identity::users::{AccountOrder, AccountState, Invitee};
 use postern_mfa_api::{ApiCredentials, ClientRefusal};
 use postern_store::Reads;
 use postern_tasks::upkeep;
@@ -210,6 +210,7 @@ async fn accounts(
         }
         Command::ReleaseAddress { former_address } => done(admin.accounts().release_address(&former_address).await?),
         Command::SetName { account, name } => done(admin.accounts().set_display_name(&account.name, &name).await?),
+        Command::SetEndDate { account, date } => set_end_date(admin, &account.name, &date).await?,
         Command::Disable(account) => {
             admin.accounts().disable(&account.name).await?;
             account_disabled(admin.diagnosis().applications_without_logout(&account.name).await)
@@ -247,20 +248,31 @@ async fn accounts(
     })
 }
 
+async fn set_end_date(admin: &Administration, account: &str, date: &str) -> postern_admin::Result<Output> {
+    let state = admin.accounts().set_end_date(&account, parse_end_date_or_never(date, admin.time_zone())?).await?;
+
+    if state == AccountState::Disabled {
+        let text = "Done. The account is still disabled: run `postern accounts enable` to let it sign in.\n";
+        return Ok(Output::new(&json!({ "done": true }), |_| text.to_owned()));
+    }
+    Ok(Output::done())
+}
+
 async fn invite(admin: &Administration, args: InviteArgs) -> postern_admin::Result<Output> {
-    let InviteArgs { addresses, file, mut groups, language } = args;
+    let InviteArgs { addresses, file, mut groups, language, until } = args;
+    let ends_at = until.map(|text| parse_end_date(&text, admin.time_zone())).transpose()?;
     groups.sort();
     groups.dedup();
     let default_language = language.unwrap_or_default();
     if let [address] = addresses.as_slice() {
-        let invitee = Invitee { groups, language, ..Invitee::new(address.clone(), default_language) };
+        let invitee = Invitee { groups, language, ends_at, ..Invitee::new(address.clone(), default_language) };
         return Ok(Output::new(&admin.invitations().invite(invitee).await?, text::invitation));
     }
     // Several addresses are validated as a whole, like a file.
     let tag = language.map(Language::tag).unwrap_or_default();
     let rows = addresses.iter().fold("address,language\n".to_owned(), |csv, address| format!("{csv}{address},{tag}\n"));
     let csv = file.map_or(rows, |file| file.expose().clone());
-    let report = admin.invitations().import(&csv, &groups, default_language).await?;
+    let report = admin.invitations().import_until(&csv, &groups, default_language, ends_at).await?;
     Ok(Output::new(&report, |report| text::lines(report.describe(usize::MAX).lines())))
 }
 

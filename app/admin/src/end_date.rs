@@ -1,0 +1,80 @@
+//! What invitations, changes to accounts and the upkeep share about end dates.
+
+use postern_core::assurance;
+use postern_core::engine::{InternalError, Transaction};
+use postern_core::model::{TimeZone, Timestamp};
+use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog};
+use postern_identity::import::quoted;
+use postern_identity::users::{ApiKeys, Suspension, UserEdit};
+
+use crate::error::RequestRefusal;
+use crate::operator::Operator;
+
+/// The start of the year 10000, which RFC 3339 cannot express. A time with an offset can reach it.
+const END_OF_CALENDAR: Timestamp = Timestamp::from_secs(253_402_300_800);
+
+/// Parses the last day of access in `zone`, or a time (RFC 3339). Returns the first instant without access.
+///
+/// # Errors
+///
+/// `InvalidEndDate` for any other text, including a blank one.
+pub fn parse_end_date(text: &str, zone: &TimeZone) -> Result<Timestamp, RequestRefusal> {
+    let ends_at = zone.parse_end(text.trim()).ok().filter(|ends_at| *ends_at < END_OF_CALENDAR);
+    ends_at.ok_or_else(|| RequestRefusal::InvalidEndDate(quoted(text.trim())))
+}
+
+/// Like [`parse_end_date`], and returns `None` for `never`.
+///
+/// # Errors
+///
+/// `InvalidEndDate` for any other text, so that a missing value removes no date.
+pub fn parse_end_date_or_never(text: &str, zone: &TimeZone) -> Result<Option<Timestamp>, RequestRefusal> {
+    if text.trim() == "never" { Ok(None) } else { parse_end_date(text, zone).map(Some) }
+}
+
+/// The replacement of an account's end date.
+#[derive(Clone, Copy)]
+pub(crate) struct EndDateChange {
+    pub old: Option<Timestamp>,
+    pub new: Option<Timestamp>,
+}
+
+impl EndDateChange {
+    /// Returns whether it gives access for longer.
+    pub fn is_extension(self) -> bool {
+        self.old.is_some_and(|old| self.new.is_none_or(|new| old < new))
+    }
+
+    /// Refuses a date that has passed, so that a mistyped year disables nobody.
+    pub fn check_in_future(self, now: Timestamp) -> Result<(), RequestRefusal> {
+        if self.new.is_some_and(|new| new <= now) { Err(RequestRefusal::EndDateInPast) } else { Ok(()) }
+    }
+
+    pub fn event(self, operator: &Operator) -> AuditEvent {
+        let old = self.old.map(Timestamp::rfc3339);
+        let new = self.new.map(Timestamp::rfc3339);
+        operator.event(Action::EndDateChanged).change("ends_at", old.as_deref(), new.as_deref())
+    }
+}
+
+/// Disables an account whose end date has passed at `time`, with the mark that only an operator lifts. Returns whether
+/// the account has changed.
+pub(crate) async fn disable_if_ended(
+    tx: &mut Transaction<'_>,
+    edit: &mut UserEdit<'_>,
+    time: Timestamp,
+    api_keys: &dyn ApiKeys,
+    audit: &AuditLog,
+) -> Result<bool, InternalError> {
+    let is_marked = edit.user.account.as_ref().is_some_and(|account| account.disabled_at.is_some());
+    if is_marked || !edit.user.has_ended(time) {
+        return Ok(false);
+    }
+
+    assurance::disable(&mut edit.user, tx.now);
+    api_keys.suspend_keys(tx, edit.id, &edit.user, Suspension::Disabled).await?;
+
+    let event = audit.event(Action::AccountDisabled, Actor::SYSTEM, None).detail("end date");
+    edit.effects.audit.push(event.about(edit.id, &edit.user));
+    Ok(true)
+}

@@ -1,0 +1,30 @@
+//! How the console asks for and shows the end date of an account.
+
+use postern_admin::{AdminRefusal, RequestRefusal};
+use postern_core::model::Timestamp;
+use postern_identity::i18n;
+use postern_web::ui::prelude::*;
+
+use crate::Frame;
+
+/// Returns the last moment of access, which falls on the day that the operator has entered. `ends_at` is RFC 3339.
+pub fn last_moment(ends_at: Option<&str>) -> Option<Timestamp> {
+    ends_at?.parse().ok().map(Timestamp::just_before)
+}
+
+/// Returns the field for the last day of access. Browsers submit an incomplete date as an empty one, so a form in which
+/// it is optional has to be [validated by the browser](ValidatedBy::Browser).
+pub fn end_date_field(frame: &Frame, name: &'static str, value: String, presence: Presence) -> AnyView {
+    let label = match presence {
+        Presence::Required => t!("console-end-date"),
+        Presence::Optional => t!("console-end-date", "optional"),
+    };
+    let zone = i18n::time_zone();
+    let hint = t!("console-end-date", "hint", zone = zone.name());
+    let refused = matches!(
+        frame.flash.refusal_as(),
+        Some(AdminRefusal::Request(RequestRefusal::InvalidEndDate(_) | RequestRefusal::EndDateInPast))
+    );
+
+    view! { <TextField name label value hint presence refused kind="date" /> }.into_any()
+}

@@ -1,0 +1,119 @@
+//! Sets and removes the date on which a person's access ends. Removing has a form of its own, because browsers submit
+//! an incomplete date as an empty one.
+
+use postern_admin::{Administration, Result, parse_end_date};
+use postern_core::model::Permission::SupportAccounts;
+use postern_core::model::Timestamp;
+use postern_identity::i18n::{self, time};
+use postern_identity::users::AccountState;
+use postern_web::ui::prelude::*;
+
+use super::context::{PersonContext, Subpage, changed, summarize};
+use crate::components::FormPanel;
+use crate::end_date::{end_date_field, last_moment};
+use crate::{Frame, authorize, load, paths};
+
+const PAGE: Page = paths::PERSON_END_DATE;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(PAGE, || load(PAGE, load_page))
+        .form::<SetEndDate>(PAGE, &[field!(SetEndDate.id), field!(SetEndDate.end_date)])
+        .with_summary(summarize_date)
+        .form::<RemoveEndDate>(PAGE, &[field!(RemoveEndDate.id)])
+        .with_summary(summarize_removal)
+}
+
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    let context = PersonContext::load_to_change(&admin, frame, SupportAccounts).await?;
+    Ok(view(&context).into_reply())
+}
+
+pub fn title(context: &PersonContext) -> String {
+    match context.account().ends_at {
+        Some(_) => t!("console-end-date", "change"),
+        None => t!("console-end-date", "set"),
+    }
+}
+
+/// Returns whether the operator may give the person access for longer.
+pub fn may_extend(context: &PersonContext) -> bool {
+    let person = &context.person;
+    let may_grant = person.permissions_to_enable.iter().all(|permission| context.may(*permission));
+    context.may(SupportAccounts) && may_grant && !person.is_operator
+}
+
+pub fn view(context: &PersonContext) -> Subpage {
+    let current = last_moment(context.account().ends_at.as_deref());
+    let day = current.map(|at| i18n::time_zone().iso_day(at)).unwrap_or_default();
+    let name = field!(SetEndDate.end_date);
+    let value = context.frame.entered(SetEndDate::PATH, name, &day);
+    let field = end_date_field(&context.frame, name, value, Presence::Required);
+
+    let effect = match current {
+        Some(_) if !may_extend(context) => t!("console-end-date", "only-earlier"),
+        Some(at) if at < context.frame.now => t!("console-end-date", "stays-disabled"),
+        _ => t!("console-end-date", "effect"),
+    };
+    let removal = (current.is_some() && may_extend(context)).then(|| removal_form(context));
+
+    let hidden = context.id_field();
+    let cancel = context.back();
+    let content = view! {
+        <FormPanel action=SetEndDate::PATH hidden label=t!("console-end-date", "save") cancel>
+            {field}
+            <p>{effect}</p>
+        </FormPanel>
+        {removal}
+    };
+    context.subpage(title(context), content.into_any())
+}
+
+fn removal_form(context: &PersonContext) -> AnyView {
+    let hidden = context.id_field();
+    view! {
+        <FormPanel action=RemoveEndDate::PATH hidden label=t!("console-end-date", "remove") kind=Kind::Outlined>
+            <p>{t!("console-end-date", "without")}</p>
+        </FormPanel>
+    }
+    .into_any()
+}
+
+#[server(prefix = "/forms", endpoint = "admin/person/end-date", protocol = HtmlForm)]
+async fn set_end_date(id: Input, end_date: Input) -> UiResult {
+    let admin = authorize().await?;
+    admin.operator().require(SupportAccounts)?;
+    let ends_at = parse_end_date(end_date.text(), admin.time_zone())?;
+    save(&admin, id.text(), Some(ends_at)).await
+}
+
+#[server(prefix = "/forms", endpoint = "admin/person/remove-end-date", protocol = HtmlForm)]
+async fn remove_end_date(id: Input) -> UiResult {
+    let admin = authorize().await?;
+    admin.operator().require(SupportAccounts)?;
+    save(&admin, id.text(), None).await
+}
+
+async fn save(admin: &Administration, id: &str, ends_at: Option<Timestamp>) -> UiResult {
+    let account = admin.inspection().account(&id).await?;
+    let state = admin.accounts().set_end_date(&id, ends_at).await?;
+
+    let mut lines = vec![match ends_at {
+        Some(at) => t!("console-end-date", "saved", name = account.name(), day = time::day(at.just_before())),
+        None => t!("console-end-date", "removed", name = account.name()),
+    }];
+    if state == AccountState::Disabled {
+        lines.push(t!("console-end-date", "stays-disabled"));
+    }
+    Ok(changed(&account, lines.join("\n")))
+}
+
+async fn summarize_date(form: SetEndDate) -> UiResult<ActionSummary> {
+    let (summary, _) = summarize(&form.id, t!("console-end-date", "save")).await?;
+    Ok(summary.detail(t!("console-end-date"), form.end_date.text()))
+}
+
+async fn summarize_removal(form: RemoveEndDate) -> UiResult<ActionSummary> {
+    let (summary, _) = summarize(&form.id, t!("console-end-date", "remove")).await?;
+    Ok(summary)
+}
