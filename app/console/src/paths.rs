@@ -66,6 +66,7 @@ pub(crate) const GUIDE_OF_PAGE: &[(Page, &str)] = &[
     (PERSON, "tasks/diagnose-a-sign-in"),
     (PERSON_RECOVERY, "tasks/replace-a-persons-lost-method"),
     (PERSON_DETAILS, "tasks/change-an-address"),
+    (PERSON_END_DATE, "tasks/disable-a-leaver"),
     (PERSON_ROLE, "tasks/grant-a-role"),
     (INVITE, "getting-started/invite-people"),
     (IMPORT, "tasks/import-people"),

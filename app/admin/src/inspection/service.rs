@@ -51,8 +51,8 @@ pub struct AccountQuery {
     pub search: Option<String>,
     /// The name of a group.
     pub group: Option<String>,
-    /// `invited`, `active`, `not-enrolled`, `disabled`, `has-role`, `key-waiting`, or `rejected` if the mail server has
-    /// rejected the invitation. `invited` leaves out `invitation-expired` and `invitation-revoked`.
+    /// `invited`, `active`, `not-enrolled`, `disabled`, `has-role`, `key-waiting`, `ending-soon`, or `rejected` if the
+    /// mail server has rejected the invitation. `invited` leaves out `invitation-expired` and `invitation-revoked`.
     pub status: Option<String>,
     /// `1`, `2` or `3`: the active accounts whose best factor gives this level.
     pub level: Option<String>,

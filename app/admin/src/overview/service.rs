@@ -39,6 +39,8 @@ pub struct Overview {
     pub can_remind: bool,
     /// The active people who have a key that is waiting for approval.
     pub waiting_keys: NamedPeople,
+    /// The people whose end date is near.
+    pub ending_soon: NamedPeople,
     pub administrators: Administrators,
     pub expired_invitations: NamedPeople,
     /// The ids and names of the applications that still accept a secret that was replaced.
@@ -149,6 +151,7 @@ impl OverviewService {
             coverage: self.people.coverage().await?,
             not_enrolled: not_enrolled.iter().map(name).collect(),
             can_remind: not_enrolled.iter().any(|found| !self.users.has_missed_enrolment(&found.user, now)),
+            ending_soon: self.named_people(StatusFilter::EndingSoon).await?,
             waiting_keys: self.named_people(StatusFilter::KeyWaiting).await?,
             administrators: self.administrators().await?,
             expired_invitations: self.named_people(StatusFilter::INVITATION_EXPIRED).await?,

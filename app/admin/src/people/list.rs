@@ -19,7 +19,7 @@ use crate::views::PAGE_SIZE;
 /// The number of accounts that an export holds in memory.
 const EXPORT_BATCH: usize = 500;
 
-const EXPORT_HEADER: &str = "email,name,username,groups,status,level,role,last_sign_in,created_at\n";
+const EXPORT_HEADER: &str = "email,name,username,groups,status,level,role,last_sign_in,created_at,ends_at\n";
 
 /// A page of the list.
 #[derive(Clone, Debug, Default)]
@@ -118,6 +118,7 @@ fn to_csv(people: Vec<ListedPerson>) -> String {
             account.role.map(Role::name).unwrap_or_default().to_owned(),
             last_sign_in.map(Timestamp::rfc3339).unwrap_or_default(),
             account.created_at,
+            account.ends_at.unwrap_or_default(),
         ];
         // Writing to memory cannot fail.
         let _ = writer.write_record(cells.map(|cell| escape_formulas(&cell)));

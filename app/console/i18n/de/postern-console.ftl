@@ -256,6 +256,11 @@ console-problem-not-enrolled =
        *[other] { $number } Personen haben keinen zweiten Faktor
     }
     .action = Erinnerung senden
+console-problem-end-dates =
+    { $count ->
+        [one] Der Zugriff von { $number } Person endet bald
+       *[other] Der Zugriff von { $number } Personen endet bald
+    }
 console-problem-waiting-keys =
     { $count ->
         [one] { $number } Person hat einen Schlüssel, der auf Freigabe wartet
@@ -293,6 +298,7 @@ console-people-status =
     .not-enrolled = Kein zweiter Faktor
     .has-role = Hat eine Rolle
     .rejected = Einladung abgelehnt
+    .ending-soon = Zugriff endet bald
     .key-waiting = Schlüssel wartet auf Freigabe
 console-people-in-group = Gruppe: { $name }
 console-people-at-level = Stufe: { $name }
@@ -470,6 +476,7 @@ console-end-date = Enddatum
     .remove = Enddatum entfernen
     .effect = Nach diesem Tag wird die Person überall abgemeldet und das Konto deaktiviert.
     .without = Ohne Enddatum bleibt der Zugriff bestehen, bis jemand das Konto deaktiviert.
+    .until = bis { $day }
     .only-earlier = Sie können nur ein früheres Datum wählen. Bitten Sie einen Administrator, es hinauszuschieben oder zu entfernen.
     .stays-disabled = Das Konto bleibt deaktiviert, bis jemand es aktiviert.
     .saved = Das Enddatum von { $name } ist jetzt der { $day }.

@@ -258,6 +258,11 @@ console-problem-not-enrolled =
        *[other] { $number } people have no second factor
     }
     .action = Send a reminder
+console-problem-end-dates =
+    { $count ->
+        [one] Access ends soon for { $number } person
+       *[other] Access ends soon for { $number } people
+    }
 console-problem-waiting-keys =
     { $count ->
         [one] { $number } person has a key waiting for approval
@@ -295,6 +300,7 @@ console-people-status =
     .not-enrolled = No second factor
     .has-role = Has a role
     .rejected = Invitation rejected
+    .ending-soon = Access ends soon
     .key-waiting = Key waiting for approval
 console-people-in-group = Group: { $name }
 console-people-at-level = Level: { $name }
@@ -472,6 +478,7 @@ console-end-date = End date
     .remove = Remove end date
     .effect = After that day, the person is signed out everywhere and the account is disabled.
     .without = Without an end date, access lasts until someone disables the account.
+    .until = until { $day }
     .only-earlier = You can only choose an earlier date. Ask an administrator to extend or remove it.
     .stays-disabled = The account stays disabled until someone enables it.
     .saved = The end date of { $name } is now { $day }.

@@ -257,6 +257,11 @@ console-problem-not-enrolled =
        *[other] { $number } personnes n’ont pas de second facteur
     }
     .action = Envoyer un rappel
+console-problem-end-dates =
+    { $count ->
+        [one] L’accès de { $number } personne prend bientôt fin
+       *[other] L’accès de { $number } personnes prend bientôt fin
+    }
 console-problem-waiting-keys =
     { $count ->
         [one] { $number } personne a une clé à approuver
@@ -294,6 +299,7 @@ console-people-status =
     .not-enrolled = Sans second facteur
     .has-role = A un rôle
     .rejected = Invitation rejetée
+    .ending-soon = Fin d’accès proche
     .key-waiting = Clé à approuver
 console-people-in-group = Groupe : { $name }
 console-people-at-level = Niveau : { $name }
@@ -471,6 +477,7 @@ console-end-date = Date de fin
     .remove = Supprimer la date de fin
     .effect = Après ce jour, la personne est déconnectée partout et le compte est désactivé.
     .without = Sans date de fin, l’accès dure jusqu’à la désactivation du compte.
+    .until = jusqu’au { $day }
     .only-earlier = Vous pouvez seulement avancer la date. Demandez à un administrateur de la repousser ou de la supprimer.
     .stays-disabled = Le compte reste désactivé jusqu’à ce que quelqu’un l’active.
     .saved = La date de fin de { $name } est maintenant le { $day }.

@@ -38,6 +38,7 @@ pub fn panel(frame: &Frame, report: &Report) -> AnyView {
     let tasks = [
         old_sample_history(frame, &report.overview),
         waiting_keys(&report.overview.waiting_keys),
+        coming_end_dates(&report.overview.ending_soon),
         rejected_invitations(frame, &report.rejected),
         last_run.and_then(returned_leavers),
         last_run.and_then(waiting_adoptions),
@@ -160,6 +161,19 @@ fn waiting_keys(waiting: &NamedPeople) -> Option<Problem> {
             names_in_sentence(&waiting.names, count),
         ),
         action: Some(NavLink::new(t!("console-overview-show-people"), people_url(StatusFilter::KeyWaiting))),
+    })
+}
+
+fn coming_end_dates(ending: &NamedPeople) -> Option<Problem> {
+    let count = ending.people;
+    (count > 0).then(|| Problem {
+        icon: IconName::Clock,
+        tone: Tone::Warning,
+        message: Message::new(
+            t_count!("console-problem-end-dates", count = count),
+            names_in_sentence(&ending.names, count),
+        ),
+        action: Some(NavLink::new(t!("console-overview-show-people"), people_url(StatusFilter::EndingSoon))),
     })
 }
 

@@ -27,6 +27,7 @@ pub fn filters(query: &ListQuery, counts: &StatusCounts, groups: &[GroupView]) -
         StatusFilter::INVITATION_REVOKED,
         StatusFilter::Rejected,
         StatusFilter::KeyWaiting,
+        StatusFilter::EndingSoon,
         StatusFilter::HasRole,
     ]);
 
@@ -57,6 +58,7 @@ fn status_label(status: StatusFilter) -> String {
         StatusFilter::NotEnrolled => t!("console-people-status", "not-enrolled"),
         StatusFilter::HasRole => t!("console-people-status", "has-role"),
         StatusFilter::KeyWaiting => t!("console-people-status", "key-waiting"),
+        StatusFilter::EndingSoon => t!("console-people-status", "ending-soon"),
         StatusFilter::Rejected => t!("console-people-status", "rejected"),
     }
 }

@@ -16,6 +16,7 @@ use crate::components::{
     SCRIPTS, Status, Table, Trigger, names_in_cell, person_url,
 };
 use crate::email::LastEmailStatus;
+use crate::end_date::last_moment;
 use crate::{Frame, load, paths, query_string};
 
 const PAGE: Page = paths::PEOPLE;
@@ -129,13 +130,17 @@ fn cells(person: &ListedPerson, now: Timestamp) -> Vec<AnyView> {
     let account = &person.account;
     let is_invited = account.state == AccountState::Invited;
     let role = account.role.map(|role| view! { " "<span class="role">{i18n::role(role)}</span> });
+    let end_date =
+        last_moment(account.ends_at.as_deref()).map(|at| t!("console-end-date", "until", day = time::day(at)));
+    let end_date = end_date.map(|text| view! { " "<span class="end-date">{text}</span> });
     let level = match person.level {
         _ if is_invited => invitation(person, now),
         Some(level) => view! { <Level level /> }.into_any(),
         None => ().into_any(),
     };
     vec![
-        view! { <PersonLink id=account.id.clone() name=account.name().to_owned() is_invited />{role} }.into_any(),
+        view! { <PersonLink id=account.id.clone() name=account.name().to_owned() is_invited />{role}{end_date} }
+            .into_any(),
         view! { <bdi>{account.address.address.clone()}</bdi> }.into_any(),
         view! { <AccountStatusBadge status=account.status is_in_list=true /> }.into_any(),
         level,

@@ -122,7 +122,7 @@ fn people() -> PeopleList {
         next: Some("cursor".to_owned()),
         total: 52,
         offset: 0,
-        counts: StatusCounts { all: 52, by_status: [0, 49, 3, 1, 1, 1, 2, 0, 0] },
+        counts: StatusCounts { all: 52, by_status: [0, 49, 3, 1, 1, 1, 2, 0, 0, 0] },
     }
 }
 

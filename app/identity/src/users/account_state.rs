@@ -49,14 +49,14 @@ pub enum AccountStatus {
     InvitationRevoked,
     /// The person has signed in.
     Active,
-    /// The account is disabled.
+    /// The account is disabled, or its end date has passed.
     Disabled,
 }
 
 impl AccountStatus {
     pub fn of(user: &User, now: Timestamp) -> Self {
         match user.invitation() {
-            _ if user.is_disabled() => Self::Disabled,
+            _ if user.is_disabled_or_ended(now) => Self::Disabled,
             None => Self::Active,
             Some(invitation) if invitation.is_revoked => Self::InvitationRevoked,
             Some(invitation) if invitation.is_unsent || invitation.is_open(now) => Self::Invited,

@@ -9,6 +9,7 @@ use std::cmp::Ordering;
 use std::collections::HashMap;
 use std::fmt;
 use std::sync::Arc;
+use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{InternalError, Transaction};
@@ -23,6 +24,9 @@ use super::tables;
 use crate::backend::Backend;
 use crate::search::fold;
 
+/// How long before its end date an account needs attention.
+const END_DATE_NOTICE: Duration = Duration::from_hours(14 * 24);
+
 /// What the `status` of a list selects: the accounts in a state, or those that may need attention.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StatusFilter {
@@ -34,6 +38,8 @@ pub enum StatusFilter {
     Rejected,
     /// Active, and with a security key that is waiting for approval.
     KeyWaiting,
+    /// Not disabled, and with an end date within the next 14 days.
+    EndingSoon,
 }
 
 impl StatusFilter {
@@ -43,7 +49,7 @@ impl StatusFilter {
     pub const ACTIVE: Self = Self::State(AccountStatus::Active);
     pub const DISABLED: Self = Self::State(AccountStatus::Disabled);
 
-    pub const ALL: [Self; 9] = [
+    pub const ALL: [Self; 10] = [
         Self::INVITED,
         Self::ACTIVE,
         Self::NotEnrolled,
@@ -53,6 +59,7 @@ impl StatusFilter {
         Self::INVITATION_EXPIRED,
         Self::INVITATION_REVOKED,
         Self::KeyWaiting,
+        Self::EndingSoon,
     ];
 
     pub const fn name(self) -> &'static str {
@@ -62,6 +69,7 @@ impl StatusFilter {
             Self::HasRole => "has-role",
             Self::Rejected => "rejected",
             Self::KeyWaiting => "key-waiting",
+            Self::EndingSoon => "ending-soon",
         }
     }
 
@@ -73,6 +81,7 @@ impl StatusFilter {
             Self::HasRole => row.has_role,
             Self::Rejected => state == AccountState::Invited && row.is_rejected,
             Self::KeyWaiting => state == AccountState::Active && row.has_unapproved_key,
+            Self::EndingSoon => row.has_ended(now + END_DATE_NOTICE) && row.status(now) != AccountStatus::Disabled,
         }
     }
 }

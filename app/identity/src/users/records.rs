@@ -126,6 +126,7 @@ impl PersonRow {
     pub fn status(&self, now: Timestamp) -> AccountStatus {
         let is_valid = |expires_at| now.is_within_last(limits::INVITATION_LIFETIME, expires_at);
         match self.standing.state {
+            _ if self.has_ended(now) => AccountStatus::Disabled,
             AccountState::Active => AccountStatus::Active,
             AccountState::Disabled => AccountStatus::Disabled,
             AccountState::Invited if !self.has_invitation => AccountStatus::InvitationRevoked,

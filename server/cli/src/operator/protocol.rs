@@ -72,7 +72,7 @@ pub enum AccountsCommand {
         #[arg(long)]
         group: Option<String>,
         /// Only invited, invitation-expired, invitation-revoked, active, not-enrolled, disabled,
-        /// has-role, key-waiting or rejected accounts
+        /// has-role, key-waiting, ending-soon or rejected accounts
         #[arg(long)]
         status: Option<String>,
         /// Sorts by address (the default), name, newest, last-sign-in, status or level
