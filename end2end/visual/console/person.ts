@@ -56,7 +56,7 @@ export const personScenarios: Record<string, ConsoleScenario> = {
     await checkpoint("console-person-groups");
     await open(admin, ADMINISTRATOR.address);
     await admin.follow("/people/person/edit");
-    await admin.submit("person/address", { address: "ada" });
+    await admin.submit("person/details", { address: "ada" });
     await checkpoint("console-person-edit-refused");
     await admin.go(`/people/person/role?id=amir@example.org`);
     await checkpoint("console-person-role");

@@ -272,11 +272,30 @@ impl AccountService {
     /// An address that is taken or reserved, or `TooManyEmails` for an invited account.
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn set_address(&self, account: AccountRef<'_>, new: &EmailAddress) -> Result<()> {
+        self.set_address_and_name(account, new, None).await
+    }
+
+    /// Like [`Self::set_address`], and [sets the display name](Self::set_display_name) in the same commit if one is given.
+    ///
+    /// # Errors
+    ///
+    /// Those of both changes. Neither is made if one is refused.
+    pub async fn set_address_and_name(
+        &self,
+        account: AccountRef<'_>,
+        new: &EmailAddress,
+        name: Option<&str>,
+    ) -> Result<()> {
         let id = self.targets.find_target(ManageAccounts, account).await?.id;
 
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.targets.edit(&mut tx, id).await?;
+            if let Some(name) = name {
+                let change = self.rename(&mut edit.user, name)?;
+                record_change(&mut edit, change)?;
+            }
+
             let UserEdit { user, effects, .. } = &mut edit;
             if !has_address(user, new)? {
                 effects.notify_of_operator(user, &AccountChange::AddressReplaced(new.masked()))?;
@@ -381,18 +400,19 @@ impl AccountService {
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn set_display_name(&self, account: AccountRef<'_>, name: &str) -> Result<()> {
         let found = self.targets.find_target(SupportAccounts, account).await?;
+        self.targets.update_account(found.id, |edit| self.rename(&mut edit.user, name)).await
+    }
+
+    fn rename(&self, user: &mut User, name: &str) -> Result<Change> {
         let name = checked_display_name(name)?;
-        self.targets
-            .update_account(found.id, |UserEdit { user, .. }| {
-                let account = account_mut(user)?;
-                if account.has_name_from_directory() {
-                    return Err(AccountRefusal::NameFromDirectory.into());
-                }
-                let old_name = std::mem::replace(&mut account.display_name, name.clone());
-                let new_event = |action| self.operator.event(action);
-                Ok(AuditEvent::account_renamed(new_event, old_name.as_deref(), name.as_deref()).into())
-            })
-            .await
+        let account = account_mut(user)?;
+        if account.has_name_from_directory() {
+            return Err(AccountRefusal::NameFromDirectory.into());
+        }
+
+        let old_name = std::mem::replace(&mut account.display_name, name.clone());
+        let new_event = |action| self.operator.event(action);
+        Ok(AuditEvent::account_renamed(new_event, old_name.as_deref(), name.as_deref()).into())
     }
 
     /// Finds the target of a change with which the last administrator could lock themselves out.

@@ -1,23 +1,21 @@
 //! Changes a person's name and email address.
 
-use postern_admin::{AccountRefusal, Administration, Result, parse};
+use postern_admin::{AccountRefusal, AdminRefusal, Administration, RequestRefusal, Result, parse};
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
+use postern_core::model::Refusal;
 use postern_identity::users::AccountState;
 use postern_web::ui::prelude::*;
 
 use super::context::{PersonContext, Subpage, changed, summarize};
-use crate::components::{FormPanel, Panel};
+use crate::components::{FormPanel, Hidden, Panel};
 use crate::{Frame, authorize, load, paths};
 
 const PAGE: Page = paths::PERSON_DETAILS;
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .page(PAGE, || load(PAGE, load_page))
-        .form::<SetName>(PAGE, &[field!(SetName.id), field!(SetName.name)])
-        .with_summary(summarize_name)
-        .form::<SetAddress>(PAGE, &[field!(SetAddress.id), field!(SetAddress.address)])
-        .with_summary(summarize_address)
+    let echoed =
+        [field!(SetDetails.id), field!(SetDetails.name), field!(SetDetails.shown_name), field!(SetDetails.address)];
+    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<SetDetails>(PAGE, &echoed).with_summary(summarize_details)
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -26,86 +24,108 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 pub fn view(context: &PersonContext) -> Subpage {
-    let address = context.may(ManageAccounts).then(|| address_form(context));
     let is_synced = context.link().is_some_and(|link| link.sets_name);
-    let name = if is_synced { synced_name(context) } else { name_form(context) };
-    context.subpage(t!("console-person-edit"), (name, address).into_any())
+    let name = if is_synced { synced_name(context) } else { name_field(context) };
+    let address = context.may(ManageAccounts).then(|| address_field(context));
+
+    let content = if is_synced && address.is_none() {
+        view! { <Panel is_narrow=true is_padded=true>{name}</Panel> }.into_any()
+    } else {
+        let hidden = context.id_field();
+        let cancel = context.back();
+        let label = t!("console-save");
+        view! { <FormPanel action=SetDetails::PATH hidden label cancel>{name}{address}</FormPanel> }.into_any()
+    };
+    context.subpage(t!("console-person-edit"), content)
 }
 
 fn synced_name(context: &PersonContext) -> AnyView {
     let name = context.name().to_owned();
     view! {
-        <Panel is_narrow=true is_padded=true>
-            <Facts><Fact name=t!("console-name")><bdi>{name}</bdi></Fact></Facts>
-            <p class="hint">{AccountRefusal::NameFromDirectory.message()}</p>
-        </Panel>
+        <Facts><Fact name=t!("console-name")><bdi>{name}</bdi></Fact></Facts>
+        <p class="hint">{AccountRefusal::NameFromDirectory.message()}</p>
     }
     .into_any()
 }
 
-fn name_form(context: &PersonContext) -> AnyView {
-    let name = field!(SetName.name);
-    let value =
-        context.frame.entered(SetName::PATH, name, context.account().display_name.as_deref().unwrap_or_default());
-    let refused = context.is_refused(SetName::PATH);
-    let hidden = context.id_field();
-    let cancel = context.back();
+fn name_field(context: &PersonContext) -> AnyView {
+    let current = context.account().display_name.as_deref().unwrap_or_default();
+    let entered = |field| context.frame.entered(SetDetails::PATH, field, current);
+    let fields = vec![(field!(SetDetails.shown_name), entered(field!(SetDetails.shown_name)))];
+
+    let name = field!(SetDetails.name);
+    let value = entered(name);
+    let refused = is_name_refused(context);
     let label = t!("console-name");
     let hint = t!("console-person-set-name", "hint");
     view! {
-        <FormPanel action=SetName::PATH hidden label=t!("console-person-set-name") cancel>
-            <TextField name label value hint refused presence=Presence::Optional autocomplete="off" />
-        </FormPanel>
+        <Hidden fields />
+        <TextField name label value hint refused presence=Presence::Optional autocomplete="off" />
     }
     .into_any()
 }
 
-fn address_form(context: &PersonContext) -> AnyView {
-    let name = field!(SetAddress.address);
-    let value = context.frame.entered(SetAddress::PATH, name, "");
-    let refused = context.is_refused(SetAddress::PATH);
-    let hidden = context.id_field();
-    let label = t!("console-person-set-address", "label");
+fn address_field(context: &PersonContext) -> AnyView {
+    let name = field!(SetDetails.address);
+    let value = context.frame.entered(SetDetails::PATH, name, "");
+    let refused = context.is_refused(SetDetails::PATH) && !is_name_refused(context);
+    let label = t!("console-person-set-address", "optional");
     let hint = match context.account().state {
         AccountState::Invited => t!("console-person-set-address", "invited"),
         _ => t!("console-person-set-address", "hint", name = context.name()),
     };
-    view! {
-        <FormPanel action=SetAddress::PATH hidden label=t!("console-person-set-address") kind=Kind::Danger>
-            <TextField name label value hint refused inputmode="email" autocomplete="off" />
-        </FormPanel>
+    let presence = Presence::Optional;
+    view! { <TextField name label value hint refused presence inputmode="email" autocomplete="off" /> }.into_any()
+}
+
+fn is_name_refused(context: &PersonContext) -> bool {
+    match context.frame.flash.refusal_as::<AdminRefusal>() {
+        Some(AdminRefusal::Request(RequestRefusal::Shared(Refusal::BadSetting(field)))) => field == "display_name",
+        refusal => refusal == Some(AdminRefusal::Account(AccountRefusal::NameFromDirectory)),
     }
-    .into_any()
 }
 
-#[server(prefix = "/forms", endpoint = "admin/person/name", protocol = HtmlForm)]
-async fn set_name(id: Input, name: Input) -> UiResult {
+/// `shown_name` is the name with which the page was loaded. A blank `address` keeps the current one.
+#[server(prefix = "/forms", endpoint = "admin/person/details", protocol = HtmlForm)]
+async fn set_details(id: Input, name: Input, shown_name: Input, address: Input) -> UiResult {
     let admin = authorize().await?;
-    let before = admin.inspection().account(&id.text()).await?;
-    admin.accounts().set_display_name(&id.text(), name.text().trim()).await?;
-    let report = match name.optional() {
-        Some(name) => t!("console-person-set-name", "done", name = name),
-        None => t!("console-person-set-name", "removed"),
-    };
-    Ok(changed(&before, report))
+    let name = edited_name(&name, &shown_name);
+    let address = address.optional();
+    admin.operator().require(if address.is_some() { ManageAccounts } else { SupportAccounts })?;
+
+    if let Some(address) = address {
+        admin.accounts().set_address_and_name(&id.text(), &parse(address, "address")?, name).await?;
+    } else if let Some(name) = name {
+        admin.accounts().set_display_name(&id.text(), name).await?;
+    }
+
+    let account = admin.inspection().account(&id.text()).await?;
+    let renamed = name.map(|name| match name {
+        "" => t!("console-person-set-name", "removed"),
+        name => t!("console-person-set-name", "done", name = name),
+    });
+    let moved =
+        address.map(|address| t!("console-person-set-address", "done", name = account.name(), address = address));
+    let sentences: Vec<String> = renamed.into_iter().chain(moved).collect();
+    let report = if sentences.is_empty() { t!("console-person-unchanged") } else { sentences.join(" ") };
+    Ok(changed(&account, report))
 }
 
-async fn summarize_name(form: SetName) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&form.id, t!("console-person-set-name")).await?;
-    Ok(summary.detail(t!("console-name"), form.name.text()))
+/// Returns `None` if the field was left alone, so that a name that somebody else has changed meanwhile stays.
+fn edited_name<'a>(name: &'a Input, shown: &Input) -> Option<&'a str> {
+    (name.optional() != shown.optional()).then(|| name.text().trim())
 }
 
-#[server(prefix = "/forms", endpoint = "admin/person/address", protocol = HtmlForm)]
-async fn set_address(id: Input, address: Input) -> UiResult {
-    let admin = authorize().await?;
-    admin.operator().require(ManageAccounts)?;
-    let before = admin.inspection().account(&id.text()).await?;
-    admin.accounts().set_address(&id.text(), &parse(address.text(), "address")?).await?;
-    let report = t!("console-person-set-address", "done", name = before.name(), address = address.text().trim());
-    Ok(changed(&before, report))
-}
+async fn summarize_details(form: SetDetails) -> UiResult<ActionSummary> {
+    let address = form.address.optional();
+    let action = if address.is_some() { t!("console-person-set-address") } else { t!("console-person-set-name") };
+    let (mut summary, account) = summarize(&form.id, action).await?;
 
-async fn summarize_address(form: SetAddress) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&form.id, t!("console-person-set-address")).await?;
-    Ok(summary.detail(t!("console-person-set-address", "label"), form.address.text()).destructive())
+    if let Some(name) = edited_name(&form.name, &form.shown_name) {
+        summary = summary.detail(t!("console-name"), if name.is_empty() { account.user_name.as_str() } else { name });
+    }
+    if let Some(address) = address {
+        summary = summary.detail(t!("console-person-set-address", "label"), address).destructive();
+    }
+    Ok(summary)
 }

@@ -11,7 +11,7 @@ use crate::harness::accounts::invitation_token;
 use crate::harness::oidc::accepted;
 use crate::harness::{CookieJar, ORIGIN, Page, ResultExt, Visitor};
 
-const SET_NAME: &str = "/forms/admin/person/name";
+const SET_NAME: &str = "/forms/admin/person/details";
 const GRANT_ROLE: &str = "/forms/admin/person/role";
 const CHANGE_PERSON: &str = "/forms/admin/person/change";
 const INVITE: &str = "/forms/admin/invitations/invite";

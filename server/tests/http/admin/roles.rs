@@ -237,7 +237,7 @@ async fn demo_administrator_needs_no_account_and_cannot_grant_roles() {
     assert!(browser.submit(&page, sample_company::CONSOLE, &[]).await.text().contains("Daily sign-ins"));
     verify_email(&mut app.browser(), "/sign-in").await;
     let id = &app.services().admin.inspection().account(&ADDRESS).await.expect("an account").id;
-    assert!(may_submit(&mut browser, "person/name", &[("id", id), ("name", "Ada")]).await);
+    assert!(may_submit(&mut browser, "person/details", &[("id", id), ("name", "Ada")]).await);
     assert!(!may_submit(&mut browser, "person/role", &[("id", id), ("role", "administrator")]).await);
 }
 

@@ -164,11 +164,11 @@ const PERSON_FORMS: &[(&str, (&str, &str), &[Role])] = &[
     ("change", ("action", "end-sessions"), SUPPORT),
     ("recover", ("lost", ""), SUPPORT),
     ("approve-key", ("fingerprint", "1A2B-3C4D-5E6F-7A8B-9C0D"), SUPPORT),
-    ("name", ("name", "Grace"), SUPPORT),
+    ("details", ("name", "Grace"), SUPPORT),
     ("change", ("action", "disable"), SUPPORT),
     // Grace is in a group.
     ("change", ("action", "enable"), MANAGE),
-    ("address", ("address", "other@example.org"), MANAGE),
+    ("details", ("address", "other@example.org"), MANAGE),
     ("groups", ("group", "staff"), MANAGE),
     ("role", ("role", "auditor"), MANAGE),
     ("change", ("action", "revoke-role"), MANAGE),

@@ -85,12 +85,12 @@ async fn groups_form_keeps_the_groups_from_the_directory_and_changes_the_others(
 async fn name_has_no_form_until_the_account_is_unlinked() {
     const EDIT: &str = "/admin/people/person/edit?id=grace.hopper";
     let mut portal = Portal::open().await;
-    assert!(!portal.administrator.open(EDIT).await.has_form("/forms/admin/person/name"));
+    assert!(portal.administrator.open(EDIT).await.attribute("#name", "value").is_none());
     assert!(!portal.grace.browser.open("/account/profile").await.has_form("/forms/account/name"));
 
     let question = portal.ask("unlink").await.expect("a link");
     portal.administrator.submit(&question, CHANGE, &[]).await;
-    assert!(portal.administrator.open(EDIT).await.has_form("/forms/admin/person/name"));
+    assert!(portal.administrator.open(EDIT).await.attribute("#name", "value").is_some());
     assert!(portal.grace.browser.open("/account/profile").await.has_form("/forms/account/name"));
 }
 

@@ -189,8 +189,8 @@ impl Crawler {
         for payload in PAYLOADS {
             for (form, field) in [
                 ("change", "item"),
-                ("name", "name"),
-                ("address", "address"),
+                ("details", "name"),
+                ("details", "address"),
                 ("groups", "group"),
                 ("role", "fingerprint"),
                 ("approve-key", "fingerprint"),
