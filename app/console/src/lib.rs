@@ -136,6 +136,14 @@ impl Frame {
         self.flash.echoed(field).filter(|_| self.flash.is_from(form)).unwrap_or(current).to_owned()
     }
 
+    /// Like [`Self::entered`], for a field with several values.
+    pub fn entered_values(&self, form: &str, field: &str, current: &[String]) -> Vec<String> {
+        if !self.flash.is_from(form) {
+            return current.to_vec();
+        }
+        self.flash.echoed_values(field).filter(|value| !value.is_empty()).map(str::to_owned).collect()
+    }
+
     /// Shows a refusal of the page's own query like that of a form, and returns `None` instead.
     pub fn or_show<T>(&mut self, result: Result<T, impl Into<AdminError<AdminRefusal>>>) -> Result<Option<T>> {
         match result.map_err(Into::into) {

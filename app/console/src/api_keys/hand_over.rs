@@ -23,8 +23,10 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.operator().require(ManageApplications)?;
 
     let key = admin.api_keys().get(&requested_id()).await?;
-    let search = query("search").unwrap_or_default();
-    let people = find_people(&admin, &search).await?;
+    let chosen = frame.entered(HandOverKey::PATH, field!(HandOverKey.account), "");
+    let search = query("search");
+    let people = find_people(&admin, search.as_deref().unwrap_or(&chosen)).await?;
+    let search = search.unwrap_or_default();
     Ok(Reply::page(t!("console-hand-over-key", "title"), SCRIPTS, view(frame, key, search, people)))
 }
 

@@ -98,8 +98,13 @@ async fn change_people(
     let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish();
     match apply(&admin, action.text(), to.text(), &person).await {
         Ok(report) => Ok(bulk_result::show(&report, &ListQuery::parse(&query), next.text())),
-        // The page asks for the step-up, and keeps the selection.
+        // The page asks for the step-up, and keeps the selection and the group.
         Err(AdminError::Refused(refusal)) if refusal.is_step_up() && !query.is_empty() => {
+            let others = pairs.filter(|(name, _)| name != "to");
+            let query = form_urlencoded::Serializer::new(String::new())
+                .extend_pairs(others)
+                .append_pair("to", to.text())
+                .finish();
             Ok(Reply::redirect(PAGE).with_query(&query))
         }
         Err(AdminError::Refused(refusal)) if !query.is_empty() => Ok(Reply::flash(refusal, PAGE).with_query(&query)),

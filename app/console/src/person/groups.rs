@@ -25,10 +25,13 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 }
 
 pub fn view(context: &PersonContext, groups: Vec<GroupView>) -> Subpage {
-    let chosen: Vec<_> = context.account().operator_groups().map(ToString::to_string).collect();
+    let current: Vec<_> = context.account().operator_groups().map(ToString::to_string).collect();
+    let chosen = context.frame.entered_values(SetGroups::PATH, field!(SetGroups.group), &current);
+    let shown = context.frame.entered_values(SetGroups::PATH, field!(SetGroups.shown), &current);
     let fixed: Vec<_> = context.link().into_iter().flat_map(|link| &link.groups).map(ToString::to_string).collect();
+
     let mut hidden = context.id_field();
-    hidden.extend(chosen.iter().map(|name| (field!(SetGroups.shown), name.clone())));
+    hidden.extend(shown.into_iter().map(|name| (field!(SetGroups.shown), name)));
     let cancel = context.back();
     let hint = if fixed.is_empty() {
         t!("console-person-set-groups", "hint")

@@ -150,7 +150,7 @@ async fn selection_survives_a_refusal_and_a_step_up() {
     let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
     let answer = key.get(&options, &browser.origin, |_| {}).to_string();
     let page = browser.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
-    let result = browser.submit(&page, CHANGE, &[("to", "staff")]).await;
+    let result = browser.submit(&page, CHANGE, &[]).await;
     assert_eq!(result.texts(NAMES), ["carmen"]);
     assert_eq!(app.services().admin.inspection().account(&carmen).await.expect("an account").groups.len(), 1);
 }
