@@ -7,6 +7,7 @@ use postern_web::ui::prelude::*;
 
 use super::forms::FormPanel;
 use super::marks::Count;
+use super::selection::view_button;
 use super::urls::guide_url;
 use crate::refusal::explain;
 use crate::{Frame, paths};
@@ -21,6 +22,7 @@ pub struct NavLink {
     pub href: String,
     pub count: Option<usize>,
     pub is_current: bool,
+    pub keeps_selection: bool,
 }
 
 impl NavLink {
@@ -36,10 +38,17 @@ impl NavLink {
         Self { is_current, ..self }
     }
 
+    /// Makes a link in the form of a list keep the people who are ticked.
+    pub fn keep_selection(self) -> Self {
+        Self { keeps_selection: true, ..self }
+    }
+
     pub fn link(self, class: Option<&'static str>) -> AnyView {
-        let Self { label, href, count, is_current } = self;
-        let count = count.map(|count| view! { " "<Count count /> });
-        view! { <a class=class href=href aria-current=is_current.then_some("true")>{label}{count}</a> }.into_any()
+        let Self { label, href, count, is_current, keeps_selection } = self;
+        let content = || (label.clone(), count.map(|count| view! { " "<Count count /> })).into_any();
+        let button = keeps_selection.then(|| view_button(&href, class, is_current, content()));
+        let link = view! { <a class=class href=href aria-current=is_current.then_some("true")>{content()}</a> };
+        (link, button).into_any()
     }
 }
 

@@ -88,8 +88,7 @@ pub async fn find_people(admin: &Administration, search: &str) -> Result<Account
 
 /// Radio buttons or checkboxes whose values are the ids of people.
 ///
-/// It lists the result of [`find_people`]. Forms cannot be nested, so the page puts a [`Search`](super::Search) before
-/// the form that has the picker.
+/// It lists the result of [`find_people`]. A [`PeopleSearch`](super::PeopleSearch) goes before it.
 #[component]
 pub fn PersonPicker(
     name: &'static str,
@@ -99,6 +98,9 @@ pub fn PersonPicker(
     /// The ids of the people who are checked.
     #[prop(optional)]
     chosen: Vec<String>,
+    /// Whether only those who are checked can be changed.
+    #[prop(optional)]
+    is_full: bool,
     /// The ids of people who cannot be chosen, each with the reason in a few words.
     #[prop(optional)]
     unavailable: Vec<(String, String)>,
@@ -114,8 +116,9 @@ pub fn PersonPicker(
         let reason = unavailable.iter().find(|(id, _)| *id == person.id).map(|(_, reason)| reason.clone());
         let kind = if is_multiple { "checkbox" } else { "radio" };
         let checked = chosen.contains(&person.id) && reason.is_none();
+        let disabled = reason.is_some() || (is_full && !checked);
         let input = view! {
-            <input type=kind name=name value=person.id.clone() checked=checked disabled=reason.is_some() />
+            <input type=kind name=name value=person.id.clone() checked=checked disabled=disabled />
         };
         person_option(input.into_any(), person, reason)
     };

@@ -6,6 +6,7 @@ use postern_web::ui::prelude::*;
 
 use super::forms::Hidden;
 use super::page::NavLink;
+use super::selection::view_button;
 
 /// Where a column goes on a phone, on which each row has two lines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,6 +58,7 @@ impl Column {
         Self { label, place, sort_url: None, direction: None }
     }
 
+    /// The table has to be in a form, because sorting keeps the people who are ticked.
     pub fn sortable(self, url: String, direction: Option<Direction>) -> Self {
         Self { sort_url: Some(url), direction, ..self }
     }
@@ -68,7 +70,11 @@ impl Column {
             None => (None, IconName::ChevronsUpDown),
         };
         let label = match self.sort_url {
-            Some(href) => view! { <a href=href>{self.label}<Icon name /></a> }.into_any(),
+            Some(href) => {
+                let content = || view! { {self.label.clone()}<Icon name /> }.into_any();
+                let button = view_button(&href, None, false, content());
+                view! { <a href=href>{content()}</a>{button} }.into_any()
+            }
             None => view! { <span>{self.label}</span> }.into_any(),
         };
         view! { <th scope="col" class=self.place.class() aria-sort=order>{label}</th> }.into_any()
@@ -98,10 +104,21 @@ pub fn Table(columns: Vec<Column>, rows: Vec<Vec<AnyView>>) -> impl IntoView {
 
 /// What a page of a list shows, and the links to other pages of it.
 #[component]
-pub fn Pager(#[prop(into)] summary: String, first: Option<String>, next: Option<NavLink>) -> impl IntoView {
-    let first = first.map(|href| view! { <ButtonLink label=t!("console-first-page") href kind=Kind::Outlined /> });
+pub fn Pager(
+    #[prop(into)] summary: String,
+    first: Option<String>,
+    next: Option<NavLink>,
+    /// Whether the pager is in the form of a list, and keeps the people who are ticked.
+    #[prop(optional)]
+    keeps_selection: bool,
+) -> impl IntoView {
+    let class = Kind::Outlined.class();
+    let first =
+        first.map(|href| NavLink { keeps_selection, ..NavLink::new(t!("console-first-page"), href) }.link(Some(class)));
     let next = next.map(|NavLink { label, href, .. }| {
-        view! { <a class=Kind::Outlined.class() href=href rel="next">{label}<Icon name=IconName::ChevronRight /></a> }
+        let content = || view! { {label.clone()}<Icon name=IconName::ChevronRight /> }.into_any();
+        let button = keeps_selection.then(|| view_button(&href, Some(class), false, content()));
+        view! { <a class=class href=href rel="next">{content()}</a>{button} }.into_any()
     });
     view! { <div class="pager"><p>{summary}</p>{first}{next}</div> }.into_any()
 }
@@ -153,15 +170,35 @@ pub fn Search(
     #[prop(optional)] mut hidden: Vec<(&'static str, String)>,
 ) -> impl IntoView {
     hidden.retain(|(_, value)| !value.is_empty());
-    let field = view! {
-        <input class="input" type="search" name="search" value=value maxlength="254" placeholder=label.clone() aria-label=label.clone() />
-    };
+    let controls = search_controls(label.clone(), value, None);
     view! {
         <form method="get" action=page.path() class="search" role="search" aria-label=label novalidate=true>
             <Hidden fields=hidden />
-            {field}
-            <button type="submit" class="icon-button" aria-label=t!("console-search")><Icon name=IconName::Search /></button>
+            {controls}
         </form>
+    }
+    .into_any()
+}
+
+/// A search for people that submits the form around it, so that the other fields are kept. It has to come before the
+/// other buttons, because Enter presses the first.
+#[component]
+pub fn PeopleSearch(
+    #[prop(into)] value: String,
+    /// The name of the field that identifies its button.
+    #[prop(optional)]
+    button: Option<&'static str>,
+) -> impl IntoView {
+    let label = t!("console-search-people");
+    let controls = search_controls(label.clone(), value, button);
+    view! { <div class="search" role="search" aria-label=label>{controls}</div> }.into_any()
+}
+
+fn search_controls(label: String, value: String, name: Option<&'static str>) -> AnyView {
+    let pressed = name.map(|_| "1");
+    view! {
+        <input class="input" type="search" name="search" value=value maxlength="254" placeholder=label.clone() aria-label=label />
+        <button type="submit" class="icon-button" name=name value=pressed aria-label=t!("console-search")><Icon name=IconName::Search /></button>
     }
     .into_any()
 }
@@ -172,11 +209,18 @@ pub fn Chips(choices: Vec<NavLink>) -> impl IntoView {
     choices.into_iter().map(|choice| choice.link(Some("chip"))).collect_view().into_any()
 }
 
-/// A filter that applies, as a link that removes it.
+/// A filter that applies, as a link that removes it and keeps the people who are ticked.
 #[component]
 pub fn AppliedFilter(#[prop(into)] label: String, #[prop(into)] href: String) -> impl IntoView {
     let described = t!("console-remove-filter", name = label.as_str());
-    view! { <a class="chip applied" href=href aria-label=described>{label}<Icon name=IconName::Close /></a> }.into_any()
+    let content = view! {
+        <span aria-hidden="true">{label.clone()}</span>
+        <span class="visually-hidden">{described.clone()}</span>
+        <Icon name=IconName::Close />
+    };
+    let button = view_button(&href, Some("chip applied"), false, content.into_any());
+    view! { <a class="chip applied" href=href aria-label=described>{label}<Icon name=IconName::Close /></a>{button} }
+        .into_any()
 }
 
 /// What the button of a [`Menu`] looks like.

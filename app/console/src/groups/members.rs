@@ -5,8 +5,11 @@ use postern_core::model::Permission::ManageAccounts;
 use postern_web::ui::prelude::*;
 
 use super::{parents, requested_group};
-use crate::components::{ConsolePage, Filters, Hidden, Panel, PersonPicker, SCRIPTS, Search, find_people, group_url};
-use crate::{Frame, load, paths};
+use crate::components::{
+    ConsolePage, Filters, Hidden, PERSON_FIELD, Panel, PeopleSearch, PersonPicker, SCRIPTS, TickedPeople, find_people,
+    group_url,
+};
+use crate::{Frame, load, paths, query_string};
 
 const PAGE: Page = paths::ADD_MEMBERS;
 
@@ -19,7 +22,8 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let details = requested_group(&admin).await?;
     let search = query("search").unwrap_or_default();
     let people = find_people(&admin, &search).await?;
-    Ok(Reply::page(t!("console-group-add-people"), SCRIPTS, view(frame, details, search, people)))
+    let ticked = TickedPeople::load(&admin, &query_string()).await?;
+    Ok(Reply::page(t!("console-group-add-people"), SCRIPTS, view(frame, details, search, people, &ticked)))
 }
 
 pub fn view(
@@ -27,6 +31,7 @@ pub fn view(
     GroupDetails { name, group, .. }: GroupDetails,
     search: String,
     people: AccountPage,
+    ticked: &TickedPeople,
 ) -> AnyView {
     let obstacle = |person: &AccountSummary| {
         let reason = if person.groups.contains(&name) {
@@ -39,14 +44,26 @@ pub fn view(
         Some((person.id.clone(), reason))
     };
     let unavailable = people.items.iter().filter_map(obstacle).collect();
+    let unlisted = ticked.unlisted(|id| people.items.iter().any(|person| person.id == id));
+    let chosen = ticked.ids();
+    let is_full = ticked.is_full();
 
-    let fields = vec![("action", "add-group".to_owned()), ("to", group.name.clone()), ("from", group.id.clone())];
+    let fields = vec![
+        ("id", group.id.clone()),
+        ("action", "add-group".to_owned()),
+        ("to", group.name.clone()),
+        ("from", group.id.clone()),
+    ];
     let form = view! {
-        <form method="get" action=paths::BULK_ACTION.path() class="form" novalidate=true>
+        <form method="get" action=PAGE.path() class="form" novalidate=true>
             <Hidden fields />
-            <PersonPicker name="person" legend=t!("console-people") people unavailable is_multiple=true />
+            <Filters><PeopleSearch value=search /></Filters>
+            <PersonPicker name=PERSON_FIELD legend=t!("console-people") people chosen unavailable is_full is_multiple=true />
+            {unlisted}
             <div class="actions">
-                <Submit label=t!("console-group-continue") />
+                <button type="submit" class=Kind::Filled.class() formaction=paths::BULK_ACTION.path()>
+                    {t!("console-group-continue")}
+                </button>
                 <ButtonLink label=t!("console-cancel") href=group_url(&group.id) kind=Kind::Outlined />
             </div>
         </form>
@@ -54,13 +71,9 @@ pub fn view(
     .into_any();
 
     let parents = parents(&group);
-    let hidden = vec![("id", group.id)];
     view! {
         <ConsolePage frame title=t!("console-group-add-people") parents>
-            <Panel is_narrow=true is_padded=true>
-                <Filters><Search page=PAGE label=t!("console-search-people") value=search hidden /></Filters>
-                {form}
-            </Panel>
+            <Panel is_narrow=true is_padded=true>{form}</Panel>
         </ConsolePage>
     }
     .into_any()

@@ -8,7 +8,7 @@ use postern_web::ui::samples::Samples;
 
 use super::details::Members;
 use super::{delete, details, edit, list, members};
-use crate::components::{ConsolePage, GroupPicker};
+use crate::components::{ConsolePage, GroupPicker, TickedPeople};
 use crate::samples::{link, summary};
 use crate::{Frame, paths};
 
@@ -37,7 +37,8 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
         add(name, paths::EDIT_GROUP, Administrator, &|frame| edit::edit_view(frame, details()));
     }
     add("group-add-people", paths::ADD_MEMBERS, Administrator, &|frame| {
-        members::view(frame, staff(), String::new(), people())
+        let earlier = AccountSummary { id: "BAQEBAQEBAQEBAQEBAQEBA".into(), ..summary() };
+        members::view(frame, staff(), String::new(), people(), &TickedPeople(vec![earlier]))
     });
     for (name, applications) in [("group-delete", Vec::new()), ("group-delete-in-use", staff().applications)] {
         let details = || GroupDetails { applications: applications.clone(), ..staff() };

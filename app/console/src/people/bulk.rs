@@ -13,9 +13,9 @@ use url::form_urlencoded;
 
 use super::bulk_result::{self, BulkReport};
 use super::bulk_texts;
-use super::list_query::ListQuery;
+use super::list_query::{ListQuery, parameter};
 use crate::api_keys::stopping_services;
-use crate::components::{Confirmation, ConsolePage, EmptyState, Panel, SCRIPTS, Section, Select};
+use crate::components::{Confirmation, ConsolePage, EmptyState, Panel, SCRIPTS, Section, Select, ticked_ids};
 use crate::{Frame, authorize, load, paths, query_string};
 
 const PAGE: Page = paths::BULK_ACTION;
@@ -58,9 +58,7 @@ async fn propose(admin: &Administration, list_query: &ListQuery) -> Result<Optio
     let selection = if query("all").is_some() {
         Selection::Matching { query: list_query.to_account_query(), cursor: query("cursor") }
     } else {
-        let query = query_string();
-        let people = form_urlencoded::parse(query.as_bytes()).filter(|(name, _)| name == "person");
-        Selection::People(people.map(|(_, id)| parse(&id, "person")).collect::<Result<_, _>>()?)
+        Selection::People(ticked_ids(&query_string()).iter().map(|id| parse(id, "person")).collect::<Result<_, _>>()?)
     };
     let preview = admin.people().preview_bulk_action(action, group.as_ref(), selection).await?;
     let groups = if action.needs_group() && group.is_none() { admin.groups().list().await? } else { Vec::new() };
@@ -129,7 +127,7 @@ pub fn title(Proposal { action, group, preview, .. }: &Proposal) -> String {
 
 pub fn content(frame: &Frame, Proposal { action, group, groups, preview, keys, query }: Proposal) -> AnyView {
     let list_query = ListQuery::parse(&query);
-    let cancel = list_query.back_url();
+    let cancel = cancel_url(action, &list_query, &query);
     let group = group.map(String::from);
     let BulkPreview { entries, remaining, next } = preview;
     let (affected, skipped): (Vec<_>, Vec<_>) = entries.into_iter().partition(|entry| entry.skip.is_none());
@@ -173,6 +171,19 @@ pub fn content(frame: &Frame, Proposal { action, group, groups, preview, keys, q
         </Confirmation>
     }
     .into_any()
+}
+
+/// Returns the URL of the page on which the people in `query` were chosen, where they are still ticked.
+fn cancel_url(action: BulkAction, list_query: &ListQuery, query: &str) -> String {
+    let ids = ticked_ids(query);
+    match list_query.from.as_str() {
+        "" if parameter(query, "all").is_some() => list_query.with("select", "all"),
+        "" => list_query.url_with_people(paths::PEOPLE, &[], &ids),
+        group if action == BulkAction::AddToGroup => {
+            list_query.url_with_people(paths::ADD_MEMBERS, &[("id", group)], &ids)
+        }
+        _ => list_query.back_url(),
+    }
 }
 
 fn group_field(action: BulkAction, groups: Vec<GroupView>, list_query: &ListQuery) -> AnyView {

@@ -8,17 +8,17 @@ use strum::IntoEnumIterator as _;
 
 use super::export;
 use super::list_query::ListQuery;
-use crate::components::{AppliedFilter, Chips, Filters, Menu, NavLink, Search, Trigger, account_status_name};
+use crate::components::{AppliedFilter, Chips, Filters, Menu, NavLink, PeopleSearch, Trigger, account_status_name};
 use crate::paths;
 
 /// How many groups a menu lists. The page of each group leads to the list too.
-const MAX_GROUPS: usize = 50;
+const MAX_GROUPS: usize = 100;
 
 pub fn filters(query: &ListQuery, counts: &StatusCounts, groups: &[GroupView]) -> AnyView {
     let statuses = |statuses: &[StatusFilter]| -> Vec<NavLink> {
         statuses.iter().map(|status| status_choice(query, *status, counts)).collect()
     };
-    let all = NavLink::new(t!("console-all"), query.with("status", "")).count(counts.all);
+    let all = query.link(t!("console-all"), "status", "").count(counts.all);
     let mut first = vec![all.current(query.status.is_empty())];
     first.extend(statuses(&[StatusFilter::ACTIVE, StatusFilter::INVITED]));
     let second = statuses(&[StatusFilter::DISABLED, StatusFilter::NotEnrolled]);
@@ -37,11 +37,9 @@ pub fn filters(query: &ListQuery, counts: &StatusCounts, groups: &[GroupView]) -
     let narrow = narrow_menu(query, [second.clone(), rare.clone()].concat(), levels.clone(), groups.clone());
 
     let value = query.search.clone();
-    let mut hidden = query.fields();
-    hidden.retain(|(name, _)| *name != "search");
     view! {
         <Filters>
-            <Search page=paths::PEOPLE label=t!("console-search-people") value hidden />
+            <PeopleSearch value />
             <Chips choices=first />
             <div class="when-wide"><Chips choices=second /></div>
             {applied}
@@ -64,21 +62,21 @@ fn status_label(status: StatusFilter) -> String {
 }
 
 fn status_choice(query: &ListQuery, status: StatusFilter, counts: &StatusCounts) -> NavLink {
-    let choice = NavLink::new(status_label(status), query.with("status", status.name()));
+    let choice = query.link(status_label(status), "status", status.name());
     choice.count(counts.of(status)).current(query.status == status.name())
 }
 
 fn level_choices(query: &ListQuery) -> Vec<NavLink> {
     let choice = |level: u8| {
         let value = level.to_string();
-        NavLink::new(level_name(level), query.with("level", &value)).current(query.level == value)
+        query.link(level_name(level), "level", &value).current(query.level == value)
     };
     (level::EMAIL_CODE..=level::PASSKEY).map(choice).collect()
 }
 
 fn group_choices(query: &ListQuery, groups: &[GroupView]) -> Vec<NavLink> {
     let choice = |GroupView { name, .. }: &GroupView| {
-        NavLink::new(name, query.with("group", name)).current(query.group.eq_ignore_ascii_case(name))
+        query.link(name, "group", name).current(query.group.eq_ignore_ascii_case(name))
     };
     let others = (groups.len() > MAX_GROUPS).then(|| NavLink::new(t!("console-show-all"), paths::GROUPS.path()));
     groups.iter().take(MAX_GROUPS).map(choice).chain(others).collect()
@@ -133,8 +131,7 @@ fn narrow_menu(query: &ListQuery, statuses: Vec<NavLink>, levels: Vec<NavLink>, 
 pub fn sort_bar(query: &ListQuery, total: usize) -> AnyView {
     let current = query.order().order;
     let choice = |order: AccountOrder| {
-        NavLink::new(order_label(order), query.with("sort", &AccountSort::from(order).to_string()))
-            .current(order == current)
+        query.link(order_label(order), "sort", &AccountSort::from(order).to_string()).current(order == current)
     };
     let links = AccountOrder::iter().map(choice).collect();
     view! {

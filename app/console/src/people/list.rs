@@ -8,12 +8,12 @@ use postern_identity::users::{AccountOrder, AccountSort, AccountState};
 use postern_web::ui::prelude::*;
 
 use super::filters::{filters, sort_bar};
-use super::list_query::ListQuery;
+use super::list_query::{ListQuery, parameter};
 use super::selection::{self, Preselection};
 use super::{bulk_texts, export};
 use crate::components::{
     AccountStatusBadge, Banner, Column, ConsolePage, Direction, EmptyState, Menu, NavLink, Pager, PersonLink, Place,
-    SCRIPTS, Status, Table, Trigger, names_in_cell, person_url,
+    SCRIPTS, Status, Table, TickedPeople, Trigger, VIEW_FIELD, names_in_cell, person_url,
 };
 use crate::email::LastEmailStatus;
 use crate::end_date::last_moment;
@@ -29,29 +29,44 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
-    let list_query = ListQuery::parse(&query_string());
-    let list = admin.people().list(&list_query.to_account_query(), query("cursor")).await;
+    let submitted = query_string();
+    let requested = query(VIEW_FIELD).unwrap_or_else(|| submitted.clone());
+    let list_query = ListQuery::parse(&requested);
+    let list = admin.people().list(&list_query.to_account_query(), parameter(&requested, "cursor")).await;
     let list = frame.or_show(list)?.unwrap_or_default();
     let groups = admin.groups().list().await?;
-    let view = view(frame, &list_query, &list, &groups, query("select").is_some());
+
+    // A whole list stays selected on its other pages and in another order. With other filters, it would be other people.
+    let is_same_list = query(VIEW_FIELD).is_some() && ListQuery::parse(&submitted).filters() == list_query.filters();
+    let selects_all = parameter(&requested, "select").is_some() || (query("all").is_some() && is_same_list);
+    let ticked = TickedPeople::load(&admin, &submitted).await?;
+    let selected = if selects_all { Preselection::all(&list, ticked) } else { Preselection::People(ticked) };
+
+    let view = view(frame, &list_query, &list, &groups, &selected);
     Ok(Reply::page(t!("console-people"), SCRIPTS, view))
 }
 
-pub fn view(frame: Frame, query: &ListQuery, list: &PeopleList, groups: &[GroupView], selects_all: bool) -> AnyView {
+pub fn view(
+    frame: Frame,
+    query: &ListQuery,
+    list: &PeopleList,
+    groups: &[GroupView],
+    selected: &Preselection,
+) -> AnyView {
     let actions = header_actions(&frame, query);
     let help = (query.help == "role" && frame.has(ManageRoles))
         .then(|| view! { <Banner tone=Tone::Neutral>{t!("console-people-add-administrator")}</Banner> }.into_any());
     let is_unused = frame.totals.people == 0 && !query.is_filtered();
-    let filters = (!is_unused).then(|| filters(query, &list.counts, groups));
     let content = if is_unused {
         let text = t!("console-people-none", "text");
         view! { <EmptyState icon=IconName::User title=t!("console-people-none") text /> }.into_any()
-    } else if list.people.is_empty() {
-        no_match()
     } else {
-        people(&frame, query, list, selects_all)
+        let actions = selection::actions(&frame, &list.people, selected);
+        let checkboxes = (!actions.is_empty()).then_some(selected);
+        let rows = if list.people.is_empty() { no_match() } else { people(&frame, query, list, checkboxes) };
+        selection::form(query, list, &actions, selected, filters(query, &list.counts, groups), rows)
     };
-    view! { <ConsolePage frame title=t!("console-people") actions>{help}{filters}{content}</ConsolePage> }.into_any()
+    view! { <ConsolePage frame title=t!("console-people") actions>{help}{content}</ConsolePage> }.into_any()
 }
 
 fn header_actions(frame: &Frame, query: &ListQuery) -> AnyView {
@@ -65,26 +80,16 @@ fn header_actions(frame: &Frame, query: &ListQuery) -> AnyView {
 }
 
 fn no_match() -> AnyView {
-    view! {
-        <EmptyState icon=IconName::Search title=t!("console-people-no-match")>
-            <ButtonLink label=t!("console-people-no-match", "button") href=PAGE.path() kind=Kind::Quiet />
-        </EmptyState>
-    }
-    .into_any()
+    let everybody = NavLink::new(t!("console-people-no-match", "button"), PAGE.path()).keep_selection();
+    let link = everybody.link(Some(Kind::Quiet.class()));
+    view! { <EmptyState icon=IconName::Search title=t!("console-people-no-match")>{link}</EmptyState> }.into_any()
 }
 
-fn people(frame: &Frame, query: &ListQuery, list: &PeopleList, selects_all: bool) -> AnyView {
-    let actions = selection::actions(frame, &list.people);
-    let selected = match (selects_all, list.people.len() == list.total) {
-        (false, _) => Preselection::Nobody,
-        (true, true) => Preselection::Page,
-        (true, false) => Preselection::AllPages,
-    };
-    let may_act = !actions.is_empty();
-
+/// `selected` is `None` if the operator may not act on anybody.
+fn people(frame: &Frame, query: &ListQuery, list: &PeopleList, selected: Option<&Preselection>) -> AnyView {
     let row = |person: &ListedPerson| {
         let mut cells = cells(person, frame.now);
-        if may_act {
+        if let Some(selected) = selected {
             cells.insert(0, selection::checkbox(&person.account.id, person.account.name(), selected));
             cells.push(row_menu(query, person));
         }
@@ -93,17 +98,12 @@ fn people(frame: &Frame, query: &ListQuery, list: &PeopleList, selects_all: bool
     let rows = list.people.iter().map(row).collect();
 
     let mut columns = columns(query);
-    if may_act {
+    if selected.is_some() {
         columns.insert(0, Column::new(t!("console-people-selection"), Place::Select));
         columns.push(Column::new(t!("console-actions"), Place::Actions));
     }
 
-    let table = view! { {sort_bar(query, list.total)}<Table columns rows />{pager(query, list)} }.into_any();
-    if may_act {
-        selection::form(query, &actions, selected, list.total, table)
-    } else {
-        view! { <div class="people">{table}</div> }.into_any()
-    }
+    view! { {sort_bar(query, list.total)}<Table columns rows />{pager(query, list)} }.into_any()
 }
 
 fn columns(query: &ListQuery) -> Vec<Column> {
@@ -200,5 +200,5 @@ fn pager(query: &ListQuery, list: &PeopleList) -> AnyView {
     };
     let first = (list.offset > 0).then(|| query.with("cursor", ""));
     let next = list.next.as_ref().map(|cursor| NavLink::new(t!("console-next"), query.with("cursor", cursor)));
-    view! { <Pager summary first next /> }.into_any()
+    view! { <Pager summary first next keeps_selection=true /> }.into_any()
 }

@@ -6,7 +6,7 @@ use postern_admin::AccountQuery;
 use postern_identity::users::{AccountOrder, AccountSort};
 use url::form_urlencoded;
 
-use crate::components::{group_url, url};
+use crate::components::{NavLink, PERSON_FIELD, group_url, url};
 use crate::paths;
 
 /// Each member is empty if it is not set.
@@ -26,10 +26,7 @@ pub struct ListQuery {
 impl ListQuery {
     /// Reads a query string, and ignores its other parameters.
     pub fn parse(query: &str) -> Self {
-        let get = |wanted: &str| {
-            let found = form_urlencoded::parse(query.as_bytes()).find(|(name, _)| name == wanted);
-            found.map(|(_, value)| value.trim().to_owned()).unwrap_or_default()
-        };
+        let get = |name: &str| parameter(query, name).map(|value| value.trim().to_owned()).unwrap_or_default();
         Self {
             search: get("search"),
             group: get("group"),
@@ -41,8 +38,13 @@ impl ListQuery {
         }
     }
 
+    /// Returns the values that decide who is in the list.
+    pub fn filters(&self) -> [&str; 4] {
+        [&self.search, &self.group, &self.status, &self.level]
+    }
+
     pub fn is_filtered(&self) -> bool {
-        [&self.search, &self.group, &self.status, &self.level].iter().any(|value| !value.is_empty())
+        self.filters().iter().any(|value| !value.is_empty())
     }
 
     /// Returns the order, which is by name unless another one is set.
@@ -87,6 +89,18 @@ impl ListQuery {
         self.url(paths::PEOPLE, &[(name, value)])
     }
 
+    /// Returns a link to [`Self::with`] that keeps the selection.
+    pub fn link(&self, label: impl Into<String>, name: &str, value: &str) -> NavLink {
+        NavLink::new(label, self.with(name, value)).keep_selection()
+    }
+
+    /// Like [`Self::url`], with these people ticked.
+    pub fn url_with_people(&self, path: impl Display, others: &[(&str, &str)], ids: &[String]) -> String {
+        let mut parameters = others.to_vec();
+        parameters.extend(ids.iter().map(|id| (PERSON_FIELD, id.as_str())));
+        self.url(path, &parameters)
+    }
+
     /// Returns `path` with these parameters, and with `others` in addition or in their place.
     pub fn url(&self, path: impl Display, others: &[(&str, &str)]) -> String {
         let fields = self.fields();
@@ -95,4 +109,10 @@ impl ListQuery {
             kept.map(|(name, value)| (*name, value.as_str())).chain(others.iter().copied()).collect();
         url(path, &parameters)
     }
+}
+
+/// Returns the first value of a parameter in a query string.
+pub fn parameter(query: &str, wanted: &str) -> Option<String> {
+    let found = form_urlencoded::parse(query.as_bytes()).find(|(name, _)| name == wanted);
+    found.map(|(_, value)| value.into_owned())
 }

@@ -14,8 +14,9 @@ use postern_web::ui::samples::{Samples, at};
 
 use super::bulk::{self, Proposal};
 use super::list_query::ListQuery;
+use super::selection::Preselection;
 use super::{bulk_result, import, invite, list, release};
-use crate::components::ConsolePage;
+use crate::components::{ConsolePage, TickedPeople};
 use crate::{Frame, paths};
 
 pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
@@ -23,14 +24,17 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
         samples.add(format!("admin-people{name}"), page, || view(frame(page, role)));
     };
     let admin = Role::Administrator;
+    let nobody = Preselection::People(TickedPeople::default());
     let everybody = ListQuery::default();
     let filtered = ListQuery::parse("search=zed&group=staff&level=2&status=disabled");
 
-    add("", paths::PEOPLE, admin, &|frame| list::view(frame, &everybody, &people(), &groups(), false));
-    add("-all-selected", paths::PEOPLE, Role::HelpDesk, &|frame| list::view(frame, &everybody, &people(), &[], true));
-    add("-read-only", paths::PEOPLE, Role::Auditor, &|frame| list::view(frame, &everybody, &people(), &[], false));
+    add("", paths::PEOPLE, admin, &|frame| list::view(frame, &everybody, &people(), &groups(), &nobody));
+    add("-all-selected", paths::PEOPLE, Role::HelpDesk, &|frame| {
+        list::view(frame, &everybody, &people(), &[], &Preselection::AllPages)
+    });
+    add("-read-only", paths::PEOPLE, Role::Auditor, &|frame| list::view(frame, &everybody, &people(), &[], &nobody));
     add("-no-match", paths::PEOPLE, admin, &|frame| {
-        list::view(frame, &filtered, &PeopleList::default(), &groups(), false)
+        list::view(frame, &filtered, &PeopleList::default(), &groups(), &nobody)
     });
     add("-confirm", paths::BULK_ACTION, admin, &confirmation);
     add("-results", paths::BULK_RESULT, admin, &|frame| {

@@ -1,76 +1,146 @@
-//! Choosing people in the list. The table and the bar of actions are one form, which leads to a confirmation. The
-//! stylesheet shows the bar and counts the checkboxes.
+//! Choosing people in the list. The filters, the table and the bar of actions are one form, and an action leads to a
+//! confirmation. The stylesheet shows the bar and counts the checkboxes.
 
-use postern_admin::{BulkAction, ListedPerson};
+use postern_admin::{AccountSummary, BulkAction, ListedPerson, PeopleList};
 use postern_identity::i18n::{self, SLOT};
 use postern_web::ui::prelude::*;
 use strum::IntoEnumIterator as _;
 
 use super::bulk_texts;
 use super::list_query::ListQuery;
-use crate::components::{Hidden, Menu};
+use crate::components::{Hidden, Menu, NavLink, PERSON_FIELD, TickedPeople};
 use crate::{Frame, paths};
 
 /// How many actions have a button of their own on a wide screen.
 const PROMINENT_ACTIONS: usize = 3;
 
+const BAR_ID: &str = "bulk-actions";
+
 /// Who is selected when the page loads.
-#[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Preselection {
-    Nobody,
-    /// Everybody in a list that fits on one page. Single people can be deselected.
-    Page,
-    /// Everybody in a longer list.
+    People(TickedPeople),
+    /// Everybody in a list that is too long to tick.
     AllPages,
 }
 
+impl Preselection {
+    /// Selects everybody in a list. If it fits on one page, they join `ticked`, and single people can be deselected.
+    pub fn all(list: &PeopleList, mut ticked: TickedPeople) -> Self {
+        if list.people.len() < list.total || ticked.is_full() {
+            return Self::AllPages;
+        }
+
+        for ListedPerson { account, .. } in &list.people {
+            if !ticked.contains(&account.id) {
+                ticked.0.push(account.clone());
+            }
+        }
+        Self::People(ticked)
+    }
+
+    fn people(&self) -> &[AccountSummary] {
+        match self {
+            Self::People(ticked) => &ticked.0,
+            Self::AllPages => &[],
+        }
+    }
+}
+
 /// Returns the actions that the operator may use on a list that shows these people.
-pub fn actions(frame: &Frame, people: &[ListedPerson]) -> Vec<BulkAction> {
-    let has_joiners = people.iter().any(|it| it.account.directory.is_some() || it.account.has_unsent_invitation);
+pub fn actions(frame: &Frame, people: &[ListedPerson], selected: &Preselection) -> Vec<BulkAction> {
+    let mut accounts = people.iter().map(|person| &person.account).chain(selected.people());
+    let has_joiners = accounts.any(|account| account.directory.is_some() || account.has_unsent_invitation);
     let is_useful = |action: &BulkAction| *action != BulkAction::SendInvitation || has_joiners;
     BulkAction::iter().filter(|action| frame.has(action.permission())).filter(is_useful).collect()
 }
 
-pub fn checkbox(id: &str, name: &str, selected: Preselection) -> AnyView {
+pub fn checkbox(id: &str, name: &str, selected: &Preselection) -> AnyView {
+    let (checked, disabled) = match selected {
+        Preselection::People(ticked) if ticked.contains(id) => (true, false),
+        Preselection::People(ticked) => (false, ticked.is_full()),
+        Preselection::AllPages => (true, true),
+    };
     view! {
         <label>
             <input
                 type="checkbox"
-                name="person"
+                name=PERSON_FIELD
                 value=id.to_owned()
                 aria-label=t!("console-people-select", name = name)
-                checked={selected != Preselection::Nobody}
-                disabled={selected == Preselection::AllPages}
+                checked=checked
+                disabled=disabled
             />
         </label>
+        {skip_link()}
     }
     .into_any()
 }
 
-/// Puts `list`, which has `total` people on all its pages, into the form.
-pub fn form(query: &ListQuery, actions: &[BulkAction], selected: Preselection, total: usize, list: AnyView) -> AnyView {
+/// Leads the keyboard past the remaining rows. The bar has to follow them, because a CSS counter counts them.
+fn skip_link() -> AnyView {
+    let href = format!("#{BAR_ID}");
+    view! { <a class="skip-rows" href=href>{t!("console-people-skip-to-actions")}</a> }.into_any()
+}
+
+/// Puts the filters and the rows of `list` into the form.
+pub fn form(
+    query: &ListQuery,
+    list: &PeopleList,
+    actions: &[BulkAction],
+    selected: &Preselection,
+    filters: AnyView,
+    rows: AnyView,
+) -> AnyView {
     let mut fields = query.fields();
-    fields.extend((selected == Preselection::AllPages).then(|| ("all", "yes".to_owned())));
-    let select_all = (selected == Preselection::Nobody).then(|| {
-        view! { <a href=query.with("select", "all")>{t!("console-people-select-all", count = i18n::number(total))}</a> }
-    });
+    fields.retain(|(name, _)| *name != "search");
+    let unlisted = match selected {
+        Preselection::People(ticked) => ticked.unlisted(|id| list.people.iter().any(|it| it.account.id == id)),
+        Preselection::AllPages => {
+            fields.push(("all", "yes".to_owned()));
+            None
+        }
+    };
+
+    let bar = (!actions.is_empty()).then(|| bar(query, list, actions, selected));
+    let skip = bar.is_some().then(skip_link);
     view! {
-        <form method="get" action=paths::BULK_ACTION.path() class="people" novalidate=true>
+        <form method="get" action=paths::PEOPLE.path() class="people" novalidate=true>
             <Hidden fields />
-            {list}
-            <div class="bulk-bar" role="group" aria-label=t!("console-people-selection")>
-                {count(selected, total)}
-                {select_all}
-                {buttons(actions)}
-                {clear_button(query, selected)}
-            </div>
+            <div>{filters}{skip}</div>
+            {unlisted}
+            {rows}
+            {bar}
         </form>
     }
     .into_any()
 }
 
-fn count(selected: Preselection, total: usize) -> AnyView {
-    if selected == Preselection::AllPages {
+fn bar(query: &ListQuery, list: &PeopleList, actions: &[BulkAction], selected: &Preselection) -> AnyView {
+    view! {
+        <div class="bulk-bar" id=BAR_ID tabindex="-1" role="group" aria-label=t!("console-people-selection")>
+            {count(selected, list.total)}
+            {select_all(query, list, selected)}
+            {buttons(actions)}
+            {clear_button(query, selected)}
+        </div>
+    }
+    .into_any()
+}
+
+fn select_all(query: &ListQuery, list: &PeopleList, selected: &Preselection) -> Option<AnyView> {
+    let Preselection::People(ticked) = selected else { return None };
+    if list.people.iter().filter(|person| ticked.contains(&person.account.id)).count() == list.total {
+        return None;
+    }
+
+    let label = t!("console-people-select-all", count = i18n::number(list.total));
+    let link = NavLink::new(label, query.with("select", "all"));
+    // Ticks on this page are a part of all. Earlier ones may be outside the list.
+    Some(NavLink { keeps_selection: !ticked.0.is_empty(), ..link }.link(None))
+}
+
+fn count(selected: &Preselection, total: usize) -> AnyView {
+    if matches!(selected, Preselection::AllPages) {
         return view! { <p>{t!("console-people-selected", count = i18n::number(total))}</p> }.into_any();
     }
     let [before, after] = i18n::split_at_slot(&t!("console-people-selected", count = SLOT));
@@ -80,7 +150,8 @@ fn count(selected: Preselection, total: usize) -> AnyView {
 fn buttons(actions: &[BulkAction]) -> AnyView {
     let buttons = |actions: &[BulkAction]| {
         let button = |action: &BulkAction| {
-            view! { <button type="submit" name="action" value=action.name()>{bulk_texts::label(*action)}</button> }
+            let label = bulk_texts::label(*action);
+            view! { <button type="submit" formaction=paths::BULK_ACTION.path() name="action" value=action.name()>{label}</button> }
         };
         actions.iter().map(button).collect_view().into_any()
     };
@@ -95,10 +166,10 @@ fn buttons(actions: &[BulkAction]) -> AnyView {
     .into_any()
 }
 
-fn clear_button(query: &ListQuery, selected: Preselection) -> AnyView {
+fn clear_button(query: &ListQuery, selected: &Preselection) -> AnyView {
     let label = t!("console-people-clear-selection");
     let icon = view! { <Icon name=IconName::Close /> };
-    if selected == Preselection::Nobody {
+    if matches!(selected, Preselection::People(ticked) if ticked.0.is_empty()) {
         view! { <button type="reset" class="icon-button" aria-label=label>{icon}</button> }.into_any()
     } else {
         view! { <a class="icon-button" href=query.with("select", "") aria-label=label>{icon}</a> }.into_any()

@@ -1,0 +1,91 @@
+//! People who stay ticked while a list is searched, filtered, sorted and paged.
+//!
+//! The list and its controls are one `GET` form, so the selection is in the URL. It needs no script, belongs to one tab,
+//! and does not expire.
+
+use postern_admin::{AccountSummary, Administration, Result};
+use postern_identity::search::fold;
+use postern_web::ui::prelude::*;
+use url::form_urlencoded;
+
+use super::forms::{CheckboxChip, Fieldset};
+
+/// The name of the checkboxes.
+pub const PERSON_FIELD: &str = "person";
+
+/// The name of a [`view_button`].
+pub const VIEW_FIELD: &str = "view";
+
+/// With this many people ticked, a page offers no more. One page adds up to 50, each takes 30 bytes, and a URL can have
+/// 8,000.
+const FULL_SELECTION: usize = 150;
+
+/// Returns the ids of the people who are ticked in a query string.
+pub fn ticked_ids(query: &str) -> Vec<String> {
+    let fields = form_urlencoded::parse(query.as_bytes()).filter(|(name, _)| name == PERSON_FIELD);
+    fields.map(|(_, id)| id.into_owned()).collect()
+}
+
+/// The people who are ticked when a page loads.
+#[derive(Clone, Default)]
+pub struct TickedPeople(pub Vec<AccountSummary>);
+
+impl TickedPeople {
+    /// Loads the people who are ticked in a query string, and still exist.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read accounts.
+    pub async fn load(admin: &Administration, query: &str) -> Result<Self> {
+        let mut ids = ticked_ids(query);
+        if ids.is_empty() {
+            return Ok(Self::default());
+        }
+        ids.sort();
+        ids.dedup();
+
+        let mut people = admin.inspection().account_summaries(&ids).await?;
+        people.sort_by_cached_key(|person| fold(person.name()).into_owned());
+        Ok(Self(people))
+    }
+
+    pub fn ids(&self) -> Vec<String> {
+        self.0.iter().map(|person| person.id.clone()).collect()
+    }
+
+    pub fn contains(&self, id: &str) -> bool {
+        self.0.iter().any(|person| person.id == id)
+    }
+
+    pub fn is_full(&self) -> bool {
+        self.0.len() >= FULL_SELECTION
+    }
+
+    /// Returns checkboxes for those whom the page does not list, if there are any.
+    pub fn unlisted(&self, is_listed: impl Fn(&str) -> bool) -> Option<AnyView> {
+        let chip = |person: &AccountSummary| {
+            let value = person.id.clone();
+            let label = person.name().to_owned();
+            view! { <CheckboxChip name=PERSON_FIELD value label checked=true /> }.into_any()
+        };
+        let chips: Vec<_> = self.0.iter().filter(|person| !is_listed(&person.id)).map(chip).collect();
+        if chips.is_empty() {
+            return None;
+        }
+
+        let legend = t!("console-people-selected-earlier");
+        let hint = self.is_full().then(|| t!("console-people-selection-full"));
+        Some(
+            view! { <div class="ticked-people"><Fieldset legend nostrip:hint=hint>{chips}</Fieldset></div> }.into_any(),
+        )
+    }
+}
+
+/// A link would drop the ticks, so while there are any, the stylesheet shows this button in place of the link before it.
+/// It submits the link's query string with them.
+pub fn view_button(href: &str, class: Option<&'static str>, is_current: bool, content: AnyView) -> AnyView {
+    let value = href.split_once('?').map_or("", |(_, query)| query).to_owned();
+    let current = is_current.then_some("true");
+    view! { <button type="submit" class=class name=VIEW_FIELD value=value aria-current=current>{content}</button> }
+        .into_any()
+}
