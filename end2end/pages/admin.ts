@@ -60,12 +60,14 @@ export class Admin extends BasePage {
 
   /** Submits the page's search form. */
   async filter(fields: Fields) {
-    await this.submitForm(this.page.locator('main form[method="get"]').first(), fields);
+    const form = this.page.locator('main form[method="get"], main form:has([role="search"])').first();
+    await this.submitForm(form, fields, 'button[type="submit"]');
   }
 
-  async submitForm(form: Locator, fields: Fields = {}) {
+  /** Fills in a form and presses its first `button`, by default not that of a search inside it. */
+  async submitForm(form: Locator, fields: Fields = {}, button = 'button[type="submit"]:not(div.search > *)') {
     for (const [name, value] of Object.entries(fields)) await this.enter(form, name, value);
-    await this.navigate(() => form.locator('button[type="submit"]:visible').first().click());
+    await this.navigate(() => form.locator(`${button}:visible`).first().click());
   }
 
   private async enter(form: Locator, name: string, value: Fields[string]) {

@@ -8,7 +8,7 @@ use postern_web::ui::prelude::*;
 
 use super::page::{address, parents};
 use crate::components::{
-    Banner, Columns, ConsolePage, Hidden, Panel, PersonPicker, SCRIPTS, Search, describe_verdict, find_people,
+    Banner, Columns, ConsolePage, Hidden, Panel, PeopleSearch, PersonPicker, SCRIPTS, describe_verdict, find_people,
     person_url,
 };
 use crate::{Frame, load, paths, requested_id};
@@ -77,20 +77,18 @@ pub fn view(frame: Frame, Check { application, search, people, url, answer }: Ch
     let banner = answer.as_ref().map(banner);
     let chosen: Vec<_> = answer.iter().map(|answer| answer.id.clone()).collect();
     let side = answer.filter(|answer| !answer.claims.is_empty()).map(|answer| claims_panel(answer.claims)).into_any();
-    let hidden = vec![("id", application.id.clone()), ("url", url.clone().unwrap_or_default())];
-    let search_field =
-        view! { <Search page=PAGE label=t!("console-search-people") value=search.clone() hidden /> }.into_any();
-    let form = form(vec![("id", application.id), ("search", search)], people, chosen, url);
+    let form = form(application.id, search, people, chosen, url);
     view! {
         <ConsolePage frame title=t!("console-app-check") parents lede>
             {banner}
-            <Columns side><Panel is_padded=true>{search_field}{form}</Panel></Columns>
+            <Columns side><Panel is_padded=true>{form}</Panel></Columns>
         </ConsolePage>
     }
     .into_any()
 }
 
-fn form(fields: Vec<(&'static str, String)>, people: AccountPage, chosen: Vec<String>, url: Option<String>) -> AnyView {
+fn form(id: String, search: String, people: AccountPage, chosen: Vec<String>, url: Option<String>) -> AnyView {
+    let fields = vec![("id", id)];
     let url = url.map(|value| {
         let label = t!("console-app-check", "url");
         view! { <TextField name="url" label value mono=true maxlength=2048 autocomplete="off" /> }
@@ -98,6 +96,7 @@ fn form(fields: Vec<(&'static str, String)>, people: AccountPage, chosen: Vec<St
     view! {
         <form method="get" action=PAGE.path() class="form" novalidate=true>
             <Hidden fields />
+            <PeopleSearch value=search />
             <PersonPicker name="person" legend=t!("console-person") people chosen />
             {url}
             <div class="actions"><Submit label=t!("console-check") /></div>

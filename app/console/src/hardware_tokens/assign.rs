@@ -8,7 +8,7 @@ use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_web::ui::prelude::*;
 
 use crate::components::{
-    ConsolePage, EmptyState, Filters, Form, Panel, PersonPicker, SCRIPTS, Search, Select, find_people,
+    ConsolePage, EmptyState, Filters, Form, Panel, PeopleSearch, PersonPicker, SCRIPTS, Select, find_people, url,
 };
 use crate::{Frame, action_summary, authorize, describe_account, done, load, paths};
 
@@ -26,7 +26,7 @@ pub struct Choices {
 pub fn routes() -> Routes {
     Routes::new()
         .page(PAGE, || load(PAGE, load_page))
-        .form::<Assign>(PAGE, &[field!(Assign.serial), field!(Assign.account)])
+        .form::<Assign>(PAGE, &[field!(Assign.serial), field!(Assign.account), field!(Assign.search)])
         .with_summary(summarize)
 }
 
@@ -43,9 +43,15 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     Ok(Reply::page(t!("console-assign-token"), SCRIPTS, view(frame, choices)))
 }
 
+/// The search is a part of the form, so that it keeps the token. `find` is its button.
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/assign", protocol = HtmlForm)]
-async fn assign(serial: Input, account: Input) -> UiResult {
+async fn assign(serial: Input, account: Input, search: Input, find: Input) -> UiResult {
     let admin = authorize().await?;
+    if find.is_checked() {
+        let query = url("", &[("id", serial.text()), ("search", search.text())]);
+        return Ok(Reply::redirect(PAGE).with_query(query.trim_start_matches('?')));
+    }
+
     admin.operator().require(SupportAccounts)?;
     let person = admin.inspection().account(&account.optional().ok_or(HardwareTokenRefusal::NobodyChosen)?).await?;
     let serial = serial.optional().ok_or_else(|| RequestRefusal::invalid("serial"))?;
@@ -84,8 +90,8 @@ fn form(frame: &Frame, Choices { tokens, serial, search, people }: Choices) -> A
     let out_of_reach = people.items.iter().filter(|person| !frame.may_change(person.role.is_some(), SupportAccounts));
     let unavailable = out_of_reach.map(|person| (person.id.clone(), t!("console-people-status", "has-role"))).collect();
     let chosen = if let [only] = people.items.as_slice() { vec![only.id.clone()] } else { Vec::new() };
-    let hidden = vec![("id", serial.clone())];
     let fields = view! {
+        <Filters><PeopleSearch value=search button=field!(Assign.find) /></Filters>
         <PersonPicker name=field!(Assign.account) legend=t!("console-person") people chosen unavailable />
         {token_field(tokens, serial)}
         <p class="quiet">{t!("console-assign-token", "text")}</p>
@@ -94,7 +100,6 @@ fn form(frame: &Frame, Choices { tokens, serial, search, people }: Choices) -> A
     let cancel = paths::HARDWARE_TOKENS.path();
     view! {
         <Panel is_narrow=true is_padded=true>
-            <Filters><Search page=PAGE label=t!("console-search-people") value=search hidden /></Filters>
             <Form action=Assign::PATH label=t!("console-assign-token") cancel>{fields}</Form>
         </Panel>
     }
