@@ -83,7 +83,7 @@ export class List {
 
   /** @param {string} term */
   search(term) {
-    this.#term = term.trim().toLowerCase();
+    this.#term = term.trim();
     this.#filter();
   }
 

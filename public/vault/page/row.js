@@ -1,5 +1,6 @@
 // @ts-check
 /** A row of the list, which shows one entry. */
+import { contains } from "../../search/match.js";
 import { step } from "../code.js";
 import { query } from "./dom.js";
 import { interpolate } from "./messages.js";
@@ -53,10 +54,10 @@ export class Row {
     return nameOf(this.entry, this.#labels);
   }
 
-  /** @param {string} term in lower case */
+  /** @param {string} term */
   matches(term) {
     const { otp } = this.entry;
-    return `${otp?.issuer ?? ""}\n${otp?.account ?? ""}`.toLowerCase().includes(term);
+    return contains(`${otp?.issuer ?? ""}\n${otp?.account ?? ""}`, term);
   }
 
   /**

@@ -13,7 +13,7 @@ use crate::refusal::explain;
 use crate::{Frame, paths};
 
 /// The scripts of every page.
-pub const SCRIPTS: &[&str] = &["copy.js", "filter.js"];
+pub const SCRIPTS: &[&str] = &["copy.js", "search/filter.js"];
 
 /// One of several links that switch what a page shows: a tab, a filter chip or an entry of a menu.
 #[derive(Clone, Debug, Default)]

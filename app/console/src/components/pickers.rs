@@ -60,7 +60,7 @@ fn fixed_chip(name: String) -> AnyView {
     .into_any()
 }
 
-/// The search field needs `filter.js`. Without it, the browser's own search finds a group.
+/// The search field needs `search/filter.js`. Without it, the browser's own search finds a group.
 fn more_groups(chips: Vec<AnyView>) -> AnyView {
     let label = t!("console-search-groups");
     view! {

@@ -1,15 +1,15 @@
 // @ts-check
 /** Search fields that hide the options after them that do not match. */
+import { contains } from "./match.js";
 
 function start() {
   for (const field of document.querySelectorAll("input[data-filter]")) {
     if (!(field instanceof HTMLInputElement)) continue;
     const options = [...(field.nextElementSibling?.children ?? [])];
     field.addEventListener("input", () => {
-      const wanted = field.value.trim().toLowerCase();
       for (const option of options) {
         const input = option.querySelector("input");
-        const isShown = input?.checked || input?.value.toLowerCase().includes(wanted);
+        const isShown = input?.checked || contains(input?.value ?? "", field.value);
         option.toggleAttribute("hidden", !isShown);
       }
     });
