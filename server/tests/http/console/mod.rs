@@ -7,6 +7,7 @@ mod audit;
 mod directory;
 mod email;
 mod groups;
+mod kept_input;
 mod overview;
 mod people;
 mod person;

@@ -55,6 +55,18 @@ async fn links_of_the_list_keep_its_filters_and_order() {
 }
 
 #[tokio::test]
+async fn search_and_order_ignore_accents() {
+    let (app, mut browser) = portal(Role::Auditor).await;
+    import(&app, "email,name\np1@example.org,José García\np2@example.org,Émile Durand\np3@example.org,Zoe Young").await;
+
+    let page = browser.open("/admin/people?status=invited").await;
+    assert_eq!(page.texts(NAMES), ["Émile Durand", "José García", "Zoe Young"]);
+    assert_eq!(browser.open("/admin/people?search=garcia").await.texts(NAMES), ["José García"]);
+    assert_eq!(browser.open("/admin/people?search=ZO%C3%8B").await.texts(NAMES), ["Zoe Young"]);
+    assert!(browser.open("/admin/audit?search=garcia").await.texts("main a").concat().contains("José García"));
+}
+
+#[tokio::test]
 async fn invalid_filter_is_named_on_the_list() {
     let (_app, mut browser) = portal(Role::Auditor).await;
     for (name, value) in [("status", "x"), ("level", "4"), ("sort", "--name"), ("group", "x"), ("cursor", "x")] {

@@ -1,0 +1,99 @@
+//! Nothing that was typed or ticked is lost.
+
+use postern_admin::AccountQuery;
+use postern_core::model::{Language, Role};
+use testkit::account::ADA;
+use testkit::app::{Backend, TestApp};
+use testkit::browser::Browser;
+
+use crate::admin::roles::operator;
+
+const DETAILS: &str = "/forms/admin/person/details";
+const JOSE: &str = "jose@example.org";
+
+/// Returns a portal that has invited the people in a CSV file, and the browser of its administrator.
+async fn portal(file: &str) -> (TestApp, Browser) {
+    let app = TestApp::open(Backend::Embedded).await;
+    let browser = operator(&app, Some(Role::Administrator)).await;
+    app.services().admin.invitations().import(file, &[], Language::English).await.expect("invitations");
+    (app, browser)
+}
+
+async fn id_of(app: &TestApp, account: &str) -> String {
+    app.services().admin.inspection().account(&account).await.expect("an account").id
+}
+
+async fn name_of(app: &TestApp, account: &str) -> Option<String> {
+    app.services().admin.inspection().account(&account).await.expect("an account").display_name
+}
+
+#[tokio::test]
+async fn name_and_address_are_saved_together_or_both_shown_again() {
+    let (app, mut browser) = portal(JOSE).await;
+    let page = browser.open(&format!("/admin/people/person/edit?id={}", id_of(&app, JOSE).await)).await;
+
+    let page = browser.submit(&page, DETAILS, &[("name", "José"), ("address", ADA)]).await;
+    assert_eq!(page.attributes("#name, #address", "value"), ["José", ADA]);
+    assert_eq!(page.attributes("[aria-invalid]", "name"), ["address"]);
+    assert_eq!(name_of(&app, JOSE).await, None);
+
+    browser.submit(&page, DETAILS, &[("name", "José"), ("address", "new@example.org")]).await;
+    assert_eq!(name_of(&app, "new@example.org").await.as_deref(), Some("José"));
+}
+
+#[tokio::test]
+async fn untouched_name_does_not_undo_a_rename_in_another_tab() {
+    let (app, mut browser) = portal("email,name\njose@example.org,Jose").await;
+    let page = browser.open(&format!("/admin/people/person/edit?id={}", id_of(&app, JOSE).await)).await;
+    app.services().admin.accounts().set_display_name(&JOSE, "José").await.expect("a name");
+
+    browser.submit(&page, DETAILS, &[("name", "Jose"), ("address", "new@example.org")]).await;
+    assert_eq!(name_of(&app, "new@example.org").await.as_deref(), Some("José"));
+}
+
+#[tokio::test]
+async fn too_many_groups_are_all_still_ticked_after_the_refusal() {
+    let groups: Vec<String> = (10..50).map(|number| format!("team-{number}")).collect();
+    let file = format!("email,groups\n{JOSE},{}\nzoe@example.org,{}", groups[..20].join(";"), groups[20..].join(";"));
+    let (app, mut browser) = portal(&file).await;
+    let id = id_of(&app, JOSE).await;
+
+    let mut fields = vec![("id", id.as_str())];
+    fields.extend(groups.iter().map(|name| ("group", name.as_str())));
+    let response = browser.post_form("/forms/admin/person/groups", &fields).await;
+    assert_eq!(browser.follow(response).await.attributes("[name=group][checked]", "value"), groups);
+}
+
+#[tokio::test]
+async fn selection_stops_growing_before_its_url_is_too_long() {
+    let file: Vec<String> = (0..199).map(|number| format!("person{number}@example.org")).collect();
+    let (app, mut browser) = portal(&file.join("\n")).await;
+    let invited = AccountQuery { status: Some("invited".into()), ..AccountQuery::default() };
+    let mut ticks = Vec::new();
+    let mut cursor = None;
+    for _ in 0..4 {
+        let page = app.services().admin.inspection().accounts(&invited, cursor).await.expect("accounts");
+        ticks.extend(page.items.iter().map(|person| format!("person={}", person.id)));
+        cursor = page.next;
+    }
+
+    for (count, offered) in [(149, 1), (150, 0)] {
+        let page = browser.open(&format!("/admin/people?status=active&{}", ticks[..count].join("&"))).await;
+        assert_eq!(page.attributes("[name=person][checked]", "value").len(), count);
+        assert_eq!(page.attributes("[name=person]:not([checked], [disabled])", "value").len(), offered);
+        assert_eq!(page.text().contains("The selection is full."), offered == 0);
+    }
+
+    let confirmation = format!("/admin/people/change?action=disable&{}", ticks.join("&"));
+    browser.open(&confirmation).await.page(200, "Disable 199 people?");
+    assert_eq!(app.browser().open(&confirmation).await.status, 200, "the sign-in page");
+}
+
+#[tokio::test]
+async fn whole_list_stays_selected_in_another_order_but_not_with_other_filters() {
+    let (_app, mut browser) = portal(JOSE).await;
+    for (control, ticked) in [("view=sort%3Daddress", 2), ("view=status%3Dinvited", 0), ("search=jose", 0)] {
+        let page = browser.open(&format!("/admin/people?all=yes&{control}")).await;
+        assert_eq!(page.attributes("[name=person][checked]", "value").len(), ticked, "{control}");
+    }
+}
