@@ -314,18 +314,32 @@ def accounts(*arguments: str):
     return json.loads(subprocess.run(command, env={}, check=True, capture_output=True).stdout)
 
 
-@functools.cache
-def admin_token() -> dict[str, str]:
-    """Creates an administrator, and returns the header with a token that has all scopes."""
+def session_with_role(role: str) -> dict:
+    """Creates an account with a role, and returns the cookies of a session that its key has proved."""
     assertion = key_assertion(signed_in=True)
     account = accounts("show", next(reversed(inboxes)))
     fingerprint = next(factor["fingerprint"] for factor in account["factors"] if factor["fingerprint"])
-    accounts("role", "grant", account["id"], "administrator", "--key", fingerprint)
+    accounts("role", "grant", account["id"], role, "--key", fingerprint)
     call("PUT", "/security-keys/authentication", assertion.body, cookies=assertion.cookies)
+    return assertion.cookies
+
+
+@fixture("POST /security-keys/{id}/role-confirmation")
+def spare_key():
+    cookies = session_with_role("auditor")
+    options = call("POST", "/security-keys/registration", {}, cookies=cookies)["publicKey"]
+    registered = call("PUT", "/security-keys/registration", Authenticator(ORIGIN).create(options), cookies=cookies)
+    return Fixture(cookies, path={"id": registered["id"]})
+
+
+@functools.cache
+def admin_token() -> dict[str, str]:
+    """Creates an administrator, and returns the header with a token that has all scopes."""
+    cookies = session_with_role("administrator")
     scopes = ["accounts:read", "accounts:support", "accounts:manage", "applications:manage", "roles:manage", "audit:read"]
     form = {"name": "Fuzzer", "days": "1", "scope": scopes}
     url, headers = f"{ORIGIN}/forms/admin/api-tokens/create", {"Origin": ORIGIN}
-    page = requests.post(url, data=form, headers=headers, cookies=assertion.cookies, timeout=TIMEOUT_SECONDS)
+    page = requests.post(url, data=form, headers=headers, cookies=cookies, timeout=TIMEOUT_SECONDS)
     return {"Authorization": "Bearer " + re.search(r'id="secret"[^>]*>([^<]+)', page.text)[1]}
 
 

@@ -37,6 +37,46 @@ export async function fillSecurityPage(company: Company): Promise<Employee> {
 }
 
 export const companyScenarios: Record<string, CompanyScenario> = {
+  async "another device"(company, checkpoint) {
+    company.addApplications("Wiki");
+    const laptop = await company.join(CARMEN);
+    await laptop.addNewKey(KINDS["this device"]);
+    await laptop.saveCodes();
+    await checkpoint(laptop.page, "another-device-suggested");
+    await laptop.at("/account/add/device").open();
+    await checkpoint(laptop.page, "another-device");
+
+    const phone = await company.newBrowser(CARMEN, PHONE);
+    await phone.signInByEmail(CARMEN.address);
+    await checkpoint(phone.page, "another-device-sign-in");
+    await phone.signIn.second.chooseMethod("Recovery code");
+    await phone.signIn.second.type(laptop.firstCodes[0] ?? "");
+    await checkpoint(phone.page, "another-device-nothing-lost");
+  },
+
+  async "spare key"(company, checkpoint) {
+    const [ada, laptop] = await company.appointAdministratorWithKey();
+    const { page, account } = ada;
+    await laptop.setUserPresent(false);
+    await ada.addMethod.open();
+    const spare = await ada.addNewKey(KINDS["a USB key with a PIN"]);
+    const offer = ada.at(page.url());
+    await page.locator("main summary").click();
+    await checkpoint(page, "spare-key-offer");
+    await ada.at("/account/security").open();
+    await page.locator("#factors summary").last().click();
+    await checkpoint(page, "spare-key-security");
+
+    await account.signOut();
+    await ada.signIn.press("Sign in with a passkey");
+    await ada.admin.open();
+    await checkpoint(page, "spare-key-step-up");
+    await offer.open();
+    await laptop.useInsteadOf(spare);
+    await offer.navigate(() => page.locator(".ceremony button").click());
+    await checkpoint(page, "spare-key-confirmed");
+  },
+
   async "invitation"(company, checkpoint) {
     company.addApplications("Chat", "Expenses", "Files", "Wiki");
     const link = await company.inviteInConsole(ZOE);

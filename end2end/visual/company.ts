@@ -186,13 +186,19 @@ export class Company {
 
   /** Makes Ada an administrator with an approved passkey. */
   async appointAdministrator(): Promise<Employee> {
+    const [administrator] = await this.appointAdministratorWithKey();
+    return administrator;
+  }
+
+  /** Like `appointAdministrator`, and also returns her passkey. */
+  async appointAdministratorWithKey(): Promise<[Employee, SecurityKey]> {
     const administrator = await this.join(ADMINISTRATOR);
     const { admin } = administrator;
-    await administrator.addNewKey(KINDS["this device"]);
+    const key = await administrator.addNewKey(KINDS["this device"]);
     this.portal.accounts("role", "grant", ADMINISTRATOR.address, "administrator");
     await admin.open();
     this.portal.accounts("approve-key", ADMINISTRATOR.address, await admin.keyFingerprint.innerText());
-    return administrator;
+    return [administrator, key];
   }
 
   /** Lets a new administrator invite a person in the console. Returns the link in the email. */
