@@ -60,6 +60,10 @@ export const personScenarios: Record<string, ConsoleScenario> = {
     await checkpoint("console-person-edit-refused");
     await admin.go(`/people/person/role?id=amir@example.org`);
     await checkpoint("console-person-role");
+    admin.company.portal.accounts("set-end-date", "amir@example.org", "2099-03-31");
+    await admin.go(`/people/person/end-date?id=amir@example.org`);
+    await admin.submit("person/end-date", { end_date: "2001-01-01" });
+    await checkpoint("console-person-end-date-refused");
     await admin.go(`/people/person/approve-key?id=amir@example.org`);
     await admin.submit("person/approve-key", { fingerprint: "1A2B-3C4D" });
     await checkpoint("console-person-key-refused");

@@ -5,6 +5,7 @@ mod authentication;
 mod bulk_actions;
 mod diagnosis;
 mod email;
+mod end_dates;
 mod expiry_notices;
 mod help_desk;
 mod invitations;

@@ -230,3 +230,17 @@ async fn last_administrator_whose_entry_says_so_is_disabled_and_reported_until_t
     operator(&app, BOB, Role::Administrator).await;
     assert_eq!(problems(&app.sync_directory().await), []);
 }
+
+#[tokio::test]
+async fn entry_that_returns_after_the_end_date_enables_nobody() {
+    let app = TestApp::open().await;
+    email_account(&app).await;
+    let directory = follow_ada_and_bob(&app).await;
+    app.portal.admin.accounts().set_end_date(&ADA, Some(app.now() + HOUR)).await.done();
+    set_disabled(&app, &directory, "ada", true).await;
+
+    app.advance(HOUR);
+    set_disabled(&app, &directory, "ada", false).await;
+
+    assert!(is_disabled(&app, ADA).await);
+}

@@ -6,7 +6,7 @@ use proptest::sample::Index;
 
 use super::event::{Action, Actor, Event, Threat};
 use super::model::{Device, GROUP, Model, Status};
-use crate::harness::accounts::{HOUR, MINUTE, STEP_UP_WINDOW};
+use crate::harness::accounts::{HOUR, MILLISECOND, MINUTE, STEP_UP_WINDOW};
 use crate::harness::oidc::accepted;
 use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{CookieJar, ResultExt};
@@ -64,6 +64,10 @@ impl Model {
         self.revoke_access();
         self.expect_logouts_everywhere();
         self.check_grants().await;
+        self.expect_no_sign_in(index).await;
+    }
+
+    async fn expect_no_sign_in(&mut self, index: Index) {
         let sessions = self.sessions.len();
         for actor in [Actor::Owner, Actor::Attacker] {
             for action in [Action::SignIn, Action::SignInWithPasskey, Action::SignUpWithFormerAddress] {
@@ -72,6 +76,27 @@ impl Model {
             }
         }
         assert_eq!(self.sessions.len(), sessions, "G6: somebody signed in to a disabled account");
+    }
+
+    /// Lets an end date pass, removes it and enables the account. The last administrator gets none.
+    async fn pass_end_date(&mut self, index: Index) -> Option<()> {
+        let accounts = self.app.portal.admin.accounts();
+        let address = self.mail_address();
+        accounts.set_end_date(&address, Some(self.app.now() + MILLISECOND)).await.ok()?;
+        self.app.advance(MILLISECOND);
+
+        self.revoke_access();
+        self.check_invariants().await;
+        self.expect_no_sign_in(index).await;
+
+        if index.index(2) == 0 {
+            self.app.portal.upkeep.disable_ended_accounts().await.expect("a store");
+        }
+        accounts.set_end_date(&address, None).await.done();
+        self.expect_logouts_everywhere();
+        self.check_grants().await;
+        accounts.enable(&address).await.done();
+        Some(())
     }
 
     /// Gives the attacker the owner's cookies, once her last proof is too old for a change.
@@ -139,6 +164,7 @@ impl Model {
                 self.expect_disabled(index).await;
                 portal.admin.accounts().enable(&address).await.done();
             }
+            Event::EndDatePasses => Box::pin(self.pass_end_date(index)).await?,
             Event::OperatorGrantsRole => {
                 self.grant_role(index).await?;
                 self.change(Actor::Owner, Action::CreateAdminToken, index).await?;

@@ -77,6 +77,8 @@ pub enum Event {
     OperatorSetsAddress,
     /// Disables the account, lets both actors try to get in, and enables it again.
     OperatorDisables,
+    /// The same by an end date, with or without the upkeep.
+    EndDatePasses,
     OperatorGrantsRole,
     OperatorRevokesRole,
     /// Removes the account from its group, or adds it again.
@@ -254,7 +256,7 @@ const SCENARIOS: [Action; 6] = [
     Action::ChangeInConsole,
 ];
 
-const ENVIRONMENT: [(Event, u32); 42] = [
+const ENVIRONMENT: [(Event, u32); 43] = [
     (Event::Wait(Duration::from_mins(11)), 3),
     (Event::Wait(Duration::from_mins(65)), 3),
     (Event::Wait(Duration::from_hours(6 * 24)), 3),
@@ -267,6 +269,7 @@ const ENVIRONMENT: [(Event, u32); 42] = [
     (Event::OperatorOpensEnrolmentWindow, 2),
     (Event::OperatorSetsAddress, 3),
     (Event::OperatorDisables, 3),
+    (Event::EndDatePasses, 3),
     (Event::OperatorGrantsRole, 8),
     (Event::OperatorRevokesRole, 3),
     (Event::OperatorChangesGroup, 5),

@@ -38,6 +38,7 @@ const PAGES: &[(&str, &[Role])] = &[
     ("/people/person/recovery-link?id=grace.hopper", SUPPORT),
     ("/people/person/edit?id=grace.hopper", SUPPORT),
     ("/people/person/approve-key?id=grace.hopper", SUPPORT),
+    ("/people/person/end-date?id=grace.hopper", SUPPORT),
     ("/people/person/groups?id=grace.hopper", MANAGE),
     ("/people/person/role?id=grace.hopper", MANAGE),
     ("/people/invite", SUPPORT),
@@ -165,9 +166,11 @@ const PERSON_FORMS: &[(&str, (&str, &str), &[Role])] = &[
     ("recover", ("lost", ""), SUPPORT),
     ("approve-key", ("fingerprint", "1A2B-3C4D-5E6F-7A8B-9C0D"), SUPPORT),
     ("details", ("name", "Grace"), SUPPORT),
+    ("end-date", ("end_date", "2099-03-31"), SUPPORT),
     ("change", ("action", "disable"), SUPPORT),
     // Grace is in a group.
     ("change", ("action", "enable"), MANAGE),
+    ("remove-end-date", ("end_date", ""), MANAGE),
     ("details", ("address", "other@example.org"), MANAGE),
     ("groups", ("group", "staff"), MANAGE),
     ("role", ("role", "auditor"), MANAGE),
@@ -176,7 +179,7 @@ const PERSON_FORMS: &[(&str, (&str, &str), &[Role])] = &[
 ];
 
 /// The forms that are shown only after an edit, a preview, a replaced secret, a new key or a year, so no link leads to them.
-const OCCASIONAL_FORMS: [&str; 8] = [
+const OCCASIONAL_FORMS: [&str; 9] = [
     "/forms/admin/applications/rotate-keys",
     "/forms/admin/applications/access",
     "/forms/admin/applications/remove-icon",
@@ -185,6 +188,7 @@ const OCCASIONAL_FORMS: [&str; 8] = [
     "/forms/admin/invitations/import",
     "/forms/admin/applications/remove-previous-secret",
     "/forms/admin/person/approve-key",
+    "/forms/admin/person/remove-end-date",
 ];
 
 /// A portal with people in every state, groups, applications and tokens.

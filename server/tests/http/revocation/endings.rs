@@ -1,14 +1,19 @@
 //! The columns: the ways of ending access.
 
+use std::time::Duration;
+
 use postern_admin::DirectoryRequest;
+use postern_core::model::Role;
 use postern_directory::{Entry, Outcome};
+use postern_testing::Authenticator;
 use strum::VariantArray;
-use testkit::account::{ADA, SECURITY, codes_sent_to, emailed_link, factor_id, forms, wait_for_code};
+use testkit::account::{ADA, SECURITY, codes_sent_to, emailed_link, factor_id, forms, signed_in, wait_for_code};
 use testkit::app::TestApp;
 use testkit::browser::Browser;
 use testkit::fake_directory::{FakeDirectory, entry};
 
 use super::credentials::{Credentials, RECOVER};
+use crate::sign_in::step_up::add_key;
 
 const NEW_ADDRESS: &str = "ada.lovelace@example.org";
 
@@ -31,6 +36,8 @@ pub enum Ending {
     DisableInDirectory,
     DisableAndEnable,
     Delete,
+    EndDate,
+    EndDateAndEnable,
 }
 
 impl Ending {
@@ -53,6 +60,8 @@ impl Ending {
             Self::DisableInDirectory => "Disable in the directory",
             Self::DisableAndEnable => "Disable, then enable",
             Self::Delete => "Delete",
+            Self::EndDate => "End date",
+            Self::EndDateAndEnable => "End date, then remove it and enable",
         }
     }
 
@@ -94,6 +103,12 @@ impl Ending {
                 accounts.enable(&ADA).await.expect("an account");
             }
             Self::Delete => accounts.delete(&ADA).await.expect("an account"),
+            Self::EndDate => pass_end_date(app).await,
+            Self::EndDateAndEnable => {
+                pass_end_date(app).await;
+                accounts.set_end_date(&ADA, None).await.expect("an account");
+                accounts.enable(&ADA).await.expect("an account");
+            }
         }
     }
 }
@@ -127,6 +142,20 @@ async fn recover(app: &TestApp, link: &str) {
     let page = browser.open(link).await;
     let page = browser.submit(&page, RECOVER, &[]).await;
     browser.submit(&page, forms::CHECK, &[("code", &wait_for_code(app, ADA, earlier_codes).await)]).await;
+}
+
+/// Appoints a successor first, because the last administrator gets no end date. Does not run the upkeep.
+async fn pass_end_date(app: &TestApp) {
+    let admin = &app.services().admin;
+    let successor = "successor@example.org";
+    add_key(&mut signed_in(app, successor).await, &mut Authenticator::new(9)).await;
+    let factors = admin.inspection().account(&successor).await.expect("an account").factors;
+    let fingerprint = factors.iter().find_map(|factor| factor.fingerprint.as_deref());
+    admin.accounts().grant_role(&successor, Role::Administrator, fingerprint).await.expect("a role");
+
+    let ends_at = app.services().backend.now() + Duration::from_secs(1);
+    admin.accounts().set_end_date(&ADA, Some(ends_at)).await.expect("an account");
+    app.advance(1);
 }
 
 async fn disable_in_directory(app: &TestApp) {

@@ -241,3 +241,14 @@ async fn why_reports_a_mail_server_that_the_running_portal_cannot_reach() {
     let reports_outage = async || postern.accounts(&["why", ADA]).expect("a response").contains("no email can be sent");
     wait::until("the outage to be reported", reports_outage).await;
 }
+
+#[tokio::test]
+async fn end_date_comes_with_invitations_and_can_be_removed() {
+    let postern = Postern::embedded().await;
+
+    postern.accounts(&["invite", ADA, "bob@example.org", "--until", "2099-03-31"]).expect("the command succeeds");
+    assert_eq!(postern.json(&["show", ADA])["ends_at"], "2099-04-01T00:00:00Z");
+
+    postern.accounts(&["set-end-date", ADA, "never"]).expect("the command succeeds");
+    assert!(postern.json(&["show", ADA])["ends_at"].is_null());
+}

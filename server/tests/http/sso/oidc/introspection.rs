@@ -1,5 +1,7 @@
 //! Token introspection (RFC 7662).
 
+use std::time::Duration;
+
 use serde_json::{Value, json};
 use testkit::account::ADA;
 
@@ -105,4 +107,15 @@ async fn caller_must_prove_a_client_secret() {
     let public = Client::register_public(&app, settings("Board")).await;
     let tokens = public.sign_in_public(&mut browser).await;
     assert_error(&public.post(INTROSPECT, &[("token", &tokens.access)]).await, 401, "invalid_client");
+}
+
+#[tokio::test]
+async fn no_announced_expiry_is_later_than_the_end_date() {
+    let (app, client, mut browser) = portal().await;
+    let earlier = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
+    let ends_at = app.services().backend.now() + Duration::from_secs(90);
+    app.services().admin.accounts().set_end_date(&ADA, Some(ends_at)).await.expect("an account");
+
+    assert_eq!(introspect(&client, &earlier.access).await["exp"], ends_at.unix_secs());
+    assert_eq!(client.refresh(&earlier.refresh).await.expect(200)["expires_in"], 90);
 }

@@ -61,7 +61,7 @@ const UNLINKED_FORMS: [(&str, &[&str]); 27] = [
 ];
 
 /// The forms that an administrator posts directly, because most of them need other fields to be valid.
-const ADMIN_FORMS: [(&str, &[&str]); 31] = [
+const ADMIN_FORMS: [(&str, &[&str]); 33] = [
     ("/forms/account/hardware-token", &["serial", "code", "next_code"]),
     ("/forms/admin/api-keys/hand-over", &["id", "account"]),
     ("/forms/admin/api-keys/resume", &["id"]),
@@ -85,12 +85,14 @@ const ADMIN_FORMS: [(&str, &[&str]); 31] = [
     ("/forms/admin/groups/change", &["id", "name", "description"]),
     ("/forms/admin/groups/delete", &["group"]),
     ("/forms/admin/invitations/import", &["file"]),
-    ("/forms/admin/invitations/invite", &["address", "name", "username", "groups"]),
+    ("/forms/admin/invitations/invite", &["address", "name", "username", "groups", "end_date"]),
     ("/forms/admin/invitations/preview", &["file", "groups"]),
     ("/forms/admin/people/change", &["action", "to", "person", "page", "next"]),
     ("/forms/admin/release-address", &["address"]),
     ("/forms/admin/applications/access", &["draft", "start", "date"]),
     ("/forms/admin/people/test-email", &["id"]),
+    ("/forms/admin/person/end-date", &["id", "end_date"]),
+    ("/forms/admin/person/remove-end-date", &["id"]),
     ("/forms/admin/person/recover", &["id", "lost"]),
     ("/forms/admin/settings/test-email", &["address"]),
 ];

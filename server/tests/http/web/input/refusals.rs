@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use postern_admin::GroupFields;
 use postern_core::model::Role;
 use postern_core::rules::limits::MAX_APPS;
+use postern_testing::Authenticator;
 use serde_json::json;
 use testkit::account::{ADA, GRACE, Owner, factor_id, pending_sign_in, signed_in, wait_for_code};
 use testkit::app::{Backend, TestApp};
@@ -14,6 +15,7 @@ use testkit::visit::{enrol_totp, visitor};
 
 use crate::admin::roles::{REDIRECT_URI, application_fields, operator, register_application};
 use crate::console::api_keys::create_key;
+use crate::sign_in::step_up::add_key;
 use crate::sso::oidc::client::{declare, settings};
 
 type Row<'a> = (&'a str, &'static str, &'a [(&'a str, &'a str)]);
@@ -87,7 +89,8 @@ async fn every_form_rejection_shows_a_distinct_message() {
     check_email_only_account(&app, &mut collector).await;
     app.advance(3600);
     check_totp_account(&app, &mut collector).await;
-    check_administrator(&mut collector).await;
+    Box::pin(check_administrator(&mut collector)).await;
+    check_own_end_date(&mut collector).await;
     check_adding_methods(&mut collector).await;
     check_setup(&mut collector).await;
     assert!(collector.failures.is_empty(), "{:#?}", collector.failures);
@@ -95,6 +98,24 @@ async fn every_form_rejection_shows_a_distinct_message() {
     let all_forms = testkit::portal::session_forms().await;
     let seen: BTreeSet<String> = collector.messages.into_keys().chain(INFALLIBLE_FORMS.map(str::to_owned)).collect();
     assert_eq!(all_forms, seen);
+}
+
+/// Checks the form with which an operator would remove their own end date.
+async fn check_own_end_date(collector: &mut ErrorCollector) {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let admin = &app.services().admin;
+
+    // The last administrator gets no end date.
+    add_key(&mut signed_in(&app, GRACE).await, &mut Authenticator::new(2)).await;
+    let factors = admin.inspection().account(&GRACE).await.expect("an account").factors;
+    let fingerprint = factors.iter().find_map(|factor| factor.fingerprint.as_deref());
+    admin.accounts().grant_role(&GRACE, Role::Administrator, fingerprint).await.expect("a role");
+    let ends_at = "2100-01-01T00:00:00Z".parse().expect("a time");
+    admin.accounts().set_end_date(&ADA, Some(ends_at)).await.expect("an end date");
+
+    let id = admin.inspection().account(&ADA).await.expect("an account").id;
+    collector.expect_errors(&mut browser, &[("/forms/admin/person/remove-end-date", "own", &[("id", &id)])]).await;
 }
 
 /// Checks the forms behind a set-up link.
@@ -155,7 +176,7 @@ async fn check_administrator(collector: &mut ErrorCollector) {
     let id = &*app.services().admin.inspection().account(&ADA).await.expect("an account").id;
     let change = |action| [("id", id), ("action", action)];
     let key = create_key(&app).await;
-    let rows: [Row<'_>; 39] = [
+    let rows: [Row<'_>; 40] = [
         ("/forms/account/name", "too long", &[("display_name", &OVERLONG_NAME.repeat(2))]),
         (
             "/forms/account/hardware-token",
@@ -165,6 +186,7 @@ async fn check_administrator(collector: &mut ErrorCollector) {
         ("/forms/admin/person/groups", "bad group", &[("id", id), ("group", "a b")]),
         ("/forms/admin/person/details", "too long", &[("id", id), ("name", &OVERLONG_NAME.repeat(2))]),
         ("/forms/admin/person/details", "malformed", &[("id", id), ("address", "ada")]),
+        ("/forms/admin/person/end-date", "incomplete", &[("id", id), ("end_date", "")]),
         ("/forms/admin/person/role", "no role", &[("id", id)]),
         ("/forms/admin/person/approve-key", "own account", &[("id", id), ("fingerprint", "1A2B")]),
         ("/forms/admin/person/change", "own account", &change("reset-factors")),
