@@ -13,7 +13,9 @@ use strum::VariantArray as _;
 
 use super::Report;
 use super::figures::{add_administrator_url, people_url};
-use crate::components::{EmptyState, Item, Items, NavLink, Panel, application_url, names_in_sentence, person_url, url};
+use crate::components::{
+    EmptyState, Item, Items, NavLink, Panel, application_url, guide_url, names_in_sentence, person_url, url,
+};
 use crate::directory::health_problem;
 use crate::{Frame, paths};
 
@@ -74,15 +76,19 @@ fn item(Problem { icon, tone, message: Message { title, text }, action }: Proble
 fn describe_check(frame: &Frame, report: &Report, check: Check) -> Vec<Problem> {
     let tone = report.health.tone(check);
     let problem = |icon, message, action| vec![Problem { icon, tone, message, action }];
-    let see_doctor =
-        |icon, title: String| problem(icon, Message::new(title, t!("console-problem-check", "text")), None);
+    let guide = |name| Some(NavLink::new(t!("console-read-guide"), guide_url(name)));
+    let see_doctor = |icon, title: String| {
+        problem(icon, Message::new(title, t!("console-problem-check", "text")), guide("tasks/check-an-installation"))
+    };
 
     match check {
         Check::DirectoryRuns => directory_runs(report, tone),
         Check::AuditLog => vec![full_audit_log(frame, report, tone)],
         Check::Backup if report.backups.is_some() => see_doctor(IconName::Database, backup_title(report)),
         _ if !report.health.checks.has_problem(check) => Vec::new(),
-        Check::Store => problem(IconName::Database, message!("console-problem-store"), None),
+        Check::Store => {
+            problem(IconName::Database, message!("console-problem-store"), guide("tasks/recover-from-a-store-outage"))
+        }
         Check::DataLoss => see_doctor(IconName::Database, t!("console-problem-check", "data-loss")),
         Check::Records => see_doctor(IconName::Database, t!("console-problem-check", "records")),
         Check::Clock => see_doctor(IconName::Clock, t!("console-problem-check", "clock")),
