@@ -24,3 +24,21 @@ test("figures, problems and the chart lead to their details without JavaScript",
   await adminConsole.click(adminConsole.link("Show as table"));
   await expect(rows.first()).toContainText("0 failed attempts");
 });
+
+test("tidy up expired invitations", { tag: "@slow" }, async ({ adminConsole: admin }) => {
+  admin.inviteMany();
+  admin.company.portal.clock.advance(8 * 24 * 60 * 60);
+  await admin.signInAgain();
+
+  await admin.task(async () => {
+    await expect(admin.main).toContainText("10 invitations have expired");
+    await admin.click(admin.link("Resend or revoke"));
+    await admin.click(admin.button("Revoke invitation"));
+    await admin.expectHeading("Revoke the invitations of 10 people?");
+    await admin.click(admin.button("Revoke invitation"));
+  });
+
+  await admin.open();
+  await expect(admin.main).not.toContainText("have expired");
+  expect(admin.company.portal.accounts("list", "--status", "invited")).toEqual([]);
+});

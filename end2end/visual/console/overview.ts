@@ -29,6 +29,25 @@ export const overviewScenarios: Record<string, ConsoleScenario> = {
     await checkpoint("console-overview-checklist-hidden");
   },
 
+  async "overview after a year"(adminConsole, checkpoint) {
+    const { portal } = adminConsole.company;
+    adminConsole.inviteMany();
+    portal.apps("add", "Forge", "--redirect-uri", "https://forge.example.org/callback");
+    portal.apps("new-secret", "Forge");
+    portal.apps("rotate-keys", "--drop-old");
+    portal.clock.advance(366 * DAY_SECONDS);
+    await adminConsole.signInAgain();
+
+    await adminConsole.open();
+    await checkpoint("console-overview-after-a-year");
+    await adminConsole.follow("/applications/rotate-keys");
+    await checkpoint("console-rotate-keys");
+    await adminConsole.submit("applications/rotate-keys");
+    await checkpoint("console-keys-rotated");
+    await adminConsole.follow("/people?status=invitation-expired");
+    await checkpoint("console-people-expired");
+  },
+
   async "overview without access"(adminConsole, checkpoint) {
     const { portal } = adminConsole.company;
     await adminConsole.go("/people/person?id=nobody");
