@@ -3,6 +3,7 @@
 
 use postern_admin::{AccountSummary, BulkAction, ListedPerson, PeopleList};
 use postern_identity::i18n::{self, SLOT};
+use postern_identity::users::StatusFilter;
 use postern_web::ui::prelude::*;
 use strum::IntoEnumIterator as _;
 
@@ -116,11 +117,16 @@ pub fn form(
 }
 
 fn bar(query: &ListQuery, list: &PeopleList, actions: &[BulkAction], selected: &Preselection) -> AnyView {
+    let mut actions = actions.to_vec();
+    if query.status == StatusFilter::INVITATION_EXPIRED.name() {
+        actions.sort_by_key(|action| !matches!(action, BulkAction::ResendInvitation | BulkAction::RevokeInvitation));
+    }
+
     view! {
         <div class="bulk-bar" id=BAR_ID tabindex="-1" role="group" aria-label=t!("console-people-selection")>
             {count(selected, list.total)}
             {select_all(query, list, selected)}
-            {buttons(actions)}
+            {buttons(&actions)}
             {clear_button(query, selected)}
         </div>
     }
