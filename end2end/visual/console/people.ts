@@ -17,6 +17,8 @@ export const peopleScenarios: Record<string, ConsoleScenario> = {
     const checkboxes = admin.main.locator('[name="person"]');
     for (const index of [0, 3, 5]) await checkboxes.nth(index).check();
     await checkpoint("selected");
+    await admin.click(admin.main.locator('button[value="status=active"]'));
+    await checkpoint("selected earlier");
     await admin.go("/people?status=invited&group=staff&sort=-address&select=all");
     await checkpoint("filtered");
     await admin.go("/people?search=nobody");
