@@ -174,7 +174,12 @@ fn planned_people(people: Vec<PlannedInvitation>) -> AnyView {
     columns.extend(has_end_dates.then(|| Column::new(t!("console-end-date"), Place::SecondLine)));
     columns.push(Column::new(t!("console-status"), Place::End));
 
-    view! { <Panel title=t!("console-people") note><Table columns rows /></Panel>{omitted} }.into_any()
+    // A long table scrolls, so that a phone gets to who is skipped.
+    let table = view! {
+        <div class="planned-people" tabindex="0" role="group" aria-label=t!("console-people")><Table columns rows /></div>
+    }
+    .into_any();
+    view! { <Panel title=t!("console-people") note>{table}</Panel>{omitted} }.into_any()
 }
 
 fn planned_person(person: PlannedInvitation, has_end_dates: bool) -> Vec<AnyView> {
