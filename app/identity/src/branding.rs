@@ -209,7 +209,7 @@ mod tests {
 
     #[test]
     fn any_accent_is_readable_on_every_background_of_both_themes() {
-        let backgrounds = ["stone", "slab", "sand", "amber-wash", "rust-wash", "on-patina"].map(token);
+        let backgrounds = ["stone", "slab", "sand", "green-wash", "amber-wash", "rust-wash", "on-patina"].map(token);
 
         for rgb in (0..0xff_ffff).step_by(9_973).chain([0x00_78d4, 0x63_5bff, 0xe3_0613, 0xff_ff00, 0xff_ffff]) {
             let text = format!("#{rgb:06x}");
