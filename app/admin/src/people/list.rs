@@ -13,13 +13,14 @@ use super::bulk::BulkAction;
 use super::error::Result;
 use super::service::PeopleService;
 use crate::inspection::{AccountQuery, AccountSummary};
-use crate::spreadsheet::escape_formulas;
+use crate::spreadsheet::csv_lines;
 use crate::views::PAGE_SIZE;
 
 /// The number of accounts that an export holds in memory.
 const EXPORT_BATCH: usize = 500;
 
-const EXPORT_HEADER: &str = "email,name,username,groups,status,level,role,last_sign_in,created_at,ends_at\n";
+const EXPORT_COLUMNS: [&str; 10] =
+    ["email", "name", "username", "groups", "status", "level", "role", "last_sign_in", "created_at", "ends_at"];
 
 /// A page of the list.
 #[derive(Clone, Debug, Default)]
@@ -76,9 +77,9 @@ impl PeopleService {
         let service = self.clone();
         let batches = stream::iter(ids).chunks(EXPORT_BATCH).then(move |ids| {
             let service = service.clone();
-            async move { Ok(to_csv(service.load_people(&ids).await?)) }
+            async move { Ok(csv_lines(service.load_people(&ids).await?.into_iter().map(cells))) }
         });
-        Ok(stream::iter([Ok(EXPORT_HEADER.to_owned())]).chain(batches).boxed())
+        Ok(stream::iter([Ok(csv_lines([EXPORT_COLUMNS]))]).chain(batches).boxed())
     }
 
     async fn load_people(&self, ids: &[UserId]) -> Result<Vec<ListedPerson>, InternalError> {
@@ -104,24 +105,18 @@ impl ListedPerson {
     }
 }
 
-fn to_csv(people: Vec<ListedPerson>) -> String {
-    let mut writer = csv::Writer::from_writer(Vec::new());
-    for ListedPerson { account, level, last_sign_in, .. } in people {
-        let groups: Vec<&str> = account.groups.iter().map(GroupName::as_str).collect();
-        let cells = [
-            account.address.address,
-            account.display_name.unwrap_or_default(),
-            account.user_name,
-            groups.join(";"),
-            account.status.name().to_owned(),
-            level.map(|level| level.to_string()).unwrap_or_default(),
-            account.role.map(Role::name).unwrap_or_default().to_owned(),
-            last_sign_in.map(Timestamp::rfc3339).unwrap_or_default(),
-            account.created_at,
-            account.ends_at.unwrap_or_default(),
-        ];
-        // Writing to memory cannot fail.
-        let _ = writer.write_record(cells.map(|cell| escape_formulas(&cell)));
-    }
-    writer.into_inner().ok().and_then(|bytes| String::from_utf8(bytes).ok()).unwrap_or_default()
+fn cells(ListedPerson { account, level, last_sign_in, .. }: ListedPerson) -> [String; EXPORT_COLUMNS.len()] {
+    let groups: Vec<&str> = account.groups.iter().map(GroupName::as_str).collect();
+    [
+        account.address.address,
+        account.display_name.unwrap_or_default(),
+        account.user_name,
+        groups.join(";"),
+        account.status.name().to_owned(),
+        level.map(|level| level.to_string()).unwrap_or_default(),
+        account.role.map(Role::name).unwrap_or_default().to_owned(),
+        last_sign_in.map(Timestamp::rfc3339).unwrap_or_default(),
+        account.created_at,
+        account.ends_at.unwrap_or_default(),
+    ]
 }
