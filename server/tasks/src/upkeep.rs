@@ -14,8 +14,8 @@ use crate::tasks::Tasks;
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
 /// How often the failures that were counted in memory are written.
 const FAILURES_INTERVAL: Duration = Duration::from_mins(10);
-/// How often unused accounts are deleted.
-const UNUSED_INTERVAL: Duration = Duration::from_hours(1);
+/// How often expiries are announced and unused accounts are deleted.
+const MAINTENANCE_INTERVAL: Duration = Duration::from_hours(1);
 /// How often expired activity is erased.
 const ACTIVITY_INTERVAL: Duration = Duration::from_hours(24);
 /// How long after startup that first happens. It reads every account's logs, which would slow a start down.
@@ -81,7 +81,7 @@ async fn maintain_accounts(upkeep: Upkeep, maintenance: Maintenance) {
         best_effort("correction of email code times", upkeep.correct_email_code_times().await);
         best_effort("expiry notice", upkeep.announce_expiries().await);
         best_effort("deletion of unused accounts", upkeep.delete_unused_accounts().await);
-        sleep(UNUSED_INTERVAL).await;
+        sleep(MAINTENANCE_INTERVAL).await;
     }
 }
 

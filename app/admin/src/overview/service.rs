@@ -26,7 +26,7 @@ use crate::upkeep::Upkeep;
 /// How many of the people who need attention are named.
 const MAX_NAMED: usize = 3;
 
-/// From this age on, the signing keys should be rotated (NIST SP 800-57 Part 1 pub struct Overview {5.3.6: one to three years).
+/// From this age on, the signing keys should be rotated (NIST SP 800-57 Part 1 §5.3.6: one to three years).
 const OLD_SIGNING_KEYS: Duration = Duration::from_hours(365 * 24);
 
 pub struct Overview {
