@@ -5,9 +5,7 @@ use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
 use tempfile::NamedTempFile;
-use testkit::account::{
-    ADA, GRACE, emailed_link, forms, new_recovery_codes, pass_email_step, pending_sign_in, signed_in,
-};
+use testkit::account::{ADA, GRACE, emailed_link, forms, new_recovery_codes, pass_email_step, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::phone::Phone;
@@ -24,6 +22,9 @@ const WIKI: &str = "https://wiki.example.org/";
 /// In the domain that shares its gate cookie.
 const SHOP: &str = "https://shop.example.net/";
 const INVITEE: &str = "alan.turing@example.org";
+
+/// What follows the email code while the account has a recovery link.
+const ACCESS_CODE_STEP: &str = "Enter your access code";
 
 pub const RECOVER: &str = "/forms/recover";
 
@@ -154,7 +155,8 @@ impl Credentials {
             }
             CredentialKind::RecoveryLink => app.browser().open(&self.recovery_link).await.has_form(RECOVER),
             CredentialKind::PendingSignIn => {
-                self.pending_sign_in.open("/sign-in").await.text().contains("Confirm with a second method")
+                let page = self.pending_sign_in.open("/sign-in").await;
+                [ACCESS_CODE_STEP, "Confirm with a second method"].iter().any(|heading| page.text().contains(*heading))
             }
             CredentialKind::TrustedBrowser => {
                 let mut browser = app.browser();
@@ -191,6 +193,12 @@ impl Credentials {
 fn is_accepted(response: &TestResponse) -> bool {
     assert!(response.status < 500 && response.status != 429, "{response:?}");
     response.status == 200
+}
+
+async fn pending_sign_in(app: &TestApp, address: &str) -> Browser {
+    let mut browser = app.browser();
+    pass_email_step(app, &mut browser, address).await.page(200, ACCESS_CODE_STEP);
+    browser
 }
 
 async fn has_session(browser: &mut Browser) -> bool {
