@@ -170,8 +170,11 @@ impl AccountService {
     }
 }
 
-/// Checks that an administrator whose role is about to end leaves another one who could take over, and has no end
-/// date. The commit fails if that one loses the role meanwhile.
+/// Checks that an administrator whose role is about to end leaves another one who could take over. The commit fails if
+/// that one loses the role meanwhile.
+///
+/// The successor may have an end date only if the leaver has one. The directory and the command line can leave only such
+/// administrators, and they must still be able to remove each other.
 pub(crate) async fn require_other_administrator(tx: &mut Transaction<'_>, leaver: &UserEdit<'_>) -> Result<()> {
     if !leaver.user.is_administrator() {
         return Ok(());
@@ -179,8 +182,9 @@ pub(crate) async fn require_other_administrator(tx: &mut Transaction<'_>, leaver
     let others = tx.get(&tables::administrators()).await?.unwrap_or_default();
     for id in others.into_iter().filter(|id| *id != leaver.id) {
         let other = tx.get(&tables::user(id)).await?.unwrap_or_default();
-        let stays = other.is_administrator() && other.ends_at().is_none();
-        if stays && (has_confirmed_key(&other) || !has_confirmed_key(&leaver.user)) {
+        let is_active = other.is_administrator() && !other.has_ended(tx.now);
+        let stays = other.ends_at().is_none() || leaver.user.ends_at().is_some();
+        if is_active && stays && (has_confirmed_key(&other) || !has_confirmed_key(&leaver.user)) {
             return Ok(());
         }
     }

@@ -156,6 +156,27 @@ async fn one_administrator_has_no_end_date_and_nobody_extends_their_own() {
 }
 
 #[tokio::test]
+async fn administrators_who_all_have_end_dates_can_remove_each_other() {
+    const FOUNDER: &str = "founder@example.org";
+    let app = TestApp::open().await;
+    let command_line = app.portal.admin.accounts();
+    operator(&app, FOUNDER, Role::Administrator).await;
+    operator(&app, BOB, Role::Administrator).await;
+    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    for account in [ADA, BOB] {
+        command_line.set_end_date(&account, Some(app.now() + DECADE)).await.done();
+    }
+    command_line.disable(&FOUNDER).await.done();
+
+    let accounts = ada.as_operator().await.expect("a role").accounts();
+    accounts.set_end_date(&BOB, Some(app.now() + MINUTE)).await.done();
+    app.advance(MINUTE);
+
+    assert_eq!(accounts.disable(&ADA).await.refusal(), AccountRefusal::LastAdministrator);
+    accounts.disable(&BOB).await.done();
+}
+
+#[tokio::test]
 async fn first_administrator_cannot_be_somebody_with_an_end_date() {
     let app = TestApp::open().await;
     email_account(&app).await;
