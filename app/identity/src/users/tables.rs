@@ -86,9 +86,9 @@ pub fn access_code_attempts(lookup: &LookupKey, id: UserId, network: Network) ->
     Key::new(lookup.name("account and network", &format!("{id} {network}")), "access-codes")
 }
 
-/// The window of the access codes that an account's known browsers have entered.
-pub fn known_browser_access_code_attempts(id: UserId) -> Key {
-    Key::new(id, "access-codes")
+/// The window of the access codes that an account's known browsers in a network have entered.
+pub fn known_browser_access_code_attempts(lookup: &LookupKey, id: UserId, network: Network) -> Key {
+    Key::new(lookup.name("account and network", &format!("{id} {network}")), "known-browser-access-codes")
 }
 
 /// The account of a normalised address.

@@ -77,6 +77,22 @@ async fn guesses_do_not_delay_a_known_browser_in_the_same_network() {
 }
 
 #[tokio::test]
+async fn guesses_on_the_lost_device_do_not_delay_another_known_browser() {
+    let app = TestApp::open().await;
+    let laptop = email_account(&app).await;
+    let lost_device = app.visitor().await.sign_in(ADA).await;
+    lost_device.enrol_totp().await;
+    let code = issue_code(&app, ADA).await;
+
+    let thief = lost_device.new_session().await.begin_sign_in(ADA).await;
+    for _ in 0..10 {
+        assert!(matches!(thief.submit_access_code(WRONG_ACCESS_CODE).await.refusal(), Refusal::Wrong { .. }));
+    }
+
+    laptop.new_session().await.begin_sign_in(ADA).await.submit_access_code(&code).await.done();
+}
+
+#[tokio::test]
 async fn former_mailbox_cannot_redeem_the_code() {
     let app = TestApp::open().await;
     let (ada, _) = with_totp(&app).await;
