@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use postern_core::engine::{InternalError, Result};
 use postern_core::metrics;
-use postern_core::model::{ChangeNumber, EmailAddress, FactorStrength, TimeBounds, Timestamp, UserId};
+use postern_core::model::{EmailAddress, FactorStrength, TimeBounds, Timestamp, UserId};
 use postern_core::port::Lane;
 use postern_identity::applications::{Monitor, Registry};
 use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog, Subject, merge_failures};
@@ -72,10 +72,20 @@ impl Upkeep {
     }
 
     async fn follow_up(&self, follow_up: FollowUp) -> Result<()> {
-        let FollowUp { account, ends_grants, new_proofs, logs_out_everywhere, withdraws_invitations, restored_since } =
-            follow_up;
+        let FollowUp {
+            account,
+            ends_grants,
+            new_proofs,
+            logs_out_everywhere,
+            withdraws_invitations,
+            restored_since,
+            copies_end_date,
+        } = follow_up;
         if let Some(since) = restored_since {
-            self.suspend_api_keys(account, since).await?;
+            self.suspend_api_keys(account, Suspension::Reported(since)).await?;
+        }
+        if copies_end_date {
+            self.suspend_api_keys(account, Suspension::EndDateChanged).await?;
         }
         if ends_grants {
             self.provider.end_invalid_grants_of(account, &new_proofs).await?;
@@ -92,10 +102,10 @@ impl Upkeep {
         Ok(())
     }
 
-    async fn suspend_api_keys(&self, id: UserId, since: ChangeNumber) -> Result<(), InternalError> {
+    async fn suspend_api_keys(&self, id: UserId, reason: Suspension) -> Result<(), InternalError> {
         let mut tx = self.backend.begin();
         while let Some(user) = tx.get(&tables::user(id)).await? {
-            self.api_keys.suspend_keys(&mut tx, id, &user, Suspension::Reported(since)).await?;
+            self.api_keys.suspend_keys(&mut tx, id, &user, reason).await?;
             if tx.commit().await?.is_done() {
                 break;
             }

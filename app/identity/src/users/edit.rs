@@ -7,6 +7,7 @@ use postern_core::model::{
     Account, AppPasswordId, ChangeNumber, FactorId, Refusal, SessionContext, SessionHandle, Timestamp, User, UserId,
 };
 
+use super::account_state::AccountState;
 use super::effects::Effects;
 use super::records::PersonRow;
 use super::state::add_address_to_history;
@@ -75,6 +76,15 @@ impl Derived {
     /// Returns whether something that the account has issued may have become void since `before`.
     pub(super) fn has_withdrawn_since(&self, before: &Self) -> bool {
         self.last_withdrawal != before.last_withdrawal || self.last_revoked_token != before.last_revoked_token
+    }
+
+    /// Returns whether an address has become the account's since `before`. An invited account has none of its own.
+    pub(super) fn has_gained_address_since(&self, before: &Self) -> bool {
+        self.own_address().is_some() && self.own_address() != before.own_address()
+    }
+
+    fn own_address(&self) -> Option<&str> {
+        self.row.as_ref().filter(|row| row.standing.state != AccountState::Invited).map(|row| row.address.as_str())
     }
 
     /// Returns whether the account was disabled or reported since `before`.

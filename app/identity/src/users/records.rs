@@ -199,6 +199,7 @@ pub enum EmailOutcome {
 
 /// A job for what a change to an account means for the records of other features.
 #[derive(Serialize, Deserialize)]
+#[expect(clippy::struct_excessive_bools, reason = "independent steps of the job")]
 pub struct FollowUp {
     pub account: UserId,
     /// Whether OpenID Connect grants may have ended.
@@ -213,6 +214,9 @@ pub struct FollowUp {
     pub withdraws_invitations: bool,
     /// Set if a change of address was reverted, which suspends the API keys that were issued since.
     pub restored_since: Option<ChangeNumber>,
+    /// Whether the account has gained an address whose API keys may lack its end date.
+    #[serde(default)]
+    pub copies_end_date: bool,
 }
 
 /// Lists the redeemed OpenID Connect grants of an account. One that has expired stays listed until it is looked for.

@@ -169,6 +169,7 @@ impl Users {
             logs_out_everywhere: before.has_grants && is_locked,
             withdraws_invitations: before.has_role && after.has_withdrawn_since(&before),
             restored_since,
+            copies_end_date: user.ends_at().is_some() && after.has_gained_address_since(&before),
         };
         self.stage_follow_up(tx, &follow_up)?;
 
@@ -197,6 +198,7 @@ impl Users {
             logs_out_everywhere: before.has_grants,
             withdraws_invitations: before.has_role,
             restored_since: None,
+            copies_end_date: false,
         };
         self.stage_follow_up(tx, &follow_up)?;
 
@@ -242,7 +244,8 @@ impl Users {
     }
 
     fn stage_follow_up(&self, tx: &mut Transaction<'_>, follow_up: &FollowUp) -> Result<(), InternalError> {
-        if follow_up.ends_grants || follow_up.withdraws_invitations || follow_up.restored_since.is_some() {
+        let affects_api_keys = follow_up.restored_since.is_some() || follow_up.copies_end_date;
+        if follow_up.ends_grants || follow_up.withdraws_invitations || affects_api_keys {
             let value = self.backend.records.seal(&tables::follow_up(), follow_up)?;
             let expires_at = tx.time_bounds().latest + FOLLOW_UP_LIFETIME;
             tx.enqueue(NewJob { lane: Lane::FollowUp, value, due: tx.now, expires_at });

@@ -80,6 +80,33 @@ async fn api_key_that_is_issued_later_ends_with_its_owner() {
 }
 
 #[tokio::test]
+async fn api_key_that_an_address_already_had_ends_with_its_new_owner() {
+    for key_address in [ADA, BOB] {
+        let app = TestApp::open().await;
+        let admin = &app.portal.admin;
+        let clients = &app.portal.clients;
+        let (key, secret) =
+            clients.create_for_operator(&address(key_address), admin.operator().actor()).await.expect("a key");
+        let secret = secret.to_text();
+        let works = async || clients.authenticate(Network::LOCAL, key.as_str(), secret.expose()).await.is_ok();
+        app.take_emails().await;
+
+        admin.invitations().invite(invitee(Some(app.now() + HOUR))).await.done();
+        let token = invitation_token(&app).await;
+        let _session = app.visitor().await.accept_invitation(&token).await.done();
+        app.portal.upkeep.run_follow_ups().await.expect("a store");
+        if key_address == BOB {
+            admin.accounts().set_address(&ADA, &address(BOB)).await.done();
+            app.portal.upkeep.run_follow_ups().await.expect("a store");
+        }
+
+        assert!(works().await, "{key_address}");
+        app.advance(HOUR);
+        assert!(!works().await, "{key_address}");
+    }
+}
+
+#[tokio::test]
 async fn clock_that_is_ahead_disables_nobody() {
     let app = TestApp::open().await;
     register(&app, &[NOTES]).await;
