@@ -27,14 +27,6 @@ impl AccountState {
             Self::Active
         }
     }
-
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Invited => "invited",
-            Self::Active => "active",
-            Self::Disabled => "disabled",
-        }
-    }
 }
 
 /// The state of an account as operators see it, which tells apart those whose invitation no longer works.

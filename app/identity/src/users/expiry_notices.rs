@@ -30,7 +30,7 @@ impl Users {
 
         while let Some(mut user) = tx.get(&tables::user(id)).await? {
             let due: Vec<_> = ExpiringCredential::all_of(&user).filter(|it| it.needs_notice(now)).collect();
-            if due.is_empty() || user.is_disabled() || user.has_ended(now) {
+            if due.is_empty() || user.is_disabled_or_ended(now) {
                 break;
             }
             let (Some(address), Some(account)) = (address_of(&user)?, &mut user.account) else { break };

@@ -64,7 +64,7 @@ impl StatusFilter {
 
     pub const fn name(self) -> &'static str {
         match self {
-            Self::State(state) => state.name(),
+            Self::State(status) => status.name(),
             Self::NotEnrolled => "not-enrolled",
             Self::HasRole => "has-role",
             Self::Rejected => "rejected",
@@ -404,7 +404,7 @@ impl People {
                 (AccountState::Active, FactorStrength::Mail) => coverage.not_enrolled += 1,
                 (AccountState::Disabled, _) => coverage.disabled += 1,
                 (AccountState::Invited, _) => {
-                    coverage.invited += usize::from(row.status(now) == AccountStatus::Invited)
+                    coverage.invited += usize::from(row.status(now) == AccountStatus::Invited);
                 }
             }
         }
