@@ -222,11 +222,15 @@ mod tests {
             ("accounts reset-factors", ADA, json!(ADA)),
             ("accounts end-sessions", ADA, json!(ADA)),
             ("accounts delete", ADA, json!(ADA)),
-            ("accounts invite", ADA, json!({ "addresses": [ADA], "file": null, "groups": [], "language": null })),
             (
                 "accounts invite",
-                "ada@example.org --language de --group staff",
-                json!({ "addresses": [ADA], "file": null, "groups": ["staff"], "language": "de" }),
+                ADA,
+                json!({ "addresses": [ADA], "file": null, "groups": [], "language": null, "until": null }),
+            ),
+            (
+                "accounts invite",
+                "ada@example.org --language de --group staff --until 2030-03-31",
+                json!({ "addresses": [ADA], "file": null, "groups": ["staff"], "language": "de", "until": "2030-03-31" }),
             ),
             ("accounts group add", "ada@example.org Staff", json!({ "account": ADA, "group": "Staff" })),
             ("accounts group remove", "ada@example.org staff", json!({ "account": ADA, "group": "staff" })),

@@ -85,6 +85,7 @@ const PAGES: &[(&str, &[Role])] = &[
     ("/api-keys/resume?id={key}", MANAGE),
     ("/api-keys/hand-over?id={key}", MANAGE),
     ("/settings", ALL),
+    ("/guides", ALL),
     ("/api-tokens", ALL),
     ("/api-tokens/new", ALL),
     ("/api-tokens/revoke?id={token}", ALL),

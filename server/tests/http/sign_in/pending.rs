@@ -109,7 +109,7 @@ on_each_store! {
         let mut restarts = 0;
         for (path, methods) in route_table(false).await {
             // These echo the path parameter, in a redirect or in the language switch, which would look like a leak.
-            let is_echoed = path.starts_with("/quorum/") || path.starts_with("/api/docs/");
+            let is_echoed = ["/quorum/", "/api/docs/", "/assets/icons/"].iter().any(|start| path.starts_with(start));
             let id = if is_echoed { UNKNOWN_ID } else { &data.factor };
             let path = path.replace(UNKNOWN_ID, id);
             for method in methods {

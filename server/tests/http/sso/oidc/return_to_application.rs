@@ -209,7 +209,7 @@ async fn help_page_keeps_the_application() {
     let page = client.authorize(&mut browser, &[]).await;
     let help = click(&mut browser, &page, "main .links a").await;
     help.page(200, "Help with signing in");
-    let page = click(&mut browser, &help, "main a.button").await;
+    let page = click(&mut browser, &help, "main a.button.filled").await;
     client.finish(&pass_email_step_on(&app, &mut browser, &page, ADA).await).await;
 }
 
