@@ -80,12 +80,16 @@ impl Upkeep {
             withdraws_invitations,
             restored_since,
             copies_end_date,
+            forgotten_address,
         } = follow_up;
         if let Some(since) = restored_since {
             self.suspend_api_keys(account, Suspension::Reported(since)).await?;
         }
         if copies_end_date {
             self.suspend_api_keys(account, Suspension::EndDateChanged).await?;
+        }
+        if let Some(address) = forgotten_address {
+            self.suspend_orphaned_api_keys(account, &address).await?;
         }
         if ends_grants {
             self.provider.end_invalid_grants_of(account, &new_proofs).await?;
@@ -111,6 +115,16 @@ impl Upkeep {
             }
         }
         Ok(())
+    }
+
+    async fn suspend_orphaned_api_keys(&self, id: UserId, address: &EmailAddress) -> Result<(), InternalError> {
+        let mut tx = self.backend.begin();
+        loop {
+            self.api_keys.suspend_orphaned_keys(&mut tx, id, address).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(());
+            }
+        }
     }
 
     /// A withdrawn invitation is void already. This takes its groups away, and lets lists and the audit log show it.

@@ -45,6 +45,22 @@ impl ApiKeys for Clients {
         Ok(())
     }
 
+    async fn suspend_orphaned_keys(
+        &self,
+        tx: &mut Transaction<'_>,
+        id: UserId,
+        address: &EmailAddress,
+    ) -> Result<(), InternalError> {
+        for (mut client, is_own) in self.load_for_addresses(tx, id, vec![address.clone()]).await? {
+            if is_own {
+                client.suspended_by = Some(SuspensionCause::Deletion);
+                self.put(tx, &client)?;
+                self.audit.stage(tx, self.event(Action::ApiKeySuspended, &Actor::SYSTEM, None, &client))?;
+            }
+        }
+        Ok(())
+    }
+
     async fn of_account(&self, id: UserId, user: &User) -> Result<Vec<Client>, InternalError> {
         let clients = self.load_for_account(&mut self.backend.begin(), id, user).await?;
         Ok(clients.into_iter().filter_map(|(client, is_own)| is_own.then_some(client)).collect())
@@ -108,7 +124,15 @@ impl Clients {
         let mut addresses: Vec<EmailAddress> = address_of(user)?.into_iter().chain(history).collect();
         addresses.sort_by_key(EmailAddress::normalized);
         addresses.dedup_by_key(|address| address.normalized());
+        self.load_for_addresses(tx, id, addresses).await
+    }
 
+    async fn load_for_addresses(
+        &self,
+        tx: &mut Transaction<'_>,
+        id: UserId,
+        addresses: Vec<EmailAddress>,
+    ) -> Result<Vec<(Client, bool)>, InternalError> {
         let mut clients = Vec::new();
         for address in addresses {
             let is_own = self.repository.address_owner(tx, &address).await?.is_none_or(|owner| owner == id);

@@ -46,6 +46,18 @@ pub trait ApiKeys: Send + Sync {
         reason: Suspension,
     ) -> Result<(), InternalError>;
 
+    /// Stages the suspension of the keys of an address that the account `id` no longer remembers, as after a deletion.
+    /// They stay as they are if another account has or reserves the address.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    async fn suspend_orphaned_keys(
+        &self,
+        tx: &mut Transaction<'_>,
+        id: UserId,
+        address: &EmailAddress,
+    ) -> Result<(), InternalError>;
+
     /// Returns the activated keys that disabling or deleting the account `id` affects.
     ///
     /// # Errors

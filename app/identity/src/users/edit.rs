@@ -4,7 +4,8 @@ use postern_core::assurance;
 use postern_core::engine::Result;
 use postern_core::factor::{email_code, is_second_factor};
 use postern_core::model::{
-    Account, AppPasswordId, ChangeNumber, FactorId, Refusal, SessionContext, SessionHandle, Timestamp, User, UserId,
+    Account, AppPasswordId, ChangeNumber, EmailAddress, FactorId, Refusal, SessionContext, SessionHandle, Timestamp,
+    User, UserId,
 };
 
 use super::account_state::AccountState;
@@ -81,6 +82,15 @@ impl Derived {
     /// Returns whether an address has become the account's since `before`. An invited account has none of its own.
     pub(super) fn has_gained_address_since(&self, before: &Self) -> bool {
         self.own_address().is_some() && self.own_address() != before.own_address()
+    }
+
+    /// Returns the former address that has dropped out of the account's history since `before`.
+    pub(super) fn forgotten_address_since(&self, before: &Self) -> Option<EmailAddress> {
+        let known = &self.row.as_ref()?.addresses;
+        let earlier = before.row.as_ref()?;
+        // The first was the current address, which only an invited account forgets.
+        let mut former = earlier.addresses.iter().skip(1);
+        former.find(|address| !known.contains(address))?.parse().ok()
     }
 
     fn own_address(&self) -> Option<&str> {

@@ -217,6 +217,9 @@ pub struct FollowUp {
     /// Whether the account has gained an address whose API keys may lack its end date.
     #[serde(default)]
     pub copies_end_date: bool,
+    /// A former address that has dropped out of the account's history, so that disabling would miss its API keys.
+    #[serde(default)]
+    pub forgotten_address: Option<EmailAddress>,
 }
 
 /// Lists the redeemed OpenID Connect grants of an account. One that has expired stays listed until it is looked for.

@@ -170,6 +170,7 @@ impl Users {
             withdraws_invitations: before.has_role && after.has_withdrawn_since(&before),
             restored_since,
             copies_end_date: user.ends_at().is_some() && after.has_gained_address_since(&before),
+            forgotten_address: after.forgotten_address_since(&before),
         };
         self.stage_follow_up(tx, &follow_up)?;
 
@@ -199,6 +200,7 @@ impl Users {
             withdraws_invitations: before.has_role,
             restored_since: None,
             copies_end_date: false,
+            forgotten_address: None,
         };
         self.stage_follow_up(tx, &follow_up)?;
 
@@ -244,7 +246,8 @@ impl Users {
     }
 
     fn stage_follow_up(&self, tx: &mut Transaction<'_>, follow_up: &FollowUp) -> Result<(), InternalError> {
-        let affects_api_keys = follow_up.restored_since.is_some() || follow_up.copies_end_date;
+        let affects_api_keys =
+            follow_up.restored_since.is_some() || follow_up.copies_end_date || follow_up.forgotten_address.is_some();
         if follow_up.ends_grants || follow_up.withdraws_invitations || affects_api_keys {
             let value = self.backend.records.seal(&tables::follow_up(), follow_up)?;
             let expires_at = tx.time_bounds().latest + FOLLOW_UP_LIFETIME;

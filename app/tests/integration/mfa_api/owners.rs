@@ -152,3 +152,23 @@ async fn only_an_operator_resumes_the_keys_of_a_deleted_account() {
     service.resume().await.expect("the key is resumed");
     assert_eq!([before_account.works().await, service.works().await], [false, true]);
 }
+
+#[tokio::test]
+async fn key_is_suspended_when_its_address_drops_out_of_the_history() {
+    let app = TestApp::open().await;
+    let _owner = email_account(&app).await;
+    let oldest = Service::create(&app, ADA).await;
+    let forgotten = Service::create(&app, "ada8@example.org").await;
+
+    let mut current = ADA.to_owned();
+    for number in 1..=17 {
+        assert!(forgotten.works().await, "{number}");
+        let next = format!("ada{number}@example.org");
+        app.portal.admin.accounts().set_address(&current, &address(&next)).await.done();
+        app.portal.upkeep.run_follow_ups().await.expect("a store");
+        current = next;
+    }
+
+    assert!(!forgotten.works().await);
+    assert!(oldest.works().await);
+}
