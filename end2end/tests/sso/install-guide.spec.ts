@@ -90,7 +90,7 @@ async function install(machine: Machine, mail: MailServer, origin: string, tls: 
   expect(steps.length, steps.join("\n")).toBeLessThanOrEqual(4);
   const noLogin = "";
   const defaultSender = "";
-  const answers = ["Example", DOMAIN, origin, new URL(mail.url).host, noLogin, defaultSender, ...tls];
+  const answers = ["Example", DOMAIN, `it@${DOMAIN}`, origin, new URL(mail.url).host, noLogin, defaultSender, ...tls];
   let output = "";
   for (const command of steps) output = await machine.run(command, command.endsWith(" init") ? answers : []);
   const link = output.split(/\s+/).find((word) => word.startsWith(`${origin}/`));
