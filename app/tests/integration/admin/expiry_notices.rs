@@ -13,7 +13,7 @@ use crate::sso::app_passwords::{CALENDAR, WIKI, send};
 
 const DAY: Duration = Duration::from_hours(24);
 
-/// Gives Ada an app password that lasts for `days`, and uses it once.
+/// Gives Ada an app password that expires after `days`, and uses it once.
 async fn used_password(app: &TestApp, days: u32) -> String {
     let request = AppPasswordRequest { ttl: Some(DAY * days), ..CALENDAR };
     let password = email_account(app).await.try_create_password(request, &["wiki.example.org"]).await.done();
