@@ -13,7 +13,7 @@ use postern_identity::backend::Backend;
 use postern_identity::deletion::{AccountDeletion, DeletionReason};
 use postern_identity::users::records::{FollowUp, PersonRow};
 use postern_identity::users::{
-    AccountState, ActivityLog, ApiKeys, People, Suspension, UserRepository, Users, address_of, last_written, tables,
+    ActivityLog, ApiKeys, LifecycleState, People, Suspension, UserRepository, Users, address_of, last_written, tables,
 };
 use postern_sso::oidc::Provider;
 
@@ -289,7 +289,7 @@ impl Upkeep {
 
         let mut ids = Vec::new();
         let select = |id, row: &PersonRow| {
-            if row.standing.state == AccountState::Active && row.standing.strongest == FactorStrength::Mail {
+            if row.standing.state == LifecycleState::Active && row.standing.strongest == FactorStrength::Mail {
                 ids.push(id);
             }
         };
@@ -341,7 +341,7 @@ impl Upkeep {
         let earliest = self.backend.time_bounds().earliest;
         let mut ids = Vec::new();
         let select = |id, row: &PersonRow| {
-            if row.has_ended(earliest) && row.standing.state != AccountState::Disabled {
+            if row.has_ended(earliest) && row.standing.state != LifecycleState::Disabled {
                 ids.push(id);
             }
         };

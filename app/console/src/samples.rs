@@ -10,7 +10,7 @@ use postern_core::model::{
 use postern_core::port::{MailServer, StoreStatus};
 use postern_directory::{LinkStatus, LinkView};
 use postern_identity::settings::Settings;
-use postern_identity::users::{AccountState, AccountStatus};
+use postern_identity::users::{AccountStatus, LifecycleState};
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
@@ -156,7 +156,7 @@ pub(super) fn summary() -> AccountSummary {
     AccountSummary {
         id: "AQEBAQEBAQEBAQEBAQEBAQ".into(),
         user_name: "ada".into(),
-        state: AccountState::Active,
+        state: LifecycleState::Active,
         status: AccountStatus::Active,
         display_name: Some("Ada Lovelace".into()),
         address: address(),

@@ -7,7 +7,7 @@ use postern_core::model::{Refusal, SourceEntry, Timestamp};
 use postern_identity::audit::Action;
 use postern_identity::deletion::DeletionReason;
 use postern_identity::email::AccountChange;
-use postern_identity::users::{AccountState, Suspension, UserEdit, address_of, tables};
+use postern_identity::users::{LifecycleState, Suspension, UserEdit, address_of, tables};
 
 use super::error::{AccountRefusal, Result};
 use super::service::AccountService;
@@ -78,7 +78,7 @@ impl AccountService {
     ///
     /// `EndDateInPast`, `OwnEndDate`, or `LastAdministrator` if no other without an end date would remain.
     /// Also fails if the account is not found, or the operator may not change it.
-    pub async fn set_end_date(&self, account: AccountRef<'_>, ends_at: Option<Timestamp>) -> Result<AccountState> {
+    pub async fn set_end_date(&self, account: AccountRef<'_>, ends_at: Option<Timestamp>) -> Result<LifecycleState> {
         let id = self.targets.find_target(SupportAccounts, account).await?.id;
 
         let mut tx = self.backend.begin();
@@ -98,7 +98,7 @@ impl AccountService {
             account_mut(&mut edit.user)?.ends_at = ends_at;
             self.api_keys.suspend_keys(&mut tx, id, &edit.user, Suspension::EndDateChanged).await?;
 
-            let state = AccountState::of(&edit.user);
+            let state = LifecycleState::of(&edit.user);
             self.targets.save(&mut tx, edit, change.event(&self.operator).into()).await?;
             if tx.commit().await?.is_done() {
                 return Ok(state);

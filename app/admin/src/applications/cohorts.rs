@@ -11,7 +11,7 @@ use postern_core::rules::gate::{Member, Requirement};
 use postern_core::rules::sign_up::AllowListEntry;
 use postern_identity::applications::{Groups, Principal};
 use postern_identity::backend::Backend;
-use postern_identity::users::AccountState;
+use postern_identity::users::LifecycleState;
 use postern_identity::users::records::PersonRow;
 
 /// Everything that a preview may depend on.
@@ -57,7 +57,7 @@ impl<'a> MemberIndex<'a> {
 
     /// Overwrites `key`, to reuse its memory. `address` is normalised.
     fn classify(&self, id: UserId, address: &str, row: &PersonRow, key: &mut CohortKey) {
-        key.is_invited = row.standing.state == AccountState::Invited;
+        key.is_invited = row.standing.state == LifecycleState::Invited;
         key.level = row.standing.strongest.level();
         key.domain = self.domains.iter().position(|domain| domain.matches(address));
 
@@ -101,7 +101,7 @@ impl<'a, T> Cohorts<'a, T> {
     /// Returns the result for a person's cohort, or `None` if no rule can admit their account. `evaluate` must use no
     /// rules but those given to [`Self::new`].
     pub fn evaluate(&mut self, id: UserId, row: &PersonRow, evaluate: impl FnOnce(&Principal) -> T) -> Option<&T> {
-        if row.standing.state == AccountState::Disabled || row.has_ended(self.now) {
+        if row.standing.state == LifecycleState::Disabled || row.has_ended(self.now) {
             return None;
         }
 

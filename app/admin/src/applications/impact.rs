@@ -10,7 +10,7 @@ use postern_core::rules::gate::{Method, Requirement, Rules, Target};
 use postern_core::rules::level::PASSKEY;
 use postern_identity::applications::{AccessVerdict, Application, Groups, Principal, ProxyConnection};
 use postern_identity::users::records::PersonRow;
-use postern_identity::users::{AccountState, AccountStatus};
+use postern_identity::users::{AccountStatus, LifecycleState};
 
 use super::cohorts::Cohorts;
 use super::error::{ApplicationRefusal, Result};
@@ -83,7 +83,7 @@ impl ApplicationService {
         let mut coverage = LevelCoverage::default();
         let count = |id, row: &PersonRow| {
             let Some(levels) = cohorts.evaluate(id, row, levels_met).copied().flatten() else { return };
-            if row.standing.state == AccountState::Invited {
+            if row.standing.state == LifecycleState::Invited {
                 coverage.invited += usize::from(row.status(now) == AccountStatus::Invited);
                 return;
             }
@@ -154,7 +154,7 @@ impl ApplicationService {
         let mut may_need_email_code = Shortlist::default();
 
         let add = |id, row: &PersonRow| {
-            let is_invited = row.standing.state == AccountState::Invited;
+            let is_invited = row.standing.state == LifecycleState::Invited;
             let effect = cohorts.evaluate(id, row, |principal| Effect {
                 gained: impact.add_relaxations(principal, &all, now),
                 ..impact.add_restrictions(principal, is_invited, differences, now)

@@ -17,7 +17,7 @@ use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::import::non_blank;
 use postern_identity::users::records::EmailRecord;
 use postern_identity::users::{
-    AccountFilter, AccountSort, AccountState, AccountStatus, ActivityLog, FoundAccount, People, PeoplePage,
+    AccountFilter, AccountSort, AccountStatus, ActivityLog, FoundAccount, LifecycleState, People, PeoplePage,
     StatusFilter, UserRepository, address_of,
 };
 use postern_sso::oidc::Provider;
@@ -204,7 +204,7 @@ impl InspectionService {
         Ok(Some(AccountSummary {
             id: id.to_string(),
             user_name: account.user_name.to_string(),
-            state: AccountState::of(user),
+            state: LifecycleState::of(user),
             status: AccountStatus::of(user, self.backend.now()),
             display_name: account.display_name.clone(),
             address: (&address).into(),

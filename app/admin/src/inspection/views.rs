@@ -2,7 +2,7 @@
 
 use postern_core::model::{Account, AdminToken, DisplayAddress, GroupName, Role};
 use postern_directory::{LinkStatus, LinkView};
-use postern_identity::users::{AccountState, AccountStatus};
+use postern_identity::users::{AccountStatus, LifecycleState};
 use postern_sso::oidc::DeviceView;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -46,7 +46,7 @@ pub struct AccountSummary {
     /// The unique name. From the first sign-in on, it never changes and is never reused.
     pub user_name: String,
     /// Whether the account is invited, active or disabled.
-    pub state: AccountState,
+    pub state: LifecycleState,
     /// Like `state`, but tells expired and revoked invitations from valid ones.
     pub status: AccountStatus,
     /// The name of the person.
@@ -102,7 +102,7 @@ pub struct AccountView {
     /// The unique name. From the first sign-in on, it never changes and is never reused.
     pub user_name: String,
     /// Whether the account is invited, active or disabled.
-    pub state: AccountState,
+    pub state: LifecycleState,
     /// Like `state`, but tells expired and revoked invitations from valid ones.
     pub status: AccountStatus,
     /// The name of the person.

@@ -2,7 +2,7 @@
 
 use postern_admin::{AccountPage, Administration, ApplicationView, ConnectionKind, Result};
 use postern_identity::applications::AccessVerdict;
-use postern_identity::users::AccountState;
+use postern_identity::users::LifecycleState;
 use postern_sso::oidc::Claims;
 use postern_web::ui::prelude::*;
 
@@ -66,7 +66,7 @@ async fn answer(
         None => admin.applications().preview_claims(&application.id, &account.id).await?,
     };
     let name = account.name().to_owned();
-    let is_invited = account.state == AccountState::Invited;
+    let is_invited = account.state == LifecycleState::Invited;
     let has_unapproved_key = account.has_unapproved_key();
     Ok(Answer { id: account.id, name, is_invited, has_unapproved_key, verdict, claims })
 }

@@ -2,7 +2,7 @@
 
 use postern_admin::{AccountPage, AccountQuery, AccountSummary, Administration, GroupView, Result};
 use postern_identity::i18n;
-use postern_identity::users::{AccountOrder, AccountState};
+use postern_identity::users::{AccountOrder, LifecycleState};
 use postern_web::ui::prelude::*;
 
 use super::forms::CheckboxChip;
@@ -136,12 +136,12 @@ pub fn PersonPicker(
 
 fn person_option(input: AnyView, person: AccountSummary, reason: Option<String>) -> AnyView {
     let name = person.name().to_owned();
-    let note = reason.or_else(|| (person.state != AccountState::Active).then(|| account_status_name(person.status)));
+    let note = reason.or_else(|| (person.state != LifecycleState::Active).then(|| account_status_name(person.status)));
     let avatar = view! { <Avatar name=name.clone() /> };
     view! {
         <label>
             {input}
-            <span class="named" class:invited={person.state == AccountState::Invited}>{avatar}<bdi>{name}</bdi></span>
+            <span class="named" class:invited={person.state == LifecycleState::Invited}>{avatar}<bdi>{name}</bdi></span>
             " "<bdi class="quiet">{person.address.address}</bdi>
             {note.map(|note| view! { " "<span class="hint">{note}</span> })}
         </label>

@@ -2,7 +2,7 @@
 
 use postern_admin::{AccountSummary, Administration, GroupDetails, GroupView, Result};
 use postern_core::model::Permission::ManageAccounts;
-use postern_identity::users::AccountState;
+use postern_identity::users::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::{application_list, explain_in_file, members_of, parents, requested_group};
@@ -76,7 +76,7 @@ fn confirmation(group: GroupView, members: Vec<AccountSummary>) -> AnyView {
     });
     let member = |person: AccountSummary| {
         let name = person.name().to_owned();
-        let is_invited = person.state == AccountState::Invited;
+        let is_invited = person.state == LifecycleState::Invited;
         view! { <li><PersonLink id=person.id name is_invited />" "<span class="quiet">{person.user_name}</span></li> }
     };
     let effects = if members.is_empty() {

@@ -2,7 +2,7 @@
 
 use postern_admin::{AccountPage, AccountSummary, Administration, GroupApplication, GroupDetails, GroupView, Result};
 use postern_core::model::Permission::ManageAccounts;
-use postern_identity::users::AccountState;
+use postern_identity::users::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::{application_list, members_of, requested_group};
@@ -124,7 +124,7 @@ fn row(frame: &Frame, group: &GroupView, person: AccountSummary) -> Vec<AnyView>
         view! { <ButtonLink label=t!("console-group-remove") href described kind=Kind::Quiet /> }
     });
     let status = view! { <AccountStatusBadge status=person.status is_in_list=true /> }.into_any();
-    let is_invited = person.state == AccountState::Invited;
+    let is_invited = person.state == LifecycleState::Invited;
     let origin = is_synced.then(|| (" ", directory_badge()));
     let mut cells = vec![
         view! { <PersonLink id=person.id name is_invited />{origin} }.into_any(),

@@ -2,7 +2,7 @@
 
 use postern_admin::{AccountPage, AccountSummary, GroupApplication, GroupDetails, GroupView};
 use postern_core::model::Role::{self, Administrator, Auditor};
-use postern_identity::users::{AccountState, AccountStatus};
+use postern_identity::users::{AccountStatus, LifecycleState};
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::Samples;
 
@@ -86,7 +86,7 @@ fn people() -> AccountPage {
     let invited = AccountSummary {
         id: "AwMDAwMDAwMDAwMDAwMDAw".into(),
         display_name: Some("Grace Hopper".into()),
-        state: AccountState::Invited,
+        state: LifecycleState::Invited,
         status: AccountStatus::Invited,
         role: None,
         groups: Vec::new(),

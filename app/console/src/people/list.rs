@@ -4,7 +4,7 @@ use postern_admin::{Administration, EmailStatus, GroupView, ListedPerson, People
 use postern_core::model::Permission::{ManageRoles, SupportAccounts};
 use postern_core::model::Timestamp;
 use postern_identity::i18n::{self, time};
-use postern_identity::users::{AccountOrder, AccountSort, AccountState};
+use postern_identity::users::{AccountOrder, AccountSort, LifecycleState};
 use postern_web::ui::prelude::*;
 
 use super::filters::{filters, sort_bar};
@@ -128,7 +128,7 @@ fn columns(query: &ListQuery) -> Vec<Column> {
 
 fn cells(person: &ListedPerson, now: Timestamp) -> Vec<AnyView> {
     let account = &person.account;
-    let is_invited = account.state == AccountState::Invited;
+    let is_invited = account.state == LifecycleState::Invited;
     let role = account.role.map(|role| view! { " "<span class="role">{i18n::role(role)}</span> });
     let end_date =
         last_moment(account.ends_at.as_deref()).map(|at| t!("console-end-date", "until", day = time::day(at)));

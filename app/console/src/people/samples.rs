@@ -8,7 +8,7 @@ use postern_admin::{
 };
 use postern_core::model::{DisplayAddress, EmailAddress, EmailKind, Role};
 use postern_identity::import::{FileProblem, invalid};
-use postern_identity::users::{AccountState, AccountStatus, StatusCounts};
+use postern_identity::users::{AccountStatus, LifecycleState, StatusCounts};
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
@@ -69,12 +69,12 @@ fn groups() -> Vec<GroupView> {
     }]
 }
 
-fn person(number: u8, name: &str, state: AccountState) -> ListedPerson {
-    let has_signed_in = state != AccountState::Invited;
+fn person(number: u8, name: &str, state: LifecycleState) -> ListedPerson {
+    let has_signed_in = state != LifecycleState::Invited;
     let status = match state {
-        AccountState::Invited => AccountStatus::InvitationExpired,
-        AccountState::Active => AccountStatus::Active,
-        AccountState::Disabled => AccountStatus::Disabled,
+        LifecycleState::Invited => AccountStatus::InvitationExpired,
+        LifecycleState::Active => AccountStatus::Active,
+        LifecycleState::Disabled => AccountStatus::Disabled,
     };
     let account = AccountSummary {
         id: postern_core::model::UserId::from([number; 16]).to_string(),
@@ -98,9 +98,9 @@ fn person(number: u8, name: &str, state: AccountState) -> ListedPerson {
     };
 
     let actions = match state {
-        AccountState::Invited => vec![BulkAction::Disable, BulkAction::ResendInvitation],
-        AccountState::Active => vec![BulkAction::Remind, BulkAction::Disable],
-        AccountState::Disabled => Vec::new(),
+        LifecycleState::Invited => vec![BulkAction::Disable, BulkAction::ResendInvitation],
+        LifecycleState::Active => vec![BulkAction::Remind, BulkAction::Disable],
+        LifecycleState::Disabled => Vec::new(),
     };
     ListedPerson {
         account,
@@ -112,9 +112,9 @@ fn person(number: u8, name: &str, state: AccountState) -> ListedPerson {
 }
 
 fn people() -> PeopleList {
-    let mut ada = person(1, "Ada", AccountState::Active);
+    let mut ada = person(1, "Ada", LifecycleState::Active);
     ada.account.role = Some(Role::Auditor);
-    let mut bruno = person(2, "Bruno", AccountState::Invited);
+    let mut bruno = person(2, "Bruno", LifecycleState::Invited);
     bruno.account.last_email = Some(LastEmail {
         kind: EmailKind::Invitation,
         status: EmailStatus::Rejected,
@@ -122,7 +122,12 @@ fn people() -> PeopleList {
         reply: Some("550 5.1.1".to_owned()),
     });
     PeopleList {
-        people: vec![ada, bruno, person(3, "Carmen", AccountState::Invited), person(4, "Hugo", AccountState::Disabled)],
+        people: vec![
+            ada,
+            bruno,
+            person(3, "Carmen", LifecycleState::Invited),
+            person(4, "Hugo", LifecycleState::Disabled),
+        ],
         next: Some("cursor".to_owned()),
         total: 52,
         offset: 0,

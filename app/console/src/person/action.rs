@@ -2,7 +2,7 @@
 
 use postern_admin::{AccountView, Administration, DisabledBy, Reason, Reminder, Result, SignInMethod, parse};
 use postern_core::model::Permission::{self, ManageAccounts, ManageRoles, SupportAccounts};
-use postern_identity::users::AccountState;
+use postern_identity::users::LifecycleState;
 use postern_web::ui::prelude::*;
 use strum::{EnumIter, IntoEnumIterator as _};
 
@@ -122,7 +122,7 @@ impl PersonAction {
         let account = &person.account;
         let best_method = person.sign_in.methods.first();
         let is_revoked = context.has_reason(|reason| *reason == Reason::InvitationRevoked);
-        let was_invited = account.state == AccountState::Invited && !account.has_unsent_invitation;
+        let was_invited = account.state == LifecycleState::Invited && !account.has_unsent_invitation;
         let may_replace_invitation = !person.has_administrators_grants || context.may(ManageAccounts);
         let may_enable = person.permissions_to_enable.iter().all(|permission| context.may(*permission));
 
@@ -151,7 +151,7 @@ impl PersonAction {
             Self::RemoveFactor | Self::ResetFactors => !person.is_operator && !account.factors.is_empty(),
             Self::SignOutDevice => !person.devices.is_empty(),
             // Trusted browsers and pending sign-ins are not listed.
-            Self::EndSessions => account.state == AccountState::Active,
+            Self::EndSessions => account.state == LifecycleState::Active,
             Self::RevokeRole => account.role.is_some(),
             Self::Disable => !context.is_disabled_by(DisabledBy::Operator),
             Self::Enable => {

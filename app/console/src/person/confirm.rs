@@ -5,7 +5,7 @@ use postern_admin::{
 };
 use postern_core::model::EnrolmentWindow;
 use postern_directory::LinkStatus;
-use postern_identity::users::AccountState;
+use postern_identity::users::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::action::{ChangePerson, PersonAction};
@@ -139,9 +139,9 @@ fn question(context: &PersonContext, action: PersonAction, item: &str) -> Option
         ),
         PersonAction::Disable => {
             let access = match account.state {
-                AccountState::Invited => t!("console-person-disable", "invited"),
-                AccountState::Disabled => t!("console-person-disable", "directory"),
-                AccountState::Active => t!("console-person-disable", "text"),
+                LifecycleState::Invited => t!("console-person-disable", "invited"),
+                LifecycleState::Disabled => t!("console-person-disable", "directory"),
+                LifecycleState::Active => t!("console-person-disable", "text"),
             };
             let kept = Some(t!("console-person-disable", "kept"));
             let consequences =
@@ -188,7 +188,7 @@ fn address_confirmation(context: &PersonContext, address: &str) -> Option<Questi
         t!("console-person-proposal", "no-second-factor", name = name)
     };
     let effect = match context.account().state {
-        AccountState::Invited => t!("console-person-set-address", "invited"),
+        LifecycleState::Invited => t!("console-person-set-address", "invited"),
         _ => t!("console-person-set-address", "hint", name = name),
     };
     let new_address = t!("console-person-proposal", "new-address", address = proposed);

@@ -3,7 +3,7 @@
 use postern_admin::{AccountRefusal, AdminRefusal, Administration, RequestRefusal, Result, parse};
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_core::model::Refusal;
-use postern_identity::users::AccountState;
+use postern_identity::users::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::context::{PersonContext, Subpage, changed, summarize};
@@ -71,7 +71,7 @@ fn address_field(context: &PersonContext) -> AnyView {
     let refused = context.is_refused(SetDetails::PATH) && !is_name_refused(context);
     let label = t!("console-person-set-address", "optional");
     let hint = match context.account().state {
-        AccountState::Invited => t!("console-person-set-address", "invited"),
+        LifecycleState::Invited => t!("console-person-set-address", "invited"),
         _ => t!("console-person-set-address", "hint", name = context.name()),
     };
     let presence = Presence::Optional;

@@ -5,7 +5,7 @@ use postern_admin::{Administration, Result, parse_end_date};
 use postern_core::model::Permission::SupportAccounts;
 use postern_core::model::Timestamp;
 use postern_identity::i18n::{self, time};
-use postern_identity::users::AccountState;
+use postern_identity::users::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::context::{PersonContext, Subpage, changed, summarize};
@@ -102,7 +102,7 @@ async fn save(admin: &Administration, id: &str, ends_at: Option<Timestamp>) -> U
         Some(at) => t!("console-end-date", "saved", name = account.name(), day = time::day(at.just_before())),
         None => t!("console-end-date", "removed", name = account.name()),
     }];
-    if state == AccountState::Disabled {
+    if state == LifecycleState::Disabled {
         lines.push(t!("console-end-date", "stays-disabled"));
     }
     Ok(changed(&account, lines.join("\n")))

@@ -4,7 +4,7 @@ use postern_admin::FactorView;
 use postern_core::factor::{hotp, totp};
 use postern_core::model::Permission::SupportAccounts;
 use postern_identity::i18n::SLOT;
-use postern_identity::users::AccountState;
+use postern_identity::users::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::action::PersonAction;
@@ -14,7 +14,7 @@ use crate::paths;
 
 pub fn panel(context: &PersonContext) -> AnyView {
     let account = context.account();
-    let actions = (context.may(SupportAccounts) && account.state != AccountState::Disabled)
+    let actions = (context.may(SupportAccounts) && account.state != LifecycleState::Disabled)
         .then(|| quiet_link(t!("console-person-assign-token"), url(paths::ASSIGN_TOKEN, &[("person", &account.id)])));
     let mut rows: Vec<_> = account.factors.iter().map(|factor| factor_row(context, factor)).collect();
     rows.extend(account.unconfirmed_tokens.iter().map(|serial| token_row(serial)));

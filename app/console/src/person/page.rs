@@ -3,7 +3,7 @@
 use postern_admin::{Administration, Result};
 use postern_core::model::Permission::{ManageAccounts, ManageRoles, SupportAccounts};
 use postern_identity::i18n::{self, SLOT};
-use postern_identity::users::AccountState;
+use postern_identity::users::LifecycleState;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;
 
@@ -75,7 +75,7 @@ pub fn view(context: &PersonContext, tab: Tab, catalog: &FactorCatalog) -> AnyVi
     let origin = context.link().map(|_| (" ", directory_badge()));
     let badge = view! { <AccountStatusBadge status=account.status />{origin} }.into_any();
     let title = context.name().to_owned();
-    let is_invited = account.state == AccountState::Invited;
+    let is_invited = account.state == LifecycleState::Invited;
     let emblem = view! { <div class:invited=is_invited><Avatar name=title.clone() /></div> }.into_any();
     let frame = context.frame.clone();
     let lede = lede(context);
@@ -106,7 +106,7 @@ fn actions(context: &PersonContext) -> AnyView {
     let revoke = PersonAction::RevokeInvitation.link(context);
     let mut disable = PersonAction::Disable.link(context);
     // Disabling what the directory has disabled already is rare, and stays in the menu.
-    let is_enabled = context.account().state != AccountState::Disabled;
+    let is_enabled = context.account().state != LifecycleState::Disabled;
     let secondary = revoke.or_else(|| disable.take_if(|_| is_enabled)).map(|link| button(link, Kind::Danger));
 
     let more = [
@@ -137,7 +137,7 @@ fn overview(context: &PersonContext, catalog: &FactorCatalog) -> AnyView {
     let mut main = vec![status::banner(context)];
     main.extend(directory::proposal_banner(context));
     main.extend([methods::panel(context), applications::panel(context)]);
-    main.extend((account.state == AccountState::Active).then(|| devices::panel(context)));
+    main.extend((account.state == LifecycleState::Active).then(|| devices::panel(context)));
     view! { <Columns side=side.into_any()>{main}</Columns> }.into_any()
 }
 

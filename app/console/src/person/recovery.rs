@@ -3,7 +3,7 @@
 use postern_admin::{Administration, IssuedRecoveryLink, Result, parse};
 use postern_core::model::Permission::SupportAccounts;
 use postern_core::rules::limits::RECOVERY_LINK_LIFETIME;
-use postern_identity::users::AccountState;
+use postern_identity::users::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::context::{PersonContext, Subpage, factor_name, summarize};
@@ -22,7 +22,7 @@ pub fn routes() -> Routes {
 pub fn is_offered(context: &PersonContext) -> bool {
     let person = &context.person;
     let is_mailbox_enough = !person.requires_second_factor && !person.has_missed_enrolment;
-    let can_be_locked_out = person.account.state == AccountState::Active && !is_mailbox_enough;
+    let can_be_locked_out = person.account.state == LifecycleState::Active && !is_mailbox_enough;
     can_be_locked_out && !person.is_operator && context.may(SupportAccounts)
 }
 

@@ -8,7 +8,7 @@ use postern_core::factor::{email_code, recovery_codes, security_key, totp};
 use postern_core::model::{BrowserName, EmailAddress, Event, EventKind, EventSource, Role, Secret};
 use postern_directory::{LinkStatus, LinkView};
 use postern_identity::applications::{AccessVerdict, ApplicationAccess};
-use postern_identity::users::{AccountState, AccountStatus};
+use postern_identity::users::{AccountStatus, LifecycleState};
 use postern_sso::oidc::Device;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;
@@ -108,7 +108,7 @@ fn account() -> AccountView {
     AccountView {
         id: "AQEBAQEBAQEBAQEBAQEBAQ".into(),
         user_name: "bruno".into(),
-        state: AccountState::Active,
+        state: LifecycleState::Active,
         status: AccountStatus::Active,
         display_name: Some("Bruno Keller".into()),
         address: (&"bruno@example.org".parse::<EmailAddress>().expect("an address")).into(),
@@ -215,7 +215,7 @@ fn former_contractor() -> Person {
 fn leaver() -> Person {
     let mut person = bruno();
     person.account.directory = Some(LinkView { status: LinkStatus::Missing, ..link() });
-    person.account.state = AccountState::Disabled;
+    person.account.state = LifecycleState::Disabled;
     person.account.status = AccountStatus::Disabled;
     person.account.disabled_at = Some(at().rfc3339());
     person.account.disabled_by = vec![DisabledBy::Directory];
@@ -243,7 +243,7 @@ fn invited() -> Person {
     let reasons =
         vec![Reason::Invited { until: at().rfc3339() }, Reason::EmailRejected { reply: "550 no such user".into() }];
     let account = AccountView {
-        state: AccountState::Invited,
+        state: LifecycleState::Invited,
         status: AccountStatus::Invited,
         last_used_at: None,
         factors: Vec::new(),

@@ -14,7 +14,7 @@ use super::catalog::Catalog;
 use super::groups::Groups;
 use crate::backend::Settings;
 use crate::users::records::PersonRow;
-use crate::users::{AccountState, address_of};
+use crate::users::{LifecycleState, address_of};
 
 /// What access rules know about an account.
 #[derive(Clone, Debug)]
@@ -75,7 +75,7 @@ impl Principal {
             id,
             address: row.addresses.first()?.parse().ok()?,
             groups: groups.names(&row.groups),
-            is_disabled: row.standing.state == AccountState::Disabled,
+            is_disabled: row.standing.state == LifecycleState::Disabled,
             ends_at: row.ends_at,
             mailbox_verified_at: Some(now),
             has_second_factor,

@@ -8,7 +8,8 @@ use utoipa::ToSchema;
 /// The stage of an account's life.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "lowercase")]
-pub enum AccountState {
+#[schema(as = AccountState)]
+pub enum LifecycleState {
     /// The person has never signed in.
     Invited,
     /// The person has signed in.
@@ -17,7 +18,7 @@ pub enum AccountState {
     Disabled,
 }
 
-impl AccountState {
+impl LifecycleState {
     pub fn of(user: &User) -> Self {
         if user.is_disabled() {
             Self::Disabled
@@ -70,7 +71,7 @@ impl AccountStatus {
 /// The state of an account and the strength of its best factor, which the list of people stores as one word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Standing {
-    pub state: AccountState,
+    pub state: LifecycleState,
     /// That of an email code, unless the account is active.
     pub strongest: FactorStrength,
 }
@@ -78,11 +79,11 @@ pub struct Standing {
 impl Serialize for Standing {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(match (self.state, self.strongest) {
-            (AccountState::Invited, _) => "Invited",
-            (AccountState::Active, FactorStrength::Mail) => "NotEnrolled",
-            (AccountState::Active, FactorStrength::Code) => "WithCode",
-            (AccountState::Active, FactorStrength::Key) => "WithKey",
-            (AccountState::Disabled, _) => "Disabled",
+            (LifecycleState::Invited, _) => "Invited",
+            (LifecycleState::Active, FactorStrength::Mail) => "NotEnrolled",
+            (LifecycleState::Active, FactorStrength::Code) => "WithCode",
+            (LifecycleState::Active, FactorStrength::Key) => "WithKey",
+            (LifecycleState::Disabled, _) => "Disabled",
         })
     }
 }
@@ -90,11 +91,11 @@ impl Serialize for Standing {
 impl<'de> Deserialize<'de> for Standing {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let (state, strongest) = match String::deserialize(deserializer)?.as_str() {
-            "Invited" => (AccountState::Invited, FactorStrength::Mail),
-            "NotEnrolled" => (AccountState::Active, FactorStrength::Mail),
-            "WithCode" => (AccountState::Active, FactorStrength::Code),
-            "WithKey" => (AccountState::Active, FactorStrength::Key),
-            "Disabled" => (AccountState::Disabled, FactorStrength::Mail),
+            "Invited" => (LifecycleState::Invited, FactorStrength::Mail),
+            "NotEnrolled" => (LifecycleState::Active, FactorStrength::Mail),
+            "WithCode" => (LifecycleState::Active, FactorStrength::Code),
+            "WithKey" => (LifecycleState::Active, FactorStrength::Key),
+            "Disabled" => (LifecycleState::Disabled, FactorStrength::Mail),
             _ => return Err(D::Error::custom("unknown standing")),
         };
         Ok(Self { state, strongest })

@@ -8,7 +8,7 @@ use postern_core::model::{
     User, UserId,
 };
 
-use super::account_state::AccountState;
+use super::account_state::LifecycleState;
 use super::effects::Effects;
 use super::records::PersonRow;
 use super::state::add_address_to_history;
@@ -94,7 +94,7 @@ impl Derived {
     }
 
     fn own_address(&self) -> Option<&str> {
-        self.row.as_ref().filter(|row| row.standing.state != AccountState::Invited).map(|row| row.address.as_str())
+        self.row.as_ref().filter(|row| row.standing.state != LifecycleState::Invited).map(|row| row.address.as_str())
     }
 
     /// Returns whether the account was disabled or reported since `before`.

@@ -45,7 +45,7 @@ mod unique;
 pub mod user_names;
 mod verification;
 
-pub use account_state::{AccountState, AccountStatus};
+pub use account_state::{AccountStatus, LifecycleState};
 pub use activity::ActivityLog;
 pub use activity::{AuthEvent, log, log_result};
 pub use admission::Invitee;

@@ -18,7 +18,7 @@ use postern_core::port::{Key, Revision, StoreError};
 use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 use tokio::sync::{Mutex, MutexGuard};
 
-use super::account_state::{AccountState, AccountStatus, Standing};
+use super::account_state::{AccountStatus, LifecycleState, Standing};
 use super::records::{PeopleCursor, PersonRow};
 use super::tables;
 use crate::backend::Backend;
@@ -77,10 +77,10 @@ impl StatusFilter {
         let Standing { state, strongest } = row.standing;
         match self {
             Self::State(wanted) => row.status(now) == wanted,
-            Self::NotEnrolled => state == AccountState::Active && strongest == FactorStrength::Mail,
+            Self::NotEnrolled => state == LifecycleState::Active && strongest == FactorStrength::Mail,
             Self::HasRole => row.has_role,
-            Self::Rejected => state == AccountState::Invited && row.is_rejected,
-            Self::KeyWaiting => state == AccountState::Active && row.has_unapproved_key,
+            Self::Rejected => state == LifecycleState::Invited && row.is_rejected,
+            Self::KeyWaiting => state == LifecycleState::Active && row.has_unapproved_key,
             Self::EndingSoon => row.has_ended(now + END_DATE_NOTICE) && row.status(now) != AccountStatus::Disabled,
         }
     }
@@ -149,10 +149,10 @@ impl AccountOrder {
         match self {
             Self::Newest => (-row.created_at.as_millis(), "", id),
             Self::Address => (0, entry.address(), id),
-            Self::LastSignIn if row.standing.state == AccountState::Invited => (i64::MAX, name, id),
+            Self::LastSignIn if row.standing.state == LifecycleState::Invited => (i64::MAX, name, id),
             Self::LastSignIn => (-row.last_sign_in.as_millis(), name, id),
-            Self::Status | Self::Level if row.standing.state == AccountState::Disabled => (i64::MAX, name, id),
-            Self::Status | Self::Level if row.standing.state == AccountState::Invited => (i64::MAX - 1, name, id),
+            Self::Status | Self::Level if row.standing.state == LifecycleState::Disabled => (i64::MAX, name, id),
+            Self::Status | Self::Level if row.standing.state == LifecycleState::Invited => (i64::MAX - 1, name, id),
             Self::Name | Self::Status => (0, name, id),
             Self::Level => (level(row).map_or(0, i64::from), name, id),
         }
@@ -161,7 +161,7 @@ impl AccountOrder {
 
 /// Returns the level that an active account can reach, 1 to 3.
 fn level(row: &PersonRow) -> Option<u8> {
-    (row.standing.state == AccountState::Active).then(|| row.standing.strongest.level())
+    (row.standing.state == LifecycleState::Active).then(|| row.standing.strongest.level())
 }
 
 /// Selects accounts. All conditions must hold.
@@ -399,11 +399,11 @@ impl People {
         let mut coverage = Coverage::default();
         for (_, row) in rows(&self.refresh().await?) {
             match (row.standing.state, row.standing.strongest) {
-                (AccountState::Active, FactorStrength::Key) => coverage.with_key += 1,
-                (AccountState::Active, FactorStrength::Code) => coverage.with_code += 1,
-                (AccountState::Active, FactorStrength::Mail) => coverage.not_enrolled += 1,
-                (AccountState::Disabled, _) => coverage.disabled += 1,
-                (AccountState::Invited, _) => {
+                (LifecycleState::Active, FactorStrength::Key) => coverage.with_key += 1,
+                (LifecycleState::Active, FactorStrength::Code) => coverage.with_code += 1,
+                (LifecycleState::Active, FactorStrength::Mail) => coverage.not_enrolled += 1,
+                (LifecycleState::Disabled, _) => coverage.disabled += 1,
+                (LifecycleState::Invited, _) => {
                     coverage.invited += usize::from(row.status(now) == AccountStatus::Invited);
                 }
             }
@@ -435,7 +435,7 @@ impl People {
     /// Fails if the store is unavailable.
     pub async fn absent_since(&self, time: Timestamp) -> Result<Vec<UserId>, InternalError> {
         let can_expire =
-            |row: &PersonRow| !row.has_role && row.entry.is_none() && row.standing.state == AccountState::Active;
+            |row: &PersonRow| !row.has_role && row.entry.is_none() && row.standing.state == LifecycleState::Active;
         self.select(|row| row.last_sign_in <= time && can_expire(row)).await
     }
 

@@ -13,7 +13,7 @@ use postern_core::model::{
 use postern_core::rules::limits;
 use serde::{Deserialize, Serialize};
 
-use super::account_state::{AccountState, AccountStatus, Standing};
+use super::account_state::{AccountStatus, LifecycleState, Standing};
 use super::expiring::ExpiringCredential;
 use crate::audit::Actor;
 
@@ -127,11 +127,11 @@ impl PersonRow {
         let is_valid = |expires_at| now.is_within_last(limits::INVITATION_LIFETIME, expires_at);
         match self.standing.state {
             _ if self.has_ended(now) => AccountStatus::Disabled,
-            AccountState::Active => AccountStatus::Active,
-            AccountState::Disabled => AccountStatus::Disabled,
-            AccountState::Invited if !self.has_invitation => AccountStatus::InvitationRevoked,
-            AccountState::Invited if self.invitation_expires_at.is_none_or(is_valid) => AccountStatus::Invited,
-            AccountState::Invited => AccountStatus::InvitationExpired,
+            LifecycleState::Active => AccountStatus::Active,
+            LifecycleState::Disabled => AccountStatus::Disabled,
+            LifecycleState::Invited if !self.has_invitation => AccountStatus::InvitationRevoked,
+            LifecycleState::Invited if self.invitation_expires_at.is_none_or(is_valid) => AccountStatus::Invited,
+            LifecycleState::Invited => AccountStatus::InvitationExpired,
         }
     }
 
@@ -148,8 +148,8 @@ pub fn has_unverified_address(user: &User) -> bool {
 }
 
 fn standing(user: &User) -> Standing {
-    let state = AccountState::of(user);
-    let strongest = if state == AccountState::Active { strongest_factor(user) } else { FactorStrength::Mail };
+    let state = LifecycleState::of(user);
+    let strongest = if state == LifecycleState::Active { strongest_factor(user) } else { FactorStrength::Mail };
     Standing { state, strongest }
 }
 

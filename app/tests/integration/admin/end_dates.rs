@@ -4,7 +4,7 @@ use postern_admin::{AccountRefusal, InvitationRefusal, Reason, RequestRefusal, p
 use postern_core::model::Permission::{ManageRoles, SupportAccounts};
 use postern_core::model::{Language, Network, Refusal, Role, TimeZone, Timestamp};
 use postern_identity::backend::Settings;
-use postern_identity::users::{AccountState, Invitee};
+use postern_identity::users::{Invitee, LifecycleState};
 
 use super::roles::{operator, with_scopes};
 use crate::harness::accounts::{BOB, DECADE, HOUR, MILLISECOND, MINUTE, email_account, invitation_token};
@@ -17,7 +17,7 @@ async fn set_end_date(app: &TestApp, ends_at: Timestamp) {
     app.portal.admin.accounts().set_end_date(&ADA, Some(ends_at)).await.done();
 }
 
-async fn state_after_upkeep(app: &TestApp) -> AccountState {
+async fn state_after_upkeep(app: &TestApp) -> LifecycleState {
     app.portal.upkeep.disable_ended_accounts().await.expect("a store");
     app.portal.admin.inspection().account(&ADA).await.done().state
 }
@@ -36,7 +36,7 @@ async fn access_stops_on_time_and_the_upkeep_then_disables_with_logouts() {
     set_end_date(&app, app.now() + MINUTE).await;
 
     app.advance_to_just_before(MINUTE);
-    assert_eq!(state_after_upkeep(&app).await, AccountState::Active);
+    assert_eq!(state_after_upkeep(&app).await, LifecycleState::Active);
     assert!(ada.has_valid_session().await && has_access(&app, &tokens).await);
 
     app.advance(MILLISECOND);
@@ -44,7 +44,7 @@ async fn access_stops_on_time_and_the_upkeep_then_disables_with_logouts() {
     let reasons = admin.diagnosis().diagnose(&ADA, None, None).await.done().reasons;
     assert_eq!(reasons, [Reason::Ended { at: app.now().rfc3339() }]);
 
-    assert_eq!(state_after_upkeep(&app).await, AccountState::Disabled);
+    assert_eq!(state_after_upkeep(&app).await, LifecycleState::Disabled);
     assert!(deliver_logouts(&app).await.contains(&(NOTES.id.to_owned(), String::new())));
     assert_eq!(admin.accounts().enable(&ADA).await.refusal(), AccountRefusal::EndDatePassed);
 }
@@ -57,7 +57,7 @@ async fn moving_a_passed_date_before_the_upkeep_revives_nothing() {
     set_end_date(&app, app.now() + MINUTE).await;
     app.advance(MINUTE);
 
-    assert_eq!(accounts.set_end_date(&ADA, None).await.done(), AccountState::Disabled);
+    assert_eq!(accounts.set_end_date(&ADA, None).await.done(), LifecycleState::Disabled);
     accounts.enable(&ADA).await.done();
 
     assert!(!ada.has_valid_session().await);

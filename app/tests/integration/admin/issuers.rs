@@ -4,7 +4,7 @@ use postern_admin::{Administration, AuditQuery, InvitationRefusal, Reason, Reque
 use postern_core::factor::security_key;
 use postern_core::model::{Language, Network, Permission, Refusal, Role, Secret};
 use postern_identity::backend::Settings;
-use postern_identity::users::{AccountState, Invitee};
+use postern_identity::users::{Invitee, LifecycleState};
 use postern_testing::Authenticator;
 
 use super::roles::{operator, with_scopes};
@@ -42,7 +42,7 @@ async fn expired_invitation_admits_nobody_even_where_sign_up_is_open_and_keeps_n
     let admin = &app.portal.admin;
     admin.invitations().invite(staff(GRACE)).await.done();
     let invited = admin.inspection().account(&GRACE).await.done();
-    assert_eq!((invited.state, invited.user_name.as_str()), (AccountState::Invited, "grace"));
+    assert_eq!((invited.state, invited.user_name.as_str()), (LifecycleState::Invited, "grace"));
     app.advance(HOUR * 24 * 8);
     assert!(!is_admitted(&app, GRACE).await);
     assert_eq!(admin.diagnosis().diagnose(&GRACE, None, None).await.done().reasons[0], Reason::InvitationExpired);
@@ -50,7 +50,7 @@ async fn expired_invitation_admits_nobody_even_where_sign_up_is_open_and_keeps_n
     admin.invitations().resend(&GRACE.parse().expect("an address")).await.done();
     assert!(is_admitted(&app, GRACE).await);
     let active = admin.inspection().account(&GRACE).await.done();
-    assert_eq!((active.state, &active.id, &active.groups), (AccountState::Active, &invited.id, &invited.groups));
+    assert_eq!((active.state, &active.id, &active.groups), (LifecycleState::Active, &invited.id, &invited.groups));
     assert_eq!(active.display_name, invited.display_name);
 }
 
@@ -173,7 +173,7 @@ async fn accepted_invitation_goes_with_its_token_until_a_factor_exists() {
     assert_eq!(grace.submit_hotp(&token.press()).await.refusal(), Refusal::NoSession);
 
     app.portal.upkeep.catch_up().await.expect("a store");
-    assert_eq!(admin.inspection().account(&GRACE).await.done().state, AccountState::Disabled);
+    assert_eq!(admin.inspection().account(&GRACE).await.done().state, LifecycleState::Disabled);
     assert!(!grace.has_valid_session().await && ada.has_valid_session().await);
 
     admin.accounts().enable(&GRACE).await.done();

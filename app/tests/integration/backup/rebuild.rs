@@ -5,7 +5,7 @@ use std::sync::Arc;
 use postern_admin::AccountQuery;
 use postern_backup::Snapshot;
 use postern_core::model::{Language, Refusal, Secret, UserId};
-use postern_identity::users::{AccountState, Invitee, tables};
+use postern_identity::users::{Invitee, LifecycleState, tables};
 use postern_testing::MemoryStore;
 
 use crate::harness::accounts::{BOB, MINUTE, email_account};
@@ -60,7 +60,7 @@ async fn newer_of_two_accounts_with_one_address_keeps_it_and_the_other_is_disabl
     let admin = &restored.portal.admin;
     assert_eq!(restored.visitor().await.sign_in(ADA).await.context.session.user, second.context.session.user);
     let id = first.context.session.user;
-    assert_eq!(admin.inspection().account(&id).await.done().state, AccountState::Disabled);
+    assert_eq!(admin.inspection().account(&id).await.done().state, LifecycleState::Disabled);
     assert_eq!(admin.accounts().enable(&id).await.refusal(), Refusal::AddressTaken.into());
     admin.accounts().set_address(&id, &BOB.parse().expect("an address")).await.done();
     admin.accounts().enable(&id).await.done();

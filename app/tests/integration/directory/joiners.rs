@@ -3,7 +3,7 @@
 use postern_admin::{DirectoryRequest, RequestRefusal};
 use postern_core::model::Refusal;
 use postern_directory::{ChangeKind, DirectorySettings, Entry, EntryProblemKind, Health, Hold, Outcome};
-use postern_identity::users::AccountState;
+use postern_identity::users::LifecycleState;
 
 use super::{account, connect, count_accounts, follow_ada_and_bob, groups_of, kinds, problems, status};
 use crate::harness::accounts::{BOB, MINUTE, invitation_token};
@@ -49,7 +49,7 @@ async fn joiner_is_invited_once_and_has_the_name_and_the_groups_of_the_entry() {
     let emails = app.emails().await;
     assert_eq!(emails.iter().filter(|email| email.to.to_string() == "carol@example.org").count(), 1);
     let invited = account(&app, "cshaw").await;
-    assert_eq!((invited.state, invited.display_name.as_deref()), (AccountState::Invited, Some("Carol Shaw")));
+    assert_eq!((invited.state, invited.display_name.as_deref()), (LifecycleState::Invited, Some("Carol Shaw")));
 
     let signed_in = app.visitor().await.accept_invitation(&invitation_token(&app).await).await.done();
     assert_eq!(signed_in.session.user.to_string(), invited.id);

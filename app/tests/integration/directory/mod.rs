@@ -12,7 +12,7 @@ mod views;
 
 use postern_admin::{AccountQuery, AccountView, DirectoryRequest};
 use postern_directory::{ChangeKind, DirectoryStatus, EntryProblemKind, PlannedChange, Report};
-use postern_identity::users::AccountState;
+use postern_identity::users::LifecycleState;
 
 use crate::harness::accounts::BOB;
 use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp};
@@ -62,7 +62,7 @@ async fn groups_of(app: &TestApp, name: &str) -> Vec<String> {
 }
 
 async fn is_disabled(app: &TestApp, name: &str) -> bool {
-    account(app, name).await.state == AccountState::Disabled
+    account(app, name).await.state == LifecycleState::Disabled
 }
 
 async fn count_accounts(app: &TestApp) -> usize {

@@ -3,7 +3,7 @@
 use postern_admin::Administration;
 use postern_core::factor::{email_code, recovery_codes, totp};
 use postern_core::model::{EventKind, Language, Refusal, Role};
-use postern_identity::users::{AccountState, Invitee};
+use postern_identity::users::{Invitee, LifecycleState};
 
 use crate::admin::roles::operator;
 use crate::harness::accounts::{BOB, HOUR, MILLISECOND, invitation_token, link_token_in};
@@ -41,7 +41,7 @@ async fn reading_the_link_changes_nothing_and_accepting_it_proves_the_address() 
 
     let visitor = app.visitor().await;
     let ada = visitor.with_session(visitor.accept_invitation(&token).await.done());
-    assert_eq!((ada.level().await, admin.inspection().account(&ADA).await.done().state), (1, AccountState::Active));
+    assert_eq!((ada.level().await, admin.inspection().account(&ADA).await.done().state), (1, LifecycleState::Active));
     assert_eq!(admin.diagnosis().diagnose(&ADA, None, None).await.done().reasons, []);
     assert_void(&app, &token, &Refusal::LinkUsed, "used").await;
 }

@@ -4,7 +4,7 @@
 use postern_admin::{AccountView, DirectoryRequest};
 use postern_core::model::EntryStatus;
 use postern_directory::{ChangeKind, Entry};
-use postern_identity::users::AccountState;
+use postern_identity::users::LifecycleState;
 use postern_sign_in::SignInOutcome;
 use proptest::sample::Index;
 
@@ -111,13 +111,13 @@ impl Model {
         if self.directory.followed.as_ref() != Some(&entry) {
             self.run_directory(DirectoryRequest::Link { entry, address: self.mail_address() }).await;
         }
-        assert_eq!(self.account().await.state, AccountState::Active);
+        assert_eq!(self.account().await.state, LifecycleState::Active);
     }
 
     /// Does the run after the owner's entry was disabled or deleted. Succeeds if that has disabled her account.
     async fn expect_leaver(&mut self, status: EntryStatus, index: Index) -> Option<()> {
         self.confirm_directory().await;
-        let is_disabled = self.account().await.state == AccountState::Disabled;
+        let is_disabled = self.account().await.state == LifecycleState::Disabled;
         assert_eq!(
             is_disabled,
             status == EntryStatus::Disabled || self.role_keys.is_none(),
@@ -138,7 +138,7 @@ impl Model {
         let account = self.account().await;
         let is_privileged = self.role_keys.is_some() || account.groups.iter().any(|it| it.as_str() != MAPPED_GROUP);
         assert_eq!(
-            account.state == AccountState::Disabled,
+            account.state == LifecycleState::Disabled,
             is_privileged,
             "G7, G8: the directory gives back exactly what it can grant"
         );

@@ -466,7 +466,7 @@ format!("access ended at {at}. Run `postern accounts set-end-date`, then `poster
 #[cfg(test)]
 mod tests {
     use postern_core::model::EmailAddress;
-    use postern_identity::users::AccountState;
+    use postern_identity::users::LifecycleState;
 
     use super::*;
 
@@ -477,7 +477,7 @@ mod tests {
     fn summary(address: &str, factors: &[&str]) -> AccountSummary {
         AccountSummary {
             id: String::new(),
-            state: if factors.is_empty() { AccountState::Disabled } else { AccountState::Active },
+            state: if factors.is_empty() { LifecycleState::Disabled } else { LifecycleState::Active },
             status: if factors.is_empty() { AccountStatus::Disabled } else { AccountStatus::Active },
             user_name: address[..3].to_owned(),
             display_name: None,
@@ -551,7 +551,7 @@ mod tests {
         };
         let account = AccountView {
             id: String::new(),
-            state: AccountState::Active,
+            state: LifecycleState::Active,
             status: AccountStatus::Active,
             user_name: "ada".to_owned(),
             display_name: Some("\u{1b}[2JAda".to_owned()),

@@ -3,7 +3,7 @@
 use postern_admin::DirectoryRequest;
 use postern_core::model::Role;
 use postern_directory::{Entry, ReadError, ReadErrorKind};
-use postern_identity::users::AccountState;
+use postern_identity::users::LifecycleState;
 use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
@@ -62,7 +62,7 @@ impl Portal {
         self.browser.open(PAGE).await
     }
 
-    async fn state(&self, address: &str) -> Option<AccountState> {
+    async fn state(&self, address: &str) -> Option<LifecycleState> {
         self.app.services().admin.inspection().account(&address).await.ok().map(|account| account.state)
     }
 
@@ -112,7 +112,7 @@ async fn first_run_is_previewed_and_then_confirmed() {
     let page = portal.submit(&preview, CONFIRM).await;
     assert_says(&page, "Changed by the last run");
     assert!(!page.has_form(CONFIRM));
-    assert_eq!(portal.state(BRUNO).await, Some(AccountState::Invited));
+    assert_eq!(portal.state(BRUNO).await, Some(LifecycleState::Invited));
     assert!(portal.needs_attention().await.is_empty());
 }
 
@@ -211,7 +211,7 @@ async fn held_changes_need_attention_and_their_button_says_what_it_does() {
     }
     let page = portal.browser.open(PAGE).await;
     portal.submit(&page, CONFIRM).await;
-    assert_eq!(portal.state("person6@example.org").await, Some(AccountState::Disabled));
+    assert_eq!(portal.state("person6@example.org").await, Some(LifecycleState::Disabled));
 }
 
 #[tokio::test]

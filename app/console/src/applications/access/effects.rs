@@ -8,7 +8,7 @@ use postern_admin::{
 use postern_core::model::Timestamp;
 use postern_identity::applications::{PathRuleFields, Warning};
 use postern_identity::i18n;
-use postern_identity::users::AccountState;
+use postern_identity::users::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::draft::Draft;
@@ -178,7 +178,7 @@ fn notes(review: &Review) -> Vec<String> {
 fn list(review: &Review, title: String, people: &AffectedPeople, now: Timestamp) -> AnyView {
     let row = |person: &AffectedPerson| {
         let account = review.people.iter().find(|account| account.id == person.id)?.clone();
-        let is_invited = account.state == AccountState::Invited;
+        let is_invited = account.state == LifecycleState::Invited;
         let name = account.name().to_owned();
         Some(vec![
             view! { <PersonLink id=account.id name is_invited /> }.into_any(),

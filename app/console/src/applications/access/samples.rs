@@ -8,7 +8,7 @@ use postern_admin::{
 };
 use postern_core::model::EmailAddress;
 use postern_identity::applications::{ApplicationFields, PathRuleFields, Source};
-use postern_identity::users::{AccountState, AccountStatus};
+use postern_identity::users::{AccountStatus, LifecycleState};
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
@@ -115,7 +115,7 @@ fn bruno() -> AccountSummary {
     AccountSummary {
         id: "AQEBAQEBAQEBAQEBAQEBAQ".into(),
         user_name: "bruno".into(),
-        state: AccountState::Active,
+        state: LifecycleState::Active,
         status: AccountStatus::Active,
         display_name: Some("Bruno Keller".into()),
         address: (&"bruno@example.org".parse::<EmailAddress>().expect("an address")).into(),

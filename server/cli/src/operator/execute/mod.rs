@@ -20,7 +20,7 @@ use postern_core::metrics::best_effort;
 use postern_core::model::{Language, Refusal, Secret};
 use postern_identity::applications::{ApplicationFields, RecipeChoice};
 use postern_identity::audit::Action;
-use postern_identity::users::{AccountOrder, AccountState, Invitee};
+use postern_identity::users::{AccountOrder, Invitee, LifecycleState};
 use postern_mfa_api::{ApiCredentials, ClientRefusal};
 use postern_store::Reads;
 use postern_tasks::upkeep;
@@ -251,7 +251,7 @@ async fn accounts(
 async fn set_end_date(admin: &Administration, account: &str, date: &str) -> postern_admin::Result<Output> {
     let state = admin.accounts().set_end_date(&account, parse_end_date_or_never(date, admin.time_zone())?).await?;
 
-    if state == AccountState::Disabled {
+    if state == LifecycleState::Disabled {
         let text = "Done. The account is still disabled: run `postern accounts enable` to let it sign in.\n";
         return Ok(Output::new(&json!({ "done": true }), |_| text.to_owned()));
     }
