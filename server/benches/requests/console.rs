@@ -43,7 +43,7 @@ pub async fn measure(postern: &mut Postern, run: u8, person: UserId, application
     let mut browser = appoint_administrator(postern, &origin, &mail, run).await;
 
     let id = &application.id;
-    let draft = format!("id={id}&version={}&domain=a.test&level=3", application.settings.version());
+    let draft = format!("id={id}&version={}&domain=a.test&level=3&fresh=0", application.settings.version());
     let paths: [&str; PAGES.len()] = [
         "/admin",
         "/admin/people",
