@@ -45,7 +45,7 @@ spec:
           topologyKey: kubernetes.io/hostname
       containers:
         - name: postern
-          image: registry.example.org/postern:0.2.0
+          image: registry.example.org/postern:0.3.0
           envFrom:
             - configMapRef: { name: postern }
             - secretRef: { name: postern }
