@@ -6,6 +6,7 @@ use postern_core::model::{FactorId, FactorKind, FactorStrength, Proof};
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 use postern_identity::i18n::Message;
 use postern_identity::users::SessionState;
+use postern_web::ui::path::role_key_url;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, PendingStepUp, RefusedForm, ReturnAddress, Site};
 
@@ -102,7 +103,7 @@ fn with_remedy(message: Message, label: String, href: String) -> AnyView {
 
 /// Returns the URL at which a key is confirmed. It leads on to the requested page, or back to the form that waits.
 fn confirmation_url(key: FactorId, form: &RefusedForm) -> String {
-    let url = format!("{}?id={key}", Page::ROLE_KEY);
+    let url = role_key_url(key);
     let next = if form.is_page() {
         Destination::PageWithQuery(form.page, form.query.clone())
     } else {

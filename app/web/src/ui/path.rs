@@ -2,6 +2,7 @@
 
 use http::Uri;
 use http::uri::PathAndQuery;
+use postern_core::model::FactorId;
 
 pub use super::page::Page;
 
@@ -111,6 +112,11 @@ pub const END_SESSION: &str = "/forms/session/end";
 pub const BEGIN_SESSION: &str = "/forms/session/begin";
 pub const OPEN_DEMO_CONSOLE: &str = "/forms/sample-company/console";
 pub const NEW_RECOVERY_CODES: &str = "/forms/account/recovery-codes";
+
+/// Returns the URL at which its owner confirms `key` for their role.
+pub fn role_key_url(key: FactorId) -> String {
+    Page::ROLE_KEY.with_query(&format!("id={key}"))
+}
 
 /// Returns the path and query of a request.
 pub fn target(uri: &Uri) -> &str {

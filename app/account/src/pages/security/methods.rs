@@ -7,6 +7,7 @@ use postern_core::model::{Refusal, Timestamp};
 use postern_core::rules::limits;
 use postern_identity::i18n::{SLOT, support_contact};
 use postern_sign_in::factors::webauthn::{CeremonyForm, SecurityKeys};
+use postern_web::ui::path::role_key_url;
 use postern_web::ui::prelude::*;
 
 use super::PAGE;
@@ -141,7 +142,7 @@ fn method_row(method: &Method, approval: Option<AnyView>, is_open: bool, now: Ti
         view! { <ButtonLink label=t!("security-resync") href kind=Kind::Outlined /> }
     });
     let confirm = (method.is_confirmed_for_role == Some(false) && !method.needs_approval()).then(|| {
-        let href = returning_to(format!("{}?id={}", Page::ROLE_KEY, method.record.id), PAGE);
+        let href = returning_to(role_key_url(method.record.id), PAGE);
         let label = t!("security-role-key", "confirm");
         let described = format!("{label}: {}", method.record.name);
         view! { <ButtonLink label href kind=Kind::Outlined described /> }

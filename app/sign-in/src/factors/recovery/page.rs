@@ -4,6 +4,7 @@
 use postern_core::model::{FactorId, Refusal};
 use postern_core::{assurance, metrics};
 use postern_identity::users::Users;
+use postern_web::ui::path::role_key_url;
 use postern_web::ui::prelude::*;
 
 use super::service::{NewRecoveryCodes, RecoveryCodeService};
@@ -52,7 +53,7 @@ pub async fn after_setup(request: &RequestContext, users: &Users, factor: Factor
     metrics::best_effort("message", request.set_flash(next_page(), &flash).await);
 
     let next = if assurance::can_confirm_for_role(state.user(), state.session.handle, factor) {
-        Page::ROLE_KEY.with_query(&format!("id={factor}"))
+        role_key_url(factor)
     } else {
         next_page().to_string()
     };
