@@ -124,8 +124,7 @@ impl Targets {
 
     /// Returns a change of which the owner is notified.
     pub(crate) fn notified_change(&self, change: AccountChange) -> Change {
-        let event =
-            AuditEvent { detail: change.name().map(str::to_owned), ..self.operator.event(change.kind().into()) };
+        let event = AuditEvent { detail: change.audit_detail(), ..self.operator.event(change.kind().into()) };
         Change { event, notification: Some(change) }
     }
 

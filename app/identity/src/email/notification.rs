@@ -3,7 +3,7 @@
 
 use postern_core::factor::recovery_codes;
 use postern_core::model::{
-    BrowserName, Email, EmailAddress, EventKind, EventSource, Language, Role, SessionHandle, Timestamp, User,
+    BrowserName, Email, EmailAddress, EventKind, EventSource, FactorId, Language, Role, SessionHandle, Timestamp, User,
 };
 use postern_core::rules::limits::{NOTIFICATION_LIFETIME, REPORT_LINK_LIFETIME};
 use serde::{Deserialize, Serialize};
@@ -46,7 +46,10 @@ pub enum AccountChange {
     /// An operator confirmed a key that was approved already, so there is nothing to report.
     KeyConfirmed(String),
     /// The owner confirmed a key for the role.
-    RoleKeyConfirmed(String),
+    RoleKeyConfirmed {
+        id: FactorId,
+        name: String,
+    },
     RecoveryLinkIssued,
     RecoveryLinkRedeemed,
     AddressReleased(String),
@@ -92,7 +95,7 @@ impl AccountChange {
             Self::Deleted => EventKind::Deleted,
             Self::Reported(_) => EventKind::Disowned,
             Self::KeyApproved(_) | Self::KeyConfirmed(_) => EventKind::KeyApproved,
-            Self::RoleKeyConfirmed(_) => EventKind::RoleKeyConfirmed,
+            Self::RoleKeyConfirmed { .. } => EventKind::RoleKeyConfirmed,
             Self::RecoveryLinkIssued => EventKind::RecoveryLinkIssued,
             Self::RecoveryLinkRedeemed => EventKind::RecoveryLinkRedeemed,
             Self::AddressReleased(_) => EventKind::AddressReleased,
@@ -108,8 +111,8 @@ impl AccountChange {
         }
     }
 
-    /// Returns the name of the factor, app password, role or token that was changed.
-    pub fn name(&self) -> Option<&str> {
+    /// Returns the detail of the audit event: the name of the factor, app password, role or token that was changed.
+    pub fn audit_detail(&self) -> Option<String> {
         match self {
             Self::FactorAdded { name, .. }
             | Self::FactorRenamed(name)
@@ -118,13 +121,14 @@ impl AccountChange {
             | Self::KeySynced(name)
             | Self::KeyApproved(name)
             | Self::KeyConfirmed(name)
-            | Self::RoleKeyConfirmed(name)
             | Self::AddressReleased(name)
             | Self::AppPasswordCreated(name)
             | Self::AppPasswordRemoved(name)
             | Self::AdminTokenCreated(name)
-            | Self::TokenAssigned(name) => Some(name),
-            Self::RoleChanged(role) => role.map(Role::name),
+            | Self::TokenAssigned(name) => Some(name.clone()),
+            // Names can change and repeat, so this has the id too, as when an operator confirms a key.
+            Self::RoleKeyConfirmed { id, name } => Some(format!("{name} ({id})")),
+            Self::RoleChanged(role) => role.map(|role| role.name().to_owned()),
             _ => None,
         }
     }
@@ -156,7 +160,7 @@ impl AccountChange {
             }
             Self::KeyApproved(name) => t!("notification-key-approved", "text", name = name),
             Self::KeyConfirmed(name) => t!("notification-key-approved", "confirmed", name = name),
-            Self::RoleKeyConfirmed(name) => t!("notification-role-key-confirmed", "text", name = name),
+            Self::RoleKeyConfirmed { name, .. } => t!("notification-role-key-confirmed", "text", name = name),
             Self::RecoveryLinkIssued => t!("notification-recovery-link-issued", "text"),
             Self::RecoveryLinkRedeemed => t!("notification-recovery-link-redeemed", "text"),
             Self::AddressReleased(name) => t!("notification-address-released", "text", name = name),

@@ -123,7 +123,7 @@ impl<'a> Effects<'a> {
         };
         self.render(user, origin, change)?;
         if let Some(event) = self.audit.last_mut().filter(|event| event.action == change.kind().into()) {
-            event.detail = change.name().map(str::to_owned);
+            event.detail = change.audit_detail();
         }
         Ok(())
     }
@@ -211,7 +211,7 @@ impl<'a> Effects<'a> {
             | AccountChange::ApplicationLocked(_)
             | AccountChange::Reported(_)
             | AccountChange::AddressRestored(_) => false,
-            AccountChange::KeyApproved(_) | AccountChange::RoleKeyConfirmed(_) => true,
+            AccountChange::KeyApproved(_) | AccountChange::RoleKeyConfirmed { .. } => true,
             _ => !is_recovery && origin.source != EventSource::Operator,
         };
         let link = if is_reportable { report_link::new(backend, self.id, user, &origin, change.kind())? } else { None };

@@ -50,13 +50,8 @@ impl SecurityKeys {
             .update(context, |user, effects| {
                 assurance::confirm_for_role(user, context.session.handle, key, signer, effects.now)?;
 
-                let name = &user.factor(key).ok_or(Refusal::NotEnrolled)?.name;
-                effects.record(user, context, &KIND, &AccountChange::RoleKeyConfirmed(name.clone()))?;
-                // Names can change and repeat, so the audit log gets the id too, as when an operator confirms a key.
-                if let Some(event) = effects.audit.last_mut() {
-                    event.detail = Some(format!("{name} ({key})"));
-                }
-                Ok(())
+                let name = user.factor(key).ok_or(Refusal::NotEnrolled)?.name.clone();
+                effects.record(user, context, &KIND, &AccountChange::RoleKeyConfirmed { id: key, name })
             })
             .await
     }
