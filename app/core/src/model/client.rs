@@ -284,7 +284,7 @@ impl Client {
 
     /// Returns whether the end date of the owner's account has passed. The key does not work then.
     pub fn has_owner_ended(&self, now: Timestamp) -> bool {
-        self.owner_ends_at.is_some_and(|ends_at| ends_at <= now)
+        now.has_reached(self.owner_ends_at)
     }
 
     /// Gives the key to another owner. A suspended key stays so, whatever happens to either account.

@@ -54,6 +54,11 @@ impl Timestamp {
         Self(self.0.saturating_sub(1))
     }
 
+    /// Returns whether a period that ends at `end` is over at `self`. One without an end never is.
+    pub fn has_reached(self, end: Option<Self>) -> bool {
+        end.is_some_and(|end| end <= self)
+    }
+
     /// Returns the duration between two times, in either order.
     pub const fn abs_diff(self, other: Self) -> Duration {
         Duration::from_millis(self.0.abs_diff(other.0))

@@ -155,7 +155,7 @@ impl User {
 
     /// Returns whether the account's end date has passed.
     pub fn has_ended(&self, now: Timestamp) -> bool {
-        self.ends_at().is_some_and(|ends_at| ends_at <= now)
+        now.has_reached(self.ends_at())
     }
 
     /// Returns whether the account must be refused. An end date applies at once, before the upkeep disables the account.

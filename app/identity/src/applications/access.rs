@@ -88,7 +88,7 @@ impl Principal {
     }
 
     fn is_disabled_or_ended(&self, now: Timestamp) -> bool {
-        self.is_disabled || self.ends_at.is_some_and(|ends_at| ends_at <= now)
+        self.is_disabled || now.has_reached(self.ends_at)
     }
 
     /// Returns what a rule can admit the account by.

@@ -137,7 +137,7 @@ impl PersonRow {
 
     /// Returns whether the account's end date has passed.
     pub fn has_ended(&self, now: Timestamp) -> bool {
-        self.ends_at.is_some_and(|ends_at| ends_at <= now)
+        now.has_reached(self.ends_at)
     }
 }
 
