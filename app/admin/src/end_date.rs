@@ -10,16 +10,13 @@ use postern_identity::users::{ApiKeys, Suspension, UserEdit};
 use crate::error::RequestRefusal;
 use crate::operator::Operator;
 
-/// The start of the year 10000, which RFC 3339 cannot express. A time with an offset can reach it.
-const END_OF_CALENDAR: Timestamp = Timestamp::from_secs(253_402_300_800);
-
 /// Parses the last day of access in `zone`, or a time (RFC 3339). Returns the first instant without access.
 ///
 /// # Errors
 ///
 /// `InvalidEndDate` for any other text, including a blank one.
 pub fn parse_end_date(text: &str, zone: &TimeZone) -> Result<Timestamp, RequestRefusal> {
-    let ends_at = zone.parse_end(text.trim()).ok().filter(|ends_at| *ends_at < END_OF_CALENDAR);
+    let ends_at = zone.parse_end(text.trim()).ok().filter(|ends_at| ends_at.fits_rfc3339());
     ends_at.ok_or_else(|| RequestRefusal::InvalidEndDate(quoted(text.trim())))
 }
 

@@ -86,6 +86,11 @@ impl Timestamp {
         wait.as_secs() + u64::from(wait.subsec_nanos() > 0)
     }
 
+    /// Returns whether the time is in the years 0 to 9999 (UTC). One that was parsed with an offset may not be.
+    pub fn fits_rfc3339(self) -> bool {
+        (MIN_RFC3339_SECS..=MAX_RFC3339_SECS).contains(&self.0.div_euclid(1000))
+    }
+
     /// Returns the time in the form `2027-01-15T08:00:00Z` (RFC 3339), in whole seconds. Times outside of the years 0
     /// to 9999, which that form cannot express, become the nearest one that it can.
     pub fn rfc3339(self) -> String {
