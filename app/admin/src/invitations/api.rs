@@ -101,7 +101,7 @@ async fn import_invitations(
     Json(body): Json<InvitationFile>,
 ) -> ApiResult<Json<InvitationReport>> {
     let groups = parse_groups(&body.groups.unwrap_or_default(), &[])?;
-    Ok(Json(admin.invitations().import(&body.file, &groups, Language::English).await?))
+    Ok(Json(admin.invitations().import(&body.file, &groups, Language::English, None).await?))
 }
 
 /// Revoke an invitation

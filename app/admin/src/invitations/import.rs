@@ -50,23 +50,15 @@ pub struct PlannedInvitation {
 }
 
 impl InvitationService {
-    /// Invites the people in a CSV file. `groups` are added to those of each row, and `language` is the default for
-    /// new accounts. Nothing is written unless all rows are valid, and then each person is one commit. People who have
-    /// signed in or have this very invitation are skipped, so repeating an interrupted import completes it.
+    /// Invites the people in a CSV file. `groups` are added to those of each row, `language` is the default for new
+    /// accounts, and `ends_at` for rows without an end date. Nothing is written unless all rows are valid, and then each
+    /// person is one commit. People who have signed in or have this very invitation are skipped, so repeating an
+    /// interrupted import completes it.
     ///
     /// # Errors
     ///
     /// `InvalidFile` with the bad rows.
-    pub async fn import(&self, csv: &str, groups: &[GroupName], language: Language) -> Result<InvitationReport> {
-        self.import_until(csv, groups, language, None).await
-    }
-
-    /// Like [`Self::import`], with an end date for the rows that have none.
-    ///
-    /// # Errors
-    ///
-    /// As [`Self::import`].
-    pub async fn import_until(
+    pub async fn import(
         &self,
         csv: &str,
         groups: &[GroupName],

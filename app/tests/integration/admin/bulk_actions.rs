@@ -67,7 +67,7 @@ async fn long_list_is_changed_in_steps_that_miss_nobody() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     let file: Vec<String> = (0..MAX_BULK + 2).map(|number| format!("p{number}@example.org")).collect();
-    admin.invitations().import(&file.join("\n"), &[], Language::English).await.done();
+    admin.invitations().import(&file.join("\n"), &[], Language::English, None).await.done();
     let query = AccountQuery { status: Some("invited".to_owned()), ..AccountQuery::default() };
     let mut cursor = None;
     for expected in [(MAX_BULK, 2), (2, 0)] {
@@ -142,7 +142,7 @@ async fn eleventh_invitation_to_a_mailbox_in_a_day_is_refused_for_that_person_on
         invite(&app, ADA).await;
     }
     let file = "address\nada.byron+1@example.org\nada.byron+2@example.org";
-    let details = admin.invitations().import(file, &[], Language::English).await.refusal().details();
+    let details = admin.invitations().import(file, &[], Language::English, None).await.refusal().details();
     assert!(details.len() == 1 && details[0].starts_with("Line 3"), "{details:?}");
 
     let ada = invite(&app, ADA).await;

@@ -28,7 +28,7 @@ async fn help_desk_invites_only_at_the_organisations_domains() {
 
     for address in [OUTSIDER, "help+x@example.org", "help@sub.example.org"] {
         assert_eq!(invitations.invite(invitee(address)).await.refusal(), InvitationRefusal::OutsideAddress);
-        let imported = invitations.import(&format!("email\n{address}\n"), &[], Language::English).await;
+        let imported = invitations.import(&format!("email\n{address}\n"), &[], Language::English, None).await;
         assert!(imported.refusal().details().concat().contains("Ask an administrator"), "{address}");
     }
     invitations.invite(invitee(ADA)).await.done();

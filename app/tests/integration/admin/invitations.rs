@@ -18,7 +18,7 @@ async fn closed_portal() -> TestApp {
 }
 
 async fn import(app: &TestApp, csv: &str) -> Result<InvitationReport, AdminError<InvitationRefusal>> {
-    app.portal.admin.invitations().import(csv, &["staff".parse().expect("a group")], Language::English).await
+    app.portal.admin.invitations().import(csv, &["staff".parse().expect("a group")], Language::English, None).await
 }
 
 fn staff(count: usize) -> String {
@@ -52,7 +52,7 @@ async fn invitation_gives_the_account_its_names_and_groups() {
 
     let bob = BOB.parse().expect("an address");
     assert_eq!(app.portal.admin.invitations().resend(&bob).await.done().groups.len(), 1);
-    let report = app.portal.admin.invitations().import(BOB, &[], Language::English).await.done();
+    let report = app.portal.admin.invitations().import(BOB, &[], Language::English, None).await.done();
     assert!(report.describe(1).ends_with("\nGroups removed from earlier invitations: staff (1)"), "{report:?}");
     assert_eq!(
         app.portal.admin.invitations().list(None).await.done().items[0].groups,

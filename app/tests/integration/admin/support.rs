@@ -296,7 +296,7 @@ async fn import_keeps_the_language_of_an_invited_person_unless_the_row_gives_one
     app.take_email().await;
     for (row, subject) in [("vpn,", "eingeladen"), ("vpn,en", "invited")] {
         let file = format!("address,groups,language\n{ADA},{row}\n");
-        app.portal.admin.invitations().import(&file, &[], Language::French).await.expect("done");
+        app.portal.admin.invitations().import(&file, &[], Language::French, None).await.expect("done");
         let email = app.take_email().await;
         assert!(email.subject.expose().contains(subject), "{}", email.subject.expose());
     }

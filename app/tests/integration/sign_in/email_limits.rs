@@ -143,7 +143,7 @@ async fn two_hundred_listed_colleagues_sign_up_from_one_address_without_invitati
 async fn network_over_its_limit_gets_codes_for_accounts_and_cannot_tell_them_from_strangers() {
     let app = TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
     let csv = format!("address\n{ADA}");
-    app.portal.admin.invitations().import(&csv, &[], Language::English).await.done();
+    app.portal.admin.invitations().import(&csv, &[], Language::English, None).await.done();
     app.visitor().await.sign_in(ADA).await;
     app.advance(HOUR * 24 * 8);
     exhaust_office_limit(&app).await;

@@ -15,7 +15,7 @@ const JOSE: &str = "jose@example.org";
 async fn portal(file: &str) -> (TestApp, Browser) {
     let app = TestApp::open(Backend::Embedded).await;
     let browser = operator(&app, Some(Role::Administrator)).await;
-    app.services().admin.invitations().import(file, &[], Language::English).await.expect("invitations");
+    app.services().admin.invitations().import(file, &[], Language::English, None).await.expect("invitations");
     (app, browser)
 }
 

@@ -23,7 +23,7 @@ async fn portal(role: Role) -> (TestApp, Browser) {
 }
 
 async fn import(app: &TestApp, file: &str) {
-    app.services().admin.invitations().import(file, &[], Language::English).await.expect("invitations");
+    app.services().admin.invitations().import(file, &[], Language::English, None).await.expect("invitations");
 }
 
 async fn id_of(app: &TestApp, account: &str) -> String {

@@ -149,7 +149,7 @@ async fn network_and_global_email_limits_are_configurable() {
 async fn import_over_the_global_limit_leaves_half_for_codes_and_notifications() {
     let app = TestApp::with(Settings { emails_per_hour: Some(4), ..Settings::default() }).await;
     let file = "address\nbob@example.org\neve@example.org\nida@example.org\nmax@example.org";
-    app.portal.admin.invitations().import(file, &[], Language::English).await.done();
+    app.portal.admin.invitations().import(file, &[], Language::English, None).await.done();
     let emails = &app.portal.emails;
     let now = app.now();
     // Deliveries that were in progress when the half was reached do not use the other half.

@@ -272,7 +272,7 @@ async fn invite(admin: &Administration, args: InviteArgs) -> postern_admin::Resu
     let tag = language.map(Language::tag).unwrap_or_default();
     let rows = addresses.iter().fold("address,language\n".to_owned(), |csv, address| format!("{csv}{address},{tag}\n"));
     let csv = file.map_or(rows, |file| file.expose().clone());
-    let report = admin.invitations().import_until(&csv, &groups, default_language, ends_at).await?;
+    let report = admin.invitations().import(&csv, &groups, default_language, ends_at).await?;
     Ok(Output::new(&report, |report| text::lines(report.describe(usize::MAX).lines())))
 }
 
