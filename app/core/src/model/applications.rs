@@ -81,9 +81,14 @@ impl LastAccesses {
         }
     }
 
+    /// Returns whether no use of an application is recorded within a day of `now`.
+    pub fn is_stale(&self, application_id: &str, now: Timestamp) -> bool {
+        self.get(application_id).is_none_or(|at| now.abs_diff(at) >= ACCESS_RESOLUTION)
+    }
+
     /// Records a use unless one is recorded within a day of it, so that it is rarely a write. Returns whether it did.
     pub fn record_if_stale(&mut self, application_id: &str, now: Timestamp) -> bool {
-        let is_stale = self.get(application_id).is_none_or(|at| now.abs_diff(at) >= ACCESS_RESOLUTION);
+        let is_stale = self.is_stale(application_id, now);
         if is_stale {
             self.record(application_id, now);
         }

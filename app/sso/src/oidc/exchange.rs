@@ -187,23 +187,6 @@ fn decide_fixed(hash: Hash, scopes: Scopes, grant: &Grant, now: Timestamp) -> De
     }
 }
 
-/// Records, at most once a day, that an account uses an application. A program can refresh its tokens for a year without
-/// a sign-in. Nothing that is derived from the account changes.
-fn stage_use(
-    tx: &mut Transaction<'_>,
-    id: UserId,
-    user: &mut User,
-    revision: Revision,
-    client_id: &str,
-) -> Result<(), InternalError> {
-    if user.account.as_mut().is_some_and(|account| account.last_accesses.record_if_stale(client_id, tx.now)) {
-        let key = users::tables::user(id);
-        tx.expect(&key, Expect::Revision(revision));
-        tx.put(&key, user, None)?;
-    }
-    Ok(())
-}
-
 impl Provider {
     /// Redeems a code or a refresh token (RFC 6749 §4.1.3 and §6).
     ///
@@ -227,7 +210,7 @@ impl Provider {
         let now = tx.now;
         loop {
             let loaded = self.grants.load(token.user, token.grant).await?.ok_or_else(invalid)?;
-            let LoadedGrant { mut user, user_revision, grant: stored, revision } = loaded;
+            let LoadedGrant { user, user_revision, grant: stored, revision } = loaded;
             let is_valid = stored.client_id == application.id
                 && stored.is_valid(token.user, &user, &catalog, &self.backend.settings, now)?
                 && (stored.is_redeemed() || stored.has_session(&user));
@@ -262,7 +245,7 @@ impl Provider {
                 }
                 Grants::put(&mut tx, token.user, &grant, Expect::Revision(revision))?;
                 if !is_replay {
-                    stage_use(&mut tx, token.user, &mut user, user_revision, &application.id)?;
+                    self.stage_use(&mut tx, token.user, &user, user_revision, &application.id).await?;
                 }
                 if is_replay && kind == TokenKind::Refresh {
                     let event = self.audit.event(Action::RefreshTokenReused, Actor::ANONYMOUS, Some(client.network));
@@ -280,6 +263,29 @@ impl Provider {
             let response = self.token_response(&keys, application, &token, &grant, &user, &catalog)?;
             return response.ok_or_else(|| invalid().into());
         }
+    }
+
+    /// Records, at most once a day, that an account uses an application. A program can refresh its tokens for a year
+    /// without a sign-in.
+    async fn stage_use(
+        &self,
+        tx: &mut Transaction<'_>,
+        id: UserId,
+        user: &User,
+        revision: Revision,
+        client_id: &str,
+    ) -> Result<(), InternalError> {
+        let is_stale = user.account.as_ref().is_some_and(|account| account.last_accesses.is_stale(client_id, tx.now));
+        if !is_stale {
+            return Ok(());
+        }
+
+        tx.expect(&users::tables::user(id), Expect::Revision(revision));
+        let mut edit = self.users.edit_of(id, user.clone(), tx.now);
+        if let Some(account) = &mut edit.user.account {
+            account.last_accesses.record(client_id, tx.now);
+        }
+        Box::pin(self.users.save_without_refusal(tx, edit)).await
     }
 
     fn add_tokens(
