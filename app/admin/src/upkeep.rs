@@ -11,7 +11,7 @@ use postern_identity::applications::{Monitor, Registry};
 use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog, Subject, merge_failures};
 use postern_identity::backend::Backend;
 use postern_identity::deletion::{AccountDeletion, DeletionReason};
-use postern_identity::users::records::{FollowUp, PersonRow};
+use postern_identity::users::records::{ApiKeyFollowUp, FollowUp, PersonRow};
 use postern_identity::users::{
     ActivityLog, ApiKeys, LifecycleState, People, Suspension, UserRepository, Users, address_of, last_written, tables,
 };
@@ -72,25 +72,10 @@ impl Upkeep {
     }
 
     async fn follow_up(&self, follow_up: FollowUp) -> Result<()> {
-        let FollowUp {
-            account,
-            ends_grants,
-            new_proofs,
-            logs_out_everywhere,
-            withdraws_invitations,
-            restored_since,
-            copies_end_date,
-            forgotten_address,
-        } = follow_up;
-        if let Some(since) = restored_since {
-            self.suspend_api_keys(account, Suspension::Reported(since)).await?;
-        }
-        if copies_end_date {
-            self.suspend_api_keys(account, Suspension::EndDateChanged).await?;
-        }
-        if let Some(address) = forgotten_address {
-            self.suspend_orphaned_api_keys(account, &address).await?;
-        }
+        let FollowUp { account, ends_grants, new_proofs, logs_out_everywhere, withdraws_invitations, api_keys } =
+            follow_up;
+
+        self.follow_up_api_keys(account, api_keys).await?;
         if ends_grants {
             self.provider.end_invalid_grants_of(account, &new_proofs).await?;
         }
@@ -102,6 +87,21 @@ impl Upkeep {
                 self.revoke_if_withdrawn(recipient).await?;
                 self.end_enrolment_if_withdrawn(recipient).await?;
             }
+        }
+        Ok(())
+    }
+
+    async fn follow_up_api_keys(&self, account: UserId, follow_up: ApiKeyFollowUp) -> Result<(), InternalError> {
+        let ApiKeyFollowUp { restored_since, copies_end_date, forgotten_address } = follow_up;
+
+        if let Some(since) = restored_since {
+            self.suspend_api_keys(account, Suspension::Reported(since)).await?;
+        }
+        if copies_end_date {
+            self.suspend_api_keys(account, Suspension::EndDateChanged).await?;
+        }
+        if let Some(address) = forgotten_address {
+            self.suspend_orphaned_api_keys(account, &address).await?;
         }
         Ok(())
     }

@@ -199,7 +199,6 @@ pub enum EmailOutcome {
 
 /// A job for what a change to an account means for the records of other features.
 #[derive(Serialize, Deserialize)]
-#[expect(clippy::struct_excessive_bools, reason = "independent steps of the job")]
 pub struct FollowUp {
     pub account: UserId,
     /// Whether OpenID Connect grants may have ended.
@@ -212,6 +211,14 @@ pub struct FollowUp {
     pub logs_out_everywhere: bool,
     /// Whether invitations that the account has sent may have become void.
     pub withdraws_invitations: bool,
+    /// Flattened, because migrations do not reach the jobs that version 0.2.0 has queued.
+    #[serde(flatten)]
+    pub api_keys: ApiKeyFollowUp,
+}
+
+/// What a change of an account's address means for API keys. The default is nothing.
+#[derive(Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ApiKeyFollowUp {
     /// Set if a change of address was reverted, which suspends the API keys that were issued since.
     pub restored_since: Option<ChangeNumber>,
     /// Whether the account has gained an address whose API keys may lack its end date.

@@ -18,7 +18,7 @@ use super::edit::{Derived, UserEdit, count_second_factors};
 use super::effects::{Effects, Recorders};
 use super::issuers::complete_enrolment;
 use super::level_3_rules::Level3Rules;
-use super::records::FollowUp;
+use super::records::{ApiKeyFollowUp, FollowUp};
 use super::repository::UserRepository;
 use super::state::{Privileges, SessionState, check_session};
 use super::unique::{UniqueIndex, current_address, restorable_until};
@@ -168,9 +168,11 @@ impl Users {
             new_proofs,
             logs_out_everywhere: before.has_grants && is_locked,
             withdraws_invitations: before.has_role && after.has_withdrawn_since(&before),
-            restored_since,
-            copies_end_date: user.ends_at().is_some() && after.has_gained_address_since(&before),
-            forgotten_address: after.forgotten_address_since(&before),
+            api_keys: ApiKeyFollowUp {
+                restored_since,
+                copies_end_date: user.ends_at().is_some() && after.has_gained_address_since(&before),
+                forgotten_address: after.forgotten_address_since(&before),
+            },
         };
         self.stage_follow_up(tx, &follow_up)?;
 
@@ -198,9 +200,7 @@ impl Users {
             new_proofs: Vec::new(),
             logs_out_everywhere: before.has_grants,
             withdraws_invitations: before.has_role,
-            restored_since: None,
-            copies_end_date: false,
-            forgotten_address: None,
+            api_keys: ApiKeyFollowUp::default(),
         };
         self.stage_follow_up(tx, &follow_up)?;
 
@@ -246,8 +246,7 @@ impl Users {
     }
 
     fn stage_follow_up(&self, tx: &mut Transaction<'_>, follow_up: &FollowUp) -> Result<(), InternalError> {
-        let affects_api_keys =
-            follow_up.restored_since.is_some() || follow_up.copies_end_date || follow_up.forgotten_address.is_some();
+        let affects_api_keys = follow_up.api_keys != ApiKeyFollowUp::default();
         if follow_up.ends_grants || follow_up.withdraws_invitations || affects_api_keys {
             let value = self.backend.records.seal(&tables::follow_up(), follow_up)?;
             let expires_at = tx.time_bounds().latest + FOLLOW_UP_LIFETIME;
