@@ -5,12 +5,14 @@ use async_trait::async_trait;
 use postern_core::assurance::AccountAction;
 use postern_core::engine::{InternalError, Paged, Transaction};
 use postern_core::model::{
-    Account, ApiKey, Client, EmailAddress, Issuer, Refusal, SessionContext, SuspensionCause, Usage, User, UserId,
+    Account, ApiKey, Client, ClientState, EmailAddress, Issuer, Refusal, SessionContext, SuspensionCause, Usage, User,
+    UserId,
 };
 use postern_core::port::Key;
 use postern_core::rules::limits::MAX_API_KEYS;
 use postern_identity::audit::{Action, Actor, ActorKind};
 use postern_identity::users::{ApiKeys, HandOver, Suspension, address_of};
+use postern_identity::{email, i18n};
 
 use super::error::{ClientRefusal, Result, UseCaseError};
 use super::service::{Clients, PAGE_SIZE};
@@ -51,14 +53,21 @@ impl ApiKeys for Clients {
         id: UserId,
         address: &EmailAddress,
     ) -> Result<(), InternalError> {
+        let mut stopped = Vec::new();
         for (mut client, is_own) in self.load_for_addresses(tx, id, vec![address.clone()]).await? {
-            if is_own {
-                client.suspended_by = Some(SuspensionCause::Deletion);
-                self.put(tx, &client)?;
-                self.audit.stage(tx, self.event(Action::ApiKeySuspended, &Actor::SYSTEM, None, &client))?;
+            if !is_own || client.is_orphaned() {
+                continue;
+            }
+
+            client.suspended_by = Some(SuspensionCause::ForgottenAddress);
+            self.put(tx, &client)?;
+            self.audit.stage(tx, self.event(Action::ApiKeySuspended, &Actor::SYSTEM, None, &client))?;
+            if matches!(client.state(), ClientState::Active | ClientState::Rotating) {
+                stopped.push(client.key);
             }
         }
-        Ok(())
+
+        if stopped.is_empty() { Ok(()) } else { self.notify_of_orphaned_keys(tx, id, &stopped).await }
     }
 
     async fn of_account(&self, id: UserId, user: &User) -> Result<Vec<Client>, InternalError> {
@@ -107,6 +116,23 @@ impl ApiKeys for Clients {
 }
 
 impl Clients {
+    /// Emails the account's current address, unless its owner has left. The keys' own address may be a stranger's by now.
+    async fn notify_of_orphaned_keys(
+        &self,
+        tx: &mut Transaction<'_>,
+        id: UserId,
+        keys: &[ApiKey],
+    ) -> Result<(), InternalError> {
+        let now = tx.now;
+        let user = self.repository.load_or_default(id, now).await?;
+        let account = user.account.as_ref().filter(|_| !user.is_disabled_or_ended(now));
+        let Some((account, to)) = account.zip(address_of(&user)?) else { return Ok(()) };
+
+        let support = self.backend.settings.support.as_deref();
+        let render = || email::orphaned_api_keys(self.emails.sender(), to, keys, support, now);
+        self.emails.stage(tx, i18n::with_language(account.language, render))
+    }
+
     /// Returns the clients of an account's current and former addresses, each with whether the address is still the
     /// account's own. Unreadable clients, which cannot authenticate either, are logged and skipped.
     async fn load_for_account(

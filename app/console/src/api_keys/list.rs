@@ -3,7 +3,7 @@
 use postern_admin::{Administration, ApiKeyFilter, ApiKeyStatus, ApiKeyView, Result};
 use postern_core::engine::Paged;
 use postern_core::model::Permission::ManageApplications;
-use postern_core::model::SuspensionCause::{Deletion, Operator, Report};
+use postern_core::model::SuspensionCause::{Deletion, ForgottenAddress, Operator, Report};
 use postern_identity::i18n;
 use postern_web::ui::prelude::*;
 
@@ -111,6 +111,7 @@ fn status(status: ApiKeyStatus) -> AnyView {
         ApiKeyStatus::Suspended(Operator) => t!("console-api-key-status", "suspended"),
         ApiKeyStatus::Suspended(Report) => t!("console-api-key-status", "reported"),
         ApiKeyStatus::Suspended(Deletion) => t!("console-api-key-status", "owner-deleted"),
+        ApiKeyStatus::Suspended(ForgottenAddress) => t!("console-api-key-status", "former-address"),
         ApiKeyStatus::OwnerDisabled => t!("console-api-key-status", "owner-disabled"),
         ApiKeyStatus::SourceSuspended => t!("console-api-key-status", "source-suspended"),
         ApiKeyStatus::Replaced => t!("console-api-key-status", "replaced"),

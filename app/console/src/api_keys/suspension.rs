@@ -2,7 +2,7 @@
 
 use postern_admin::{Administration, ApiKeyStatus, ApiKeyView, Result};
 use postern_core::model::Permission::ManageApplications;
-use postern_core::model::SuspensionCause::{Deletion, Report};
+use postern_core::model::SuspensionCause::{Deletion, ForgottenAddress, Report};
 use postern_web::ui::prelude::*;
 
 use super::description::{key_summary, summarize_change};
@@ -77,7 +77,9 @@ pub fn suspend_view(frame: Frame, key: ApiKeyView) -> AnyView {
 }
 
 pub fn resume_view(frame: Frame, key: ApiKeyView) -> AnyView {
-    let warning = if key.is_handed_over || key.status == ApiKeyStatus::Suspended(Deletion) {
+    let warning = if key.status == ApiKeyStatus::Suspended(ForgottenAddress) {
+        Some(t!("console-resume-key", "former-address"))
+    } else if key.is_handed_over || key.status == ApiKeyStatus::Suspended(Deletion) {
         Some(t!("console-resume-key", "former-owner"))
     } else {
         (key.status == ApiKeyStatus::Suspended(Report)).then(|| t!("console-resume-key", "reported"))

@@ -224,6 +224,8 @@ pub enum SuspensionCause {
     Deletion,
     /// An operator has suspended the key, or handed it over while it was suspended. Only an operator can resume it.
     Operator,
+    /// The key's address has dropped out of the history of its owner's account. Only an operator can resume the key.
+    ForgottenAddress,
 }
 
 /// The state of a client, derived from its record.
@@ -282,6 +284,11 @@ impl Client {
         self.is_owner_disabled || self.suspended_by.is_some()
     }
 
+    /// Returns whether the key is suspended because it no longer belongs to an account.
+    pub const fn is_orphaned(&self) -> bool {
+        matches!(self.suspended_by, Some(SuspensionCause::Deletion | SuspensionCause::ForgottenAddress))
+    }
+
     /// Returns whether the end date of the owner's account has passed. The key does not work then.
     pub fn has_owner_ended(&self, now: Timestamp) -> bool {
         now.has_reached(self.owner_ends_at)
@@ -299,7 +306,7 @@ impl Client {
     /// Returns whether no suspension keeps the key from being rotated. A new owner can replace a suspended key, so that
     /// the secret that its former owner knows never has to work again.
     pub fn can_rotate(&self) -> bool {
-        let has_owner_left = self.is_owner_disabled || self.suspended_by == Some(SuspensionCause::Deletion);
+        let has_owner_left = self.is_owner_disabled || self.is_orphaned();
         !self.is_suspended() || (self.is_handed_over && !has_owner_left)
     }
 

@@ -125,6 +125,9 @@ mail-code-validity =
        *[other] Der Code gilt { $count } Minuten lang, für eine einzige Eingabe und nur in dem Browser, in dem Sie ihn angefordert haben.
     }
 mail-code-unexpected = Haben Sie ihn nicht angefordert, hat vielleicht jemand versehentlich Ihre E-Mail-Adresse eingegeben. Ohne diesen Code erhält niemand Zugriff. Geben Sie ihn nicht weiter.
+mail-orphaned-api-keys = Die API-Schlüssel einer früheren Adresse wurden ausgesetzt
+    .text = Ihre E-Mail-Adresse wurde so oft geändert, dass eine frühere nicht mehr mit Ihrem Konto verknüpft ist. Deren API-Schlüssel funktionieren nicht mehr.
+    .note = Um sie wieder zu verwenden, wenden Sie sich an { $contact }.
 mail-api-key = Ihr API-Schlüssel
     .subject = Ihr API-Schlüssel
     .text = Dieser API-Schlüssel wurde für Ihre E-Mail-Adresse angefordert. Er ist wirkungslos, bis Sie ihn aktivieren.

@@ -128,6 +128,9 @@ mail-code-validity =
        *[other] The code works once, for { $count } minutes, and only in the browser where you requested it.
     }
 mail-code-unexpected = If you didn’t request it, someone may have entered your email address by mistake. Nobody can get in without this code. Don’t share it with anyone.
+mail-orphaned-api-keys = The API keys of a former address were suspended
+    .text = Your email address has changed so often that a former one is no longer linked to your account. Its API keys have stopped working.
+    .note = To use them again, contact { $contact }.
 mail-api-key = Your API key
     .subject = Your API key
     .text = This API key was requested for your email address. It does nothing until you activate it.

@@ -133,6 +133,9 @@ mail-code-validity =
        *[other] Ce code à usage unique est valable { $count } minutes, uniquement dans le navigateur où vous l’avez demandé.
     }
 mail-code-unexpected = Si vous ne l’avez pas demandé, quelqu’un a peut-être saisi votre adresse e-mail par erreur. Aucun accès n’est possible sans ce code. Ne le communiquez à personne.
+mail-orphaned-api-keys = Les clés d’API d’une ancienne adresse ont été suspendues
+    .text = Votre adresse e-mail a changé si souvent qu’une ancienne adresse n’est plus liée à votre compte. Ses clés d’API ne fonctionnent plus.
+    .note = Pour les rétablir, contactez { $contact }.
 mail-api-key = Votre clé d’API
     .subject = Votre clé d’API
     .text = Cette clé d’API a été demandée pour votre adresse e-mail. Elle est inutilisable tant que vous ne l’avez pas activée.

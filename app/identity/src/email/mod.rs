@@ -20,5 +20,5 @@ pub use queue::EmailQueue;
 pub(crate) use queue::Limit;
 pub use report_ticket::ReportTicket;
 pub use template::{CodeForm, Sender, test};
-pub use template::{Envelope, api_key, email_code, invitation, reminder};
+pub use template::{Envelope, api_key, email_code, invitation, orphaned_api_keys, reminder};
 pub(crate) use template::{ExpiringKind, expiry_notice};

@@ -216,6 +216,25 @@ pub fn api_key(from: Sender<'_>, envelope: Envelope, key: &ApiKey) -> Email {
     .render(from, envelope)
 }
 
+/// Renders the notice that `keys` were suspended, because the account no longer remembers their address.
+pub fn orphaned_api_keys(
+    from: Sender<'_>,
+    to: EmailAddress,
+    keys: &[ApiKey],
+    support: Option<&str>,
+    now: Timestamp,
+) -> Email {
+    Content {
+        subject: t!("mail-orphaned-api-keys"),
+        heading: t!("mail-orphaned-api-keys"),
+        text: t!("mail-orphaned-api-keys", "text"),
+        list: keys.iter().map(|key| format!("{}…", key.prefix())).collect(),
+        notes: vec![t!("mail-orphaned-api-keys", "note", contact = i18n::support_contact(support))],
+        ..Content::default()
+    }
+    .render(from, Envelope { to, created_at: now, ttl: NOTIFICATION_LIFETIME, requested_by: None })
+}
+
 /// Renders an invitation, whose `link` signs the person in. `inviter` is `None` for the command line. The email expires
 /// together with the invitation.
 pub fn invitation(from: Sender<'_>, to: EmailAddress, inviter: Option<&str>, link: String, now: Timestamp) -> Email {

@@ -46,7 +46,7 @@ pub trait ApiKeys: Send + Sync {
         reason: Suspension,
     ) -> Result<(), InternalError>;
 
-    /// Stages the suspension of the keys of an address that the account `id` no longer remembers, as after a deletion.
+    /// Stages the suspension of the keys of an address that the account `id` no longer remembers, and an email to it.
     /// They stay as they are if another account has or reserves the address.
     ///
     /// # Errors

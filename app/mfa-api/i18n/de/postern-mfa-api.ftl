@@ -64,6 +64,7 @@ clients-suspended = Ausgesetzt
 clients-suspended-review = Dieser Schlüssel wurde nach der Meldung „Das war ich nicht“ ausgesetzt. Behalten Sie ihn nur, wenn Sie ihn selbst erstellt haben. Andernfalls sperren Sie ihn.
 clients-suspended-report = Dieser Schlüssel wurde nach einer Meldung des Kontos ausgesetzt, das diese Adresse zuvor hatte. Um ihn wieder freizugeben, wenden Sie sich an { $contact }.
 clients-suspended-deletion = Dieser Schlüssel wurde ausgesetzt, weil das zugehörige Konto gelöscht wurde. Um ihn wieder freizugeben, wenden Sie sich an { $contact }.
+clients-suspended-address = Dieser Schlüssel wurde ausgesetzt, weil seine Adresse nicht mehr mit dem zugehörigen Konto verknüpft ist. Um ihn wieder freizugeben, wenden Sie sich an { $contact }.
 clients-suspended-disabled = Dieser Schlüssel wurde ausgesetzt, weil das zugehörige Konto deaktiviert wurde. Um ihn wieder freizugeben, wenden Sie sich an { $contact }.
 clients-suspended-operator = Die Administration hat diesen Schlüssel ausgesetzt. Um ihn wieder freizugeben, wenden Sie sich an { $contact }.
 clients-handed-over = Dieser Schlüssel wurde Ihnen übergeben. Wer ihn zuvor hatte, kennt das Secret. Erstellen Sie einen neuen Schlüssel und ersetzen Sie diesen damit.

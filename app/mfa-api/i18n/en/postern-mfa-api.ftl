@@ -64,6 +64,7 @@ clients-suspended = Suspended
 clients-suspended-review = This key was suspended by a “This wasn’t me” report. Keep it only if you created it yourself. Otherwise, disable it.
 clients-suspended-report = This key was suspended by a report from the account that had this address before. To resume it, contact { $contact }.
 clients-suspended-deletion = This key was suspended because its owner’s account was deleted. To resume it, contact { $contact }.
+clients-suspended-address = This key was suspended because its address is no longer linked to its owner’s account. To resume it, contact { $contact }.
 clients-suspended-disabled = This key was suspended because its owner’s account was disabled. To resume it, contact { $contact }.
 clients-suspended-operator = An administrator has suspended this key. To resume it, contact { $contact }.
 clients-handed-over = This key was handed over to you, and its former owner knows the secret. Create a new key, then replace this one with it.

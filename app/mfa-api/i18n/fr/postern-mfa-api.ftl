@@ -64,6 +64,7 @@ clients-suspended = Suspendue
 clients-suspended-review = Cette clé a été suspendue après un signalement « Ce n’était pas moi ». Ne la conservez que si vous l’avez créée vous-même. Sinon, désactivez-la.
 clients-suspended-report = Cette clé a été suspendue après un signalement du compte qui avait cette adresse auparavant. Pour la rétablir, contactez { $contact }.
 clients-suspended-deletion = Cette clé a été suspendue, car le compte de son propriétaire a été supprimé. Pour la rétablir, contactez { $contact }.
+clients-suspended-address = Cette clé a été suspendue, car son adresse n’est plus liée au compte de son propriétaire. Pour la rétablir, contactez { $contact }.
 clients-suspended-disabled = Cette clé a été suspendue, car le compte de son propriétaire a été désactivé. Pour la rétablir, contactez { $contact }.
 clients-suspended-operator = Un administrateur a suspendu cette clé. Pour la rétablir, contactez { $contact }.
 clients-handed-over = Cette clé vous a été transférée, et son ancien propriétaire en connaît le secret. Créez une nouvelle clé pour la remplacer.

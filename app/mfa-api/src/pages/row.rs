@@ -157,6 +157,7 @@ fn suspension_notice(client: &Client, account: Option<UserId>) -> AnyView {
     let reason = match client.suspended_by {
         Some(SuspensionCause::Report) => t!("clients-suspended-report", contact = contact()),
         Some(SuspensionCause::Deletion) => t!("clients-suspended-deletion", contact = contact()),
+        Some(SuspensionCause::ForgottenAddress) => t!("clients-suspended-address", contact = contact()),
         Some(SuspensionCause::Operator) => t!("clients-suspended-operator", contact = contact()),
         None => t!("clients-suspended-disabled", contact = contact()),
     };

@@ -1,8 +1,8 @@
 //! What happens to API keys when their owner's account is reported, disabled or deleted.
 
-use postern_admin::{AdminError, ApiKeyRefusal};
+use postern_admin::{AdminError, ApiKeyRefusal, ApiKeyStatus};
 use postern_core::factor::totp::KIND as TOTP;
-use postern_core::model::{ApiKey, ClientOptions, Network, Refusal};
+use postern_core::model::{ApiKey, ClientOptions, Network, Refusal, SuspensionCause};
 use postern_identity::audit::Actor;
 use postern_mfa_api::{ApiCredentials, ClientRefusal, PortableClient, Result};
 
@@ -171,4 +171,18 @@ async fn key_is_suspended_when_its_address_drops_out_of_the_history() {
 
     assert!(!forgotten.works().await);
     assert!(oldest.works().await);
+
+    let key: ApiKey = forgotten.key.parse().expect("a key");
+    let mut emails = app.emails().await;
+    emails.retain(|email| email.text.expose().contains(key.prefix()));
+    let recipients: Vec<_> = emails.iter().map(|email| email.to.to_string()).collect();
+    assert_eq!(recipients, [current.as_str()]);
+
+    let keys = app.portal.admin.api_keys();
+    let handle = keys.handle(&key);
+    assert_eq!(keys.get(&handle).await.done().status, ApiKeyStatus::Suspended(SuspensionCause::ForgottenAddress));
+
+    keys.hand_over(&handle, &current).await.done();
+    keys.resume(&handle).await.done();
+    assert!(forgotten.works().await);
 }
