@@ -6,7 +6,7 @@ use std::collections::{HashMap, HashSet};
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::model::Permission::{self, ManageAccounts, ManageRoles, ReadAccounts, SupportAccounts};
-use postern_core::model::{FactorStrength, Group, GroupName, User, UserId};
+use postern_core::model::{FactorStrength, Group, GroupName, Timestamp, User, UserId};
 use postern_identity::users::{FoundAccount, address_of};
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoEnumIterator as _};
@@ -277,7 +277,7 @@ impl PeopleService {
             }
             BulkAction::RemoveFromGroup => (!is_member?).then_some(Skip::NotMember),
             BulkAction::SendInvitation | BulkAction::ResendInvitation | BulkAction::RevokeInvitation => {
-                skip_invitation(action, user)
+                skip_invitation(action, user, self.backend.now())
             }
             BulkAction::Remind => {
                 let refusal = self.email_service.check_reminder(user, &Reminder::SECOND_FACTOR).err()?;
@@ -307,9 +307,9 @@ impl PeopleService {
 }
 
 /// Returns why an action on invitations makes no sense for a person.
-fn skip_invitation(action: BulkAction, user: &User) -> Option<Skip> {
+fn skip_invitation(action: BulkAction, user: &User, now: Timestamp) -> Option<Skip> {
     match user.invitation() {
-        _ if user.is_disabled() => Some(Skip::AlreadyDisabled),
+        _ if user.is_disabled_or_ended(now) => Some(Skip::AlreadyDisabled),
         None => Some(Skip::Accepted),
         Some(invitation) if invitation.is_revoked => Some(Skip::Revoked),
         Some(invitation) if action == BulkAction::SendInvitation => {

@@ -1,6 +1,9 @@
 //! What the list of people and its actions depend on.
 
+use std::sync::Arc;
+
 use postern_identity::applications::Registry;
+use postern_identity::backend::Backend;
 use postern_identity::users::UserRepository;
 
 use crate::accounts::AccountService;
@@ -15,6 +18,7 @@ use crate::operator::Operator;
 #[derive(Clone)]
 pub struct PeopleService {
     pub(super) operator: Operator,
+    pub(super) backend: Arc<Backend>,
     pub(super) groups: GroupService,
     pub(super) accounts: AccountService,
     pub(super) invitations: InvitationService,
@@ -29,6 +33,7 @@ impl Administration {
     pub fn people(&self) -> PeopleService {
         PeopleService {
             operator: self.operator().clone(),
+            backend: self.dependencies.backend.clone(),
             groups: self.groups(),
             accounts: self.accounts(),
             invitations: self.invitations(),

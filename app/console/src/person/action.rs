@@ -2,7 +2,7 @@
 
 use postern_admin::{AccountView, Administration, DisabledBy, Reason, Reminder, Result, SignInMethod, parse};
 use postern_core::model::Permission::{self, ManageAccounts, ManageRoles, SupportAccounts};
-use postern_identity::users::LifecycleState;
+use postern_identity::users::{AccountStatus, LifecycleState};
 use postern_web::ui::prelude::*;
 use strum::{EnumIter, IntoEnumIterator as _};
 
@@ -122,7 +122,9 @@ impl PersonAction {
         let account = &person.account;
         let best_method = person.sign_in.methods.first();
         let is_revoked = context.has_reason(|reason| *reason == Reason::InvitationRevoked);
-        let was_invited = account.state == LifecycleState::Invited && !account.has_unsent_invitation;
+        // After an end date, the state lags behind the status until the upkeep has run.
+        let is_invited = account.state == LifecycleState::Invited && account.status != AccountStatus::Disabled;
+        let was_invited = is_invited && !account.has_unsent_invitation;
         let may_replace_invitation = !person.has_administrators_grants || context.may(ManageAccounts);
         let may_enable = person.permissions_to_enable.iter().all(|permission| context.may(*permission));
 
@@ -144,7 +146,7 @@ impl PersonAction {
             Self::OpenEnrolment => {
                 context.has_reason(|reason| matches!(reason, Reason::EnrolmentMissed | Reason::FirstKeyNeedsApproval))
             }
-            Self::SendInvitation => account.has_unsent_invitation,
+            Self::SendInvitation => is_invited && account.has_unsent_invitation,
             Self::ResendInvitation => was_invited && !is_revoked,
             Self::InviteAgain => is_revoked && may_replace_invitation,
             Self::RevokeInvitation => was_invited && !is_revoked && may_replace_invitation,

@@ -36,12 +36,14 @@ async fn preview_predicts_the_result_of_every_action_for_every_person() {
         email_account(&app).await;
         admin.groups().add_member(&ADA, &staff).await.done();
         let mut people = vec![id_of(&app, ADA).await, invite(&app, BOB).await];
-        for address in ["revoked@example.org", "disabled@example.org", "deleted@example.org"] {
+        for address in ["revoked@example.org", "disabled@example.org", "deleted@example.org", "ended@example.org"] {
             people.push(invite(&app, address).await);
         }
         admin.invitations().revoke(&"revoked@example.org".parse().expect("an address")).await.done();
         admin.accounts().disable(&"disabled@example.org").await.done();
         admin.accounts().delete(&"deleted@example.org").await.done();
+        admin.accounts().set_end_date(&"ended@example.org", Some(app.now() + HOUR)).await.done();
+        app.advance(HOUR);
 
         let group = action.needs_group().then_some(&staff);
         let preview = admin.people().preview_bulk_action(action, group, Selection::People(people.clone())).await.done();

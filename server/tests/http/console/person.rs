@@ -1,7 +1,7 @@
 //! A person's page, and the changes that it leads to.
 
 use postern_admin::{AccountView, AuditQuery};
-use postern_core::model::{GroupName, Language, Role};
+use postern_core::model::{GroupName, Language, Role, Timestamp};
 use postern_identity::applications::ApplicationFields;
 use postern_identity::users::Invitee;
 use reqwest::Method;
@@ -277,4 +277,19 @@ async fn leaving_a_group_that_was_renamed_meanwhile_is_refused_and_not_reported_
     let response = browser.post_form(SET_GROUPS, &[("id", GRACE), ("shown", "interns")]).await;
     let text = browser.follow(response).await.text();
     assert!(text.contains("no group") && !text.contains("was removed"), "{text}");
+}
+
+#[tokio::test]
+async fn invitation_is_not_offered_again_after_the_end_date() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let ends_at = Some(Timestamp::from_secs(app.unix_time().cast_signed() + 10));
+    let invitee = Invitee { ends_at, ..Invitee::new(GRACE.parse().expect("an address"), Language::English) };
+    app.services().admin.invitations().invite(invitee).await.expect("an invitation");
+    assert!(browser.open(PAGE).await.text().contains("Resend"));
+
+    app.advance(10);
+
+    let text = browser.open(PAGE).await.text();
+    assert!(text.contains("Change end date") && !text.contains("Resend"), "{text}");
 }
