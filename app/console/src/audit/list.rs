@@ -9,6 +9,7 @@ use postern_web::ui::prelude::*;
 use super::category::mark;
 use super::sentence::sentence;
 use crate::components::{EmptyState, url};
+use crate::end_date::last_moment;
 use crate::paths;
 
 /// Returns the rows of the entries of the audit log, or an empty state.
@@ -114,10 +115,22 @@ fn values(values: &[AuditValue]) -> Option<AnyView> {
 }
 
 fn value(value: &AuditValue) -> AnyView {
-    let AuditValue { old, new, .. } = value.clone();
+    let old = value.old.as_deref().map(|text| value_text(&value.name, text));
+    let new = value.new.as_deref().map(|text| value_text(&value.name, text));
+
     let label = if new.is_some() { t!("console-audit-old-value") } else { t!("console-audit-removed-value") };
     let new = new.map(|text| view! { <dd><bdi>{text}</bdi></dd> });
     let old = old.map(|text| view! { <dd class="quiet">{label}" "<bdi>{text}</bdi></dd> });
 
     (new, old).into_any()
+}
+
+/// Returns a value as it was recorded, except that times are in the portal's time zone.
+fn value_text(name: &str, text: &str) -> String {
+    let time = match name {
+        "ends_at" => last_moment(Some(text)),
+        "expires_at" | "level_from" => text.parse().ok(),
+        _ => None,
+    };
+    time.map_or_else(|| text.to_owned(), exact_time)
 }

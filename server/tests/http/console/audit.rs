@@ -131,3 +131,22 @@ async fn verification_says_how_many_events_it_has_checked() {
     let events = app.services().admin.audit().verify().await.expect("a store").events;
     assert!(page.text().contains(&format!("The audit log is intact. Events checked: {events}.")), "{}", page.text());
 }
+
+#[tokio::test]
+async fn end_dates_are_shown_in_the_portals_time_zone_and_exported_in_utc() {
+    let app = TestApp::with(Backend::Embedded, &[("POSTERN_PORTAL_TIME_ZONE", "Europe/Berlin")]).await;
+    signed_in(&app, GRACE).await;
+    let mut browser = operator(&app, Some(Role::Auditor)).await;
+    for time in ["2099-01-31T23:00:00Z", "2099-06-30T22:00:00Z"] {
+        let ends_at = time.parse().expect("a time");
+        app.services().admin.accounts().set_end_date(&GRACE, Some(ends_at)).await.expect("a change");
+    }
+
+    let query = "action=account.end_date_changed";
+    let page = browser.open(&format!("/admin/audit?{query}")).await;
+    assert_eq!(page.texts(".event dd.quiet bdi"), ["31 January 2099, 23:59:59 CET"]);
+    assert!(page.texts(".event dd").concat().contains("30 June 2099, 23:59:59 CEST"));
+
+    let export = browser.get(&format!("/admin/audit/export?{query}&format=csv")).await;
+    assert!(export.body.contains("2099-06-30T22:00:00Z"), "{}", export.body);
+}
