@@ -177,7 +177,11 @@ impl ApiKeyService {
             let mut edit = self.targets.edit(&mut tx, id).await?;
             let is_active = edit.user.has_proved_address() && !edit.user.is_disabled_or_ended(tx.now);
             let address = address_of(&edit.user)?.filter(|_| is_active).ok_or(ApiKeyRefusal::InactiveRecipient)?;
-            if self.repository.address_owner(&mut tx, &client.address).await? == Some(id) {
+
+            // An account can still reserve an address that it has forgotten, and whose keys it has thereby lost.
+            let history = account_mut(&mut edit.user)?.address_history();
+            let is_remembered = client.is_owned_by(&address) || history.iter().any(|former| client.is_owned_by(former));
+            if is_remembered && self.repository.address_owner(&mut tx, &client.address).await? == Some(id) {
                 return Err(ApiKeyRefusal::SameOwner.into());
             }
 

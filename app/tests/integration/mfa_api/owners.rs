@@ -156,7 +156,8 @@ async fn only_an_operator_resumes_the_keys_of_a_deleted_account() {
 #[tokio::test]
 async fn key_is_suspended_when_its_address_drops_out_of_the_history() {
     let app = TestApp::open().await;
-    let _owner = email_account(&app).await;
+    // With a second factor, the forgotten address stays reserved.
+    let (_, phone) = with_totp(&app).await;
     let oldest = Service::create(&app, ADA).await;
     let forgotten = Service::create(&app, "ada8@example.org").await;
 
@@ -182,6 +183,7 @@ async fn key_is_suspended_when_its_address_drops_out_of_the_history() {
     let handle = keys.handle(&key);
     assert_eq!(keys.get(&handle).await.done().status, ApiKeyStatus::Suspended(SuspensionCause::ForgottenAddress));
 
+    app.visitor().await.sign_in_with(&current, &totp(&phone.code(app.now()))).await;
     keys.hand_over(&handle, &current).await.done();
     keys.resume(&handle).await.done();
     assert!(forgotten.works().await);
