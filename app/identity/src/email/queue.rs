@@ -172,17 +172,18 @@ impl EmailQueue {
         Ok(self.backend.store.enqueue(job, now).await?)
     }
 
-    /// Renders the email about a restore, or returns `None` if its account is disabled or deleted.
+    /// Renders the email about a restore, or returns `None` if its account is disabled, deleted or past its end date.
     async fn render_restore_notice(
         &self,
         account: Key,
         as_of: Timestamp,
         restored_at: Timestamp,
     ) -> Result<Option<Email>, InternalError> {
-        let Some((user, _)) = self.backend.records.load(&tables::account(account), self.backend.now()).await? else {
+        let now = self.backend.now();
+        let Some((user, _)) = self.backend.records.load(&tables::account(account), now).await? else {
             return Ok(None);
         };
-        let Some(account) = user.account.as_ref().filter(|_| !user.is_disabled()) else { return Ok(None) };
+        let Some(account) = user.account.as_ref().filter(|_| !user.is_disabled_or_ended(now)) else { return Ok(None) };
         let render =
             |to| i18n::with_language(account.language, || template::restored(self.sender(), to, as_of, restored_at));
         Ok(address_of(&user)?.map(render))

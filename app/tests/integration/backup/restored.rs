@@ -444,3 +444,20 @@ async fn vault_with_a_damaged_page_is_repaired_as_a_whole_from_an_earlier_backup
     assert_eq!(restored.list_entries("damaged").await.expect("a vault"), long);
     assert_eq!(restored.list_entries("new").await.expect("a vault"), ["b"]);
 }
+
+#[tokio::test]
+async fn account_that_has_ended_since_the_backup_is_not_emailed() {
+    let app = TestApp::open().await;
+    let day = Duration::from_hours(24);
+    app.account(ADA).await;
+    app.account(BOB).await;
+    app.portal.admin.accounts().set_end_date(&BOB, Some(app.now() + day)).await.expect("done");
+    let backup = backup(&app).await;
+
+    app.advance(day);
+    let (restored, _) = restore(&app, &backup, Arc::default()).await;
+
+    let emails = restored.emails().await;
+    let notices = emails.iter().filter(|email| email.text.expose().contains("from a backup"));
+    assert_eq!(notices.map(|email| email.to.to_string()).collect::<Vec<_>>(), [ADA]);
+}
