@@ -432,6 +432,8 @@ impl Restorer {
             if let Some(account) = &mut user.account {
                 account.end_sign_ins_after_restore(self.now);
                 account.last_accesses.mark_incomplete_before(self.now);
+                // A notice may still have been in the queue, which is not restored.
+                account.forget_expiry_notices();
             }
             if is_stale {
                 self.invalidate_stale_credentials(&mut user)?;

@@ -369,6 +369,16 @@ impl Account {
         self.sign_in_epoch = self.sign_in_epoch.max(now.as_millis().try_into().unwrap_or_default());
     }
 
+    /// Lets the expiry of its app passwords and admin tokens be announced again.
+    pub fn forget_expiry_notices(&mut self) {
+        for password in &mut self.app_passwords {
+            password.is_expiry_announced = false;
+        }
+        for token in self.role.iter_mut().flat_map(|grant| &mut grant.tokens) {
+            token.is_expiry_announced = false;
+        }
+    }
+
     pub(super) fn end_grants_of(&mut self, device: DeviceHandle) {
         if !self.has_grants || self.signed_out_devices.contains(&device) {
             return;

@@ -8,6 +8,7 @@ use postern_sso::gate::AppPasswordRequest;
 
 use super::roles::operator;
 use crate::harness::accounts::{BOB, email_account};
+use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{ADA, ResultExt, TestApp};
 use crate::sso::app_passwords::{CALENDAR, WIKI, send};
 
@@ -57,6 +58,21 @@ async fn racing_instances_send_one_notice() {
 
     assert!(results.0.is_ok() && results.1.is_ok());
     assert_eq!(notices(&app).await.len(), 1);
+}
+
+#[tokio::test]
+async fn notice_is_repeated_after_a_restore_which_may_have_lost_it() {
+    let app = TestApp::open().await;
+    used_password(&app, 90).await;
+    app.advance(DAY * 80);
+    assert_eq!(notices(&app).await.len(), 1);
+
+    let backup = back_up(&app.portal, app.now()).await;
+    let report = restore_over(&*app.store, &backup, app.now()).await.expect("a restore");
+    let restored = app.second_instance().await;
+    restored.portal.maintenance.complete_restore(&report, backup.as_of).await.expect("a store");
+
+    assert_eq!(notices(&restored).await.len(), 1);
 }
 
 #[tokio::test]
