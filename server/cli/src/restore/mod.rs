@@ -273,10 +273,11 @@ fn print_report(report: &RestoreReport, as_of: Timestamp, vaults_as_of: Timestam
     }
 
     outln!(
-        "Accounts taken from the backup: {}. Their recovery codes, app passwords, admin tokens and trusted browsers are \
-         revoked.\n\
+        "Accounts taken from the backup: {}. Their recovery codes, recovery links, app passwords, admin tokens and \
+         trusted browsers are revoked.\n\
          For everything taken from the backup, changes after {as_of} are lost (for a damaged record, see above):\n\
          - Accounts that were disabled later are enabled again, and revoked roles are granted again.\n\
+         - End dates are as they were then, and so are the keys that are confirmed for a role.\n\
          - Deleted accounts, removed or suspended factors, removed groups and replaced addresses may have come back.\n\
          - An account that enrolled its first second factor later opens with an email code alone.\n\
          - Disabled, rotated or deleted API keys, their removed users, and used or revoked invitations may work again.\n\
