@@ -39,7 +39,7 @@ impl EmailService {
     /// # Errors
     /// Fails if the account is disabled, has never signed in, has missed its enrolment window, or needs no reminder.
     pub(crate) fn check_reminder(&self, user: &User, reminder: &Reminder) -> Result<(), EmailRefusal> {
-        if user.is_disabled() {
+        if user.is_disabled_or_ended(self.backend.now()) {
             return Err(Refusal::AccountDisabled.into());
         }
         if user.is_invited() {

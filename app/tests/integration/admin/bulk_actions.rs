@@ -161,6 +161,17 @@ async fn eleventh_invitation_to_a_mailbox_in_a_day_is_refused_for_that_person_on
 }
 
 #[tokio::test]
+async fn person_past_the_end_date_is_not_reminded() {
+    let app = TestApp::open().await;
+    let admin = &app.portal.admin;
+    email_account(&app).await;
+    admin.accounts().set_end_date(&ADA, Some(app.now() + HOUR)).await.done();
+    app.advance(HOUR);
+
+    assert_eq!(admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal(), Refusal::AccountDisabled.into());
+}
+
+#[tokio::test]
 async fn eleventh_reminder_in_a_day_is_refused() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
