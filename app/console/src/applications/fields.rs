@@ -19,13 +19,14 @@ pub struct Fields<'a> {
     saved: &'a ApplicationFields,
     /// The refused form.
     entered: Option<&'a FlashMessage>,
+    /// The fields that show the saved value even so.
+    untouched: Vec<&'static str>,
     invalid: Option<InvalidField>,
 }
 
 impl<'a> Fields<'a> {
     pub fn new(saved: &'a ApplicationFields, flash: &'a FlashMessage) -> Self {
         let refusal = flash.refusal_as::<AdminRefusal>();
-        let is_outdated = refusal == Some(AdminRefusal::Application(ApplicationRefusal::ChangedMeanwhile));
         let invalid = match refusal {
             Some(AdminRefusal::Application(ApplicationRefusal::Invalid(field))) => Some(field),
             Some(AdminRefusal::Application(ApplicationRefusal::NameTaken)) => Some(InvalidField::Name),
@@ -35,11 +36,20 @@ impl<'a> Fields<'a> {
             }
             _ => None,
         };
-        Self { saved, entered: (flash.echoed("name").is_some() && !is_outdated).then_some(flash), invalid }
+        Self { saved, entered: flash.echoed("name").is_some().then_some(flash), untouched: Vec::new(), invalid }
+    }
+
+    /// Names the fields that the operator has left alone, and that somebody else may have changed.
+    pub fn with_untouched(self, untouched: Vec<&'static str>) -> Self {
+        Self { untouched, ..self }
+    }
+
+    fn entered(&self, name: &str) -> Option<&FlashMessage> {
+        self.entered.filter(|_| !self.untouched.contains(&name))
     }
 
     pub fn value(&self, name: &str, saved: Option<&str>) -> String {
-        self.entered.and_then(|flash| flash.echoed(name)).or(saved).unwrap_or_default().to_owned()
+        self.entered(name).and_then(|flash| flash.echoed(name)).or(saved).unwrap_or_default().to_owned()
     }
 
     pub fn is_refused(&self, name: &str) -> bool {
@@ -143,7 +153,7 @@ impl<'a> Fields<'a> {
 
     pub fn scopes(&self) -> AnyView {
         let name = "scope";
-        let chosen: Vec<&str> = match self.entered {
+        let chosen: Vec<&str> = match self.entered(name) {
             Some(flash) => flash.echoed_values(name).collect(),
             None => self.saved.scopes.iter().flatten().map(String::as_str).collect(),
         };

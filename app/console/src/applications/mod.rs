@@ -10,10 +10,12 @@
 //! | `connection`, `recipe`, `proxies`, `radius`, `secrets` | what to enter in the application or its proxy |
 //! | `sent_groups` | the groups that it receives |
 //! | `settings`, `fields`, `icon`, `delete` | its name, addresses and icon, and deleting it |
+//! | `baseline` | keeping what was entered when somebody else has changed the application |
 //! | `signing_keys` | rotating the keys that sign the ID tokens of all applications |
 
 mod access;
 mod access_review;
+mod baseline;
 mod check;
 mod choice;
 mod connection;

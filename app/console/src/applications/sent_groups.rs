@@ -11,8 +11,9 @@ use postern_identity::i18n::SLOT;
 use postern_web::ui::prelude::*;
 use strum::IntoEnumIterator as _;
 
+use super::baseline::Baseline;
 use super::page::{Tab, can_change};
-use crate::components::{Checkbox, Hidden, Panel, Select, Tags};
+use crate::components::{Banner, Checkbox, Hidden, Panel, Select, Tags};
 use crate::{Frame, action_summary, authorize, done, paths};
 
 /// The repeated fields come last, because only the first values of a refused form are echoed.
@@ -32,7 +33,7 @@ pub fn routes() -> Routes {
     Routes::new().form::<SendGroups>(paths::APPLICATION, &FIELDS).with_summary(summarize)
 }
 
-/// `sent_as` has a name for each row that `version` of the settings shows, and `remove` has positions of rows.
+/// `sent_as` has a name for each row of the [`baseline`] in `version`, and `remove` has positions of rows.
 #[server(prefix = "/forms", endpoint = "admin/applications/groups", protocol = HtmlForm)]
 #[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
 async fn send_groups(
@@ -66,7 +67,7 @@ impl SendGroups {
     /// Returns what the form makes of the saved list. Only `send_all` ends a list: removing its last row does not.
     fn apply(&self, saved: &ApplicationFields) -> Result<SentGroups, ApplicationRefusal> {
         let invalid = || ApplicationRefusal::Invalid(InvalidField::SendGroups);
-        if self.version.optional().is_some_and(|shown| shown != saved.version()) {
+        if self.version.optional().is_some_and(|shown| shown != baseline(saved).0) {
             return Err(ApplicationRefusal::ChangedMeanwhile);
         }
 
@@ -132,6 +133,16 @@ impl SavedList {
         row.group.as_ref().is_some_and(|group| self.admitted.contains(group))
             && self.rows.iter().filter(|other| other.group == row.group).count() == 1
     }
+}
+
+/// Returns the `version` of the form. The rows come first, so that they have the same positions as in the form.
+fn baseline(settings: &ApplicationFields) -> Baseline {
+    let list = SavedList::of(settings);
+    Baseline::default()
+        .with("row", list.rows.iter().map(ToString::to_string))
+        .with("name", list.rows.iter().map(|row| row.name.as_str()).enumerate())
+        .with("all", [list.is_all])
+        .with("attribute", [&settings.radius_groups])
 }
 
 /// What the page of a recipe tells the panel.
@@ -218,23 +229,28 @@ fn form(
     hints: AnyView,
     new_tab: bool,
 ) -> AnyView {
-    // What was entered refers to rows by position, and so fits only the version that it was entered for.
-    let version = application.settings.version();
     let nothing = FlashMessage::default();
-    let entered = if flash.echoed(field!(SendGroups.version)) == Some(version.as_str()) { flash } else { &nothing };
+    let entered = if flash.echoed(field!(SendGroups.id)) == Some(application.id.as_str()) { flash } else { &nothing };
+    // What was entered refers to rows by position, and somebody else may have moved or changed them.
+    let shown = Baseline(entered.echoed(field!(SendGroups.version)).unwrap_or_default().to_owned());
+    let shown_at: Vec<_> = list.rows.iter().map(|row| shown.position("row", &row.to_string())).collect();
+    let conflicts = conflicts_banner(entered, &shown, &shown_at);
 
     let fields = vec![
         (field!(SendGroups.id), application.id.clone()),
         (field!(SendGroups.tab), Tab::Connection.name().to_owned()),
-        (field!(SendGroups.version), version),
+        (field!(SendGroups.version), baseline(&application.settings).0),
     ];
-    let attribute = (application.connection == ConnectionKind::Radius).then(|| attribute_field(application, entered));
-    let rows = rows(list, &|position, row| row_fields(position, row, !list.is_required(row), entered));
+    let attribute =
+        (application.connection == ConnectionKind::Radius).then(|| attribute_field(application, entered, &shown));
+    let rows =
+        rows(list, &|position, row| row_fields(position, row, !list.is_required(row), entered, shown_at[position]));
     let addition = addition_fields(list, groups, entered);
 
     view! {
         <PostForm once=true new_tab action=SendGroups::PATH class="sent-groups">
             <Hidden fields />
+            {conflicts}
             {attribute}
             {rows}
             {hints}
@@ -242,6 +258,19 @@ fn form(
         </PostForm>
     }
     .into_any()
+}
+
+/// Lists the names that were typed into rows that somebody else has changed or removed.
+fn conflicts_banner(entered: &FlashMessage, shown: &Baseline, shown_at: &[Option<usize>]) -> Option<AnyView> {
+    let typed = entered.echoed_values(field!(SendGroups.sent_as)).enumerate().filter(|it| !shown.contains("name", it));
+    let names: Vec<&str> =
+        typed.filter(|(position, _)| !shown_at.contains(&Some(*position))).map(|(_, name)| name).collect();
+    if names.is_empty() {
+        return None;
+    }
+
+    let text = t!("console-app-changed-meanwhile", "names", names = names.join(", "));
+    Some(view! { <Banner tone=Tone::Warning>{text}</Banner> }.into_any())
 }
 
 /// Renders each group beside its `name`.
@@ -264,12 +293,19 @@ fn rows(list: &SavedList, name: &dyn Fn(usize, &SentGroup) -> AnyView) -> Option
     })
 }
 
-fn row_fields(position: usize, row: &SentGroup, is_removable: bool, entered: &FlashMessage) -> AnyView {
+/// `shown_at` is the position that the row had in the form that was `entered`.
+fn row_fields(
+    position: usize,
+    row: &SentGroup,
+    is_removable: bool,
+    entered: &FlashMessage,
+    shown_at: Option<usize>,
+) -> AnyView {
     let group = group_label(row);
     let remove = is_removable.then(|| {
         let name = field!(SendGroups.remove);
         let value = position.to_string();
-        let checked = entered.echoed_values(name).any(|removed| removed == value);
+        let checked = shown_at.is_some_and(|at| entered.echoed_values(name).any(|removed| removed.parse() == Ok(at)));
         let label = t!("console-sent-groups", "remove", group = group.as_str(), name = row.name.as_str());
         view! {
             <label class="remove">
@@ -280,7 +316,7 @@ fn row_fields(position: usize, row: &SentGroup, is_removable: bool, entered: &Fl
     });
 
     let name = field!(SendGroups.sent_as);
-    let value = entered.echoed_values(name).nth(position).unwrap_or(&row.name).to_owned();
+    let value = shown_at.and_then(|at| entered.echoed_values(name).nth(at)).unwrap_or(&row.name).to_owned();
     let is_refused = SentGroup::new(row.source(), Some(&value)).is_none();
     let label = t!("console-sent-groups", "name-of", group = group.as_str());
     view! {
@@ -338,9 +374,11 @@ fn addition_fields(list: &SavedList, groups: &[String], entered: &FlashMessage) 
     .into_any()
 }
 
-fn attribute_field(application: &ApplicationView, entered: &FlashMessage) -> AnyView {
+fn attribute_field(application: &ApplicationView, entered: &FlashMessage, shown: &Baseline) -> AnyView {
     let name = field!(SendGroups.radius_groups);
-    let chosen = entered.echoed(name).or(application.settings.radius_groups.as_deref()).unwrap_or_default().to_owned();
+    let saved = application.settings.radius_groups.as_deref();
+    let chosen =
+        entered.echoed(name).filter(|_| shown.contains("attribute", &saved)).or(saved).unwrap_or_default().to_owned();
     let values = std::iter::once("").chain(GroupAttribute::iter().map(GroupAttribute::name));
     let options: Vec<_> = values.map(|value| (value.to_owned(), attribute_label(value))).collect();
     view! { <Select name label=t!("console-sent-groups", "attribute") options chosen /> }.into_any()

@@ -5,6 +5,7 @@ use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{ApplicationFields, InvalidField, Source};
 use postern_web::ui::prelude::*;
 
+use super::baseline::Baseline;
 use super::fields::{Fields, after_last_use, entries, host_entries, yes_if_checked};
 use super::new::client_type;
 use super::page::{self, Tab, can_change, summarize};
@@ -69,7 +70,7 @@ async fn change(
     admin.operator().require(ManageApplications)?;
     let saved = admin.applications().get(id.text()).await?.application;
     // The form sends every setting, so an old one would undo what somebody else has changed.
-    if version.optional().is_some_and(|shown| shown != version_of(&saved.settings)) {
+    if version.optional().is_some_and(|shown| shown != baseline(&saved.settings).0) {
         return Err(ApplicationRefusal::ChangedMeanwhile.into());
     }
 
@@ -133,19 +134,45 @@ async fn summarize_change(form: Change) -> UiResult<ActionSummary> {
         .detail(t!("console-radius-exception"), yes_if_checked(&form.allow_missing_message_authenticator)))
 }
 
-/// Returns a hash of the settings, without those for access and for groups, which this form leaves alone.
-fn version_of(settings: &ApplicationFields) -> String {
-    ApplicationFields {
-        who: None,
-        level: None,
-        level_from: None,
-        fresh: None,
-        paths: None,
-        send_groups: None,
-        radius_groups: None,
-        ..settings.clone()
-    }
-    .version()
+/// Returns the name and the words of each field, as the form shows the settings.
+fn form_values(settings: &ApplicationFields) -> [(&'static str, Vec<String>); 14] {
+    let list = |entries: &Option<Vec<String>>| entries.clone().unwrap_or_default();
+    let checkbox = |is_checked: bool| words(is_checked.then_some("yes"));
+    [
+        (field!(Change.name), words(settings.name.as_deref())),
+        (field!(Change.description), words(settings.description.as_deref())),
+        (field!(Change.url), words(settings.url.as_deref())),
+        (field!(Change.hosts), list(&settings.hosts)),
+        (field!(Change.allow_app_passwords), checkbox(settings.allow_app_passwords == Some(true))),
+        (field!(Change.redirect_uris), list(&settings.redirect_uris)),
+        (field!(Change.allow_http), checkbox(settings.allow_http == Some(true))),
+        (field!(Change.post_logout_redirect_uris), list(&settings.post_logout_redirect_uris)),
+        (field!(Change.backchannel_logout_uri), words(settings.backchannel_logout_uri.as_deref())),
+        (field!(Change.scope), list(&settings.scopes)),
+        (field!(Change.refresh_lifetime), settings.refresh_lifetime.iter().map(u64::to_string).collect()),
+        (field!(Change.algorithm), words(settings.algorithm.as_deref())),
+        (field!(Change.radius_clients), list(&settings.radius_clients)),
+        (
+            field!(Change.allow_missing_message_authenticator),
+            checkbox(settings.require_message_authenticator == Some(false)),
+        ),
+    ]
+}
+
+fn words<'a>(texts: impl IntoIterator<Item = &'a str>) -> Vec<String> {
+    texts.into_iter().flat_map(str::split_whitespace).map(str::to_owned).collect()
+}
+
+/// Returns the `version` of the form.
+fn baseline(settings: &ApplicationFields) -> Baseline {
+    form_values(settings).into_iter().fold(Baseline::default(), |baseline, (name, value)| baseline.with(name, [value]))
+}
+
+/// Returns the fields that somebody else has changed since the refused form, if there is one, was opened.
+fn changed_meanwhile(saved: &ApplicationFields, shown: Option<&Baseline>) -> Vec<&'static str> {
+    let values = form_values(saved).into_iter();
+    let changed = values.filter(|(name, value)| shown.is_some_and(|shown| !shown.contains(name, value)));
+    changed.map(|(name, _)| name).collect()
 }
 
 pub fn settings_tab(frame: &Frame, application: &ApplicationView) -> AnyView {
@@ -154,14 +181,19 @@ pub fn settings_tab(frame: &Frame, application: &ApplicationView) -> AnyView {
     }
     let banner = (application.source != Source::Store)
         .then(|| view! { <Banner tone=Tone::Neutral>{t!("admin-application-read-only")}</Banner> });
-    (banner, facts(&application.settings)).into_any()
+    (banner, read_only(&application.settings)).into_any()
 }
 
 fn form(frame: &Frame, application: &ApplicationView) -> AnyView {
     let saved = &application.settings;
-    let fields = Fields::new(saved, &frame.flash);
-    let version = fields.value(field!(Change.version), Some(&version_of(saved)));
-    let hidden = vec![(field!(Change.id), application.id.clone()), (field!(Change.version), version)];
+    let flash = &frame.flash;
+    let shown = flash.echoed(field!(Change.version)).filter(|it| !it.is_empty()).map(|it| Baseline(it.to_owned()));
+    let changed = changed_meanwhile(saved, shown.as_ref());
+    let is_untouched =
+        |name: &&str| shown.as_ref().is_some_and(|it| it.contains(name, &words(flash.echoed_values(name))));
+    let fields = Fields::new(saved, flash).with_untouched(changed.iter().copied().filter(is_untouched).collect());
+
+    let hidden = vec![(field!(Change.id), application.id.clone()), (field!(Change.version), baseline(saved).0)];
     let connection = match application.connection {
         ConnectionKind::ReverseProxy => {
             (fields.hosts(t!("console-app-hosts", "hint")), fields.app_passwords()).into_any()
@@ -180,33 +212,76 @@ fn form(frame: &Frame, application: &ApplicationView) -> AnyView {
     let is_radius = application.connection == ConnectionKind::Radius;
     let url = if is_radius { fields.instructions_link() } else { fields.start_page() };
     let fields = vec![fields.name(), fields.description(), url, connection];
-    view! { <FormPanel action=Change::PATH hidden label=t!("console-app-save")>{fields}</FormPanel> }.into_any()
+    let form =
+        view! { <FormPanel action=Change::PATH hidden label=t!("console-app-save")>{fields}</FormPanel> }.into_any();
+    ((!changed.is_empty()).then(|| changes_panel(saved, &changed)), form).into_any()
 }
 
-fn facts(settings: &ApplicationFields) -> AnyView {
+/// Shows the saved values of the `changed` fields.
+fn changes_panel(settings: &ApplicationFields, changed: &[&str]) -> AnyView {
+    let facts = facts(settings).into_iter().filter(|(field, ..)| changed.contains(field));
+    let or_unset = |value: Option<String>| value.unwrap_or_else(|| t!("console-app-changed-meanwhile", "unset"));
+    let facts: Vec<_> = facts.map(|(_, label, value)| fact(label, or_unset(value))).collect();
+
+    view! {
+        <Panel title=t!("console-app-changed-meanwhile") is_narrow=true is_padded=true>
+            <p class="hint">{t!("console-app-changed-meanwhile", "hint")}</p>
+            <Facts>{facts}</Facts>
+        </Panel>
+    }
+    .into_any()
+}
+
+fn read_only(settings: &ApplicationFields) -> AnyView {
+    let facts: Vec<_> = facts(settings).into_iter().filter_map(|(_, label, value)| Some(fact(label, value?))).collect();
+    view! { <Panel is_narrow=true is_padded=true><Facts>{facts}</Facts></Panel> }.into_any()
+}
+
+fn fact(name: String, value: String) -> AnyView {
+    view! { <Fact name><bdi>{value}</bdi></Fact> }.into_any()
+}
+
+/// Returns the field and the label of each setting, and its value if it has one.
+fn facts(settings: &ApplicationFields) -> [(&'static str, String, Option<String>); 15] {
     let list = |entries: &Option<Vec<String>>| entries.as_ref().map(|entries| entries.join(", "));
-    let is_excepted = settings.require_message_authenticator == Some(false);
-    let allows_app_passwords = settings.allow_app_passwords == Some(true);
+    let yes_if = |is_set: bool| is_set.then(|| t!("console-settings-yes"));
     let facts = [
-        (t!("console-name"), settings.name.clone()),
-        (t!("console-description"), settings.description.clone()),
-        (t!("console-app-start-page"), settings.url.clone()),
-        (t!("console-app-hosts"), list(&settings.hosts)),
-        (t!("console-app-allow-app-passwords"), allows_app_passwords.then(|| t!("console-settings-yes"))),
-        (t!("console-type"), settings.public.map(client_type)),
-        (t!("console-app-redirect-uris"), list(&settings.redirect_uris)),
-        (t!("console-app-post-logout-uris"), list(&settings.post_logout_redirect_uris)),
-        (t!("console-app-backchannel-uri"), settings.backchannel_logout_uri.clone()),
-        (t!("console-app-algorithm"), settings.algorithm.clone()),
-        (t!("console-app-scopes", "granted"), list(&settings.scopes)),
-        (t!("console-app-refresh-lifetime"), settings.refresh_lifetime.map(after_last_use)),
-        (t!("console-radius-clients"), list(&settings.radius_clients)),
-        (t!("console-radius-exception"), is_excepted.then(|| t!("console-settings-yes"))),
+        (field!(Change.name), t!("console-name"), settings.name.clone()),
+        (field!(Change.description), t!("console-description"), settings.description.clone()),
+        (field!(Change.url), t!("console-app-start-page"), settings.url.clone()),
+        (field!(Change.hosts), t!("console-app-hosts"), list(&settings.hosts)),
+        (
+            field!(Change.allow_app_passwords),
+            t!("console-app-allow-app-passwords"),
+            yes_if(settings.allow_app_passwords == Some(true)),
+        ),
+        ("public", t!("console-type"), settings.public.map(client_type)),
+        (field!(Change.redirect_uris), t!("console-app-redirect-uris"), list(&settings.redirect_uris)),
+        (field!(Change.allow_http), t!("console-app-allow-http"), yes_if(settings.allow_http == Some(true))),
+        (
+            field!(Change.post_logout_redirect_uris),
+            t!("console-app-post-logout-uris"),
+            list(&settings.post_logout_redirect_uris),
+        ),
+        (
+            field!(Change.backchannel_logout_uri),
+            t!("console-app-backchannel-uri"),
+            settings.backchannel_logout_uri.clone(),
+        ),
+        (field!(Change.algorithm), t!("console-app-algorithm"), settings.algorithm.clone()),
+        (field!(Change.scope), t!("console-app-scopes", "granted"), list(&settings.scopes)),
+        (
+            field!(Change.refresh_lifetime),
+            t!("console-app-refresh-lifetime"),
+            settings.refresh_lifetime.map(after_last_use),
+        ),
+        (field!(Change.radius_clients), t!("console-radius-clients"), list(&settings.radius_clients)),
+        (
+            field!(Change.allow_missing_message_authenticator),
+            t!("console-radius-exception"),
+            yes_if(settings.require_message_authenticator == Some(false)),
+        ),
     ];
 
-    let fact = |(name, value): (String, Option<String>)| {
-        value.filter(|value| !value.is_empty()).map(|value| view! { <Fact name><bdi>{value}</bdi></Fact> })
-    };
-    let facts: Vec<_> = facts.into_iter().filter_map(fact).collect();
-    view! { <Panel is_narrow=true is_padded=true><Facts>{facts}</Facts></Panel> }.into_any()
+    facts.map(|(field, label, value)| (field, label, value.filter(|value| !value.is_empty())))
 }

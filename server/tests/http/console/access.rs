@@ -329,6 +329,43 @@ async fn form_review_or_link_from_before_another_change_saves_nothing() {
 }
 
 #[tokio::test]
+async fn draft_and_its_date_are_merged_with_another_change() {
+    let mut console = Console::open().await;
+    console.change(json!({ "who": ["group:staff", ADA, GRACE] })).await;
+    let ada = console.settings().await["who"][1].clone();
+    let review = console.review_overview(&[("keep", "1"), ("level", "2")]).await;
+    console.change(json!({ "who": [ADA, GRACE, "group:it"], "fresh": 600 })).await;
+
+    let form = console.save(&review, &[("date", "2031-02-03")]).await;
+    assert_says(&form, CHANGED_MEANWHILE);
+    let review = console.review(&form, &[]).await;
+    assert_eq!(review.attributes("[name=date]", "value"), ["2031-02-03"]);
+
+    console.save(&review, &[("start", "now")]).await;
+    let saved = console.settings().await;
+    assert_eq!(json!([saved["who"], saved["level"], saved["fresh"]]), json!([[ada, "group:it"], 2, 600]));
+}
+
+#[tokio::test]
+async fn draft_follows_its_rule_and_never_replaces_another() {
+    let mut console = Console::open().await;
+    let admin = json!({ "path": "/admin", "level": 3 });
+    let billing = json!({ "path": "/billing", "level": 3 });
+    console.change(json!({ "paths": [admin] })).await;
+    let outdated = console.follow("a[href$='rule=0']").await;
+
+    for theirs in [json!([billing, admin]), json!([billing])] {
+        console.change(json!({ "paths": theirs })).await;
+        let form = console.review(&outdated, &[("path", "/manage")]).await;
+        let review = console.review(&form, &[]).await;
+        console.save(&review, &[]).await;
+
+        assert_eq!(console.paths().await, ["/billing", "/manage"]);
+        assert_eq!(console.settings().await["paths"][1]["level"], 3);
+    }
+}
+
+#[tokio::test]
 async fn step_up_returns_to_the_review_with_its_date() {
     let mut console = Console::open().await;
     let review = console.review_overview(&[("level", "3")]).await;

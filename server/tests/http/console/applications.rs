@@ -383,6 +383,24 @@ async fn form_that_was_opened_before_another_change_does_not_undo_it() {
 }
 
 #[tokio::test]
+async fn conflict_keeps_what_was_typed_and_shows_what_was_saved() {
+    let (app, mut browser) = console().await;
+    let applications = app.services().admin.applications();
+    let client = Client::register(&app, settings("Wiki")).await;
+    let old_page = open(&mut browser, "settings", &[("id", &client.id)]).await;
+    let scopes = Some(vec!["email".to_owned()]);
+    let theirs = ApplicationFields { description: Some("Theirs".into()), scopes, ..ApplicationFields::default() };
+    let theirs = applications.change("Wiki", &theirs).await.expect("a change").application.settings;
+
+    let page = browser.submit(&old_page, CHANGE, &[("name", "Handbook"), ("description", "Mine")]).await;
+    assert_eq!(page.texts(".facts dd"), ["Theirs", "email"]);
+
+    browser.submit(&page, CHANGE, &[]).await;
+    let saved = applications.get(&client.id).await.expect("an application").application.settings;
+    assert_eq!(saved, ApplicationFields { name: Some("Handbook".into()), description: Some("Mine".into()), ..theirs });
+}
+
+#[tokio::test]
 async fn application_is_added_with_its_logout_uris() {
     let (app, mut browser) = console().await;
     let (home, logout) = ("https://wiki.example.org/", "https://wiki.example.org/logout");

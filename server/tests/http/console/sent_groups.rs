@@ -56,8 +56,22 @@ async fn outdated_form_does_not_give_its_names_to_other_rows() {
     let change = serde_json::from_str(r#"{ "send_groups": ["*=user"] }"#).expect("settings");
     app.services().admin.applications().change("Wiki", &change).await.expect("valid settings");
 
-    let page = browser.submit(&page, FORM, &[]).await;
+    let page = browser.submit(&page, FORM, &[("sent_as", "owner")]).await;
 
+    assert!(page.texts(".sent-groups .banner").concat().contains("owner"));
     assert_eq!(saved(&app).await, ["*=user"]);
     assert_eq!(page.attribute("[name=sent_as]", "value").as_deref(), Some("user"));
+}
+
+#[tokio::test]
+async fn entered_names_follow_their_rows_after_another_change() {
+    let (app, mut browser, page) = tab_with_list().await;
+    let change = serde_json::from_str(r#"{ "send_groups": ["*=user", "it=admin"] }"#).expect("settings");
+    app.services().admin.applications().change("Wiki", &change).await.expect("valid settings");
+
+    let page = browser.submit(&page, FORM, &[("sent_as", "owner"), ("new_group", "it"), ("new_name", "staff")]).await;
+    assert_eq!(saved(&app).await, ["*=user", "it=admin"]);
+
+    browser.submit(&page, FORM, &[]).await;
+    assert_eq!(saved(&app).await, ["*=user", "it=owner", "it=staff"]);
 }

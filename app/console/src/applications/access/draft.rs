@@ -8,6 +8,7 @@ use postern_core::rules::sign_up::AllowListEntry;
 use postern_identity::applications::{ApplicationFields, InvalidField, MAX_MEMBERS, PathRuleFields};
 use serde::{Deserialize, Serialize};
 
+use crate::applications::baseline::Baseline;
 use crate::paths;
 
 /// The level of a path rule that follows its application.
@@ -46,6 +47,8 @@ pub struct Draft {
     pub id: String,
     /// The version of the settings that the form showed. Positions refer to these.
     pub version: String,
+    /// The values that the form showed.
+    pub baseline: Baseline,
     pub change: ChangeKind,
     /// The position of the rule to change or remove. Without it, the rule is new.
     pub rule: Option<usize>,
@@ -96,7 +99,7 @@ impl Draft {
             fresh: Some(application.settings.fresh.unwrap_or(NO_FRESHNESS_LIMIT)),
             ..Self::new(application, ChangeKind::Application)
         };
-        draft.with_saved_who(application)
+        draft.with_saved_who(application).with_baseline(application)
     }
 
     /// Returns the rule at this position, or else a new one that admits nobody.
@@ -117,7 +120,7 @@ impl Draft {
             fresh: Some(rule.fresh.unwrap_or(NO_FRESHNESS_LIMIT)),
             ..draft
         };
-        draft.with_saved_who(application)
+        draft.with_saved_who(application).with_baseline(application)
     }
 
     fn with_saved_who(mut self, application: &ApplicationView) -> Self {
@@ -132,6 +135,57 @@ impl Draft {
             }
         }
         self
+    }
+
+    /// The saved list comes first, so that its entries have the positions to which `keep` refers.
+    fn with_baseline(self, application: &ApplicationView) -> Self {
+        let baseline = Baseline::default()
+            .with("who", self.saved_who(application))
+            .with("rule", self.saved_rule(application).map(|rule| (&rule.path, &rule.methods)))
+            .with("admits", [self.admits])
+            .with("everyone", [self.everyone])
+            .with("group", &self.group)
+            .with("domain", &self.domain)
+            .with("level", [self.level])
+            .with("fresh", [self.fresh]);
+        Self { baseline, ..self }
+    }
+
+    /// Applies what the operator has changed in a form to settings that somebody else has saved since. A rule is
+    /// recognised by its path and methods. If it is gone, the draft adds a new one.
+    pub fn rebase(self, application: &ApplicationView) -> Self {
+        let shown = &self.baseline;
+        let saved = if self.change == ChangeKind::Rule {
+            let mut rules = application.settings.paths.iter().flatten();
+            Self::of_rule(application, rules.position(|rule| shown.contains("rule", &(&rule.path, &rule.methods))))
+        } else {
+            Self::of_application(application)
+        };
+        if self.change == ChangeKind::Rule && saved.rule.is_none() {
+            let Self { version, baseline, .. } = saved;
+            return Self { version, baseline, rule: None, position: None, keep: Vec::new(), ..self };
+        }
+
+        let who = saved.saved_who(application);
+        let stays = |position: &usize| shown.position("who", &who[*position]).is_none_or(|at| self.keep.contains(&at));
+        let keep = saved.keep.iter().copied().filter(stays).collect();
+        let rule_count = application.settings.paths.as_ref().map_or(0, Vec::len);
+        let moved_to = self.position.filter(|position| Some(*position) != self.rule && *position < rule_count);
+
+        Self {
+            admits: shown.merge("admits", self.admits, saved.admits),
+            everyone: shown.merge("everyone", self.everyone, saved.everyone),
+            group: shown.merge_list("group", &self.group, &saved.group),
+            domain: shown.merge_list("domain", &self.domain, &saved.domain),
+            level: shown.merge("level", self.level, saved.level),
+            fresh: shown.merge("fresh", self.fresh, saved.fresh),
+            keep,
+            position: moved_to.or(saved.position),
+            rule: saved.rule,
+            version: saved.version,
+            baseline: saved.baseline,
+            ..self
+        }
     }
 
     pub fn saved_rule<'a>(&self, application: &'a ApplicationView) -> Option<&'a PathRuleFields> {

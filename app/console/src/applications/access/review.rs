@@ -9,7 +9,7 @@ use postern_admin::{
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::InvalidField;
 use postern_identity::i18n;
-use postern_web::ui::flash::truncate_fields;
+use postern_web::ui::flash::{FlashContent, truncate_fields};
 use postern_web::ui::prelude::*;
 use postern_web::ui::{RefusedForm, handle_refusal};
 
@@ -72,15 +72,20 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
     if !can_change(&frame, &application) {
         return Ok(back_to(&application, ApplicationRefusal::ReadOnly));
     }
+
+    let has_form = matches!(draft.change, ChangeKind::Application | ChangeKind::Rule);
     if draft.version != application.settings.version() {
-        return Ok(back_to(&application, ApplicationRefusal::ChangedMeanwhile));
+        let refusal = ApplicationRefusal::ChangedMeanwhile;
+        if !has_form {
+            return Ok(back_to(&application, refusal));
+        }
+        return editor::reply(&admin, frame, &application, draft.rebase(&application), Some(refusal.into())).await;
     }
     // An error stays for a while, and may be that of another review.
     if frame.flash.is_from(SaveAccess::PATH) && frame.flash.echoed("version") != Some(&draft.version) {
         frame.flash = FlashMessage::default();
     }
 
-    let has_form = matches!(draft.change, ChangeKind::Application | ChangeKind::Rule);
     if has_form && !draft.search.trim().is_empty() {
         return editor::reply(&admin, frame, &application, draft, None).await;
     }
@@ -185,10 +190,25 @@ async fn save_access(draft: Input, digest: Input, start: Input, date: Input, rem
         _ => None,
     };
 
+    let echo = |version: &str| {
+        let fields = [
+            ("version", version),
+            ("start", start.text()),
+            ("date", date.text()),
+            ("remind", remind.text()),
+            ("enrol", enrol.text()),
+        ];
+        truncate_fields(fields.map(|(name, value)| (name.into(), value.to_owned())).into())
+    };
+
     let refusal = match save(&draft, digest.text(), level_start, remind.is_checked(), enrol.is_checked()).await {
         Ok(report) => return Ok(done(paths::APPLICATION, describe_report(&report, draft.change)).for_id(&draft.id)),
-        Err(AdminError::Refused(refusal @ AdminRefusal::Application(ApplicationRefusal::ChangedMeanwhile))) => {
-            return Ok(Reply::flash(refusal, paths::APPLICATION).for_id(&draft.id));
+        // The page reports the conflict and rebases the draft. These fields wait for the review of the result.
+        Err(AdminError::Refused(AdminRefusal::Application(ApplicationRefusal::ChangedMeanwhile))) => {
+            let saved = authorize().await?.applications().get(&draft.id).await?.application;
+            let mut flash = FlashMessage::new(FlashContent::Empty, echo(&saved.settings.version()));
+            flash.form = Some(SaveAccess::PATH.to_owned());
+            return Ok(Reply::flash(flash, PAGE).with_query(&draft.query()));
         }
         Err(AdminError::Refused(
             refusal @ (AdminRefusal::Request(RequestRefusal::Forbidden)
@@ -201,10 +221,7 @@ async fn save_access(draft: Input, digest: Input, start: Input, date: Input, rem
     };
 
     // A draft can be longer than an echoed field, so it returns in the URL, also after a step-up.
-    let version = Input::from(draft.version.as_str());
-    let echoed = [("version", version), ("start", start), ("date", date), ("remind", remind), ("enrol", enrol)];
-    let echoed = echoed.map(|(name, value)| (name.into(), value.text().to_owned()));
-    let echoed = truncate_fields(echoed.into());
+    let echoed = echo(&draft.version);
     let form =
         RefusedForm { path: SaveAccess::PATH.to_owned(), query: draft.query(), ..RefusedForm::for_page(PAGE, echoed) };
     Ok(handle_refusal(&request()?, form, refusal.into()).await?)

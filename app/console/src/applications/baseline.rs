@@ -1,0 +1,65 @@
+//! The base of a three-way merge between what an operator has entered and what somebody else has saved meanwhile.
+//!
+//! The result of a merge is only ever shown. The operator has to submit it again.
+
+use data_encoding::HEXLOWER;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use sha2::{Digest as _, Sha256};
+
+/// The saved values that a form has shown. It holds a short hash of each, so that it fits into a URL or a flash message.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct Baseline(pub String);
+
+impl Baseline {
+    /// Appends the values of a field.
+    pub fn with(mut self, field: &str, values: impl IntoIterator<Item = impl Serialize>) -> Self {
+        for value in values {
+            self.0.push_str(&hash(field, &value));
+            self.0.push('-');
+        }
+        self
+    }
+
+    /// Returns the position of a value among those of all fields.
+    pub fn position(&self, field: &str, value: &impl Serialize) -> Option<usize> {
+        let wanted = hash(field, value);
+        self.0.split('-').position(|shown| shown == wanted)
+    }
+
+    pub fn contains(&self, field: &str, value: &impl Serialize) -> bool {
+        self.position(field, value).is_some()
+    }
+
+    /// Returns `entered` if the operator has changed the field, or else `saved`.
+    pub fn merge<T: Serialize>(&self, field: &str, entered: T, saved: T) -> T {
+        if self.contains(field, &entered) { saved } else { entered }
+    }
+
+    /// Returns a list with the additions and removals of both sides.
+    pub fn merge_list(&self, field: &str, entered: &[String], saved: &[String]) -> Vec<String> {
+        let is_new = |value: &String| !self.contains(field, value);
+        let kept = saved.iter().filter(|value| is_new(value) || entered.contains(value));
+        let added = entered.iter().filter(|value| is_new(value) && !saved.contains(value));
+        kept.chain(added).cloned().collect()
+    }
+}
+
+fn hash(field: &str, value: &impl Serialize) -> String {
+    HEXLOWER.encode(&Sha256::digest(json!([field, value]).to_string())[..5])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn merged_list_has_the_additions_and_removals_of_both_sides() {
+        let baseline = Baseline::default().with("group", ["a", "b", "c"]);
+        let entered = ["a", "b", "both", "mine"].map(String::from);
+        let saved = ["a", "c", "both", "theirs"].map(String::from);
+
+        assert_eq!(baseline.merge_list("group", &entered, &saved), ["a", "both", "theirs", "mine"]);
+    }
+}
