@@ -30,6 +30,8 @@ export const accountScenarios: Record<string, Scenario> = {
     await checkpoint("security-empty");
     await account.show("Profile and data");
     await checkpoint("profile");
+    await visitor.at("/account/release-address").open();
+    await checkpoint("release-address");
     await visitor.overview.open();
     await checkpoint("overview-signed-in");
     await visitor.totp.open();

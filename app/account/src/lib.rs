@@ -43,6 +43,7 @@ pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, r
         .merge_guarded(pages::security::routes())
         .merge_guarded(pages::activity::routes())
         .merge_guarded(pages::profile::routes())
+        .merge_guarded(pages::release_address::routes())
         .merge_guarded(pages::lost_device::routes())
         .merge(pages::rename_factor::routes())
         .merge(pages::role_key::routes())

@@ -7,6 +7,7 @@ postern_web::pages! {
     CONNECT = "/account/connect";
     RENAME_FACTOR = "/account/rename";
     END_SESSIONS = "/account/sessions";
+    RELEASE_ADDRESS = "/account/release-address";
     DELETE_ACCOUNT = "/account/delete";
     /// Confirms a hardware token that an operator has assigned.
     CONFIRM_TOKEN = "/account/hardware-token";

@@ -15,6 +15,7 @@ pub(super) mod language;
 pub(super) mod lost_device;
 mod method;
 pub(super) mod profile;
+pub(super) mod release_address;
 pub(super) mod remove_factor;
 pub(super) mod rename_factor;
 pub(super) mod report;

@@ -18,8 +18,6 @@ pub fn routes() -> GuardedRoutes {
         .account_page(PAGE, load_page)
         .form::<SetName>(PAGE, &[field!(SetName.display_name)])
         .with_summary(summarize_set_name)
-        .form::<ReleaseAddress>(PAGE, &[field!(ReleaseAddress.address)])
-        .with_summary(summarize_release_address)
         .form::<ExportData>(PAGE, &[])
         .with_summary(summarize_export)
         .require_enrolment()
@@ -78,18 +76,6 @@ async fn summarize_set_name(form: SetName) -> UiResult<ActionSummary> {
     Ok(summary.detail(t!("account-your-name"), form.display_name.text()))
 }
 
-#[server(prefix = "/forms", endpoint = "account/release-address", protocol = HtmlForm)]
-async fn release_address(address: Input) -> UiResult {
-    let (request, accounts) = context::<Accounts>()?;
-    accounts.release_former_address(&request.context, address.required()?).await?;
-    Ok(AccountOutcome::AddressReleased.redirect())
-}
-
-async fn summarize_release_address(form: ReleaseAddress) -> UiResult<ActionSummary> {
-    let summary = ActionSummary::new(t!("step-up-intro-release-address"), t!("step-up-submit-release-address"));
-    Ok(summary.detail(t!("recovery-former-address"), form.address.text()))
-}
-
 #[server(prefix = "/forms", endpoint = "account/export", protocol = HtmlForm)]
 pub async fn export_data() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
@@ -105,9 +91,7 @@ pub(super) fn ProfilePage(profile: Profile, now: Timestamp) -> impl IntoView {
     let Profile { address, user_name, display_name, created_at, may_change_address, may_delete, directory, flash } =
         profile;
     let note = flash_note(&flash, 0, now);
-    let refused_value = |field| flash.refusal().and(flash.echoed(field)).map(str::to_owned);
-    let refused_name = refused_value(field!(SetName.display_name));
-    let refused_address = refused_value(field!(ReleaseAddress.address));
+    let refused_name = flash.refusal().and(flash.echoed(field!(SetName.display_name))).map(str::to_owned);
 
     let name = match display_name {
         Some(name) if directory.as_ref().is_some_and(|directory| directory.sets_name) => synced_name(name),
@@ -142,7 +126,7 @@ pub(super) fn ProfilePage(profile: Profile, now: Timestamp) -> impl IntoView {
             <Topic id="email" title=t!("account-address") text=address_text>
                 <div class="item"><ItemLabel icon=IconName::Mail name=address facts=address_facts />{change_address}</div>
                 {proposal}
-                {may_change_address.then(|| release_form(refused_address))}
+                {may_change_address.then(release_link)}
             </Topic>
             <Topic id="data" title=t!("account-data") text=t!("profile-data-text")>
                 <ul class="items">
@@ -192,19 +176,9 @@ fn proposed_address(address: String) -> AnyView {
     .into_any()
 }
 
-fn release_form(refused_value: Option<String>) -> AnyView {
-    let refused = refused_value.is_some();
-    let name = field!(ReleaseAddress.address);
-    let value = refused_value.unwrap_or_default();
-    view! {
-        <Disclosure summary=t!("recovery-release-former") open=refused>
-            <p class="quiet">{t!("recovery-release-text")}</p>
-            <PostForm once=true action=ReleaseAddress::PATH>
-                <TextField label=t!("recovery-former-address") name value autocomplete="off" inputmode="email" refused autofocus=refused>
-                    <Submit label=t!("recovery-release") kind=Kind::Outlined />
-                </TextField>
-            </PostForm>
-        </Disclosure>
-    }
-    .into_any()
+/// The form has a page of its own, because submitting one form would drop what was typed into another.
+fn release_link() -> AnyView {
+    let href = paths::RELEASE_ADDRESS.path();
+    view! { <div class="topic-actions"><ButtonLink label=t!("recovery-release-former") href kind=Kind::Quiet /></div> }
+        .into_any()
 }

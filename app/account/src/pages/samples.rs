@@ -22,6 +22,7 @@ use super::flash::AccountOutcome;
 use super::lost_device::{LostDevice, LostDevicePage};
 use super::method::{Authenticator, Method};
 use super::profile::{FromDirectory, Profile, ProfilePage};
+use super::release_address::ReleaseAddressPage;
 use super::remove_factor::RemoveFactorPage;
 use super::rename_factor::RenameFactorPage;
 use super::report::{ReportPage, Stage};
@@ -250,7 +251,6 @@ fn activity_and_profile(samples: &mut Samples) {
         ("managed", false, FlashMessage::default()),
         ("synced", false, FlashMessage::default()),
         ("address-changed", true, FlashMessage::custom(&AccountOutcome::AddressChanged(ADDRESS.to_owned()))),
-        ("not-reserved", true, refused(Refusal::AddressNotReserved, "ada@example.net")),
     ] {
         let profile = Profile {
             address: ADDRESS.to_owned(),
@@ -265,6 +265,9 @@ fn activity_and_profile(samples: &mut Samples) {
         };
         samples.add(format!("profile-{name}"), Page::PROFILE, || view! { <ProfilePage profile now=at() /> });
     }
+
+    let flash = refused(Refusal::AddressNotReserved, "ada@example.net");
+    samples.add("release-not-reserved", paths::RELEASE_ADDRESS, || view! { <ReleaseAddressPage flash now=at() /> });
 }
 
 fn lost_device(samples: &mut Samples) {

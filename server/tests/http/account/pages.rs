@@ -55,6 +55,9 @@ on_each_store! {
         assert_page(browser, "/account/security", "Security").await;
         assert_page(browser, "/account/activity", "Activity").await;
         assert_page(browser, "/account/profile", "Profile").await;
+        assert_page(browser, "/account/release-address", "Release a former email address").await;
+        let fields = browser.open("/account/profile").await.attributes("input:not([type=hidden])", "name");
+        assert_eq!(fields, ["display_name"], "a second form would drop what was typed into the first");
         assert_page(browser, "/account/lost", "Lost a phone or key?").await;
         assert_page(browser, &format!("/account/rename?factor={id}"), "Rename").await;
         assert_page(browser, "/account/address", "Change your email address").await;
@@ -84,7 +87,7 @@ on_each_store! {
         browser.get("/").await;
         assert_page(&mut browser, "/sign-in", "Sign in").await;
         assert_page(&mut browser, "/account/keep", "Save to an account").await;
-        for path in ["/account", "/account/security", "/account/activity", "/account/profile", "/account/lost", "/account/rename", "/account/remove", "/account/sessions", "/account/address", "/account/delete", "/account/app-password", "/step-up"] {
+        for path in ["/account", "/account/security", "/account/activity", "/account/profile", "/account/release-address", "/account/lost", "/account/rename", "/account/remove", "/account/sessions", "/account/address", "/account/delete", "/account/app-password", "/step-up"] {
             assert_redirects(&mut browser, path, "/sign-in").await;
         }
         request_sign_in_code(&app, &mut browser, ADA).await;

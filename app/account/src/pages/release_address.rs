@@ -1,0 +1,64 @@
+//! `/account/release-address`: allows a new account with a former address of this one.
+
+use postern_core::model::{Refusal, Timestamp};
+use postern_web::ui::prelude::*;
+
+use super::flash::AccountOutcome;
+use crate::paths;
+use crate::service::Accounts;
+
+const PAGE: Page = paths::RELEASE_ADDRESS;
+
+pub fn routes() -> GuardedRoutes {
+    Routes::new()
+        .account_page(PAGE, load_page)
+        .form::<ReleaseAddress>(PAGE, &[field!(ReleaseAddress.address)])
+        .with_summary(summarize_release_address)
+        .require_enrolment()
+}
+
+async fn load_page() -> UiResult {
+    let request = request()?;
+    let state = request.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+
+    let page = view! { <ReleaseAddressPage flash now=state.now /> };
+    Ok(Reply::page(t!("recovery-release-former"), &["countdown.js"], page))
+}
+
+#[server(prefix = "/forms", endpoint = "account/release-address", protocol = HtmlForm)]
+async fn release_address(address: Input) -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    accounts.release_former_address(&request.context, address.required()?).await?;
+    Ok(AccountOutcome::AddressReleased.redirect())
+}
+
+async fn summarize_release_address(form: ReleaseAddress) -> UiResult<ActionSummary> {
+    let summary = ActionSummary::new(t!("step-up-intro-release-address"), t!("step-up-submit-release-address"));
+    Ok(summary.detail(t!("recovery-former-address"), form.address.text()))
+}
+
+#[component]
+pub(super) fn ReleaseAddressPage(flash: FlashMessage, now: Timestamp) -> impl IntoView {
+    let note = flash.refusal().map(|refusal| describe(refusal, now, &DefaultWording));
+    let refused = note.is_some();
+    let name = field!(ReleaseAddress.address);
+    let value = flash.echoed(name).unwrap_or_default().to_owned();
+
+    view! {
+        <CardPage>
+            <Heading title=t!("recovery-release-former") lede=t!("recovery-release-text") />
+            {note.map(|note| view! { <Note note /> })}
+            <Card>
+                <PostForm once=true action=ReleaseAddress::PATH class="stack">
+                    <TextField label=t!("recovery-former-address") name value autocomplete="off" inputmode="email" refused autofocus=true />
+                    <div class="actions">
+                        <Submit label=t!("recovery-release") />
+                        <ButtonLink label=t!("remove-factor-back") href=Page::PROFILE.path() kind=Kind::Quiet />
+                    </div>
+                </PostForm>
+            </Card>
+        </CardPage>
+    }
+}
