@@ -6,7 +6,7 @@ use http::{Method, Uri};
 use postern_core::model::TimeZone;
 use postern_identity::i18n::Locale;
 use postern_web::session::browser;
-use postern_web::ui::path::{QUERY_PARAMETERS, is_local};
+use postern_web::ui::path::{Page, QUERY_PARAMETERS, is_local};
 
 /// Returns the locale of a request. Loading the session of an account changes its language.
 pub fn locale(request: &Parts, https: bool, time_zone: TimeZone) -> Locale {
@@ -15,11 +15,12 @@ pub fn locale(request: &Parts, https: bool, time_zone: TimeZone) -> Locale {
     Locale { language: browser::language(&request.headers, https), time_zone, page }
 }
 
-/// Returns the URL to return to after a language switch. Unrecognised query strings are dropped.
+/// Returns the URL to return to after a language switch. Unrecognised query strings are dropped, except in the
+/// console, where they hold searches, selections and drafts.
 fn return_path(uri: &Uri) -> Option<String> {
     let name = uri.query().and_then(|query| query.split_once('=')).map(|(name, _)| name);
     let with_query = name
-        .filter(|name| QUERY_PARAMETERS.contains(name))
+        .filter(|name| uri.path().starts_with(Page::ADMIN.path()) || QUERY_PARAMETERS.contains(name))
         .and_then(|_| uri.path_and_query())
         .map(PathAndQuery::as_str);
     with_query.into_iter().chain([uri.path()]).find(|path| is_local(path)).map(str::to_owned)

@@ -12,8 +12,8 @@ pub const MAX_URL_LEN: usize = 8_000;
 /// The query parameter with the encrypted return address.
 pub const RETURN_PARAMETER: &str = "return";
 
-/// A language switch keeps a query that starts with one of these parameters. Pages may read any others, but such a query
-/// is not repeated: it may hold something that works only once, such as an authorization code.
+/// Outside the console, a language switch keeps only a query that starts with one of these parameters. Any other may
+/// hold something that works only once, such as an authorization code.
 ///
 /// The list is central because features share these names, and because the switch is also on the error pages of
 /// requests that reach no route. A new page names its object with `id`, and needs no entry.
@@ -125,10 +125,14 @@ pub fn target(uri: &Uri) -> &str {
 
 /// Returns whether a URL is a same-origin path of safe characters. Rejects protocol-relative URLs (`//host`).
 pub fn is_local(url: &str) -> bool {
+    let (path, query) = url.split_once('?').unwrap_or((url, ""));
+    let is_safe = |byte: u8| byte.is_ascii_alphanumeric() || b"/-_?=&".contains(&byte);
+
     url.len() <= MAX_URL_LEN
         && url.starts_with('/')
         && !url.starts_with("//")
-        && url.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/-_?=&".contains(&byte))
+        && path.bytes().all(is_safe)
+        && query.bytes().all(|byte| is_safe(byte) || b"%+.*".contains(&byte))
 }
 
 #[cfg(test)]
@@ -137,7 +141,7 @@ mod tests {
 
     #[test]
     fn is_local_accepts_only_same_origin_paths() {
-        for url in ["/", "/totp", "/step-up?with=totp", "/not-me?ticket=a-b_c"] {
+        for url in ["/", "/totp", "/step-up?with=totp", "/not-me?ticket=a-b_c", "/admin/people?search=a+b%40c.org"] {
             assert!(is_local(url), "{url}");
         }
         for url in [
@@ -146,6 +150,8 @@ mod tests {
             "//example.org",
             "/\\example.org",
             "https://example.org",
+            "/.//example.org",
+            "/%2Fexample.org",
             "/a b",
             "/a\r\nb",
             "/sign-in?next=https://example.org",

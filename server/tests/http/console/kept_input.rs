@@ -97,3 +97,15 @@ async fn whole_list_stays_selected_in_another_order_but_not_with_other_filters()
         assert_eq!(page.attributes("[name=person][checked]", "value").len(), ticked, "{control}");
     }
 }
+
+#[tokio::test]
+async fn search_and_selection_survive_a_language_switch() {
+    let (app, mut browser) = portal(JOSE).await;
+    let id = id_of(&app, JOSE).await;
+    let url = format!("/admin/people?search=ada%40example.org&person={id}");
+    let back = browser.open(&url).await.attribute("form.languages [name=page]", "value").expect("a URL");
+
+    let response = browser.post_form("/forms/language", &[("language", "de"), ("page", &back)]).await;
+
+    assert_eq!(response.location(), Some(url));
+}
