@@ -77,7 +77,7 @@ async fn selection_stops_growing_before_its_url_is_too_long() {
         cursor = page.next;
     }
 
-    for (count, offered) in [(149, 1), (150, 0)] {
+    for (count, offered) in [(149, 1), (150, 0), (199, 0)] {
         let page = browser.open(&format!("/admin/people?status=active&{}", ticks[..count].join("&"))).await;
         assert_eq!(page.attributes("[name=person][checked]", "value").len(), count);
         assert_eq!(page.attributes("[name=person]:not([checked], [disabled])", "value").len(), offered);
