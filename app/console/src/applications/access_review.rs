@@ -10,9 +10,9 @@ use postern_admin::{Administration, Authorizer, ReviewFormat};
 use postern_core::model::Permission::ReadAuditLog;
 use postern_web::ui::Site;
 use postern_web::ui::prelude::*;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 
-use crate::components::application_url;
+use crate::components::{application_url, url};
 use crate::download::download;
 use crate::{Frame, paths};
 
@@ -26,8 +26,7 @@ pub fn routes(authorizer: &Authorizer) -> Routes {
 
 /// Returns the link to the review of the application with this id, or else of all, if the operator may have it.
 pub fn review_link(frame: &Frame, id: Option<&str>) -> Option<AnyView> {
-    let query = serde_html_form::to_string(Selection { id: id.map(str::to_owned) }).ok()?;
-    let href = if id.is_some() { format!("{PATH}?{query}") } else { PATH.to_owned() };
+    let href = url(PATH, &[("id", id.unwrap_or_default())]);
     let label = t!("console-app-access-review");
 
     frame
@@ -35,7 +34,7 @@ pub fn review_link(frame: &Frame, id: Option<&str>) -> Option<AnyView> {
         .then(|| view! { <ButtonLink label href icon=IconName::Download kind=Kind::Outlined /> }.into_any())
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Deserialize)]
 struct Selection {
     id: Option<String>,
 }
