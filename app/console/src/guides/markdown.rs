@@ -30,7 +30,7 @@ impl Guide {
         while let Some((event, range)) = parser.next() {
             match event {
                 Event::Start(Tag::Heading { level, classes, attrs, .. }) => {
-                    let id = Some(anchor(&body[range]).into());
+                    let id = Some(heading_anchor(&body[range]).into());
                     events.push(Event::Start(Tag::Heading { level, id, classes, attrs }));
                 }
                 Event::Start(Tag::Link { link_type, dest_url, title, id }) => {
@@ -71,7 +71,7 @@ fn without_alignment(event: Event<'_>) -> Event<'_> {
 }
 
 /// Returns the anchor that GitHub and mdBook generate for a heading.
-fn anchor(heading: &str) -> String {
+pub fn heading_anchor(heading: &str) -> String {
     let text = heading.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
     text.chars().filter(|c| c.is_alphanumeric() || matches!(c, '-' | '_')).collect()
 }
