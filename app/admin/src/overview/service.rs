@@ -11,9 +11,7 @@ use postern_identity::applications::{Catalog, Registry};
 use postern_identity::audit::{AuditLog, DailyCounts, Usage};
 use postern_identity::backend::Backend;
 use postern_identity::settings::Settings;
-use postern_identity::users::{
-    self, AccountFilter, AccountOrder, Coverage, FoundAccount, People, StatusFilter, UserRepository, Users,
-};
+use postern_identity::users::{self, Coverage, FoundAccount, People, StatusFilter, UserRepository, Users};
 use postern_sso::oidc::Provider;
 
 use super::tables;
@@ -140,9 +138,15 @@ impl OverviewService {
         self.upkeep.flush_failures().await;
         let now = self.backend.now();
         let catalog = self.registry.current().await?;
-        let filter = AccountFilter { status: Some(StatusFilter::NotEnrolled), ..AccountFilter::default() };
-        let not_enrolled = self.people.page(&filter, AccountOrder::Name.into(), None, MAX_NAMED).await?;
-        let not_enrolled = self.repository.load_accounts(&not_enrolled.ids).await?;
+        let statuses = [
+            StatusFilter::NotEnrolled,
+            StatusFilter::EndingSoon,
+            StatusFilter::KeyWaiting,
+            StatusFilter::INVITATION_EXPIRED,
+        ];
+        let [(_, not_enrolled), ending_soon, waiting_keys, expired_invitations] =
+            self.people.first_by_status(statuses, MAX_NAMED).await?;
+        let not_enrolled = self.repository.load_accounts(&not_enrolled).await?;
         let with_previous_secret = catalog.applications().filter(|it| it.has_previous_secret());
         let previous_secrets = with_previous_secret.map(|it| (it.id.clone(), it.name.clone())).collect();
 
@@ -151,10 +155,10 @@ impl OverviewService {
             coverage: self.people.coverage().await?,
             not_enrolled: not_enrolled.iter().map(name).collect(),
             can_remind: not_enrolled.iter().any(|found| !self.users.has_missed_enrolment(&found.user, now)),
-            ending_soon: self.named_people(StatusFilter::EndingSoon).await?,
-            waiting_keys: self.named_people(StatusFilter::KeyWaiting).await?,
+            ending_soon: self.named_people(ending_soon).await?,
+            waiting_keys: self.named_people(waiting_keys).await?,
             administrators: self.administrators().await?,
-            expired_invitations: self.named_people(StatusFilter::INVITATION_EXPIRED).await?,
+            expired_invitations: self.named_people(expired_invitations).await?,
             previous_secrets,
             old_signing_keys_since: self.old_signing_keys_since(&catalog).await?,
             passkey_applications: catalog.applications().filter(|it| it.requirement.level == level::PASSKEY).count(),
@@ -176,11 +180,9 @@ impl OverviewService {
         Ok(())
     }
 
-    async fn named_people(&self, status: StatusFilter) -> Result<NamedPeople> {
-        let filter = AccountFilter { status: Some(status), ..AccountFilter::default() };
-        let page = self.people.page(&filter, AccountOrder::Name.into(), None, MAX_NAMED).await?;
-        let names = self.repository.load_accounts(&page.ids).await?.iter().map(name).collect();
-        Ok(NamedPeople { people: page.total, names })
+    async fn named_people(&self, (people, first): (usize, Vec<UserId>)) -> Result<NamedPeople> {
+        let names = self.repository.load_accounts(&first).await?.iter().map(name).collect();
+        Ok(NamedPeople { people, names })
     }
 
     async fn old_signing_keys_since(&self, catalog: &Catalog) -> Result<Option<Timestamp>> {

@@ -118,6 +118,15 @@ impl AccountSort {
         Some(Self { order, is_reversed: name != text })
     }
 
+    /// Keeps the first `limit` keys, in order, without sorting the others.
+    fn keep_first(self, keys: &mut Vec<SortKey<'_>>, limit: usize) {
+        if keys.len() > limit {
+            keys.select_nth_unstable_by(limit, |a, b| self.compare(a, b));
+            keys.truncate(limit);
+        }
+        keys.sort_unstable_by(|a, b| self.compare(a, b));
+    }
+
     fn compare(self, a: &SortKey<'_>, b: &SortKey<'_>) -> Ordering {
         if self.is_reversed { b.cmp(a) } else { a.cmp(b) }
     }
@@ -366,14 +375,38 @@ impl People {
         let offset = total - keys.len();
 
         let has_more = keys.len() > limit;
-        if has_more {
-            keys.select_nth_unstable_by(limit, |a, b| sort.compare(a, b));
-            keys.truncate(limit);
-        }
-        keys.sort_unstable_by(|a, b| sort.compare(a, b));
+        sort.keep_first(&mut keys, limit);
 
         let next = keys.last().filter(|_| has_more).map(|key| self.seal_cursor(*key)).transpose()?;
         Ok(PeoplePage { ids: keys.into_iter().map(|(.., id)| id).collect(), next, total, offset, counts })
+    }
+
+    /// Returns, for each status, how many accounts have it and the first `limit` of them by name.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn first_by_status<const N: usize>(
+        &self,
+        statuses: [StatusFilter; N],
+        limit: usize,
+    ) -> Result<[(usize, Vec<UserId>); N], InternalError> {
+        let buckets = self.refresh().await?;
+        let now = self.backend.now();
+
+        let mut matches = statuses.map(|status| (status, Vec::new()));
+        for (id, entry) in entries(&buckets) {
+            for (status, keys) in &mut matches {
+                if status.applies_to(&entry.row, now) {
+                    keys.push(AccountOrder::Name.key(id, entry));
+                }
+            }
+        }
+
+        Ok(matches.map(|(_, mut keys)| {
+            let total = keys.len();
+            AccountSort::from(AccountOrder::Name).keep_first(&mut keys, limit);
+            (total, keys.into_iter().map(|(.., id)| id).collect())
+        }))
     }
 
     /// A cursor is encrypted because it can hold a name or an address, and URLs end up in logs.
