@@ -135,11 +135,16 @@ impl Registry {
     /// # Errors
     /// Fails if the store is unavailable or the icon's record is unreadable.
     pub async fn load_icon(&self, icon_id: &str) -> Result<Option<IconImage>, InternalError> {
-        let catalog = self.refresh().await?;
-        let owner = catalog.applications().find(|it| it.icon_id.as_deref() == Some(icon_id));
+        let owner_in = |catalog: Arc<Catalog>| {
+            catalog.applications().find(|it| it.icon_id.as_deref() == Some(icon_id)).map(|it| it.id.clone())
+        };
+        let mut owner = owner_in(self.current().await?);
+        if owner.is_none() {
+            owner = owner_in(self.refresh().await?);
+        }
         let Some(owner) = owner else { return Ok(None) };
 
-        let found = self.backend.records.load(&tables::icon(&owner.id), self.backend.now()).await?;
+        let found = self.backend.records.load(&tables::icon(&owner), self.backend.now()).await?;
         Ok(found.map(|(image, _)| image))
     }
 

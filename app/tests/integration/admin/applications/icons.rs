@@ -80,3 +80,15 @@ async fn removing_the_icon_or_its_application_deletes_the_image() {
     app.portal.admin.applications().remove("Wiki").await.done();
     assert!(!is_stored(&app, &id).await);
 }
+
+#[tokio::test]
+async fn known_icon_takes_one_store_call() {
+    let app = portal().await;
+    add(&app, json!({})).await.done();
+    let icon_id = upload(&app).await;
+    let before = app.store.calls();
+
+    assert!(is_served(&app, &icon_id).await);
+
+    assert_eq!(app.store.calls() - before, 1);
+}
