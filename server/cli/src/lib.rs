@@ -305,7 +305,7 @@ async fn run_with_config(
         Command::Clients(args) => operator::clients(portal, config, args).await,
         Command::Backup { target, moves } => operator::backup(portal, config, &target, moves).await,
         Command::Restore(args) => restore::restore(portal, config, args).await,
-        Command::Upgrade { json } => upgrade::run(config, json).await,
+        Command::Upgrade { json } => upgrade::run(portal, config, json).await,
         Command::RotateKeys { drop_old, json } => {
             operator::run(portal, config, Request::RotateKeys { drop_old }, json).await
         }

@@ -11,9 +11,11 @@ use postern_config::Config;
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock as _, Store};
 use postern_platform::{SystemClock, SystemEntropy};
+use postern_store::OpenStore;
 use serde_json::json;
 
 use crate::output::outln;
+use crate::portal::Portal;
 use crate::progress;
 
 /// The subdirectory for the backup, where the retention of scheduled backups does not delete it.
@@ -27,13 +29,17 @@ pub struct UpgradeReport {
     backup: Option<PathBuf>,
 }
 
-/// Runs [`upgrade_store`], and prints what it has done.
-pub(crate) async fn run(config: &Config, prints_json: bool) -> Result<()> {
+/// Runs [`upgrade_store`], rebuilds the indexes, and prints what it has done.
+pub(crate) async fn run(portal: &dyn Portal, config: &Config, prints_json: bool) -> Result<()> {
     ensure!(config.store().exists(), "there is no store in {}; check data_dir", config.data_dir.display());
     let store = config.store().open().await?;
 
     let spinner = progress::spinner("Upgrading");
     let report = upgrade_store(config, &*store.store(), SystemClock.now()).await?;
+    if report.is_some() {
+        let rebuilt = rebuild_indexes(portal, config, &store).await;
+        rebuilt.context("the store was upgraded, but its indexes were not rebuilt; starting the portal does that")?;
+    }
     drop(spinner);
 
     let is_upgraded = report.is_some();
@@ -51,6 +57,13 @@ pub(crate) async fn run(config: &Config, prints_json: bool) -> Result<()> {
         outln!("{STRICTER_RULES}");
     }
     Ok(())
+}
+
+/// The portal would do this when it starts, but commands that run before then need the indexes too.
+async fn rebuild_indexes(portal: &dyn Portal, config: &Config, store: &OpenStore) -> Result<()> {
+    let keys = config.existing_master_keys()?.unwrap_or_default();
+    let services = portal.open_on_store(config, store, &keys).await?;
+    Ok(services.maintenance.rebuild_if_needed().await?)
 }
 
 /// Upgrades the store, or finishes an interrupted upgrade. Returns `None` if it needs neither.

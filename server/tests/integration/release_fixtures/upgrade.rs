@@ -66,6 +66,15 @@ async fn restore_merges_with_a_store_only_after_its_upgrade() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn access_review_works_between_the_upgrade_and_the_first_start() {
+    let portal = Portal::with_store_of(&fixture("0.2.0")).await;
+
+    portal.run(&["upgrade"]);
+
+    assert!(String::from_utf8_lossy(&portal.run(&["apps", "access"])).contains("@example."));
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn slow_redis_is_upgraded_only_by_the_command_and_without_instances() {
     let folder = fixture("0.2.0");
     let portal = Portal::empty(&folder, StoreKind::Redis).await;
