@@ -137,12 +137,16 @@ fn samples() -> Vec<Sample> {
     let key = ApiKey::from([0xab; 20]);
     let link = format!("{ORIGIN}/invitation?ticket=abc");
     let wiki = Some(("Wiki", Some(at())));
+    let expiry =
+        |kind| expiry_notice(sender(), ada(), kind, "<i>Old phone</i>", at() + Duration::from_hours(7 * 24), at());
     let others = [
         ("ApiKey", api_key(sender(), envelope(Duration::from_hours(24)), &key), "/clients", Some(key.to_string())),
         ("Invitation", invitation(sender(), ada(), Some("<i>Grace</i>"), link, at()), "/invitation?ticket=abc", None),
         ("Restored", super::template::restored(sender(), ada(), at(), at()), "/sign-in", None),
         ("Reminder", super::reminder(sender(), ada(), false, None, at()), "/account/add", None),
         ("ReminderOfPasskey", super::reminder(sender(), ada(), true, wiki, at()), "/account/add/passkey", None),
+        ("AppPasswordExpires", expiry(ExpiringKind::AppPassword), "/account/app-password", None),
+        ("AdminTokenExpires", expiry(ExpiringKind::AdminToken), "/admin/api-tokens", None),
         ("Test", test(sender(), ada(), at()), "/", None),
     ];
     let others = others.into_iter().map(|(name, email, path, code)| {
