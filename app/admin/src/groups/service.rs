@@ -1,6 +1,6 @@
 //! Creating, renaming and deleting groups.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use postern_core::engine::Transaction;
@@ -229,8 +229,7 @@ impl GroupService {
         catalog: &Catalog,
         groups: Vec<&Group>,
     ) -> Result<Vec<GroupView>, AdminError<RequestRefusal>> {
-        let mut members = HashMap::<GroupId, usize>::new();
-        self.people.for_each(|_, row| row.groups.iter().for_each(|id| *members.entry(*id).or_default() += 1)).await?;
+        let members = self.people.group_sizes().await?;
         let applications = applications_by_group(catalog);
         let view = |group: &Group| {
             self.describe_group(group, members.get(&group.id).copied().unwrap_or_default(), &applications)

@@ -34,6 +34,7 @@ mod issuers;
 mod last_email;
 mod level_3_rules;
 mod people;
+mod people_bucket;
 mod rebuild;
 pub mod records;
 mod repository;

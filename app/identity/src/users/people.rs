@@ -14,11 +14,12 @@ use std::time::Duration;
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{EmailAddress, FactorStrength, GroupId, Timestamp, UserId};
-use postern_core::port::{Key, Revision, StoreError};
+use postern_core::port::{Key, StoreError};
 use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 use tokio::sync::{Mutex, MutexGuard};
 
 use super::account_state::{AccountStatus, LifecycleState, Standing};
+use super::people_bucket::{Bucket, Entry};
 use super::records::{PeopleCursor, PersonRow};
 use super::tables;
 use crate::backend::Backend;
@@ -261,47 +262,6 @@ impl Coverage {
     }
 }
 
-#[derive(Default)]
-struct Bucket {
-    /// The revision of the marker that was read before the rows.
-    marker: Option<Revision>,
-    rows: HashMap<UserId, Entry>,
-    /// The accounts whose rows are corrupt.
-    unreadable: Vec<UserId>,
-}
-
-struct Entry {
-    revision: Revision,
-    row: PersonRow,
-    /// The folded names and addresses, one on each line. One text is faster to search than several.
-    searchable: Box<str>,
-    /// The offsets in bytes at which the first two lines end. Lists are sorted by these lines.
-    name_end: usize,
-    address_end: usize,
-}
-
-impl Entry {
-    fn new(revision: Revision, row: PersonRow) -> Self {
-        let others = row.addresses.iter().filter(|address| **address != row.address);
-        let name = row.display_name.as_ref().unwrap_or(&row.user_name);
-        let texts = [name, &row.address, &row.user_name].into_iter().chain(others);
-        let lines: Vec<_> = texts.map(|text| fold(text)).collect();
-
-        let name_end = lines[0].len();
-        let address_end = name_end + 1 + lines[1].len();
-        let searchable = lines.join("\n").into();
-        Self { revision, row, searchable, name_end, address_end }
-    }
-
-    fn name(&self) -> &str {
-        &self.searchable[..self.name_end]
-    }
-
-    fn address(&self) -> &str {
-        &self.searchable[self.name_end + 1..self.address_end]
-    }
-}
-
 /// Lists, searches and counts accounts. Clones share their copy of the rows, which is loaded on first use.
 #[derive(Clone)]
 pub struct People {
@@ -423,6 +383,18 @@ impl People {
         Ok(self.refresh().await?.iter().map(|bucket| bucket.rows.len()).sum())
     }
 
+    /// Returns the number of members of each group that has any.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn group_sizes(&self) -> Result<HashMap<GroupId, usize>, InternalError> {
+        let mut sizes = HashMap::new();
+        for (group, size) in self.refresh().await?.iter().flat_map(|bucket| &bucket.group_sizes) {
+            *sizes.entry(*group).or_default() += size;
+        }
+        Ok(sizes)
+    }
+
     /// Counts the accounts.
     ///
     /// # Errors
@@ -528,34 +500,11 @@ impl People {
             let bucket = &mut buckets[usize::from(number)];
             let marker = marker.map(|marker| marker.revision);
             if bucket.marker != marker {
-                self.reload(number, bucket).await?;
+                bucket.reload(number, &self.backend).await?;
                 bucket.marker = marker;
             }
         }
         Ok(buckets)
-    }
-
-    /// Loads the rows of a bucket, and decrypts those that have changed. Corrupt ones are logged and skipped.
-    async fn reload(&self, number: u8, bucket: &mut Bucket) -> Result<(), InternalError> {
-        let records = self.backend.store.range_all(tables::people(number), self.backend.now()).await?;
-        let mut known = std::mem::take(&mut bucket.rows);
-        bucket.unreadable.clear();
-        for (position, record) in records {
-            let Ok(id) = position.parse() else { continue };
-            let entry = match known.remove(&id) {
-                Some(entry) if entry.revision == record.revision => Ok(entry),
-                _ => {
-                    let row = self.backend.records.open(&tables::person(id), &record.value);
-                    row.map(|row| Entry::new(record.revision, row))
-                }
-            };
-            if let Some(entry) = InternalError::skip_unreadable(entry.map(Some))? {
-                bucket.rows.insert(id, entry);
-            } else {
-                bucket.unreadable.push(id);
-            }
-        }
-        Ok(())
     }
 }
 
