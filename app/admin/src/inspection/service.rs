@@ -286,9 +286,8 @@ impl InspectionService {
     /// Fails if the operator may not read accounts.
     pub async fn rejected_invitations(&self) -> Result<RejectedInvitations> {
         self.operator.require(ReadAccounts)?;
-        let query = AccountQuery { status: Some(StatusFilter::Rejected.name().to_owned()), ..AccountQuery::default() };
-        let page = self.find_people(&query, None, MAX_NAMED).await?;
-        Ok(RejectedInvitations { count: page.total, first: self.load_summaries(&page.ids).await? })
+        let [(count, first)] = self.people.first_by_status([StatusFilter::Rejected], MAX_NAMED).await?;
+        Ok(RejectedInvitations { count, first: self.load_summaries(&first).await? })
     }
 }
 

@@ -261,6 +261,6 @@ pub struct EventView {
 #[derive(Clone, Debug, Default)]
 pub struct RejectedInvitations {
     pub count: usize,
-    /// The newest three.
+    /// The first three by name.
     pub first: Vec<AccountSummary>,
 }
