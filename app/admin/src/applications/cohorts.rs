@@ -2,9 +2,7 @@
 //!
 //! A cohort is the people whom some rules cannot tell apart: the same lists admit them, and their accounts have the same
 //! state and strength. The rules are evaluated for the first person of each. Finding a person's cohort takes a few
-//! lookups, and no allocation.
-
-use std::collections::{BTreeMap, HashMap};
+//! lookups, and no allocation. Only the rules determine the keys of the maps, so they need no keyed hash.
 
 use postern_core::model::{GroupId, Timestamp, UserId};
 use postern_core::rules::gate::{Member, Requirement};
@@ -13,6 +11,7 @@ use postern_identity::applications::{Groups, Principal};
 use postern_identity::backend::Backend;
 use postern_identity::users::LifecycleState;
 use postern_identity::users::records::PersonRow;
+use rustc_hash::FxHashMap;
 
 /// Everything that a preview may depend on.
 #[derive(Clone, Default, PartialEq, Eq, Hash)]
@@ -28,9 +27,9 @@ struct CohortKey {
 /// The entries of the rules, with the numbers of the lists that have them.
 #[derive(Default)]
 struct MemberIndex<'a> {
-    groups: BTreeMap<GroupId, Vec<usize>>,
-    accounts: HashMap<UserId, Vec<usize>>,
-    addresses: HashMap<&'a str, Vec<usize>>,
+    groups: FxHashMap<GroupId, Vec<usize>>,
+    accounts: FxHashMap<UserId, Vec<usize>>,
+    addresses: FxHashMap<&'a str, Vec<usize>>,
     domains: Vec<&'a AllowListEntry>,
 }
 
@@ -77,7 +76,7 @@ pub(super) struct Cohorts<'a, T> {
     index: MemberIndex<'a>,
     key: CohortKey,
     /// Where each cohort is in `results`.
-    positions: HashMap<CohortKey, usize>,
+    positions: FxHashMap<CohortKey, usize>,
     results: Vec<T>,
 }
 
@@ -95,7 +94,15 @@ impl<'a, T> Cohorts<'a, T> {
         }
 
         let now = backend.now();
-        Self { backend, groups, now, index, key: CohortKey::default(), positions: HashMap::new(), results: Vec::new() }
+        Self {
+            backend,
+            groups,
+            now,
+            index,
+            key: CohortKey::default(),
+            positions: FxHashMap::default(),
+            results: Vec::new(),
+        }
     }
 
     /// Returns the result for a person's cohort, or `None` if no rule can admit their account. `evaluate` must use no
