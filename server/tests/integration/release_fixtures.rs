@@ -2,7 +2,8 @@
 //!
 //! `release_fixtures/` has one folder per release, and one more with a whole [`organisation`]. To add that of the
 //! current version, extend [`RELEASES`] and run
-//! `SAVE_RELEASE_FIXTURES=1 cargo test --test integration release_fixtures::slow_current`. Never change a released folder.
+//! `SAVE_RELEASE_FIXTURES=1 cargo test --workspace --test integration release_fixtures::slow_current`.
+//! Never change a released folder.
 
 mod organisation;
 mod unconverted;
@@ -28,7 +29,7 @@ use testkit::smtp::SmtpServer;
 use self::organisation::Organisation;
 
 /// The releases whose data this version must read.
-const RELEASES: [&str; 1] = ["0.2.0"];
+const RELEASES: [&str; 2] = ["0.2.0", "0.3.0"];
 
 const ORIGIN: &str = "https://mfa.example.org";
 const REDIRECT_URI: &str = "https://wiki.example.org/callback";
