@@ -26,7 +26,7 @@ test.describe(() => {
     },
   });
 
-  test("an administrator takes people from invitation to leaving", async ({ visitor: ada, newVisitor, browser, portal, mail }) => {
+  test("an administrator takes people from invitation to leaving", { tag: "@slow" }, async ({ visitor: ada, newVisitor, browser, portal, mail }) => {
     const { admin } = ada;
     // This browser is not monitored, because it also visits the application.
     const context = await browser.newContext({ baseURL: portal.origin, ignoreHTTPSErrors: true });

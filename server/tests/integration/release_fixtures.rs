@@ -423,7 +423,7 @@ async fn backup_of_every_release_signs_in_with_every_factor_on_the_embedded_stor
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn backup_of_every_release_signs_in_with_every_factor_on_redis() {
+async fn slow_backup_of_every_release_signs_in_with_every_factor_on_redis() {
     for folder in RELEASES.map(fixture) {
         verify_backup(&folder, StoreKind::Redis).await;
     }

@@ -92,7 +92,7 @@ async fn five_wrong_passwords_throttle_the_network() {
 }
 
 #[tokio::test]
-async fn wrong_passwords_never_cause_permanent_lockout() {
+async fn slow_wrong_passwords_never_cause_permanent_lockout() {
     let fixture = AdminFixture::open().await;
     for _ in 0..60 {
         fixture.app.advance(Duration::from_mins(15));

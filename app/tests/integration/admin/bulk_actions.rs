@@ -65,7 +65,7 @@ async fn person_who_is_selected_twice_gets_one_email() {
 }
 
 #[tokio::test]
-async fn long_list_is_changed_in_steps_that_miss_nobody() {
+async fn slow_long_list_is_changed_in_steps_that_miss_nobody() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     let file: Vec<String> = (0..MAX_BULK + 2).map(|number| format!("p{number}@example.org")).collect();

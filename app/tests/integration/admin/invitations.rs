@@ -177,7 +177,7 @@ async fn repeating_an_import_completes_it_wherever_it_was_interrupted() {
 }
 
 #[tokio::test]
-async fn two_hundred_invited_people_get_in_from_one_address_and_strangers_learn_nothing() {
+async fn slow_two_hundred_invited_people_get_in_from_one_address_and_strangers_learn_nothing() {
     let app = closed_portal().await;
     let office = IpAddr::from([192, 0, 2, 7]);
     import(&app, &staff(201)).await.done();

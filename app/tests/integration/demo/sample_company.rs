@@ -173,7 +173,7 @@ async fn second_instance_leaves_the_creation_to_the_first() {
 }
 
 #[tokio::test]
-async fn instance_that_has_lost_its_lease_writes_nothing_more() {
+async fn slow_instance_that_has_lost_its_lease_writes_nothing_more() {
     let app = TestApp::with(Settings { is_store_shared: true, ..demo_settings() }).await;
     let other = app.second_instance().await;
     let take_over = async {
@@ -186,7 +186,7 @@ async fn instance_that_has_lost_its_lease_writes_nothing_more() {
 }
 
 #[tokio::test]
-async fn interrupted_creation_has_marked_the_store_and_is_redone_by_the_next_use() {
+async fn slow_interrupted_creation_has_marked_the_store_and_is_redone_by_the_next_use() {
     let app = TestApp::with(demo_settings()).await;
     app.store.fail_after(CALLS_OF_A_PART);
     app.portal.sample_company.create().await.expect_err("an outage");
@@ -220,7 +220,7 @@ async fn reset_undoes_changes_without_doubling_the_history() {
 }
 
 #[tokio::test]
-async fn own_records_keep_their_names_and_survive_a_reset_with_the_sample_groups_that_they_use() {
+async fn slow_own_records_keep_their_names_and_survive_a_reset_with_the_sample_groups_that_they_use() {
     let app = TestApp::with(demo_settings()).await;
     let own_zoe = invite(&app, ZOE, &["finance"]).await;
     let own_wiki = register(&app, "Wiki", "group:finance").await;
@@ -301,7 +301,7 @@ async fn running_demo_creates_no_company_once_a_real_portal_serves_its_store() {
 }
 
 #[tokio::test]
-async fn real_portal_does_not_claim_a_store_that_got_the_company_while_it_started() {
+async fn slow_real_portal_does_not_claim_a_store_that_got_the_company_while_it_started() {
     let demo = TestApp::with(demo_settings()).await;
     let real = demo.restarted(Settings::default()).await;
     create(&demo).await;
@@ -322,7 +322,7 @@ async fn demo_refuses_the_restored_backup_of_a_real_portal() {
 }
 
 #[tokio::test]
-async fn restore_over_a_later_reset_keeps_one_history() {
+async fn slow_restore_over_a_later_reset_keeps_one_history() {
     let app = company().await;
     let backup = back_up(&app.portal, app.now()).await;
     reset(&app).await;

@@ -221,7 +221,7 @@ async fn late_and_pending_events_are_read_once_and_in_order_while_they_are_chain
 }
 
 #[tokio::test]
-async fn first_page_takes_as_many_store_calls_in_a_large_log_and_an_idle_log_is_only_read() {
+async fn slow_first_page_takes_as_many_store_calls_in_a_large_log_and_an_idle_log_is_only_read() {
     let mut calls = Vec::new();
     for count in [1_000, 10_000] {
         let app = TestApp::open().await;

@@ -88,7 +88,7 @@ async fn committed_address_change_succeeds_despite_store_failure() {
 }
 
 #[tokio::test]
-async fn committed_recovery_code_sign_in_succeeds_despite_store_failure() {
+async fn slow_committed_recovery_code_sign_in_succeeds_despite_store_failure() {
     let set_up = async |app: &TestApp| {
         let (ada, _, codes) = with_recovery_codes(app).await;
         let pending_browser = app.visitor().await.begin_sign_in(ADA).await;

@@ -104,7 +104,7 @@ async fn target_of_unfinished_rotation_cannot_join_another_rotation() {
 }
 
 #[tokio::test]
-async fn concurrent_opposite_rotations_have_at_most_one_winner_and_lose_no_user() {
+async fn slow_concurrent_opposite_rotations_have_at_most_one_winner_and_lose_no_user() {
     let mut outcomes = BTreeSet::new();
     for seed in 0..60 {
         let app = TestApp::with_seed(seed).await;
@@ -145,7 +145,7 @@ async fn opposite_rotations_in_lockstep_have_one_winner_and_one_refusal() {
 }
 
 #[tokio::test]
-async fn concurrent_chained_rotations_lose_no_user() {
+async fn slow_concurrent_chained_rotations_lose_no_user() {
     for seed in 0..60 {
         let app = TestApp::with_seed(seed).await;
         let [first, second, third] = [app.service(ADA).await, app.service(ADA).await, app.service(ADA).await];

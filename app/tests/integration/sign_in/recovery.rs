@@ -226,7 +226,7 @@ async fn full_work_queue_rejects_codes_without_counting_an_attempt() {
 }
 
 #[tokio::test]
-async fn eleventh_recovery_code_regeneration_per_hour_is_rejected_before_hashing() {
+async fn slow_eleventh_recovery_code_regeneration_per_hour_is_rejected_before_hashing() {
     let app = TestApp::open().await;
     let (ada, _, _) = with_recovery_codes(&app).await;
     let renew = async || app.portal.recovery_codes.generate(&ada.context).await;

@@ -129,7 +129,7 @@ async fn conflict_is_linked_and_the_account_unlinked() {
 }
 
 #[tokio::test]
-async fn schedule_repeats_a_failed_run_and_the_gauges_count_it() {
+async fn slow_schedule_repeats_a_failed_run_and_the_gauges_count_it() {
     testkit::own_process!();
     let settings = [
         ("POSTERN_METRICS_ADDRESS", "127.0.0.1:0"),

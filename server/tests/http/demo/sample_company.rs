@@ -119,7 +119,7 @@ async fn slow_walkthrough_form_in_an_older_tab_asks_the_employee_to_sign_out() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn journey_works_in_many_browsers_within_one_time_step_and_after_the_idle_hour() {
+async fn slow_journey_works_in_many_browsers_within_one_time_step_and_after_the_idle_hour() {
     let app = TestApp::demo(Backend::Embedded).await;
     // More than an address gets emails in an hour from one network.
     let mut browsers: Vec<_> = (0..6).map(|_| app.browser()).collect();
@@ -260,7 +260,7 @@ async fn changed_employee_is_reported_until_a_reset() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn reset_keeps_the_figures_and_signs_the_employee_out() {
+async fn slow_reset_keeps_the_figures_and_signs_the_employee_out() {
     let app = TestApp::demo(Backend::Embedded).await;
     let mut browser = app.browser();
     enter(&mut browser, EMPLOYEE).await;

@@ -273,7 +273,7 @@ async fn fail_every_store_call(mode: FailureMode, assert: fn(&TestResponse, &str
 }
 
 #[tokio::test]
-async fn store_outage_at_any_call_returns_503() {
+async fn slow_store_outage_at_any_call_returns_503() {
     fail_every_store_call(FailureMode::Unavailable, assert_unavailable).await;
 }
 

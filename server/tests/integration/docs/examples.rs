@@ -82,7 +82,7 @@ fn demo_without_terminal_does_not_print_api_key_email() {
 
 /// The examples name resources that do not exist, so many of them fail. None may fail for its syntax or credentials.
 #[test]
-fn curl_examples_of_api_reference_are_well_formed_requests() {
+fn slow_curl_examples_of_api_reference_are_well_formed_requests() {
     let process = Process::start(&[("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000")]);
     let download = |paths: &str| {
         let (curl, _home) = bash(&format!("curl -sf 'http://localhost:3000{{{paths}}}'"), process.address);
