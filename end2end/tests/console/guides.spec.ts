@@ -15,6 +15,10 @@ test("a page opens its guide in another tab, which links to other guides", async
   await guide.getByRole("link", { name: "role", exact: true }).first().click();
   await expect(guide.getByRole("heading", { level: 1 })).toHaveText("Roles");
 
+  // Unlike the console's lists, a guide's tables keep their columns on a phone.
+  await guide.setViewportSize({ width: 390, height: 844 });
+  await expect(guide.locator("thead").first()).toBeVisible();
+
   const missing = await guide.goto(guide.url().replace("concepts/roles", "../README"));
   expect(missing?.status()).toBe(404);
 });
