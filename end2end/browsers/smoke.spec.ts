@@ -111,8 +111,8 @@ test("registered security key verifies", { tag: "@firefox-only" }, async ({ port
   const browser = await start();
   await browser.addSecurityKey();
   await browser.open(`${portal.origin}/security-keys`);
-  await browser.press("Register key");
+  await browser.press("Create a passkey");
   await browser.waitForText("Security key is registered.");
   await browser.press("Try it now");
-  await browser.waitForText("Security key works.");
+  await browser.waitForText("User verification");
 });
