@@ -552,7 +552,7 @@ impl RestorePlan {
 }
 
 impl Maintenance {
-    /// Rebuilds the derived records of a restored store and, except after a migration, queues an
+    /// Rebuilds the derived records of a restored store, repeats follow-ups and, except after a migration, queues an
     /// email to every account that is enabled when the email is sent. `as_of` is the time of the snapshot.
     ///
     /// # Errors
@@ -560,18 +560,21 @@ impl Maintenance {
     /// Fails if the store is unavailable.
     pub async fn complete_restore(&self, report: &RestoreReport, as_of: Timestamp) -> Result<()> {
         self.rebuild_if_needed().await?;
-        if report.is_move {
-            return Ok(());
-        }
+
         let now = self.backend.now();
-        let queued = stream::iter(self.user_ids().await?).map(|id| self.notify_of_restore(id, as_of, now));
+        let queued = stream::iter(self.user_ids().await?).map(|id| self.queue_jobs(id, report, as_of, now));
         queued.buffer_unordered(MAX_CONCURRENT_WRITES).try_collect().await
     }
 
-    async fn notify_of_restore(&self, id: UserId, as_of: Timestamp, now: Timestamp) -> Result<()> {
+    async fn queue_jobs(&self, id: UserId, report: &RestoreReport, as_of: Timestamp, now: Timestamp) -> Result<()> {
         let key = tables::user(id);
         let found = InternalError::skip_unreadable(self.backend.records.load(&key, now).await)?;
-        if found.is_some_and(|(user, _)| user.account.is_some() && !user.is_invited()) {
+        let Some((user, _)) = found.filter(|(user, _)| user.account.is_some() && !user.is_invited()) else {
+            return Ok(());
+        };
+
+        self.users.repeat_follow_up(id, &user, as_of).await?;
+        if !report.is_move {
             self.emails.enqueue_restore_notice(key.untyped(), as_of, now).await?;
         }
         Ok(())

@@ -5,8 +5,8 @@ use postern_core::assurance;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{Timestamp, User, UserId, UserName};
 
-use super::records::{AddressEntry, CredentialEntry, PersonRow};
-use super::service::{Users, update_administrator_list};
+use super::records::{AddressEntry, ApiKeyFollowUp, CredentialEntry, FollowUp, PersonRow};
+use super::service::{FOLLOW_UP_LIFETIME, Users, update_administrator_list};
 use super::unique::{credentials, current_address};
 use super::{people, tables, user_names};
 use crate::audit::{Action, Actor};
@@ -36,6 +36,35 @@ impl Users {
             update_administrator_list(tx, id, true).await?;
         }
         Ok(())
+    }
+
+    /// Queues the follow-up that a restored account may have been waiting for at `as_of`, as far as its record tells.
+    /// Backups hold no jobs, so this also stands in for logouts that were not delivered yet.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn repeat_follow_up(&self, id: UserId, user: &User, as_of: Timestamp) -> Result<(), InternalError> {
+        let is_recent = last_written(user).is_some_and(|at| as_of < at + FOLLOW_UP_LIFETIME);
+        let Some(account) = user.account.as_ref().filter(|_| is_recent) else { return Ok(()) };
+
+        let changes = &account.changes;
+        let logs_out = account.has_grants && (user.is_disabled() || changes.last_report().is_some());
+        let has_withdrawn = changes.last_withdrawal().is_some() || changes.last_revoked_token().is_some();
+        let follow_up = FollowUp {
+            account: id,
+            ends_grants: logs_out,
+            new_proofs: Vec::new(),
+            logs_out_everywhere: logs_out,
+            withdraws_invitations: has_withdrawn,
+            api_keys: ApiKeyFollowUp { copies_end_date: account.ends_at.is_some(), ..ApiKeyFollowUp::default() },
+        };
+        if !follow_up.has_work() {
+            return Ok(());
+        }
+
+        let mut tx = self.backend.begin();
+        self.stage_follow_up(&mut tx, &follow_up)?;
+        tx.commit_once().await
     }
 
     async fn rebuild_address(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<(), InternalError> {

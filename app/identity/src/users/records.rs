@@ -216,6 +216,12 @@ pub struct FollowUp {
     pub api_keys: ApiKeyFollowUp,
 }
 
+impl FollowUp {
+    pub(super) fn has_work(&self) -> bool {
+        self.ends_grants || self.withdraws_invitations || self.api_keys != ApiKeyFollowUp::default()
+    }
+}
+
 /// What a change of an account's address means for API keys. The default is nothing.
 #[derive(Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ApiKeyFollowUp {

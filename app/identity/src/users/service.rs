@@ -28,7 +28,7 @@ use crate::backend::Backend;
 use crate::email::{AccountChange, EmailQueue};
 
 /// How long a follow-up waits for a worker, which may be the next start of the server.
-const FOLLOW_UP_LIFETIME: Duration = Duration::from_hours(30 * 24);
+pub(super) const FOLLOW_UP_LIFETIME: Duration = Duration::from_hours(30 * 24);
 
 /// Loads, authorises and changes user records ([`User`]), and verifies their factors. Cheap to clone, because most
 /// routes have it in their state, which axum clones for every request.
@@ -245,9 +245,8 @@ impl Users {
         Ok(())
     }
 
-    fn stage_follow_up(&self, tx: &mut Transaction<'_>, follow_up: &FollowUp) -> Result<(), InternalError> {
-        let affects_api_keys = follow_up.api_keys != ApiKeyFollowUp::default();
-        if follow_up.ends_grants || follow_up.withdraws_invitations || affects_api_keys {
+    pub(super) fn stage_follow_up(&self, tx: &mut Transaction<'_>, follow_up: &FollowUp) -> Result<(), InternalError> {
+        if follow_up.has_work() {
             let value = self.backend.records.seal(&tables::follow_up(), follow_up)?;
             let expires_at = tx.time_bounds().latest + FOLLOW_UP_LIFETIME;
             tx.enqueue(NewJob { lane: Lane::FollowUp, value, due: tx.now, expires_at });

@@ -1,14 +1,17 @@
 //! Invited accounts, and what ends with the operator who issued it (rule 16 of the account policy).
 
+use std::sync::Arc;
+
 use postern_admin::{Administration, AuditQuery, InvitationRefusal, Reason, RequestRefusal};
 use postern_core::factor::security_key;
 use postern_core::model::{Language, Network, Permission, Refusal, Role, Secret};
 use postern_identity::backend::Settings;
 use postern_identity::users::{Invitee, LifecycleState};
-use postern_testing::Authenticator;
+use postern_testing::{Authenticator, MemoryStore};
 
 use super::roles::{operator, with_scopes};
 use crate::harness::accounts::{BOB, HOUR, MINUTE, link_token_sent_to, with_totp};
+use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{ADA, ResultExt, TestApp};
 
 const GRACE: &str = "grace@example.org";
@@ -124,6 +127,24 @@ async fn invitations_and_recovery_links_end_with_the_role_of_their_issuer() {
         assert_eq!(admin.inspection().account(&GRACE).await.done().groups, [], "{end}");
         assert!(is_admitted(&app, BOB).await, "{end}");
     }
+}
+
+#[tokio::test]
+async fn restore_repeats_the_withdrawal_of_a_former_operator() {
+    let app = TestApp::open().await;
+    administrator(&app).await.invitations().invite(staff(GRACE)).await.done();
+    app.portal.admin.accounts().revoke_role(&ROGUE).await.done();
+    let backup = back_up(&app.portal, app.now()).await;
+
+    let store = Arc::new(MemoryStore::default());
+    let report = restore_over(&*store, &backup, app.now()).await.expect("a restore");
+    let restored = app.over(store).await;
+    restored.portal.maintenance.complete_restore(&report, backup.as_of).await.expect("a store");
+    let groups = async || restored.portal.admin.inspection().account(&GRACE).await.done().groups;
+    assert_eq!(groups().await.len(), 1);
+
+    restored.portal.upkeep.catch_up().await.expect("a store");
+    assert_eq!(groups().await, []);
 }
 
 #[tokio::test]

@@ -18,6 +18,8 @@ use postern_sign_in::SignInOutcome;
 use postern_sso::gate::AppPasswordRequest;
 use postern_testing::{MemoryStore, SeededEntropy};
 
+use crate::harness::accounts::email_account;
+use crate::harness::oidc::{Client, deliver_logouts, register};
 use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{ADA, TestApp, Visitor, address};
 
@@ -460,4 +462,26 @@ async fn account_that_has_ended_since_the_backup_is_not_emailed() {
     let emails = restored.emails().await;
     let notices = emails.iter().filter(|email| email.text.expose().contains("from a backup"));
     assert_eq!(notices.map(|email| email.to.to_string()).collect::<Vec<_>>(), [ADA]);
+}
+
+#[tokio::test]
+async fn recent_leaver_is_logged_out_everywhere_although_the_queue_is_lost() {
+    const NOTES: Client = Client { id: "notes", level: 1, who: None };
+
+    for (days, is_move, is_logged_out) in [(0, false, true), (0, true, true), (31, false, false)] {
+        let app = TestApp::open().await;
+        register(&app, &[NOTES]).await;
+        let ada = email_account(&app).await;
+        NOTES.redeem(&app, &NOTES.authorize(&ada).await.expect("a code")).await.expect("tokens");
+        app.portal.admin.accounts().disable(&ADA).await.expect("done");
+        app.advance(Duration::from_hours(24 * days));
+        let backup = Snapshot { is_move, ..backup(&app).await };
+
+        let (restored, _) = restore(&app, &backup, Arc::default()).await;
+        let applications = app.portal.applications.last_known().declarations().applications.clone();
+        restored.portal.applications.declare(Declarations { gate: GateSettings::default(), applications });
+
+        let logouts = deliver_logouts(&restored).await;
+        assert_eq!(logouts.contains(&(NOTES.id.to_owned(), String::new())), is_logged_out, "{days} {is_move}");
+    }
 }
