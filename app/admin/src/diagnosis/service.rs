@@ -154,13 +154,14 @@ impl DiagnosisService {
         circumstances: &Circumstances,
     ) -> Result<Findings> {
         let user = &found.user;
-        if let Some(ends_at) = user.ends_at().filter(|_| user.has_ended(self.backend.now())) {
+        let now = self.backend.now();
+        if let Some(ends_at) = user.ends_at().filter(|_| user.has_ended(now)) {
             return Ok(Findings { methods: Vec::new(), reasons: vec![Reason::Ended { at: ends_at.rfc3339() }] });
         }
         if user.is_disabled() {
             let awaits_enabling = user.account.as_ref().is_some_and(Account::awaits_enabling);
-            let reasons = user.account.iter().flat_map(DisabledBy::of).map(|by| match by {
-                DisabledBy::Operator => Reason::Disabled,
+            let reasons = user.account.iter().flat_map(|account| DisabledBy::of(account, now)).map(|by| match by {
+                DisabledBy::Operator | DisabledBy::EndDate => Reason::Disabled,
                 DisabledBy::Directory if awaits_enabling => Reason::AwaitsEnabling,
                 DisabledBy::Directory => Reason::DisabledByDirectory,
             });

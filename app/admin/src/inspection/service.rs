@@ -264,7 +264,7 @@ impl InspectionService {
             role: summary.role,
             groups: summary.groups,
             last_email: summary.last_email,
-            disabled_by: user.account.iter().flat_map(DisabledBy::of).collect(),
+            disabled_by: user.account.iter().flat_map(|account| DisabledBy::of(account, now)).collect(),
             directory: summary.directory,
             has_unsent_invitation: summary.has_unsent_invitation,
             factors,

@@ -1,6 +1,6 @@
 //! What the use cases for listing and showing accounts return. Times are RFC 3339.
 
-use postern_core::model::{Account, AdminToken, DisplayAddress, GroupName, Role};
+use postern_core::model::{Account, AdminToken, DisplayAddress, GroupName, Role, Timestamp};
 use postern_directory::{LinkStatus, LinkView};
 use postern_identity::users::{AccountStatus, LifecycleState};
 use postern_sso::oidc::DeviceView;
@@ -10,19 +10,22 @@ use utoipa::ToSchema;
 use super::last_email::LastEmail;
 use crate::views::AddressMembers;
 
-/// Who has disabled an account. Neither can enable it for the other. An end date counts as an operator.
+/// What keeps an account disabled. Once an operator has moved an end date that had passed, it is the operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
+#[serde(rename_all = "kebab-case")]
 pub enum DisabledBy {
     Operator,
     Directory,
+    EndDate,
 }
 
 impl DisabledBy {
-    pub fn of(account: &Account) -> Vec<Self> {
-        let operator = account.disabled_at.map(|_| Self::Operator);
+    pub fn of(account: &Account, now: Timestamp) -> Vec<Self> {
+        let ended_at = account.ends_at.filter(|ends_at| *ends_at <= now);
+        // The end date sets the same mark as an operator, but never before it has passed.
+        let operator = account.disabled_at.filter(|at| !at.has_reached(ended_at)).map(|_| Self::Operator);
         let directory = account.disabled_by_directory_at().map(|_| Self::Directory);
-        operator.into_iter().chain(directory).collect()
+        operator.into_iter().chain(directory).chain(ended_at.map(|_| Self::EndDate)).collect()
     }
 }
 
@@ -146,7 +149,7 @@ pub struct AccountView {
     pub older_events: usize,
     /// The last email to the current address, or null if there was none.
     pub last_email: Option<LastEmail>,
-    /// Who has disabled the account. Empty if it is enabled.
+    /// What keeps the account disabled. Empty if it is enabled.
     pub disabled_by: Vec<DisabledBy>,
     /// The entry of the directory that the account follows, or null.
     pub directory: Option<LinkView>,

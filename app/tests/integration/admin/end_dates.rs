@@ -1,6 +1,6 @@
 //! End dates of accounts. `server/tests/http/revocation` checks them against every kind of credential.
 
-use postern_admin::{AccountRefusal, InvitationRefusal, Reason, RequestRefusal, parse_end_date_or_never};
+use postern_admin::{AccountRefusal, DisabledBy, InvitationRefusal, Reason, RequestRefusal, parse_end_date_or_never};
 use postern_core::model::Permission::{ManageRoles, SupportAccounts};
 use postern_core::model::{Language, Network, Refusal, Role, TimeZone, Timestamp};
 use postern_identity::backend::Settings;
@@ -47,6 +47,23 @@ async fn access_stops_on_time_and_the_upkeep_then_disables_with_logouts() {
     assert_eq!(state_after_upkeep(&app).await, LifecycleState::Disabled);
     assert!(deliver_logouts(&app).await.contains(&(NOTES.id.to_owned(), String::new())));
     assert_eq!(admin.accounts().enable(&ADA).await.refusal(), AccountRefusal::EndDatePassed);
+}
+
+#[tokio::test]
+async fn operator_is_named_only_if_they_disabled_the_account_before_its_end_date() {
+    let app = TestApp::open().await;
+    let admin = &app.portal.admin;
+    for account in [ADA, BOB] {
+        app.account(account).await;
+        admin.accounts().set_end_date(&account, Some(app.now() + MINUTE)).await.done();
+    }
+    admin.accounts().disable(&BOB).await.done();
+
+    app.advance(MINUTE);
+    assert_eq!(state_after_upkeep(&app).await, LifecycleState::Disabled);
+
+    assert_eq!(admin.inspection().account(&ADA).await.done().disabled_by, [DisabledBy::EndDate]);
+    assert_eq!(admin.inspection().account(&BOB).await.done().disabled_by, [DisabledBy::Operator, DisabledBy::EndDate]);
 }
 
 #[tokio::test]

@@ -287,11 +287,12 @@ fn event(EventView { at, what, factor, network, application, reason }: &EventVie
 
 fn disabled(account: &AccountView) -> Option<String> {
     let since = account.disabled_at.as_ref()?;
-    Some(match account.disabled_by[..] {
-        [DisabledBy::Directory] => format!("{since}, by the directory"),
-        [DisabledBy::Operator, DisabledBy::Directory] => format!("{since}, by an operator and by the directory"),
-        _ => since.clone(),
-    })
+    let causes = account.disabled_by.iter().map(|by| match by {
+        DisabledBy::Operator => "by an operator",
+        DisabledBy::Directory => "by the directory",
+        DisabledBy::EndDate => "by its end date",
+    });
+    Some(format!("{since}, {}", causes.collect::<Vec<_>>().join(" and ")))
 }
 
 fn directory_link(link: &LinkView) -> Vec<String> {
