@@ -237,7 +237,7 @@ pub struct EntryProblem {
 #[serde(rename_all = "kebab-case")]
 #[schema(as = DirectoryProblemKind)]
 pub enum EntryProblemKind {
-    /// The directory has disabled the account, and nobody else can administer the portal.
+    /// The directory has disabled the account, and nobody without an end date can administer the portal.
     NoAdministrator,
     /// The entry of the last administrator is missing. The account loses its mapped groups, but stays enabled.
     LastAdministrator,

@@ -232,6 +232,24 @@ async fn last_administrator_whose_entry_says_so_is_disabled_and_reported_until_t
 }
 
 #[tokio::test]
+async fn only_administrator_without_an_end_date_counts_as_the_last() {
+    let app = TestApp::open().await;
+    let accounts = app.portal.admin.accounts();
+    let directory = follow_ada_and_bob(&app).await;
+    for address in [ADA, BOB] {
+        operator(&app, address, Role::Administrator).await;
+    }
+    accounts.set_end_date(&BOB, Some(app.now() + HOUR)).await.done();
+
+    directory.edit("ada", |entry| entry.is_disabled = true);
+    assert_eq!(problems(&app.sync_directory().await), [(EntryProblemKind::NoAdministrator, "ada")]);
+    assert!(is_disabled(&app, ADA).await);
+
+    accounts.set_end_date(&BOB, None).await.done();
+    assert_eq!(problems(&app.sync_directory().await), []);
+}
+
+#[tokio::test]
 async fn entry_that_returns_after_the_end_date_enables_nobody() {
     let app = TestApp::open().await;
     email_account(&app).await;

@@ -1,4 +1,4 @@
-//! Notices that the directory has left the portal without an administrator.
+//! Notices that the directory has left the portal without an administrator who stays.
 
 use postern_core::engine::InternalError;
 use postern_core::model::Role;
@@ -10,7 +10,8 @@ use super::DirectoryRun;
 use crate::targets::has_confirmed_key;
 
 impl DirectoryRun {
-    /// Reports the administrator whom the directory has disabled last, for as long as no other can use the console.
+    /// Reports the administrator whom the directory has disabled last, for as long as no other can use the console
+    /// without an end date.
     pub(super) async fn lost_administrator(
         &self,
         accounts: &[KnownAccount],
@@ -18,7 +19,7 @@ impl DirectoryRun {
         let ids: Vec<_> = accounts.iter().filter(|account| account.has_role).map(|account| account.id).collect();
         let mut administrators = self.service.repository.load_accounts(&ids).await?;
         administrators.retain(|it| it.user.role().is_some_and(|grant| grant.role == Role::Administrator));
-        if administrators.iter().any(|it| has_confirmed_key(&it.user)) {
+        if administrators.iter().any(|it| has_confirmed_key(&it.user) && it.user.ends_at().is_none()) {
             return Ok(None);
         }
 
@@ -28,7 +29,7 @@ impl DirectoryRun {
         let Some((FoundAccount { id, user }, link)) = last else { return Ok(None) };
 
         let kind = EntryProblemKind::NoAdministrator;
-        tracing::warn!(advice = kind.message(), "the portal has no administrator");
+        tracing::warn!(advice = kind.message(), "the portal has no administrator without an end date");
         let person = Person {
             entry: link.entry.id.clone(),
             dn: link.entry.dn.clone(),
