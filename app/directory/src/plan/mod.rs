@@ -18,7 +18,7 @@ use postern_core::model::{EmailAddress, EntryStatus, GroupName, MAX_MEMBERSHIPS,
 pub use change::{Change, KnownAccount, LoginNameChange, Resolution};
 pub use entries::Entries;
 
-use super::report::{ChangeKind, Conflict, EntryProblem, EntryProblemKind, Hold, Proposal, Report};
+use super::report::{ChangeKind, Conflict, EntryProblem, EntryProblemKind, Hold, PlannedChange, Proposal, Report};
 use super::runs::Outcome;
 use entries::{CheckedEntry, Presence};
 use hold::HoldPolicy;
@@ -50,6 +50,8 @@ pub struct Plan<'a> {
     /// Those that an administrator must confirm.
     pub waiting_names: Vec<LoginNameChange>,
     pub hold: Option<Hold>,
+    /// The [returning accounts](Self::returning_accounts) that an operator or their end date keeps disabled.
+    pub kept_disabled: HashSet<UserId>,
     /// The mapped groups to create.
     pub new_groups: Vec<GroupName>,
     pub conflicts: Vec<Conflict>,
@@ -95,6 +97,21 @@ pub fn plan<'a>(entries: &Entries, situation: &Situation<'a>) -> Plan<'a> {
 }
 
 impl<'a> Plan<'a> {
+    /// Returns the accounts from which the plan lifts the directory's mark, at once or after a confirmation.
+    pub fn returning_accounts(&self) -> Vec<UserId> {
+        let returns = self.changes.iter().chain(&self.waiting).filter(|change| change.kind() == ChangeKind::Enable);
+        returns.filter_map(|change| Some(change.account?.id)).collect()
+    }
+
+    /// Describes a change by its effect: a return that enables nobody is only an update.
+    fn describe(&self, change: &Change<'_>) -> PlannedChange {
+        let mut described = change.describe();
+        if change.account.is_some_and(|account| self.kept_disabled.contains(&account.id)) {
+            described.kind = ChangeKind::Update;
+        }
+        described
+    }
+
     /// Plans for an entry that no account follows.
     fn admit(&mut self, entry: &CheckedEntry, matcher: &Matcher<'a, '_>, names: &LoginNames<'_>, now: Timestamp) {
         match matcher.decide(entry) {
@@ -274,8 +291,8 @@ impl<'a> Plan<'a> {
             hold: self.hold,
             digest: self.digest(),
             new_groups: self.new_groups.iter().map(ToString::to_string).collect(),
-            changes: self.changes.iter().map(Change::describe).collect(),
-            waiting: self.waiting.iter().map(Change::describe).collect(),
+            changes: self.changes.iter().map(|change| self.describe(change)).collect(),
+            waiting: self.waiting.iter().map(|change| self.describe(change)).collect(),
             conflicts: self.conflicts,
             problems: self.problems,
             proposals: self.proposals,

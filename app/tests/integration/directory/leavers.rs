@@ -159,7 +159,8 @@ async fn operator_does_not_lift_the_mark_of_the_directory() {
 async fn directory_does_not_lift_the_mark_of_an_operator() {
     let app = TestApp::open().await;
     let directory = set_both_marks(&app).await;
-    set_disabled(&app, &directory, "ada", false).await;
+    directory.edit("ada", |entry| entry.is_disabled = false);
+    assert_eq!(kinds(&app.sync_directory().await.changes), [(ChangeKind::Update, "ada")]);
     assert!(is_disabled(&app, ADA).await);
     app.portal.admin.accounts().enable(&ADA).await.done();
     assert!(!is_disabled(&app, ADA).await);
@@ -258,7 +259,8 @@ async fn entry_that_returns_after_the_end_date_enables_nobody() {
     set_disabled(&app, &directory, "ada", true).await;
 
     app.advance(HOUR);
-    set_disabled(&app, &directory, "ada", false).await;
+    directory.edit("ada", |entry| entry.is_disabled = false);
 
+    assert_eq!(kinds(&app.sync_directory().await.changes), [(ChangeKind::Update, "ada")]);
     assert!(is_disabled(&app, ADA).await);
 }

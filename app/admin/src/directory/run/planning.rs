@@ -1,6 +1,9 @@
 //! Collects what the planner needs to know of the portal.
 
+use std::collections::HashSet;
+
 use postern_core::engine::InternalError;
+use postern_core::model::{User, UserId};
 use postern_directory::plan::{self, Entries, KnownAccount, Plan, Resolution, Situation};
 use postern_identity::applications::{Catalog, Groups};
 use postern_identity::users::records::PersonRow;
@@ -53,7 +56,19 @@ impl DirectoryRun {
             resolution: self.resolution(),
             now: self.service.backend.time_bounds().latest,
         };
-        Ok(plan::plan(entries, &situation))
+
+        let mut plan = plan::plan(entries, &situation);
+        plan.kept_disabled = self.kept_disabled(&plan.returning_accounts()).await?;
+        Ok(plan)
+    }
+
+    /// Returns those of the accounts that would be disabled even without the directory's mark.
+    async fn kept_disabled(&self, ids: &[UserId]) -> Result<HashSet<UserId>, InternalError> {
+        let earliest = self.service.backend.time_bounds().earliest;
+        let is_kept =
+            |user: &User| user.has_ended(earliest) || user.account.as_ref().is_some_and(|it| it.disabled_at.is_some());
+        let accounts = self.service.repository.load_accounts(ids).await?;
+        Ok(accounts.iter().filter(|found| is_kept(&found.user)).map(|found| found.id).collect())
     }
 
     fn resolution(&self) -> Option<Resolution> {
