@@ -100,7 +100,7 @@ pub use hardware_tokens::{
 pub use import_report::{FileProblems, first_entries};
 pub use inspection::{
     AccountPage, AccountQuery, AccountSummary, AccountView, AdminTokenView, DisabledBy, EmailStatus, EventView,
-    FactorView, InspectionService, LastEmail, RejectedInvitations, SessionView,
+    FactorView, InspectionService, LastEmail, SessionView,
 };
 pub use invitations::{
     ImportPreview, Invitation, InvitationRefusal, InvitationReport, InvitationService, InviteeFields,
@@ -108,7 +108,7 @@ pub use invitations::{
 };
 pub use operation::{AccountOperation, OperationKind};
 pub use operator::Operator;
-pub use overview::{Administrators, NamedPeople, Overview, OverviewService, Totals};
+pub use overview::{Administrators, NamedPeople, Overview, OverviewService, RejectedInvitations, Totals};
 pub use people::{
     BulkAction, BulkEntry, BulkPreview, BulkRefusal, BulkResults, ListedPerson, MAX_BULK, PeopleList, PeopleService,
     Selection, Skip,

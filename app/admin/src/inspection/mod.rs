@@ -8,6 +8,5 @@ mod views;
 pub use last_email::{EmailStatus, LastEmail};
 pub use service::{AccountQuery, InspectionService};
 pub use views::{
-    AccountPage, AccountSummary, AccountView, AdminTokenView, DisabledBy, EventView, FactorView, RejectedInvitations,
-    SessionView,
+    AccountPage, AccountSummary, AccountView, AdminTokenView, DisabledBy, EventView, FactorView, SessionView,
 };

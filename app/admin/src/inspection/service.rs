@@ -25,17 +25,12 @@ use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
 use super::last_email::LastEmail;
-use super::views::{
-    AccountPage, AccountSummary, AccountView, DisabledBy, EventView, FactorView, RejectedInvitations, SessionView,
-};
+use super::views::{AccountPage, AccountSummary, AccountView, DisabledBy, EventView, FactorView, SessionView};
 use crate::administration::Administration;
 use crate::error::{RequestRefusal, Result, parse};
 use crate::operator::Operator;
 use crate::targets::{AccountRef, Targets, second_factors};
 use crate::views::PAGE_SIZE;
-
-/// How many people [`RejectedInvitations`] names.
-const MAX_NAMED: usize = 3;
 
 /// The maximum number of words in a search. Each is looked for in every account.
 const MAX_SEARCH_WORDS: usize = 6;
@@ -158,7 +153,7 @@ impl InspectionService {
         Ok(self.load_summaries(&ids).await?)
     }
 
-    async fn load_summaries(&self, ids: &[UserId]) -> Result<Vec<AccountSummary>, InternalError> {
+    pub(crate) async fn load_summaries(&self, ids: &[UserId]) -> Result<Vec<AccountSummary>, InternalError> {
         Ok(self.load_with_summaries(ids).await?.into_iter().map(|(_, summary)| summary).collect())
     }
 
@@ -277,17 +272,6 @@ impl InspectionService {
             older_events: activity.len().saturating_sub(MAX_EVENTS),
             activity: activity.iter().take(MAX_EVENTS).map(event).collect(),
         })
-    }
-
-    /// Counts the rejected invitations. The list of accounts has all of them, under the status `rejected`.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the operator may not read accounts.
-    pub async fn rejected_invitations(&self) -> Result<RejectedInvitations> {
-        self.operator.require(ReadAccounts)?;
-        let [(count, first)] = self.people.first_by_status([StatusFilter::Rejected], MAX_NAMED).await?;
-        Ok(RejectedInvitations { count, first: self.load_summaries(&first).await? })
     }
 }
 

@@ -259,11 +259,3 @@ pub struct EventView {
     /// Why an attempt over RADIUS was refused, such as `wrong_code` or `locked`. Null for other events.
     pub reason: Option<String>,
 }
-
-/// The invited people whose invitation the mail server has rejected.
-#[derive(Clone, Debug, Default)]
-pub struct RejectedInvitations {
-    pub count: usize,
-    /// The first three by name.
-    pub first: Vec<AccountSummary>,
-}

@@ -3,4 +3,4 @@
 mod service;
 mod tables;
 
-pub use service::{Administrators, NamedPeople, Overview, OverviewService, Totals};
+pub use service::{Administrators, NamedPeople, Overview, OverviewService, RejectedInvitations, Totals};

@@ -11,12 +11,15 @@ use postern_identity::applications::{Catalog, Registry};
 use postern_identity::audit::{AuditLog, DailyCounts, Usage};
 use postern_identity::backend::Backend;
 use postern_identity::settings::Settings;
-use postern_identity::users::{self, Coverage, FoundAccount, People, StatusFilter, UserRepository, Users};
+use postern_identity::users::{
+    self, Coverage, FoundAccount, People, StatusFilter, StatusMatches, UserRepository, Users,
+};
 use postern_sso::oidc::Provider;
 
 use super::tables;
 use crate::administration::Administration;
 use crate::error::Result;
+use crate::inspection::{AccountSummary, InspectionService};
 use crate::operator::Operator;
 use crate::targets::has_confirmed_key;
 use crate::upkeep::Upkeep;
@@ -41,6 +44,7 @@ pub struct Overview {
     pub ending_soon: NamedPeople,
     pub administrators: Administrators,
     pub expired_invitations: NamedPeople,
+    pub rejected_invitations: RejectedInvitations,
     /// The ids and names of the applications that still accept a secret that was replaced.
     pub previous_secrets: Vec<(String, String)>,
     /// Since when the signing keys have been in use, if they should be rotated.
@@ -59,6 +63,14 @@ pub struct NamedPeople {
     pub people: usize,
     /// The first of their names.
     pub names: Vec<String>,
+}
+
+/// The invited people whose invitation the mail server has rejected.
+#[derive(Clone, Debug, Default)]
+pub struct RejectedInvitations {
+    pub count: usize,
+    /// The first three by name.
+    pub first: Vec<AccountSummary>,
 }
 
 /// The enabled accounts that have the role of administrator.
@@ -85,6 +97,7 @@ pub struct OverviewService {
     repository: UserRepository,
     users: Users,
     people: People,
+    inspection: InspectionService,
     audit: AuditLog,
     registry: Registry,
     provider: Provider,
@@ -100,6 +113,7 @@ impl Administration {
             repository: self.dependencies.repository.clone(),
             users: self.dependencies.users.clone(),
             people: self.dependencies.people.clone(),
+            inspection: self.inspection(),
             audit: self.dependencies.audit.clone(),
             registry: self.dependencies.registry.clone(),
             provider: self.dependencies.provider.clone(),
@@ -143,10 +157,11 @@ impl OverviewService {
             StatusFilter::EndingSoon,
             StatusFilter::KeyWaiting,
             StatusFilter::INVITATION_EXPIRED,
+            StatusFilter::Rejected,
         ];
-        let [(_, not_enrolled), ending_soon, waiting_keys, expired_invitations] =
+        let [not_enrolled, ending_soon, waiting_keys, expired, rejected] =
             self.people.first_by_status(statuses, MAX_NAMED).await?;
-        let not_enrolled = self.repository.load_accounts(&not_enrolled).await?;
+        let not_enrolled = self.repository.load_accounts(&not_enrolled.first).await?;
         let with_previous_secret = catalog.applications().filter(|it| it.has_previous_secret());
         let previous_secrets = with_previous_secret.map(|it| (it.id.clone(), it.name.clone())).collect();
 
@@ -158,7 +173,11 @@ impl OverviewService {
             ending_soon: self.named_people(ending_soon).await?,
             waiting_keys: self.named_people(waiting_keys).await?,
             administrators: self.administrators().await?,
-            expired_invitations: self.named_people(expired_invitations).await?,
+            expired_invitations: self.named_people(expired).await?,
+            rejected_invitations: RejectedInvitations {
+                count: rejected.total,
+                first: self.inspection.load_summaries(&rejected.first).await?,
+            },
             previous_secrets,
             old_signing_keys_since: self.old_signing_keys_since(&catalog).await?,
             passkey_applications: catalog.applications().filter(|it| it.requirement.level == level::PASSKEY).count(),
@@ -180,9 +199,9 @@ impl OverviewService {
         Ok(())
     }
 
-    async fn named_people(&self, (people, first): (usize, Vec<UserId>)) -> Result<NamedPeople> {
-        let names = self.repository.load_accounts(&first).await?.iter().map(name).collect();
-        Ok(NamedPeople { people, names })
+    async fn named_people(&self, matches: StatusMatches) -> Result<NamedPeople> {
+        let names = self.repository.load_accounts(&matches.first).await?.iter().map(name).collect();
+        Ok(NamedPeople { people: matches.total, names })
     }
 
     async fn old_signing_keys_since(&self, catalog: &Catalog) -> Result<Option<Timestamp>> {

@@ -41,7 +41,7 @@ pub fn panel(frame: &Frame, report: &Report) -> AnyView {
         old_sample_history(frame, &report.overview),
         waiting_keys(&report.overview.waiting_keys),
         coming_end_dates(&report.overview.ending_soon),
-        rejected_invitations(frame, &report.rejected),
+        rejected_invitations(frame, &report.overview.rejected_invitations),
         last_run.and_then(returned_leavers),
         last_run.and_then(waiting_adoptions),
         last_run.and_then(waiting_login_names),

@@ -11,7 +11,7 @@ pub mod samples;
 use std::sync::Arc;
 
 use postern_admin::status_api::{BackupStatus, Process};
-use postern_admin::{Administration, Overview, RejectedInvitations, Result};
+use postern_admin::{Administration, Overview, Result};
 use postern_core::model::Permission;
 use postern_core::port::StoreMemory;
 use postern_web::ui::prelude::*;
@@ -27,7 +27,6 @@ const PAGE: Page = Page::ADMIN;
 /// What the store and this process report.
 struct Report {
     overview: Overview,
-    rejected: RejectedInvitations,
     health: Health,
     store_memory: Option<StoreMemory>,
     /// `None` if no backups are scheduled.
@@ -44,7 +43,6 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let process = expect_context::<Arc<dyn Process>>();
     let report = Report {
         overview: admin.overview().load().await?,
-        rejected: admin.inspection().rejected_invitations().await?,
         health: Health::load(&admin, process.as_ref()).await?,
         store_memory: process.store_memory().await,
         backups: process.backup_status().await,

@@ -54,6 +54,7 @@ fn empty() -> Report {
         ending_soon: NamedPeople::default(),
         administrators: Administrators { with_key: 0, without_key: None },
         expired_invitations: NamedPeople::default(),
+        rejected_invitations: RejectedInvitations::default(),
         previous_secrets: Vec::new(),
         old_signing_keys_since: None,
         passkey_applications: 0,
@@ -61,14 +62,7 @@ fn empty() -> Report {
         is_checklist_hidden: false,
         last_sample_day: None,
     };
-    Report {
-        overview,
-        rejected: RejectedInvitations::default(),
-        health: healthy(),
-        store_memory: None,
-        backups: None,
-        directory: None,
-    }
+    Report { overview, health: healthy(), store_memory: None, backups: None, directory: None }
 }
 
 fn troubled() -> Report {
@@ -82,6 +76,7 @@ fn troubled() -> Report {
         waiting_keys: NamedPeople { people: 1, names: vec!["Carmen Ruiz".into()] },
         administrators: Administrators { with_key: 1, without_key: None },
         expired_invitations: NamedPeople { people: 2, names: vec!["Pavel Dvořák".into(), "Uma Patel".into()] },
+        rejected_invitations: RejectedInvitations::default(),
         previous_secrets: vec![("forge".into(), "Forge".into())],
         old_signing_keys_since: Some(at() - DAY * 400),
         passkey_applications: 1,

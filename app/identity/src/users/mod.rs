@@ -64,7 +64,7 @@ pub use issuers::is_upheld;
 pub use last_email::stage_queued_email;
 pub use level_3_rules::Level3Rules;
 pub use people::{AccountFilter, PeoplePage};
-pub use people::{AccountOrder, AccountSort, Coverage, People, StatusCounts, StatusFilter};
+pub use people::{AccountOrder, AccountSort, Coverage, People, StatusCounts, StatusFilter, StatusMatches};
 pub use rebuild::last_written;
 pub use records::has_unverified_address;
 pub use repository::FoundAccount;

@@ -220,6 +220,13 @@ pub struct PeoplePage {
     pub counts: StatusCounts,
 }
 
+/// The accounts that have a status.
+pub struct StatusMatches {
+    pub total: usize,
+    /// The first of them by name.
+    pub first: Vec<UserId>,
+}
+
 /// How many accounts a filter would select with each status, or without one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct StatusCounts {
@@ -349,7 +356,7 @@ impl People {
         &self,
         statuses: [StatusFilter; N],
         limit: usize,
-    ) -> Result<[(usize, Vec<UserId>); N], InternalError> {
+    ) -> Result<[StatusMatches; N], InternalError> {
         let buckets = self.refresh().await?;
         let now = self.backend.now();
 
@@ -365,7 +372,7 @@ impl People {
         Ok(matches.map(|(_, mut keys)| {
             let total = keys.len();
             AccountSort::from(AccountOrder::Name).keep_first(&mut keys, limit);
-            (total, keys.into_iter().map(|(.., id)| id).collect())
+            StatusMatches { total, first: keys.into_iter().map(|(.., id)| id).collect() }
         }))
     }
 
