@@ -4,7 +4,6 @@ use std::collections::{BTreeSet, BinaryHeap};
 use std::time::Duration;
 
 use postern_core::engine::InternalError;
-use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::{Timestamp, UserId};
 use postern_core::rules::gate::{Method, Requirement, Rules, Target};
 use postern_core::rules::level::PASSKEY;
@@ -13,7 +12,6 @@ use postern_identity::users::records::PersonRow;
 use postern_identity::users::{AccountStatus, LifecycleState};
 
 use super::cohorts::Cohorts;
-use super::error::{ApplicationRefusal, Result};
 use super::service::ApplicationService;
 use super::views::{AffectedPeople, AffectedPerson, Impact};
 
@@ -28,9 +26,16 @@ pub struct LevelCoverage {
     pub by_level: [usize; 3],
     /// How many more it admits who can still accept their invitation.
     pub invited: usize,
+    /// How many more it admits whose invitation has expired or was revoked.
+    pub lapsed: usize,
 }
 
 impl LevelCoverage {
+    /// Returns how many people the application admits, whether or not they have accepted their invitation.
+    pub const fn total(self) -> usize {
+        self.admitted + self.invited + self.lapsed
+    }
+
     /// Returns how many could open the application at a level from 1 to 3.
     pub fn meeting(self, level: u8) -> usize {
         self.by_level[usize::from(level.clamp(1, 3)) - 1]
@@ -64,32 +69,32 @@ struct Shortlist {
 }
 
 impl ApplicationService {
-    /// Counts the people whom an application admits. `application` is an id or a name.
-    ///
-    /// # Errors
-    /// Fails if the operator may not read accounts, or there is no such application.
-    pub async fn level_coverage(&self, application: &str) -> Result<LevelCoverage> {
-        self.operator.require(ReadAccounts)?;
-        let catalog = self.registry.current().await?;
-        let requirement = &catalog.find(application).ok_or(ApplicationRefusal::NotFound)?.requirement;
-
+    /// Counts the people whom a requirement admits.
+    pub(super) async fn level_coverage(
+        &self,
+        requirement: &Requirement,
+        groups: &Groups,
+    ) -> Result<LevelCoverage, InternalError> {
         let levels_met = |principal: &Principal| {
             requirement.for_account(principal.candidate())?;
             Some([1, 2, 3].map(|level| principal.reachable_level >= principal.minimum_level.max(level)))
         };
-        let mut cohorts = Cohorts::new([requirement], catalog.groups(), &self.backend);
+        let mut cohorts = Cohorts::new([requirement], groups, &self.backend);
 
         let now = self.backend.now();
         let mut coverage = LevelCoverage::default();
         let count = |id, row: &PersonRow| {
             let Some(levels) = cohorts.evaluate(id, row, levels_met).copied().flatten() else { return };
-            if row.standing.state == LifecycleState::Invited {
-                coverage.invited += usize::from(row.status(now) == AccountStatus::Invited);
-                return;
-            }
-            coverage.admitted += 1;
-            for (count, is_met) in coverage.by_level.iter_mut().zip(levels) {
-                *count += usize::from(is_met);
+            match row.status(now) {
+                AccountStatus::Active => {
+                    coverage.admitted += 1;
+                    for (count, is_met) in coverage.by_level.iter_mut().zip(levels) {
+                        *count += usize::from(is_met);
+                    }
+                }
+                AccountStatus::Invited => coverage.invited += 1,
+                AccountStatus::InvitationExpired | AccountStatus::InvitationRevoked => coverage.lapsed += 1,
+                AccountStatus::Disabled => {}
             }
         };
         self.people.for_each(count).await?;

@@ -14,6 +14,7 @@ use url::Url;
 
 use super::cohorts::Cohorts;
 use super::error::{ApplicationRefusal, Result};
+use super::impact::LevelCoverage;
 use super::service::ApplicationService;
 use super::views::{ApplicationDetails, ApplicationView, RefusalView};
 use crate::error::AdminError;
@@ -27,8 +28,7 @@ pub struct ApplicationProfile {
     pub refusals: Vec<RefusalView>,
     /// `None` for a native program, and for a wildcard host.
     pub start_url: Option<String>,
-    /// How many people it admits, apart from its path rules. Invited people count, disabled ones do not.
-    pub admitted: usize,
+    pub coverage: LevelCoverage,
 }
 
 #[derive(Clone, Debug)]
@@ -138,11 +138,9 @@ impl ApplicationService {
         let ApplicationDetails { application, refusals } = self.get(application).await?;
         let catalog = self.registry.current().await?;
         let stored = catalog.find(&application.id).ok_or(ApplicationRefusal::NotFound)?;
-        let mut is_admitted = self.admission(&catalog, stored);
-        let mut admitted = 0;
-        self.people.for_each(|id, row| admitted += usize::from(is_admitted(id, row))).await?;
+        let coverage = self.level_coverage(&stored.requirement, catalog.groups()).await?;
         let start_url = stored.start_page().map(|url| self.backend.relocate(url));
-        Ok(ApplicationProfile { application, refusals, start_url, admitted })
+        Ok(ApplicationProfile { application, refusals, start_url, coverage })
     }
 
     /// Returns a page of those people who match `search` and whom an application admits, apart from its path rules.

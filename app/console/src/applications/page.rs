@@ -116,7 +116,7 @@ pub fn view(frame: &Frame, profile: &ApplicationProfile, current: Tab, content: 
     let application = &profile.application;
     let tab = |tab: Tab| {
         let choice = NavLink::new(tab.label(), tab.url(&application.id)).current(tab == current);
-        if tab == Tab::People { choice.count(profile.admitted) } else { choice }
+        if tab == Tab::People { choice.count(profile.coverage.total()) } else { choice }
     };
     let tabs: Vec<NavLink> = Tab::iter().map(tab).collect();
     let title = application.name.clone();

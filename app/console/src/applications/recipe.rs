@@ -98,7 +98,7 @@ impl<'a> AppliedRecipe<'a> {
     fn last_step(&self, frame: &Frame) -> AnyView {
         let warning = markdown(&self.setup.warning);
         let application = self.application();
-        let link = if self.profile.admitted == 0 && can_change(frame, application) {
+        let link = if self.profile.coverage.total() == 0 && can_change(frame, application) {
             Some((t!("console-recipe", "admit"), Tab::Overview.url(&application.id)))
         } else {
             let label = t!("console-recipe-open", name = application.name.as_str());

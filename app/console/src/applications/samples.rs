@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use postern_admin::recipes::Recipe;
 use postern_admin::{
     AccountPage, AdmittedPeople, AdmittedPerson, ApplicationCredentials, ApplicationProfile, ApplicationView,
-    ConnectionKind, ConnectionSettings, NamedPerson, PortalAddress, RadiusServer, RefusalView,
+    ConnectionKind, ConnectionSettings, LevelCoverage, NamedPerson, PortalAddress, RadiusServer, RefusalView,
 };
 use postern_core::model::Role;
 use postern_identity::applications::{AccessVerdict, ApplicationFields, RecipeChoice, RemoteUser, Source, Warning};
@@ -84,7 +84,8 @@ fn tab_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     let mut add = |name: &str, application, tab, content: &dyn Fn(&Frame, &ApplicationProfile) -> AnyView| {
         let frame = frame(paths::APPLICATION, Role::Administrator);
         let start_url = Some("https://app.example.org/".to_owned());
-        let profile = ApplicationProfile { application, refusals: Vec::new(), start_url, admitted: 1 };
+        let coverage = LevelCoverage { admitted: 1, ..LevelCoverage::default() };
+        let profile = ApplicationProfile { application, refusals: Vec::new(), start_url, coverage };
         samples
             .add(format!("admin-{name}"), frame.page, || page::view(&frame, &profile, tab, content(&frame, &profile)));
     };

@@ -33,7 +33,7 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
     let content = match tab {
         Tab::Settings => return Ok(Reply::redirect_to(&tab.url(id))),
         Tab::Overview => {
-            let access = Access::load(&admin, &profile.application).await?;
+            let access = Access::load(&admin, &profile).await?;
             let settings = admin.applications().connection_settings().await?;
             let refusals = load_refusals(&admin, &profile.refusals, RECENT_REFUSALS).await?;
             let main = access_column(&frame, &profile.application, access);

@@ -1,6 +1,6 @@
 //! The main column of an application's first tab.
 
-use postern_admin::{Administration, ApplicationView, ConnectionKind, LevelCoverage, Result};
+use postern_admin::{Administration, ApplicationProfile, ApplicationView, ConnectionKind, LevelCoverage, Result};
 use postern_core::rules::level;
 use postern_web::ui::prelude::*;
 
@@ -21,10 +21,10 @@ pub struct Access {
 impl Access {
     /// # Errors
     /// Fails if the operator may not read accounts.
-    pub async fn load(admin: &Administration, application: &ApplicationView) -> Result<Self> {
+    pub async fn load(admin: &Administration, profile: &ApplicationProfile) -> Result<Self> {
         Ok(Self {
             candidates: Candidates { groups: admin.groups().list().await?, ..Candidates::default() },
-            coverage: admin.applications().level_coverage(&application.id).await?,
+            coverage: profile.coverage,
         })
     }
 }
@@ -133,7 +133,7 @@ mod tests {
 
     #[test]
     fn email_level_gives_the_reason_if_somebody_cannot_meet_it() {
-        let text = |by_level, level| can_meet(LevelCoverage { admitted: 3, by_level, invited: 0 }, level);
+        let text = |by_level, level| can_meet(LevelCoverage { admitted: 3, by_level, invited: 0, lapsed: 0 }, level);
         let explained = "2 of 3 can meet this. The portal itself requires a second factor.";
         assert_eq!(text([2, 2, 1], 1).as_deref(), Some(explained));
         assert_eq!(text([2, 2, 1], 2).as_deref(), Some("2 of 3 can meet this."));

@@ -114,7 +114,7 @@ async fn start_of_a_level_and_end_of_an_account_are_announced_and_then_applied()
 
     app.advance(MINUTE);
     assert!(app.access_review(&columns).await.is_empty());
-    assert_eq!(app.portal.admin.applications().profile("Wiki").await.done().admitted, 0);
+    assert_eq!(app.portal.admin.applications().profile("Wiki").await.done().coverage.total(), 0);
 }
 
 #[tokio::test]

@@ -2,6 +2,7 @@
 
 use postern_admin::{AffectedPeople, ApplicationRefusal, Impact, RequestRefusal};
 use postern_core::model::Language;
+use postern_core::rules::limits::INVITATION_LIFETIME;
 use postern_identity::users::Invitee;
 use serde_json::{Value, json};
 
@@ -79,22 +80,26 @@ async fn stricter_level_lists_those_who_have_to_add_a_factor() {
 #[tokio::test]
 async fn stricter_level_counts_the_active_people_who_are_ready() {
     let app = organisation().await;
-    let coverage = app.portal.admin.applications().level_coverage("Wiki").await.done();
+    let coverage = app.portal.admin.applications().profile("Wiki").await.done().coverage;
     assert_eq!((coverage.admitted, coverage.by_level), (3, [3, 2, 1]));
     for level in [2, 3] {
         let impact = preview(&app, json!({ "level": level })).await;
         assert_eq!((impact.ready, impact.needed_level), (coverage.meeting(level), level));
     }
     change_wiki(&app, json!({ "who": ["group:it"] })).await.done();
-    assert_eq!(app.portal.admin.applications().level_coverage("Wiki").await.done().by_level, [2, 1, 0]);
+    assert_eq!(app.portal.admin.applications().profile("Wiki").await.done().coverage.by_level, [2, 1, 0]);
 }
 
 #[tokio::test]
 async fn invited_people_are_counted_separately_if_they_are_admitted() {
     let app = organisation().await;
-    assert_eq!(app.portal.admin.applications().level_coverage("Wiki").await.done().invited, 1);
+    assert_eq!(app.portal.admin.applications().profile("Wiki").await.done().coverage.invited, 1);
     assert_eq!(preview(&app, json!({ "level": 3 })).await.invited, 1);
     assert_eq!(preview(&app, json!({ "level": 3, "who": ["group:it"] })).await.invited, 0);
+
+    app.advance(INVITATION_LIFETIME * 2);
+    let coverage = app.portal.admin.applications().profile("Wiki").await.done().coverage;
+    assert_eq!((coverage.invited, coverage.lapsed, coverage.total()), (0, 1, 4));
 }
 
 #[tokio::test]
