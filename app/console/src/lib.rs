@@ -53,7 +53,6 @@ use postern_web::ui::prelude::*;
 use postern_web::ui::{FormBody, RefusedForm, handle_refusal, sign_in_first};
 use strum::VariantArray as _;
 
-pub use guides::heading_anchor;
 #[cfg(debug_assertions)]
 pub use samples::samples;
 

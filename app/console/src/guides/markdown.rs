@@ -71,7 +71,7 @@ fn without_alignment(event: Event<'_>) -> Event<'_> {
 }
 
 /// Returns the anchor that GitHub and mdBook generate for a heading.
-pub fn heading_anchor(heading: &str) -> String {
+fn heading_anchor(heading: &str) -> String {
     let text = heading.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
     text.chars().filter(|c| c.is_alphanumeric() || matches!(c, '-' | '_')).collect()
 }
@@ -92,6 +92,8 @@ fn resolve_link(from: &str, link: &str) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::HashMap;
+
     use super::*;
     use crate::paths::GUIDE_OF_PAGE;
 
@@ -112,6 +114,18 @@ mod tests {
     #[test]
     fn headings_have_anchors() {
         assert_eq!(html("## People in `who`"), r#"<h2 id="people-in-who">People in <code>who</code></h2>"#);
+    }
+
+    #[test]
+    fn links_between_guides_lead_to_existing_anchors() {
+        let pages: HashMap<_, _> =
+            GUIDES.iter().map(|(name, _)| (guide_url(name), Guide::find(name).expect("a guide").html)).collect();
+        let links =
+            pages.values().flat_map(|html| html.split(r#"href=""#).skip(1)).filter_map(|rest| rest.split('"').next());
+
+        for (url, anchor) in links.filter(|link| link.starts_with('/')).filter_map(|link| link.split_once('#')) {
+            assert!(pages[url].contains(&format!(r#"id="{anchor}""#)), "{url}#{anchor}");
+        }
     }
 
     #[test]

@@ -10,7 +10,7 @@ use crate::components::{ConsolePage, NavLink, SCRIPTS};
 use crate::no_access::refused_view;
 use crate::{Frame, load, paths};
 
-pub use markdown::{Guide, heading_anchor};
+pub use markdown::Guide;
 
 const PAGE: Page = paths::GUIDES;
 const OVERVIEW: &str = "README";

@@ -4,8 +4,6 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use postern_console::heading_anchor;
-
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
 }
@@ -33,11 +31,17 @@ fn prose(path: &Path) -> String {
     fs::read_to_string(path).expect("a text file").split("```").step_by(2).collect()
 }
 
+/// Returns the anchor that GitHub generates for a heading.
+fn github_anchor(heading: &str) -> String {
+    let text = heading.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
+    text.chars().filter(|c| c.is_alphanumeric() || matches!(c, '-' | '_')).collect()
+}
+
 /// Returns whether `link`, relative to `document`, names an existing file and, if it has a fragment, a heading in it.
 fn resolves(document: &Path, link: &str) -> bool {
     let (path, fragment) = link.split_once('#').unwrap_or((link, ""));
     let target = if path.is_empty() { document.to_owned() } else { document.with_file_name(path) };
-    let has_heading = || prose(&target).lines().any(|line| line.starts_with('#') && heading_anchor(line) == fragment);
+    let has_heading = || prose(&target).lines().any(|line| line.starts_with('#') && github_anchor(line) == fragment);
     target.exists() && (fragment.is_empty() || has_heading())
 }
 
