@@ -20,7 +20,7 @@ use crate::{Frame, action_summary, authorize, done, paths};
 const FIELDS: [&str; 9] = [
     field!(SendGroups.id),
     field!(SendGroups.tab),
-    field!(SendGroups.version),
+    field!(SendGroups.baseline),
     field!(SendGroups.radius_groups),
     field!(SendGroups.new_group),
     field!(SendGroups.new_name),
@@ -33,13 +33,13 @@ pub fn routes() -> Routes {
     Routes::new().form::<SendGroups>(paths::APPLICATION, &FIELDS).with_summary(summarize)
 }
 
-/// `sent_as` has a name for each row of the [`baseline`] in `version`, and `remove` has positions of rows.
+/// `sent_as` has a name for each row of `baseline`, and `remove` has positions of rows.
 #[server(prefix = "/forms", endpoint = "admin/applications/groups", protocol = HtmlForm)]
 #[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
 async fn send_groups(
     id: Input,
     tab: Input,
-    version: Input,
+    baseline: Input,
     radius_groups: Input,
     new_group: Input,
     new_name: Input,
@@ -47,7 +47,7 @@ async fn send_groups(
     #[server(default)] remove: Vec<String>,
     #[server(default)] sent_as: Vec<String>,
 ) -> UiResult {
-    let form = SendGroups { id, tab, version, radius_groups, new_group, new_name, send_all, remove, sent_as };
+    let form = SendGroups { id, tab, baseline, radius_groups, new_group, new_name, send_all, remove, sent_as };
     let admin = authorize().await?;
     admin.operator().require(ManageApplications)?;
     let saved = admin.applications().get(form.id.text()).await?.application;
@@ -67,7 +67,7 @@ impl SendGroups {
     /// Returns what the form makes of the saved list. Only `send_all` ends a list: removing its last row does not.
     fn apply(&self, saved: &ApplicationFields) -> Result<SentGroups, ApplicationRefusal> {
         let invalid = || ApplicationRefusal::Invalid(InvalidField::SendGroups);
-        if self.version.optional().is_some_and(|shown| shown != baseline(saved).0) {
+        if self.baseline.optional().is_some_and(|shown| shown != baseline_of(saved).0) {
             return Err(ApplicationRefusal::ChangedMeanwhile);
         }
 
@@ -135,8 +135,8 @@ impl SavedList {
     }
 }
 
-/// Returns the `version` of the form. The rows come first, so that they have the same positions as in the form.
-fn baseline(settings: &ApplicationFields) -> Baseline {
+/// Returns the baseline of the form. The rows come first, so that they have the same positions as in the form.
+fn baseline_of(settings: &ApplicationFields) -> Baseline {
     let list = SavedList::of(settings);
     Baseline::default()
         .with("row", list.rows.iter().map(ToString::to_string))
@@ -232,14 +232,14 @@ fn form(
     let nothing = FlashMessage::default();
     let entered = if flash.echoed(field!(SendGroups.id)) == Some(application.id.as_str()) { flash } else { &nothing };
     // What was entered refers to rows by position, and somebody else may have moved or changed them.
-    let shown = Baseline(entered.echoed(field!(SendGroups.version)).unwrap_or_default().to_owned());
+    let shown = Baseline(entered.echoed(field!(SendGroups.baseline)).unwrap_or_default().to_owned());
     let shown_at: Vec<_> = list.rows.iter().map(|row| shown.position("row", &row.to_string())).collect();
     let conflicts = conflicts_banner(entered, &shown, &shown_at);
 
     let fields = vec![
         (field!(SendGroups.id), application.id.clone()),
         (field!(SendGroups.tab), Tab::Connection.name().to_owned()),
-        (field!(SendGroups.version), baseline(&application.settings).0),
+        (field!(SendGroups.baseline), baseline_of(&application.settings).0),
     ];
     let attribute =
         (application.connection == ConnectionKind::Radius).then(|| attribute_field(application, entered, &shown));

@@ -16,7 +16,7 @@ const PAGE: Page = paths::APPLICATION_SETTINGS;
 
 const FIELDS: [&str; 16] = [
     field!(Change.id),
-    field!(Change.version),
+    field!(Change.baseline),
     field!(Change.name),
     field!(Change.description),
     field!(Change.url),
@@ -50,7 +50,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 #[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
 async fn change(
     id: Input,
-    version: Input,
+    baseline: Input,
     name: Input,
     description: Input,
     url: Input,
@@ -70,7 +70,7 @@ async fn change(
     admin.operator().require(ManageApplications)?;
     let saved = admin.applications().get(id.text()).await?.application;
     // The form sends every setting, so an old one would undo what somebody else has changed.
-    if version.optional().is_some_and(|shown| shown != baseline(&saved.settings).0) {
+    if baseline.optional().is_some_and(|shown| shown != baseline_of(&saved.settings).0) {
         return Err(ApplicationRefusal::ChangedMeanwhile.into());
     }
 
@@ -163,8 +163,8 @@ fn words<'a>(texts: impl IntoIterator<Item = &'a str>) -> Vec<String> {
     texts.into_iter().flat_map(str::split_whitespace).map(str::to_owned).collect()
 }
 
-/// Returns the `version` of the form.
-fn baseline(settings: &ApplicationFields) -> Baseline {
+/// Returns the baseline of a form that shows these settings.
+fn baseline_of(settings: &ApplicationFields) -> Baseline {
     form_values(settings).into_iter().fold(Baseline::default(), |baseline, (name, value)| baseline.with(name, [value]))
 }
 
@@ -187,13 +187,13 @@ pub fn settings_tab(frame: &Frame, application: &ApplicationView) -> AnyView {
 fn form(frame: &Frame, application: &ApplicationView) -> AnyView {
     let saved = &application.settings;
     let flash = &frame.flash;
-    let shown = flash.echoed(field!(Change.version)).filter(|it| !it.is_empty()).map(|it| Baseline(it.to_owned()));
+    let shown = flash.echoed(field!(Change.baseline)).filter(|it| !it.is_empty()).map(|it| Baseline(it.to_owned()));
     let changed = changed_meanwhile(saved, shown.as_ref());
     let is_untouched =
         |name: &&str| shown.as_ref().is_some_and(|it| it.contains(name, &words(flash.echoed_values(name))));
     let fields = Fields::new(saved, flash).with_untouched(changed.iter().copied().filter(is_untouched).collect());
 
-    let hidden = vec![(field!(Change.id), application.id.clone()), (field!(Change.version), baseline(saved).0)];
+    let hidden = vec![(field!(Change.id), application.id.clone()), (field!(Change.baseline), baseline_of(saved).0)];
     let connection = match application.connection {
         ConnectionKind::ReverseProxy => {
             (fields.hosts(t!("console-app-hosts", "hint")), fields.app_passwords()).into_any()
@@ -219,7 +219,7 @@ fn form(frame: &Frame, application: &ApplicationView) -> AnyView {
 
 /// Shows the saved values of the `changed` fields.
 fn changes_panel(settings: &ApplicationFields, changed: &[&str]) -> AnyView {
-    let facts = facts(settings).into_iter().filter(|(field, ..)| changed.contains(field));
+    let facts = labelled_settings(settings).into_iter().filter(|(field, ..)| changed.contains(field));
     let or_unset = |value: Option<String>| value.unwrap_or_else(|| t!("console-app-changed-meanwhile", "unset"));
     let facts: Vec<_> = facts.map(|(_, label, value)| fact(label, or_unset(value))).collect();
 
@@ -233,7 +233,8 @@ fn changes_panel(settings: &ApplicationFields, changed: &[&str]) -> AnyView {
 }
 
 fn read_only(settings: &ApplicationFields) -> AnyView {
-    let facts: Vec<_> = facts(settings).into_iter().filter_map(|(_, label, value)| Some(fact(label, value?))).collect();
+    let facts: Vec<_> =
+        labelled_settings(settings).into_iter().filter_map(|(_, label, value)| Some(fact(label, value?))).collect();
     view! { <Panel is_narrow=true is_padded=true><Facts>{facts}</Facts></Panel> }.into_any()
 }
 
@@ -242,10 +243,10 @@ fn fact(name: String, value: String) -> AnyView {
 }
 
 /// Returns the field and the label of each setting, and its value if it has one.
-fn facts(settings: &ApplicationFields) -> [(&'static str, String, Option<String>); 15] {
+fn labelled_settings(settings: &ApplicationFields) -> [(&'static str, String, Option<String>); 15] {
     let list = |entries: &Option<Vec<String>>| entries.as_ref().map(|entries| entries.join(", "));
     let yes_if = |is_set: bool| is_set.then(|| t!("console-settings-yes"));
-    let facts = [
+    let labelled = [
         (field!(Change.name), t!("console-name"), settings.name.clone()),
         (field!(Change.description), t!("console-description"), settings.description.clone()),
         (field!(Change.url), t!("console-app-start-page"), settings.url.clone()),
@@ -283,5 +284,5 @@ fn facts(settings: &ApplicationFields) -> [(&'static str, String, Option<String>
         ),
     ];
 
-    facts.map(|(field, label, value)| (field, label, value.filter(|value| !value.is_empty())))
+    labelled.map(|(field, label, value)| (field, label, value.filter(|value| !value.is_empty())))
 }

@@ -155,11 +155,11 @@ impl Crawler {
         for action in form_actions(&page) {
             self.actions.insert(action.clone());
             let fields: BTreeSet<String> = page.form(&action).into_iter().map(|(name, _)| name).collect();
-            // A payload that is saved outdates the form's version.
-            let no_version = fields.contains("version").then_some(("version", ""));
+            // A payload that is saved outdates the form's baseline.
+            let no_baseline = fields.contains("baseline").then_some(("baseline", ""));
             for field in &fields {
                 for payload in PAYLOADS {
-                    let inputs: Vec<_> = no_version.into_iter().chain([(field.as_str(), payload)]).collect();
+                    let inputs: Vec<_> = no_baseline.into_iter().chain([(field.as_str(), payload)]).collect();
                     let response = browser.post(&page, &action, &inputs).await;
                     self.assert_escaped(browser, response, (&action, field), payload).await;
                 }

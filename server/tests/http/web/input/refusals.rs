@@ -248,7 +248,7 @@ async fn check_applications(app: &TestApp, browser: &mut Browser, collector: &mu
         (&change, "back-channel URI", "backchannel_logout_uri", "/"),
         (&change, "start page", "url", "javascript:alert(1)"),
         (&change, "algorithm", "algorithm", "none"),
-        (&change, "outdated", "version", "old"),
+        (&change, "outdated", "baseline", "old"),
     ] {
         let valid = [("id", id.as_str()), ("name", "Chat"), ("redirect_uris", REDIRECT_URI), ("level", "2")];
         let fields: Vec<_> = valid.into_iter().filter(|(name, _)| *name != field).chain([(field, value)]).collect();
