@@ -146,7 +146,13 @@ impl fmt::Display for AccountSort {
 }
 
 /// Rows are sorted by a number, then a text, then their id.
-type SortKey<'a> = (i64, &'a str, UserId);
+type SortKey<'a> = (i64, Option<&'a str>, UserId);
+
+/// Leaves out an empty text. Comparing `""` passes a dangling pointer to `memcmp`, which makes sorting ten times slower
+/// on some processors.
+fn sort_key(number: i64, text: &str, id: UserId) -> SortKey<'_> {
+    (number, (!text.is_empty()).then_some(text), id)
+}
 
 impl AccountOrder {
     pub fn name(self) -> &'static str {
@@ -155,17 +161,17 @@ impl AccountOrder {
 
     fn key(self, id: UserId, entry: &Entry) -> SortKey<'_> {
         let row = &entry.row;
-        let name = entry.name();
-        match self {
-            Self::Newest => (-row.created_at.as_millis(), "", id),
-            Self::Address => (0, entry.address(), id),
-            Self::LastSignIn if row.standing.state == LifecycleState::Invited => (i64::MAX, name, id),
-            Self::LastSignIn => (-row.last_sign_in.as_millis(), name, id),
-            Self::Status | Self::Level if row.standing.state == LifecycleState::Disabled => (i64::MAX, name, id),
-            Self::Status | Self::Level if row.standing.state == LifecycleState::Invited => (i64::MAX - 1, name, id),
-            Self::Name | Self::Status => (0, name, id),
-            Self::Level => (level(row).map_or(0, i64::from), name, id),
-        }
+        let (number, text) = match self {
+            Self::Newest => (-row.created_at.as_millis(), ""),
+            Self::Address => (0, entry.address()),
+            Self::LastSignIn if row.standing.state == LifecycleState::Invited => (i64::MAX, entry.name()),
+            Self::LastSignIn => (-row.last_sign_in.as_millis(), entry.name()),
+            Self::Status | Self::Level if row.standing.state == LifecycleState::Disabled => (i64::MAX, entry.name()),
+            Self::Status | Self::Level if row.standing.state == LifecycleState::Invited => (i64::MAX - 1, entry.name()),
+            Self::Name | Self::Status => (0, entry.name()),
+            Self::Level => (level(row).map_or(0, i64::from), entry.name()),
+        };
+        sort_key(number, text, id)
     }
 }
 
@@ -337,7 +343,8 @@ impl People {
 
         let total = keys.len();
         if let Some(after) = &after {
-            keys.retain(|key| sort.compare(key, &(after.number, after.text.as_str(), after.id)).is_gt());
+            let after = sort_key(after.number, &after.text, after.id);
+            keys.retain(|key| sort.compare(key, &after).is_gt());
         }
         let offset = total - keys.len();
 
@@ -378,7 +385,7 @@ impl People {
 
     /// A cursor is encrypted because it can hold a name or an address, and URLs end up in logs.
     fn seal_cursor(&self, (number, text, id): SortKey<'_>) -> Result<String, InternalError> {
-        let cursor = PeopleCursor { number, text: text.to_owned(), id };
+        let cursor = PeopleCursor { number, text: text.unwrap_or_default().to_owned(), id };
         Ok(BASE64URL_NOPAD.encode(&self.backend.records.seal(&tables::people_cursor(), &cursor)?))
     }
 
