@@ -42,16 +42,3 @@ impl Clock for ManualClock {
         Timestamp::from_millis(self.0.load(Ordering::SeqCst))
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn clock_changes_only_when_it_is_set() {
-        let clock = ManualClock::default();
-        assert_eq!(clock.now().rfc3339(), "2001-09-09T01:46:40Z");
-        assert_eq!(clock.advance(Duration::from_secs(20)), clock.now());
-        assert_eq!(clock.now().rfc3339(), "2001-09-09T01:47:00Z");
-    }
-}

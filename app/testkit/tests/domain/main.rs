@@ -5,6 +5,7 @@
 //! their generator, which is fixed in `make`. A failing input is reduced to a minimal one and printed.
 
 mod addresses;
+mod doubles;
 mod engine;
 mod gate;
 mod memory_store;

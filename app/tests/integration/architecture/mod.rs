@@ -110,3 +110,16 @@ fn app_crates_do_no_io_and_read_no_clock() {
         }
     }
 }
+
+/// Cargo would skip them without a word.
+#[test]
+fn crates_without_a_test_binary_have_no_unit_tests() {
+    for file in sources(repository()) {
+        let path = file.to_string_lossy();
+        let Some((package, _)) = path.split_once("/src/") else { continue };
+        if read(&repository().join(&file)).contains("#[cfg(test)]") {
+            let manifest = read(&repository().join(package).join("Cargo.toml"));
+            assert!(!manifest.contains("[lib]\ntest = false"), "the tests in {path} never run");
+        }
+    }
+}

@@ -1,3 +1,4 @@
 //! The demo.
 
 mod sample_company;
+mod simulated_tokens;

@@ -19,19 +19,3 @@ pub fn simulated_codes(token: &TokenState) -> Option<[String; 2]> {
     let code = |ahead| state.key.code(state.counter.saturating_add(ahead)).expose().clone();
     state.account.ends_with(LABEL_SUFFIX).then(|| [code(0), code(1)])
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// The seed and the codes are those of RFC 4226 Appendix D.
-    #[test]
-    fn only_a_simulated_token_shows_its_codes() {
-        let seed = || Secret::new(b"12345678901234567890".to_vec());
-        let simulated = simulated_token("AF-1001".to_owned(), seed()).state;
-        let real = TokenState::Hotp(hotp::State::new(hotp::Setting::default(), seed(), "AF-1001".to_owned()));
-
-        assert_eq!(simulated_codes(&simulated), Some(["755224", "287082"].map(str::to_owned)));
-        assert_eq!(simulated_codes(&real), None);
-    }
-}
