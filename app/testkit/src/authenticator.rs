@@ -106,10 +106,16 @@ impl Authenticator {
 
     /// Creates a registration response. `change` can modify it before signing.
     pub fn create(&mut self, options: &Value, origin: &str, change: impl FnOnce(&mut RegistrationDraft)) -> Value {
+        let mut draft = self.draft_registration(options, origin);
+        change(&mut draft);
+        draft.finish()
+    }
+
+    fn draft_registration(&mut self, options: &Value, origin: &str) -> RegistrationDraft {
         let request = &options["publicKey"];
         let id = BASE64URL_NOPAD.encode(&self.id);
         self.user_handle = request["user"]["id"].as_str().map(str::to_owned);
-        let mut draft = RegistrationDraft {
+        RegistrationDraft {
             client_data: client("webauthn.create", &request["challenge"], origin),
             rp_id: request["rp"]["id"].as_str().expect("a relying party").to_owned(),
             flags: self.flags() | ATTESTED,
@@ -126,16 +132,20 @@ impl Authenticator {
                 "id": id, "rawId": id, "type": "public-key", "clientExtensionResults": {},
                 "response": { "transports": self.transports },
             }),
-        };
-        change(&mut draft);
-        draft.finish()
+        }
     }
 
     /// Creates an assertion. `change` can modify it before signing.
     pub fn get(&mut self, options: &Value, origin: &str, change: impl FnOnce(&mut AssertionDraft)) -> Value {
+        let mut draft = self.draft_assertion(options, origin);
+        change(&mut draft);
+        draft.finish(&self.key())
+    }
+
+    fn draft_assertion(&mut self, options: &Value, origin: &str) -> AssertionDraft {
         let request = &options["publicKey"];
         let id = BASE64URL_NOPAD.encode(&self.id);
-        let mut draft = AssertionDraft {
+        AssertionDraft {
             client_data: client("webauthn.get", &request["challenge"], origin),
             rp_id: request["rpId"].as_str().expect("a relying party").to_owned(),
             flags: self.flags(),
@@ -145,9 +155,7 @@ impl Authenticator {
                 "id": id, "rawId": id, "type": "public-key", "clientExtensionResults": {},
                 "response": { "userHandle": self.user_handle },
             }),
-        };
-        change(&mut draft);
-        draft.finish(&self.key())
+        }
     }
 
     pub(super) fn key(&self) -> SigningKey {
