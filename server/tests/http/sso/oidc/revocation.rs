@@ -215,10 +215,10 @@ async fn sign_out_also_ends_timed_out_sessions_of_the_same_browser() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn stricter_settings_stop_tokens_at_once_and_send_logouts_at_the_next_start() {
-    let (mut app, _, mut browser) = portal().await;
+async fn stricter_settings_stop_tokens_at_once_and_send_logouts() {
+    let (app, _, mut browser) = portal().await;
     let receiver = LogoutReceiver::start().await;
-    let mut client = Client::register(&app, receiver.settings("Notes")).await;
+    let client = Client::register(&app, receiver.settings("Notes")).await;
     let tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
     signed_in(&app, GRACE).await;
     app.services().upkeep.catch_up().await.expect("a store");
@@ -229,8 +229,6 @@ async fn stricter_settings_stop_tokens_at_once_and_send_logouts_at_the_next_star
         app.services().admin.applications().change("Notes", &stricter).await.expect("valid settings");
         client.assert_revoked(&tokens).await;
     }
-    app.restart().await;
-    client.http = app.api_client();
     receiver.expect_logout(&app, &client, &tokens).await;
 }
 
