@@ -28,7 +28,7 @@ test("a German invitation stays German", async ({ company }) => {
   expect((await company.mail.read(ZOE.address, /code/i)).text).toContain("Geben Sie diesen Code ein");
 });
 
-test("the language menu overrides the invitation", async ({ company }) => {
+test("the language menu overrides the invitation", { tag: "@slow" }, async ({ company }) => {
   const zoe = await company.newBrowser(ZOE);
   await zoe.page.goto(await inviteInGerman(company));
 

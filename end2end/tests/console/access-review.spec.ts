@@ -15,7 +15,7 @@ function rowsOfBruno(csv: string) {
   return rows.filter((row) => row["email"] === BRUNO.address);
 }
 
-test("export an access review", async ({ adminConsole: admin }) => {
+test("export an access review", { tag: "@slow" }, async ({ adminConsole: admin }) => {
   admin.company.addApplications("Wiki", "Payroll");
   const [bruno] = await admin.company.joinWithApp(BRUNO);
   await bruno.use("Wiki");

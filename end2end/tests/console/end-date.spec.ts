@@ -5,7 +5,7 @@ import { test } from "../../visual/console.ts";
 
 test.use({ ...COMPANY, javaScriptEnabled: false });
 
-test("invite a contractor until a date, and extend it", async ({ adminConsole: admin }) => {
+test("invite a contractor until a date, and extend it", { tag: "@slow" }, async ({ adminConsole: admin }) => {
   const endDate = admin.main.getByLabel("End date");
 
   await admin.task(async () => {

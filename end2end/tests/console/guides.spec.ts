@@ -5,7 +5,7 @@ import { test } from "../../visual/console.ts";
 
 test.use({ ...COMPANY, javaScriptEnabled: false });
 
-test("a page opens its guide in another tab, which links to other guides", async ({ adminConsole: admin }) => {
+test("a page opens its guide in another tab, which links to other guides", { tag: "@slow" }, async ({ adminConsole: admin }) => {
   await admin.go("/groups");
   const opened = admin.main.page().context().waitForEvent("page");
   await admin.link("Read the guide").click();

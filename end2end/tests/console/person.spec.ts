@@ -29,7 +29,7 @@ test("help with a lost phone", { tag: "@slow" }, async ({ adminConsole: admin, c
   await expect(admin.main).toContainText("Signed in with a recovery link");
 });
 
-test("recovery by telephone", async ({ adminConsole: admin, company }) => {
+test("recovery by telephone", { tag: "@slow" }, async ({ adminConsole: admin, company }) => {
   await company.joinWithApp(BRUNO);
   await admin.task(async () => {
     await admin.click(admin.section("People"));

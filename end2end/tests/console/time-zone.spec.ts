@@ -7,7 +7,7 @@ const ZONE = "Asia/Kolkata";
 
 test.use({ ...COMPANY, settings: { ...COMPANY.settings, POSTERN_PORTAL_TIME_ZONE: ZONE }, timezoneId: "America/New_York" });
 
-test("an event has the same time on a person's page and in the audit log", async ({ adminConsole: admin }) => {
+test("an event has the same time on a person's page and in the audit log", { tag: "@slow" }, async ({ adminConsole: admin }) => {
   // More recent events say how long ago they were.
   admin.company.portal.clock.advance(2 * 86_400);
   await admin.signInAgain();
