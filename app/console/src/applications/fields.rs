@@ -9,6 +9,7 @@ use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 use strum::IntoEnumIterator as _;
 
+use super::baseline::Baseline;
 use crate::components::{Checkbox, CheckboxChip, Fieldset, Select};
 
 /// The lifetimes of refresh tokens that are offered besides the saved one, in hours.
@@ -19,8 +20,8 @@ pub struct Fields<'a> {
     saved: &'a ApplicationFields,
     /// The refused form.
     entered: Option<&'a FlashMessage>,
-    /// The fields that show the saved value even so.
-    untouched: Vec<&'static str>,
+    /// What the refused form showed when it was opened.
+    baseline: Option<Baseline>,
     invalid: Option<InvalidField>,
 }
 
@@ -36,16 +37,32 @@ impl<'a> Fields<'a> {
             }
             _ => None,
         };
-        Self { saved, entered: flash.echoed("name").is_some().then_some(flash), untouched: Vec::new(), invalid }
+        Self { saved, entered: flash.echoed("name").is_some().then_some(flash), baseline: None, invalid }
     }
 
-    /// Names the fields that the operator has left alone, and that somebody else may have changed.
-    pub fn with_untouched(self, untouched: Vec<&'static str>) -> Self {
-        Self { untouched, ..self }
+    /// Merges what was entered with what somebody else has saved since the form showed `baseline`.
+    pub fn with_baseline(self, baseline: Option<Baseline>) -> Self {
+        Self { baseline, ..self }
     }
 
+    /// Returns the refused form, unless the operator has left this field alone.
     fn entered(&self, name: &str) -> Option<&FlashMessage> {
-        self.entered.filter(|_| !self.untouched.contains(&name))
+        let flash = self.entered?;
+        let is_untouched =
+            self.baseline.as_ref().is_some_and(|it| it.contains(name, &words(flash.echoed_values(name))));
+        (!is_untouched).then_some(flash)
+    }
+
+    /// Returns the entries of a list. If both sides have changed it, it has the additions and removals of both.
+    fn values(&self, name: &str, saved: Option<&[String]>) -> Vec<String> {
+        let saved = saved.unwrap_or_default();
+        let Some(flash) = self.entered(name) else { return saved.to_vec() };
+
+        let entered = words(flash.echoed_values(name));
+        match &self.baseline {
+            Some(baseline) if !baseline.contains(name, &saved) => baseline.merge_list(name, &entered, saved),
+            _ => entered,
+        }
     }
 
     pub fn value(&self, name: &str, saved: Option<&str>) -> String {
@@ -64,7 +81,7 @@ impl<'a> Fields<'a> {
     }
 
     fn list(&self, name: &'static str, saved: Option<&[String]>, label: String, hint: String) -> AnyView {
-        let value = self.value(name, saved.map(|saved| saved.join("\n")).as_deref());
+        let value = self.values(name, saved).join("\n");
         let refused = self.is_refused(name);
         view! { <TextArea name label value hint refused rows=2 mono=true /> }.into_any()
     }
@@ -153,12 +170,9 @@ impl<'a> Fields<'a> {
 
     pub fn scopes(&self) -> AnyView {
         let name = "scope";
-        let chosen: Vec<&str> = match self.entered(name) {
-            Some(flash) => flash.echoed_values(name).collect(),
-            None => self.saved.scopes.iter().flatten().map(String::as_str).collect(),
-        };
+        let chosen = self.values(name, self.saved.scopes.as_deref());
         let chip = |scope: Scope| {
-            let checked = chosen.contains(&scope.name());
+            let checked = chosen.iter().any(|it| it == scope.name());
             view! { <CheckboxChip name value=scope.name() label=scope.name() checked /> }.into_any()
         };
         let chips: Vec<_> = Scope::iter().filter(|scope| *scope != Scope::OpenId).map(chip).collect();
@@ -198,9 +212,14 @@ pub fn yes_if_checked(checkbox: &Input) -> String {
     if checkbox.is_checked() { t!("console-settings-yes") } else { String::new() }
 }
 
+/// Splits the values of a field at white space.
+pub fn words<'a>(texts: impl IntoIterator<Item = &'a str>) -> Vec<String> {
+    texts.into_iter().flat_map(str::split_whitespace).map(str::to_owned).collect()
+}
+
 /// Returns the entries of a field that has one on each line.
 pub fn entries(input: &Input) -> Vec<String> {
-    input.text().split_whitespace().map(str::to_owned).collect()
+    words([input.text()])
 }
 
 /// Returns the entries of a field of hosts, with `https://host/` reduced to `host`. A port, a path or anything else in

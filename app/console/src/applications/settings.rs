@@ -1,12 +1,14 @@
 //! `/admin/applications/settings`: an application's name, addresses and tokens.
 
+use std::iter;
+
 use postern_admin::{Administration, ApplicationRefusal, ApplicationView, ConnectionKind, Result};
 use postern_core::model::Permission::ManageApplications;
 use postern_identity::applications::{ApplicationFields, InvalidField, Source};
 use postern_web::ui::prelude::*;
 
 use super::baseline::Baseline;
-use super::fields::{Fields, after_last_use, entries, host_entries, yes_if_checked};
+use super::fields::{Fields, after_last_use, entries, host_entries, words, yes_if_checked};
 use super::new::client_type;
 use super::page::{self, Tab, can_change, summarize};
 use crate::components::{Banner, FormPanel, Panel, SCRIPTS};
@@ -31,6 +33,15 @@ const FIELDS: [&str; 16] = [
     field!(Change.algorithm),
     field!(Change.radius_clients),
     field!(Change.allow_missing_message_authenticator),
+];
+
+/// The fields that are merged entry by entry after a conflict.
+const LISTS: [&str; 5] = [
+    field!(Change.hosts),
+    field!(Change.redirect_uris),
+    field!(Change.post_logout_redirect_uris),
+    field!(Change.scope),
+    field!(Change.radius_clients),
 ];
 
 pub fn routes() -> Routes {
@@ -159,13 +170,16 @@ fn form_values(settings: &ApplicationFields) -> [(&'static str, Vec<String>); 14
     ]
 }
 
-fn words<'a>(texts: impl IntoIterator<Item = &'a str>) -> Vec<String> {
-    texts.into_iter().flat_map(str::split_whitespace).map(str::to_owned).collect()
-}
-
-/// Returns the baseline of a form that shows these settings.
+/// Returns the baseline of a form that shows these settings: each field as a whole, and each entry of a list.
 fn baseline_of(settings: &ApplicationFields) -> Baseline {
-    form_values(settings).into_iter().fold(Baseline::default(), |baseline, (name, value)| baseline.with(name, [value]))
+    let mut baseline = Baseline::default();
+    for (name, value) in form_values(settings) {
+        baseline = baseline.with(name, iter::once(&value));
+        if LISTS.contains(&name) {
+            baseline = baseline.with(name, value.iter());
+        }
+    }
+    baseline
 }
 
 /// Returns the fields that somebody else has changed since the refused form, if there is one, was opened.
@@ -189,9 +203,7 @@ fn form(frame: &Frame, application: &ApplicationView) -> AnyView {
     let flash = &frame.flash;
     let shown = flash.echoed(field!(Change.baseline)).filter(|it| !it.is_empty()).map(|it| Baseline(it.to_owned()));
     let changed = changed_meanwhile(saved, shown.as_ref());
-    let is_untouched =
-        |name: &&str| shown.as_ref().is_some_and(|it| it.contains(name, &words(flash.echoed_values(name))));
-    let fields = Fields::new(saved, flash).with_untouched(changed.iter().copied().filter(is_untouched).collect());
+    let fields = Fields::new(saved, flash).with_baseline(shown);
 
     let hidden = vec![(field!(Change.id), application.id.clone()), (field!(Change.baseline), baseline_of(saved).0)];
     let connection = match application.connection {

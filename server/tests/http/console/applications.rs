@@ -401,6 +401,23 @@ async fn conflict_keeps_what_was_typed_and_shows_what_was_saved() {
 }
 
 #[tokio::test]
+async fn conflict_does_not_revive_an_entry_that_somebody_else_has_removed() {
+    let (app, mut browser) = console().await;
+    let applications = app.services().admin.applications();
+    let [kept, removed, added] = ["kept", "removed", "added"].map(|path| format!("https://wiki.example.org/{path}"));
+    let with_uris = |uris| ApplicationFields { redirect_uris: Some(uris), ..settings("Wiki") };
+    let client = Client::register(&app, with_uris(vec![kept.clone(), removed.clone()])).await;
+    let old_page = open(&mut browser, "settings", &[("id", &client.id)]).await;
+    applications.change("Wiki", &with_uris(vec![kept.clone()])).await.expect("a change");
+
+    let page = browser.submit(&old_page, CHANGE, &[("redirect_uris", &format!("{kept}\n{removed}\n{added}"))]).await;
+    browser.submit(&page, CHANGE, &[]).await;
+
+    let saved = applications.get(&client.id).await.expect("an application").application.settings;
+    assert_eq!(saved.redirect_uris, Some(vec![kept, added]));
+}
+
+#[tokio::test]
 async fn application_is_added_with_its_logout_uris() {
     let (app, mut browser) = console().await;
     let (home, logout) = ("https://wiki.example.org/", "https://wiki.example.org/logout");
