@@ -166,30 +166,28 @@ impl<R: FlashRefusal> From<R> for FlashMessage {
 /// The length in characters up to which every value is echoed, matching the usual `maxlength` of inputs.
 const MAX_ECHO_LEN: usize = 254;
 
-/// How many bytes of longer values, such as lists and URLs, are echoed in full, all together.
-const MAX_LONG_BYTES: usize = 4096;
+/// A longer value, such as a list or a URL, is echoed in full if it fits into this many bytes with the values before it.
+/// The largest form has 22 URIs of 512 bytes.
+const MAX_LONG_BYTES: usize = 13 * 1024;
 
 /// Maximum number of echoed values. The largest form has two for each of 50 groups.
 const MAX_ECHOED_VALUES: usize = 128;
 
 /// No further value is echoed after this many bytes. With their summary, they have to fit into a session note.
-const MAX_ECHOED_BYTES: usize = 12 * 1024;
+const MAX_ECHOED_BYTES: usize = 15 * 1024;
 
 /// Caps the number and length of echoed fields, since clients can bypass the HTML limits.
 pub fn truncate_fields(fields: EchoedFields) -> EchoedFields {
     let mut echoed = EchoedFields::new();
-    let mut long_bytes = 0;
     for (name, mut text) in fields {
         if is_full(&echoed) {
             break;
         }
 
-        if let Some((end, _)) = text.char_indices().nth(MAX_ECHO_LEN) {
-            if long_bytes + text.len() <= MAX_LONG_BYTES {
-                long_bytes += text.len();
-            } else {
-                text.truncate(end);
-            }
+        if let Some((end, _)) = text.char_indices().nth(MAX_ECHO_LEN)
+            && total_bytes(&echoed) + text.len() > MAX_LONG_BYTES
+        {
+            text.truncate(end);
         }
         text.shrink_to_fit();
         echoed.push((name, text));
@@ -199,8 +197,11 @@ pub fn truncate_fields(fields: EchoedFields) -> EchoedFields {
 
 /// Returns whether [`truncate_fields`] would drop a further value.
 pub(super) fn is_full(echoed: &EchoedFields) -> bool {
-    let bytes: usize = echoed.iter().map(|(_, text)| text.len()).sum();
-    echoed.len() >= MAX_ECHOED_VALUES || bytes >= MAX_ECHOED_BYTES
+    echoed.len() >= MAX_ECHOED_VALUES || total_bytes(echoed) >= MAX_ECHOED_BYTES
+}
+
+fn total_bytes(echoed: &EchoedFields) -> usize {
+    echoed.iter().map(|(_, text)| text.len()).sum()
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -262,7 +263,7 @@ mod tests {
     #[test]
     fn echoed_fields_are_limited_in_total_size() {
         let echoed = truncate_fields(vec![("group".into(), "🔑".repeat(254)); 128]);
-        assert_eq!(echoed.len(), 13);
+        assert_eq!(echoed.len(), 16);
         assert!(is_full(&echoed));
     }
 
@@ -282,7 +283,7 @@ mod tests {
             let fields = lengths.map(|len| ("list".into(), "a".repeat(len)));
             truncate_fields(fields.into()).iter().map(|(_, text)| text.len()).collect::<Vec<_>>()
         };
-        assert_eq!(echoed_lengths([3000, 1096, 300]), [3000, 1096, 254]);
-        assert_eq!(echoed_lengths([4098, 4096, 100]), [254, 4096, 100]);
+        assert_eq!(echoed_lengths([10_000, 3312, 300]), [10_000, 3312, 254]);
+        assert_eq!(echoed_lengths([13_313, 13_058, 100]), [254, 13_058, 100]);
     }
 }

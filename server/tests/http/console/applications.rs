@@ -418,6 +418,23 @@ async fn conflict_does_not_revive_an_entry_that_somebody_else_has_removed() {
 }
 
 #[tokio::test]
+async fn refused_settings_keep_the_longest_lists_that_are_valid() {
+    let (app, mut browser) = console().await;
+    let client = Client::register(&app, settings("Wiki")).await;
+    let uris: Vec<_> = (0..10).map(|number| format!("https://wiki.example.org/{number:0>487}")).collect();
+    let list = uris.join("\r\n");
+    let form = open(&mut browser, "settings", &[("id", &client.id)]).await;
+
+    let fields = [("name", ""), ("redirect_uris", &list), ("post_logout_redirect_uris", &list)];
+    let page = browser.submit(&form, CHANGE, &fields).await;
+    browser.submit(&page, CHANGE, &[("name", "Wiki")]).await;
+
+    let saved = app.services().admin.applications().get("Wiki").await.expect("an application").application.settings;
+    assert_eq!(saved.redirect_uris.as_ref(), Some(&uris));
+    assert_eq!(saved.post_logout_redirect_uris, Some(uris));
+}
+
+#[tokio::test]
 async fn application_is_added_with_its_logout_uris() {
     let (app, mut browser) = console().await;
     let (home, logout) = ("https://wiki.example.org/", "https://wiki.example.org/logout");
