@@ -138,6 +138,9 @@ export const applicationsScenarios: Record<string, ConsoleScenario> = {
     await admin.follow("/applications/settings");
     await admin.submit("applications/change", { backchannel_logout_uri: "/logout" });
     await checkpoint("console-application-settings-refused");
+    admin.company.portal.apps("update", "Forge", "--description", "Code and reviews");
+    await admin.submit("applications/change", { backchannel_logout_uri: "" });
+    await checkpoint("console-application-settings-changed-meanwhile");
     await admin.go("/applications/application?id=Forge&tab=people");
     await admin.follow(`/applications/check?id=${client_id}&person=`);
     await checkpoint("console-application-check-claims");
