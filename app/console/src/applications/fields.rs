@@ -15,6 +15,9 @@ use crate::components::{Checkbox, CheckboxChip, Fieldset, Select};
 /// The lifetimes of refresh tokens that are offered besides the saved one, in hours.
 const REFRESH_LIFETIME_HOURS: [u64; 8] = [1, 8, 24, 7 * 24, 30 * 24, 90 * 24, 180 * 24, 365 * 24];
 
+/// Room for the longest list: ten URIs of 512 characters, each on its own line.
+const MAX_LIST_CHARS: u16 = 10 * (512 + 1);
+
 /// Renders fields with the `saved` values or, after a refusal, as they were entered.
 pub struct Fields<'a> {
     saved: &'a ApplicationFields,
@@ -83,7 +86,7 @@ impl<'a> Fields<'a> {
     fn list(&self, name: &'static str, saved: Option<&[String]>, label: String, hint: String) -> AnyView {
         let value = self.values(name, saved).join("\n");
         let refused = self.is_refused(name);
-        view! { <TextArea name label value hint refused rows=2 mono=true /> }.into_any()
+        view! { <TextArea name label value hint refused rows=2 maxlength=MAX_LIST_CHARS mono=true /> }.into_any()
     }
 
     pub fn name(&self) -> AnyView {
