@@ -21,7 +21,7 @@ const MAX_LISTED: usize = 1_000;
 /// How many active people an application admits, apart from its path rules, and which levels they can meet.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LevelCoverage {
-    pub admitted: usize,
+    pub active: usize,
     /// How many of them could open it at level 1, 2 and 3.
     pub by_level: [usize; 3],
     /// How many more it admits who can still accept their invitation.
@@ -33,7 +33,7 @@ pub struct LevelCoverage {
 impl LevelCoverage {
     /// Returns how many people the application admits, whether or not they have accepted their invitation.
     pub const fn total(self) -> usize {
-        self.admitted + self.invited + self.lapsed
+        self.active + self.invited + self.lapsed
     }
 
     /// Returns how many could open the application at a level from 1 to 3.
@@ -87,7 +87,7 @@ impl ApplicationService {
             let Some(levels) = cohorts.evaluate(id, row, levels_met).copied().flatten() else { return };
             match row.status(now) {
                 AccountStatus::Active => {
-                    coverage.admitted += 1;
+                    coverage.active += 1;
                     for (count, is_met) in coverage.by_level.iter_mut().zip(levels) {
                         *count += usize::from(is_met);
                     }

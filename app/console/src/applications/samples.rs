@@ -84,7 +84,7 @@ fn tab_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     let mut add = |name: &str, application, tab, content: &dyn Fn(&Frame, &ApplicationProfile) -> AnyView| {
         let frame = frame(paths::APPLICATION, Role::Administrator);
         let start_url = Some("https://app.example.org/".to_owned());
-        let coverage = LevelCoverage { admitted: 1, ..LevelCoverage::default() };
+        let coverage = LevelCoverage { active: 1, ..LevelCoverage::default() };
         let profile = ApplicationProfile { application, refusals: Vec::new(), start_url, coverage };
         samples
             .add(format!("admin-{name}"), frame.page, || page::view(&frame, &profile, tab, content(&frame, &profile)));

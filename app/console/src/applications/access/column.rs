@@ -77,7 +77,7 @@ pub fn application_form(
 }
 
 fn admitted(coverage: LevelCoverage) -> String {
-    let active = t_count!("console-access-admitted", count = coverage.admitted);
+    let active = t_count!("console-access-admitted", count = coverage.active);
     match uncounted(coverage.invited) {
         Some(invited) => format!("{active} {invited}"),
         None => active,
@@ -85,7 +85,7 @@ fn admitted(coverage: LevelCoverage) -> String {
 }
 
 fn can_meet(coverage: LevelCoverage, level: u8) -> Option<String> {
-    let total = coverage.admitted;
+    let total = coverage.active;
     if total == 0 {
         return None;
     }
@@ -133,7 +133,7 @@ mod tests {
 
     #[test]
     fn email_level_gives_the_reason_if_somebody_cannot_meet_it() {
-        let text = |by_level, level| can_meet(LevelCoverage { admitted: 3, by_level, invited: 0, lapsed: 0 }, level);
+        let text = |by_level, level| can_meet(LevelCoverage { active: 3, by_level, invited: 0, lapsed: 0 }, level);
         let explained = "2 of 3 can meet this. The portal itself requires a second factor.";
         assert_eq!(text([2, 2, 1], 1).as_deref(), Some(explained));
         assert_eq!(text([2, 2, 1], 2).as_deref(), Some("2 of 3 can meet this."));

@@ -30,7 +30,7 @@ pub fn samples(samples: &mut Samples, frame: &Frame) {
     add("announced", paths::APPLICATION, &|frame| {
         let level_from = Some("2027-03-22T00:00:00Z".to_owned());
         let settings = ApplicationFields { level: Some(3), level_from, ..wiki.settings.clone() };
-        let coverage = LevelCoverage { admitted: 38, by_level: [38, 35, 31], invited: 0, lapsed: 0 };
+        let coverage = LevelCoverage { active: 38, by_level: [38, 35, 31], invited: 0, lapsed: 0 };
         let access = Access { candidates: candidates(), coverage };
         let column = access_column(&frame, &ApplicationView { settings, ..wiki.clone() }, access);
         view! { <ConsolePage frame title="Wiki">{column}</ConsolePage> }.into_any()

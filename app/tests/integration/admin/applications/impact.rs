@@ -81,7 +81,7 @@ async fn stricter_level_lists_those_who_have_to_add_a_factor() {
 async fn stricter_level_counts_the_active_people_who_are_ready() {
     let app = organisation().await;
     let coverage = app.portal.admin.applications().profile("Wiki").await.done().coverage;
-    assert_eq!((coverage.admitted, coverage.by_level), (3, [3, 2, 1]));
+    assert_eq!((coverage.active, coverage.by_level), (3, [3, 2, 1]));
     for level in [2, 3] {
         let impact = preview(&app, json!({ "level": level })).await;
         assert_eq!((impact.ready, impact.needed_level), (coverage.meeting(level), level));
