@@ -10,7 +10,7 @@ use utoipa::ToSchema;
 use super::last_email::LastEmail;
 use crate::views::AddressMembers;
 
-/// What keeps an account disabled. Once an operator has moved an end date that had passed, it is the operator.
+/// What keeps an account disabled. Moving an end date that has passed turns `end-date` into `operator`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum DisabledBy {

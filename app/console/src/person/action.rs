@@ -155,6 +155,7 @@ impl PersonAction {
             // Trusted browsers and pending sign-ins are not listed.
             Self::EndSessions => account.state == LifecycleState::Active,
             Self::RevokeRole => account.role.is_some(),
+            // The background task may not have marked an account whose date has just passed.
             Self::Disable if context.is_disabled_by(DisabledBy::EndDate) => account.state != LifecycleState::Disabled,
             Self::Disable => !context.is_disabled_by(DisabledBy::Operator),
             Self::Enable => {

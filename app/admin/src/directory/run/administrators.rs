@@ -10,8 +10,8 @@ use super::DirectoryRun;
 use crate::targets::has_confirmed_key;
 
 impl DirectoryRun {
-    /// Reports the administrator whom the directory has disabled last, for as long as no other can use the console
-    /// without an end date.
+    /// Reports the administrator whom the directory has disabled last, for as long as every other who can use the
+    /// console has an end date.
     pub(super) async fn lost_administrator(
         &self,
         accounts: &[KnownAccount],
