@@ -56,15 +56,15 @@ impl<'a> Fields<'a> {
         (!is_untouched).then_some(flash)
     }
 
-    /// Returns the entries of a list. If both sides have changed it, it has the additions and removals of both.
+    /// Returns the values of a list. If both sides have changed it, it has the additions and removals of both.
     fn values(&self, name: &str, saved: Option<&[String]>) -> Vec<String> {
         let saved = saved.unwrap_or_default();
         let Some(flash) = self.entered(name) else { return saved.to_vec() };
 
-        let entered = words(flash.echoed_values(name));
+        let entered = flash.echoed_values(name);
         match &self.baseline {
-            Some(baseline) if !baseline.contains(name, &saved) => baseline.merge_list(name, &entered, saved),
-            _ => entered,
+            Some(baseline) if !baseline.contains(name, &saved) => baseline.merge_list(name, &words(entered), saved),
+            _ => entered.map(str::to_owned).collect(),
         }
     }
 
