@@ -28,6 +28,7 @@ pub struct ApplicationProfile {
     pub refusals: Vec<RefusalView>,
     /// `None` for a native program, and for a wildcard host.
     pub start_url: Option<String>,
+    /// The people whom the application admits. Every page shows their number.
     pub coverage: LevelCoverage,
 }
 

@@ -13,7 +13,7 @@ use postern_identity::users::AccountStatus;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
-use super::access::{self, Access, access_column};
+use super::access::{self, access_column};
 use super::check::{self, Answer, Check};
 use super::connection::{connection_tab, proxy_tab, recipe_tab};
 use super::list::{self, ListQuery};
@@ -84,20 +84,20 @@ fn tab_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     let mut add = |name: &str, application, tab, content: &dyn Fn(&Frame, &ApplicationProfile) -> AnyView| {
         let frame = frame(paths::APPLICATION, Role::Administrator);
         let start_url = Some("https://app.example.org/".to_owned());
-        let coverage = LevelCoverage { active: 1, ..LevelCoverage::default() };
+        let coverage = LevelCoverage { active: 1, by_level: [1, 1, 0], ..LevelCoverage::default() };
         let profile = ApplicationProfile { application, refusals: Vec::new(), start_url, coverage };
         samples
             .add(format!("admin-{name}"), frame.page, || page::view(&frame, &profile, tab, content(&frame, &profile)));
     };
     let overview = |frame: &Frame, profile: &ApplicationProfile| {
-        let main = access_column(frame, &profile.application, Access::default());
+        let main = access_column(frame, profile, Vec::new());
         tabs::overview_tab(frame, profile, main, &portal(), refusals())
     };
 
     add("application", forge(), Tab::Overview, &overview);
     add("application-behind-proxy", wiki(), Tab::Overview, &overview);
     add("application-radius", bastion(), Tab::Overview, &|frame, it| {
-        let main = access_column(frame, &it.application, Access::default());
+        let main = access_column(frame, it, Vec::new());
         tabs::overview_tab(frame, it, main, &portal(), radius_refusals())
     });
     add("application-radius-connection", bastion(), Tab::Connection, &|frame, it| {

@@ -4,7 +4,7 @@ use postern_admin::{Administration, ApplicationProfile, AuditEntry, AuditQuery, 
 use postern_core::model::Permission::ReadAuditLog;
 use postern_web::ui::prelude::*;
 
-use super::access::{Access, access_column};
+use super::access::access_column;
 use super::connection::{connection_panel, connection_tab, recipe_tab};
 use super::page::{self, Tab, warnings};
 use super::people::people_tab;
@@ -33,10 +33,10 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
     let content = match tab {
         Tab::Settings => return Ok(Reply::redirect_to(&tab.url(id))),
         Tab::Overview => {
-            let access = Access::load(&admin, &profile).await?;
+            let groups = admin.groups().list().await?;
             let settings = admin.applications().connection_settings().await?;
             let refusals = load_refusals(&admin, &profile.refusals, RECENT_REFUSALS).await?;
-            let main = access_column(&frame, &profile.application, access);
+            let main = access_column(&frame, &profile, groups);
             overview_tab(&frame, &profile, main, &settings, refusals)
         }
         Tab::People => {

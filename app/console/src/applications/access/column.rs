@@ -1,6 +1,6 @@
 //! The main column of an application's first tab.
 
-use postern_admin::{Administration, ApplicationProfile, ApplicationView, ConnectionKind, LevelCoverage, Result};
+use postern_admin::{ApplicationProfile, ApplicationView, ConnectionKind, GroupView, LevelCoverage};
 use postern_core::rules::level;
 use postern_web::ui::prelude::*;
 
@@ -11,32 +11,15 @@ use crate::applications::page::can_change;
 use crate::components::{Banner, Hidden, Panel, Section, url};
 use crate::{Frame, paths};
 
-/// What [`access_column`] shows besides the application.
-#[derive(Clone, Default)]
-pub struct Access {
-    pub(super) candidates: Candidates,
-    pub(super) coverage: LevelCoverage,
-}
-
-impl Access {
-    /// # Errors
-    /// Fails if the operator may not read accounts.
-    pub async fn load(admin: &Administration, profile: &ApplicationProfile) -> Result<Self> {
-        Ok(Self {
-            candidates: Candidates { groups: admin.groups().list().await?, ..Candidates::default() },
-            coverage: profile.coverage,
-        })
-    }
-}
-
-/// Shows who may open an application, and how. It is a form for those who may change that.
-pub fn access_column(frame: &Frame, application: &ApplicationView, access: Access) -> AnyView {
+/// Shows who may open an application, and how. For those who may change that, it is a form that offers `groups`.
+pub fn access_column(frame: &Frame, profile: &ApplicationProfile, groups: Vec<GroupView>) -> AnyView {
+    let application = &profile.application;
     let is_editable = can_change(frame, application);
-    let Access { candidates, coverage } = access;
     let settings = if is_editable {
-        application_form(application, Draft::of_application(application), candidates, Some(coverage))
+        let candidates = Candidates { groups, ..Candidates::default() };
+        application_form(application, Draft::of_application(application), candidates, Some(profile.coverage))
     } else {
-        facts(application, coverage)
+        facts(application, profile.coverage)
     };
     (upcoming_banner(application, is_editable), settings, rules(application, is_editable)).into_any()
 }

@@ -20,7 +20,7 @@ mod review;
 mod samples;
 mod words;
 
-pub(super) use column::{Access, access_column};
+pub(super) use column::access_column;
 pub(super) use fields::{initial_fields, initial_radius_fields, parse_initial_fields};
 #[cfg(debug_assertions)]
 pub(super) use samples::samples;

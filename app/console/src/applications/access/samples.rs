@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use postern_admin::{
-    AccountPage, AccountSummary, AdminRefusal, AffectedPeople, AffectedPerson, ApplicationView, ConnectionKind,
-    GroupView, Impact, LevelCoverage, RequestRefusal,
+    AccountPage, AccountSummary, AdminRefusal, AffectedPeople, AffectedPerson, ApplicationProfile, ApplicationView,
+    ConnectionKind, GroupView, Impact, LevelCoverage, RequestRefusal,
 };
 use postern_core::model::EmailAddress;
 use postern_identity::applications::{ApplicationFields, PathRuleFields, Source};
@@ -12,7 +12,7 @@ use postern_identity::users::{AccountStatus, LifecycleState};
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
-use super::column::{Access, access_column};
+use super::column::access_column;
 use super::draft::{ChangeKind, Draft};
 use super::effects::Review;
 use super::fields::Candidates;
@@ -31,8 +31,9 @@ pub fn samples(samples: &mut Samples, frame: &Frame) {
         let level_from = Some("2027-03-22T00:00:00Z".to_owned());
         let settings = ApplicationFields { level: Some(3), level_from, ..wiki.settings.clone() };
         let coverage = LevelCoverage { active: 38, by_level: [38, 35, 31], invited: 0, lapsed: 0 };
-        let access = Access { candidates: candidates(), coverage };
-        let column = access_column(&frame, &ApplicationView { settings, ..wiki.clone() }, access);
+        let application = ApplicationView { settings, ..wiki.clone() };
+        let profile = ApplicationProfile { application, refusals: Vec::new(), start_url: None, coverage };
+        let column = access_column(&frame, &profile, candidates().groups);
         view! { <ConsolePage frame title="Wiki">{column}</ConsolePage> }.into_any()
     });
     add("rule", paths::PATH_RULE, &|frame| {
