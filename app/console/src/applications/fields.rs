@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use postern_admin::{AdminRefusal, ApplicationRefusal};
-use postern_identity::applications::{Algorithm, ApplicationFields, InvalidField, Scope};
+use postern_identity::applications::{Algorithm, ApplicationFields, InvalidField, MAX_ENTRIES, MAX_URI_LEN, Scope};
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 use strum::IntoEnumIterator as _;
@@ -15,8 +15,8 @@ use crate::components::{Checkbox, CheckboxChip, Fieldset, Select};
 /// The lifetimes of refresh tokens that are offered besides the saved one, in hours.
 const REFRESH_LIFETIME_HOURS: [u64; 8] = [1, 8, 24, 7 * 24, 30 * 24, 90 * 24, 180 * 24, 365 * 24];
 
-/// Room for the longest list: ten URIs of 512 characters, each on its own line.
-const MAX_LIST_CHARS: u16 = 10 * (512 + 1);
+/// Room for the longest list of URIs, each on its own line.
+const MAX_LIST_CHARS: usize = MAX_ENTRIES * (MAX_URI_LEN + 1);
 
 /// Renders fields with the `saved` values or, after a refusal, as they were entered.
 pub struct Fields<'a> {
@@ -80,7 +80,8 @@ impl<'a> Fields<'a> {
         let value = self.value(name, saved);
         let refused = self.is_refused(name);
         let presence = if name == "name" { Presence::Required } else { Presence::Optional };
-        view! { <TextField name label value hint refused presence maxlength=512 autocomplete="off" /> }.into_any()
+        view! { <TextField name label value hint refused presence maxlength=MAX_URI_LEN autocomplete="off" /> }
+            .into_any()
     }
 
     fn list(&self, name: &'static str, saved: Option<&[String]>, label: String, hint: String) -> AnyView {
@@ -228,9 +229,9 @@ pub fn entries(input: &Input) -> Vec<String> {
 /// Returns the entries of a field of hosts, with `https://host/` reduced to `host`. A port, a path or anything else in
 /// a URL is kept, so that the entry is refused.
 pub fn host_entries(input: &Input) -> Vec<String> {
-    let host = |entry: &str| match entry.strip_prefix("https://") {
+    let host = |entry: String| match entry.strip_prefix("https://") {
         Some(rest) => rest.strip_suffix('/').unwrap_or(rest).to_owned(),
-        None => entry.to_owned(),
+        None => entry,
     };
-    input.text().split_whitespace().map(host).collect()
+    entries(input).into_iter().map(host).collect()
 }

@@ -29,7 +29,7 @@ pub const DEFAULT_LEVEL: u8 = 2;
 const MAX_DESCRIPTION_CHARS: usize = 200;
 pub const MAX_MEMBERS: usize = 50;
 /// The maximum number of hosts, of URIs of each kind, and of the methods of a path rule.
-const MAX_ENTRIES: usize = 10;
+pub const MAX_ENTRIES: usize = 10;
 const MAX_RADIUS_CLIENTS: usize = 50;
 const MIN_RADIUS_SECRET_BYTES: usize = 32;
 const MAX_PATH_RULES: usize = 20;

@@ -16,7 +16,7 @@ use super::scope::Scopes;
 pub(super) const DEFAULT_REFRESH_LIFETIME: Duration = Duration::from_hours(30 * 24);
 
 /// The maximum length of a URI, in bytes.
-const MAX_URI_LEN: usize = 512;
+pub const MAX_URI_LEN: usize = 512;
 
 /// Schemes that browsers handle themselves, so that they cannot belong to a native application.
 const BROWSER_SCHEMES: [&str; 11] =

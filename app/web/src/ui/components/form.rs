@@ -226,7 +226,7 @@ pub fn TextField(
     #[prop(default = "text")] kind: &'static str,
     #[prop(optional, into)] autocomplete: Option<&'static str>,
     #[prop(optional, into)] inputmode: Option<&'static str>,
-    #[prop(default = 254)] maxlength: u16,
+    #[prop(default = 254)] maxlength: usize,
     #[prop(optional, into)] hint: Option<String>,
     #[prop(optional)] refused: bool,
     #[prop(optional)] autofocus: bool,
@@ -291,7 +291,7 @@ pub fn TextArea(
     name: &'static str,
     #[prop(optional, into)] value: String,
     #[prop(default = 3)] rows: u8,
-    #[prop(default = 4096)] maxlength: u16,
+    #[prop(default = 4096)] maxlength: usize,
     #[prop(optional, into)] hint: Option<String>,
     #[prop(optional)] refused: bool,
     /// Uses a monospaced font, for text that is compared character by character.
