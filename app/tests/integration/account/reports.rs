@@ -4,21 +4,13 @@ use postern_account::RestoreRequirement;
 use postern_core::engine::Result;
 use postern_core::factor::{self, security_key};
 use postern_core::model::{EventKind, Refusal};
-use postern_identity::email::ReportEffects;
 use postern_testing::Authenticator;
 
 use crate::harness::accounts::{
-    BOB, HOUR, MILLISECOND, MINUTE, email_account, hotp, link_token_in, link_token_sent_to, ticket, totp, with_totp,
+    BOB, HOUR, MILLISECOND, MINUTE, email_account, hotp, link_token_in, link_token_sent_to, report, report_latest,
+    ticket, totp, with_totp,
 };
 use crate::harness::{ADA, Options, Phone, ResultExt, TestApp, Visitor, code, concurrently, masters};
-
-async fn report(app: &TestApp, link: &str) -> ReportEffects {
-    app.portal.reports.report(&app.visitor().await.context, link).await.done()
-}
-
-pub async fn report_latest(app: &TestApp) -> ReportEffects {
-    report(app, &ticket(app).await).await
-}
 
 /// Returns an account whose TOTP factor predates its latest "This wasn't me" link.
 async fn with_older_totp(app: &TestApp) -> (Visitor, Phone) {

@@ -13,10 +13,10 @@ use postern_identity::backend::Settings;
 use postern_identity::users::Invitee;
 use postern_testing::Authenticator;
 
-use super::roles::operator;
-use crate::account::reports::report_latest;
-use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account, recovery, with_key, with_recovery_codes, with_totp};
-use crate::harness::{ADA, ORIGIN, Options, ResultExt, TestApp, Visitor};
+use crate::harness::accounts::{
+    BOB, HOUR, MINUTE, email_account, recovery, report_latest, with_key, with_recovery_codes, with_totp,
+};
+use crate::harness::{ADA, ORIGIN, Options, ResultExt, TestApp, Visitor, operator};
 
 async fn diagnose(app: &TestApp, address: &str) -> (Vec<SignInMethod>, Vec<Reason>) {
     let diagnosis = app.portal.admin.diagnosis().diagnose(&address, None, None).await.done();

@@ -6,10 +6,10 @@ use postern_core::model::{Language, Network, Refusal, Role, TimeZone, Timestamp}
 use postern_identity::backend::Settings;
 use postern_identity::users::{Invitee, LifecycleState};
 
-use super::roles::{operator, with_scopes};
+use super::roles::with_scopes;
 use crate::harness::accounts::{BOB, DECADE, HOUR, MILLISECOND, MINUTE, email_account, invitation_token};
 use crate::harness::oidc::{Client, deliver_logouts, has_access, register};
-use crate::harness::{ADA, ResultExt, TestApp, address};
+use crate::harness::{ADA, ResultExt, TestApp, address, operator};
 
 const NOTES: Client = Client { id: "notes", level: 1, who: None };
 

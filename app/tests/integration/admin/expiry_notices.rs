@@ -6,10 +6,9 @@ use postern_admin::{Authorizer, NewAdminToken};
 use postern_core::model::{Network, Permission, Role};
 use postern_sso::gate::AppPasswordRequest;
 
-use super::roles::operator;
 use crate::harness::accounts::{BOB, email_account};
 use crate::harness::restore::{back_up, restore_over};
-use crate::harness::{ADA, ResultExt, TestApp};
+use crate::harness::{ADA, ResultExt, TestApp, operator};
 use crate::sso::app_passwords::{CALENDAR, WIKI, send};
 
 const DAY: Duration = Duration::from_hours(24);

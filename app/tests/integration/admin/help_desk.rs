@@ -6,10 +6,10 @@ use postern_core::model::{Language, Role};
 use postern_identity::applications::ApplicationFields;
 use postern_identity::users::Invitee;
 
-use super::roles::{operator, with_scopes};
+use super::roles::with_scopes;
 use crate::harness::accounts::{BOB, HOUR};
 use crate::harness::oidc::store_damaged_application;
-use crate::harness::{ADA, ResultExt, TestApp};
+use crate::harness::{ADA, ResultExt, TestApp, operator};
 
 const OUTSIDER: &str = "mallory@elsewhere.test";
 

@@ -9,10 +9,10 @@ use postern_identity::backend::Settings;
 use postern_identity::users::{Invitee, LifecycleState};
 use postern_testing::{Authenticator, MemoryStore};
 
-use super::roles::{operator, with_scopes};
+use super::roles::with_scopes;
 use crate::harness::accounts::{BOB, HOUR, MINUTE, link_token_sent_to, with_totp};
 use crate::harness::restore::{back_up, restore_over};
-use crate::harness::{ADA, ResultExt, TestApp};
+use crate::harness::{ADA, ResultExt, TestApp, operator};
 
 const GRACE: &str = "grace@example.org";
 const PERSONNEL: &[Permission] = &[Permission::SupportAccounts, Permission::ManageAccounts];

@@ -7,9 +7,8 @@ use postern_core::model::{EventKind, FactorId, KeyResponseError, Refusal, Role};
 use postern_testing::Authenticator;
 use serde_json::json;
 
-use super::roles::operator;
 use crate::harness::accounts::{BOB, HOUR, MINUTE, ticket};
-use crate::harness::{ADA, ORIGIN, ResultExt, TestApp, Visitor};
+use crate::harness::{ADA, ORIGIN, ResultExt, TestApp, Visitor, operator};
 
 impl Visitor {
     /// Confirms `key` for the role with an assertion of `signer`.

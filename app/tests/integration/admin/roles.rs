@@ -8,28 +8,8 @@ use postern_core::model::{Network, Permission, Refusal, Role};
 use postern_testing::Authenticator;
 use strum::VariantArray as _;
 
-use crate::account::reports::report_latest;
-use crate::harness::accounts::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, link_token_in, with_key};
-use crate::harness::{ADA, ResultExt, TestApp, Visitor};
-
-impl Visitor {
-    /// Returns the admin use cases with this session's permissions.
-    pub async fn as_operator(&self) -> Result<Administration, AccessRefusal> {
-        let state = self.app.portal.users.load_session_state(&self.context).await;
-        let state = state.map_err(|_| Refusal::NoSession)?;
-        Authorizer::new(&self.app.portal.admin).for_session(&self.context, &state)
-    }
-}
-
-/// Creates an account with a role and a confirmed key, in a session that this key has proved.
-pub async fn operator(app: &TestApp, address: &str, role: Role) -> (Visitor, Authenticator) {
-    let browser = app.visitor().await.sign_in(address).await;
-    let mut key = Authenticator::new(address.as_bytes()[0]);
-    let fingerprint = browser.fingerprint(browser.register(&mut key).await).await;
-    app.portal.admin.accounts().grant_role(&address, role, Some(&fingerprint)).await.done();
-    browser.step_up_with(&mut key).await;
-    (browser, key)
-}
+use crate::harness::accounts::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, link_token_in, report_latest, with_key};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor, operator};
 
 fn step_up<R: From<Refusal>>() -> R {
     Refusal::StepUp { with: vec![security_key::KIND] }.into()

@@ -6,9 +6,8 @@ use postern_directory::{ChangeKind, ConflictKind, Entry, Outcome, Report};
 use strum::VariantArray as _;
 
 use super::{account, connect, count_accounts, follow_ada_and_bob, groups_of, is_disabled, kinds, link};
-use crate::admin::roles::operator;
 use crate::harness::accounts::{BOB, MINUTE, email_account, with_totp};
-use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp};
+use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp, operator};
 
 const CAROL: &str = "carol@example.org";
 

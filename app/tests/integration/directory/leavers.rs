@@ -8,11 +8,10 @@ use postern_directory::{ChangeKind, EntryProblemKind};
 use postern_testing::MemoryStore;
 
 use super::{GROUPS, account, count_disabled, follow_ada_and_bob, groups_of, is_disabled, kinds, link, problems};
-use crate::admin::roles::operator;
 use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account, invitation_token, with_key};
 use crate::harness::oidc::{Client, deliver_logouts, has_access, register, store_damaged_application};
 use crate::harness::restore::{back_up, restore_over};
-use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp};
+use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp, operator};
 use crate::sso::app_passwords::{CALENDAR, WIKI, send};
 use crate::sso::gate::{check, pass};
 

@@ -6,7 +6,7 @@ use postern_core::engine::Result;
 use postern_core::factor::security_key::RegistrationResponse;
 use postern_core::factor::{hotp, recovery_codes, security_key, totp};
 use postern_core::model::{DeviceHandle, Email, FactorId, FactorKind, Refusal, Timestamp};
-use postern_identity::email::CodeForm;
+use postern_identity::email::{CodeForm, ReportEffects};
 use postern_identity::users::{FactorAnswer, SignedIn};
 use postern_sign_in::SignInOutcome;
 use postern_sign_in::factors::email::SendReceipt;
@@ -99,6 +99,15 @@ pub async fn link_token_sent_to(app: &TestApp, address: &str) -> String {
     let notifications = app.notifications().await;
     let mut to = notifications.iter().rev().filter(|email| email.to.to_string() == address);
     to.find_map(link_token_in).expect("a link in an email")
+}
+
+/// Follows a "This wasn't me" link in a new browser.
+pub async fn report(app: &TestApp, link: &str) -> ReportEffects {
+    app.portal.reports.report(&app.visitor().await.context, link).await.done()
+}
+
+pub async fn report_latest(app: &TestApp) -> ReportEffects {
+    report(app, &ticket(app).await).await
 }
 
 impl TestApp {

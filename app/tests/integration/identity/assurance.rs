@@ -1,46 +1,18 @@
 //! Account security policy: security key approval, recovery links, reserved email addresses and passkeys.
 
-use postern_core::engine::Result;
 use postern_core::factor::{hotp, security_key, totp as app_kind};
-use postern_core::model::{EmailAddress, FactorId, KeyResponseError, Refusal};
+use postern_core::model::{EmailAddress, KeyResponseError, Refusal};
 use postern_identity::backend::Settings;
-use postern_identity::users::SignedIn;
-use postern_sign_in::SignInOutcome;
 use postern_sign_in::factors::totp::TotpStatus;
 use postern_testing::Authenticator;
 
-use crate::account::reports::report_latest;
 use crate::harness::accounts::{
-    BOB, HOUR, MINUTE, STEP_UP_WINDOW, email_account, link_token_in, ticket, totp, with_key, with_totp,
+    BOB, HOUR, MINUTE, STEP_UP_WINDOW, email_account, link_token_in, report_latest, ticket, totp, with_key, with_totp,
 };
-use crate::harness::{ADA, ResultExt, TestApp, Visitor};
+use crate::harness::{ADA, ResultExt, TestApp};
 
 fn ada_address() -> EmailAddress {
     ADA.parse().expect("an address")
-}
-
-impl TestApp {
-    /// Issues a recovery link and returns its token.
-    pub async fn issue_recovery_token(&self, address: &str) -> String {
-        let link = self.portal.admin.accounts().issue_recovery_link(&address).await.done();
-        link.url.expose().split_once("/recover?ticket=").expect("a ticket").1.to_owned()
-    }
-}
-
-impl Visitor {
-    /// Redeems a recovery link with the emailed code.
-    pub async fn redeem(&self, ticket: &str) -> Result<SignedIn> {
-        self.app.portal.sign_in.begin_recovery(&self.context, ticket).await?;
-        match self.submit_sign_in_code(&self.emailed_code().await).await? {
-            SignInOutcome::SignedIn(signed_in) => Ok(signed_in),
-            SignInOutcome::SecondFactorRequired(_) => panic!("the recovery link was ignored"),
-        }
-    }
-
-    pub async fn fingerprint(&self, id: FactorId) -> String {
-        let state = self.app.portal.users.load_session_state(&self.context).await.done();
-        state.enrolled().find(|factor| factor.id == id).and_then(security_key::fingerprint).expect("a key")
-    }
 }
 
 #[tokio::test]

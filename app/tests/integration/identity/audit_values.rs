@@ -7,9 +7,8 @@ use postern_identity::audit::{AuditRecord, AuditValue};
 use postern_testing::Authenticator;
 use serde_json::{Value, json};
 
-use crate::admin::roles::operator;
 use crate::harness::accounts::with_key;
-use crate::harness::{ADA, ResultExt, TestApp};
+use crate::harness::{ADA, ResultExt, TestApp, operator};
 
 /// Returns the events with an action, oldest first.
 async fn events(app: &TestApp, action: &str) -> Vec<AuditRecord> {

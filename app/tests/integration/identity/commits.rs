@@ -9,9 +9,8 @@ use postern_core::port::{Key, Lane, Store as _};
 use postern_identity::users::Invitee;
 use strum::IntoEnumIterator as _;
 
-use crate::admin::roles::operator;
 use crate::harness::accounts::{BOB, HOUR, email_account, with_key};
-use crate::harness::{ADA, ResultExt, TestApp, Visitor, code};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor, code, operator};
 
 const NEW_ADDRESS: &str = "ada@example.com";
 

@@ -9,10 +9,9 @@ use postern_identity::users::Invitee;
 use postern_testing::Authenticator;
 use serde_json::{Value, json};
 
-use crate::admin::roles::operator;
 use crate::harness::accounts::{BOB, DECADE, MILLISECOND, invitation_token, with_totp};
 use crate::harness::oidc::{Client, REDIRECT_URI, register};
-use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor};
+use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor, operator};
 
 const WINDOW: Duration = Duration::from_hours(7 * 24);
 const PAYROLL: Client = Client { id: "payroll", level: 3, who: Some("group:finance") };

@@ -6,9 +6,8 @@ use postern_core::rules::sign_up::{AllowListEntry, SignUp};
 use postern_identity::backend::Settings;
 use postern_identity::users::Invitee;
 
-use crate::admin::roles::operator;
 use crate::harness::accounts::BOB;
-use crate::harness::{ADA, ResultExt, TestApp};
+use crate::harness::{ADA, ResultExt, TestApp, operator};
 
 const GRACE: &str = "grace@elsewhere.test";
 

@@ -6,8 +6,7 @@ use postern_core::model::{ApiKey, ClientOptions, Network, Refusal, SuspensionCau
 use postern_identity::audit::Actor;
 use postern_mfa_api::{ApiCredentials, ClientRefusal, PortableClient, Result};
 
-use crate::account::reports::report_latest;
-use crate::harness::accounts::{BOB, MINUTE, STEP_UP_WINDOW, email_account, ticket, totp, with_totp};
+use crate::harness::accounts::{BOB, MINUTE, STEP_UP_WINDOW, email_account, report_latest, ticket, totp, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, address};
 
 struct Service<'a> {

@@ -4,8 +4,7 @@ use age::x25519::Identity;
 use postern_quorum::{NewSession, QuorumRefusal, RedealRequest, Requester, SessionRequest, SubmittedShare};
 
 use super::setup::HOUR;
-use crate::account::reports::report_latest;
-use crate::harness::accounts::email_account;
+use crate::harness::accounts::{email_account, report_latest};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, network};
 
 async fn identify(visitor: &Visitor) -> Requester {

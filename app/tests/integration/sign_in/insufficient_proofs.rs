@@ -4,9 +4,8 @@ use postern_core::model::Role;
 use postern_testing::Authenticator;
 use serde_json::json;
 
-use crate::admin::roles::operator;
 use crate::harness::accounts::{MINUTE, STEP_UP_WINDOW};
-use crate::harness::{ADA, CookieJar, ORIGIN, Pages, ResultExt, TestApp};
+use crate::harness::{ADA, CookieJar, ORIGIN, Pages, ResultExt, TestApp, operator};
 
 #[tokio::test]
 async fn console_form_keeps_waiting_and_says_why_until_a_confirmed_key_is_used() {

@@ -5,9 +5,8 @@ use postern_core::factor::{email_code, recovery_codes, totp};
 use postern_core::model::{EventKind, Language, Refusal, Role};
 use postern_identity::users::{Invitee, LifecycleState};
 
-use crate::admin::roles::operator;
 use crate::harness::accounts::{BOB, HOUR, MILLISECOND, invitation_token, link_token_in};
-use crate::harness::{ADA, ResultExt, TestApp, concurrently};
+use crate::harness::{ADA, ResultExt, TestApp, concurrently, operator};
 
 const INVITER: &str = "grace@example.org";
 

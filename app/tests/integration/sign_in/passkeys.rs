@@ -4,49 +4,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::engine::Result;
-use postern_core::factor::security_key::{AuthenticationResponse, KIND};
+use postern_core::factor::security_key::KIND;
 use postern_core::model::{KeyResponseError, Refusal};
-use postern_identity::users::SignedIn;
-use postern_sign_in::factors::webauthn::PasskeyDetails;
 use postern_testing::{AssertionDraft, Authenticator, MemoryStore, VERIFIED};
 
 use crate::harness::accounts::{BOB, MILLISECOND, MINUTE, STEP_UP_WINDOW, with_key, with_totp};
 use crate::harness::restore::{back_up, restore_over};
-use crate::harness::{ADA, ORIGIN, Options, ResultExt, TestApp, Visitor};
-
-impl Visitor {
-    pub async fn passkey_assertion(
-        &self,
-        key: &mut Authenticator,
-        change: impl FnOnce(&mut AssertionDraft),
-    ) -> AuthenticationResponse {
-        let options = self.app.portal.security_keys.begin_passkey_sign_in(&self.context).await.done();
-        let options = serde_json::to_value(options).expect("JSON");
-        assert_eq!(options["publicKey"]["allowCredentials"], serde_json::json!([]));
-        assert_eq!(options["publicKey"]["userVerification"], "required");
-        AuthenticationResponse::parse(&key.get(&options, ORIGIN, change).to_string()).expect("a valid response")
-    }
-
-    pub async fn submit_passkey(&self, assertion: &AuthenticationResponse) -> Result<SignedIn> {
-        self.app
-            .portal
-            .security_keys
-            .sign_in_with_passkey(&self.context, assertion, None)
-            .await
-            .map(|(_, signed_in)| signed_in)
-    }
-
-    pub async fn sign_in_with_passkey(&self, key: &mut Authenticator) -> Self {
-        let assertion = self.passkey_assertion(key, |_| {}).await;
-        self.with_session(self.submit_passkey(&assertion).await.done())
-    }
-
-    pub async fn passkeys(&self) -> PasskeyDetails {
-        let state = self.app.portal.users.load_session_state(&self.context).await.done();
-        self.app.portal.security_keys.passkey_details(&state).expect("readable keys").expect("an account")
-    }
-}
+use crate::harness::{ADA, Options, ResultExt, TestApp};
 
 fn bad_assertion(key_error: KeyResponseError) -> Refusal {
     Refusal::BadAssertion(key_error)

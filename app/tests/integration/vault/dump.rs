@@ -2,8 +2,8 @@
 
 use postern_core::seal::Sealer;
 
+use crate::harness::vaults::entry;
 use crate::harness::{TestApp, masters};
-use crate::vault::setup::entry;
 
 const HASH: &str = "2NEpo7TZRRrLZSi2U0vQ8k";
 const BLOB: &str = "8rBiAZ5WvqVUtaDQnN9mJn";

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use postern_vault::VaultRefusal;
 
+use crate::harness::vaults::{entries, user};
 use crate::harness::{ResultExt, TestApp, network};
-use crate::vault::setup::{entries, user};
 
 const DAY: Duration = Duration::from_hours(24);
 

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use postern_vault::{MAX_ENTRIES, VaultRefusal};
 
+use crate::harness::vaults::{ENTRY_BYTES, entries, entry, user};
 use crate::harness::{ResultExt, TestApp, network};
-use crate::vault::setup::{ENTRY_BYTES, entries, entry, user};
 
 const HOUR: Duration = Duration::from_hours(1);
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 use postern_vault::VaultRefusal;
 
 use crate::harness::TestApp;
-use crate::vault::setup::{describe, entries, entry};
+use crate::harness::vaults::{describe, entries, entry};
 
 #[tokio::test]
 async fn entries_keep_insertion_order() {

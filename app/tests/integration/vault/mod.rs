@@ -6,6 +6,5 @@ mod growth;
 mod limits;
 mod lists;
 mod races;
-mod setup;
 mod store_failures;
 mod unused;

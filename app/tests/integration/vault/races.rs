@@ -5,7 +5,7 @@ use std::sync::Arc;
 use postern_vault::VaultRefusal;
 
 use crate::harness::TestApp;
-use crate::vault::setup::{ENTRY_BYTES, entries};
+use crate::harness::vaults::{ENTRY_BYTES, entries};
 
 /// Spawns `racers` tasks and returns their results in order.
 async fn concurrently<T, F>(app: &Arc<TestApp>, task_count: usize, race: impl Fn(Arc<TestApp>, usize) -> F) -> Vec<T>

@@ -2,8 +2,8 @@
 
 use postern_vault::{Replacement, UseCaseError};
 
+use crate::harness::vaults::{ENTRY_BYTES, blob, entries, user};
 use crate::harness::{TestApp, network};
-use crate::vault::setup::{ENTRY_BYTES, blob, entries, user};
 
 /// Upper bound on the store calls made by any operation under test.
 const MAX_STORE_CALLS: u64 = 12;

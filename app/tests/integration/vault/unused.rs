@@ -6,7 +6,7 @@ use postern_core::port::Key;
 use postern_vault::VaultRefusal;
 
 use crate::harness::TestApp;
-use crate::vault::setup::ENTRY_BYTES;
+use crate::harness::vaults::ENTRY_BYTES;
 
 const DAY: Duration = Duration::from_hours(24);
 const MONTH: Duration = Duration::from_hours(30 * 24);

@@ -10,8 +10,8 @@ use super::setup::{
     ADMITTED, CAROL, NOT_LISTED, SECOND, WIKI, add, audited, change_wiki, check, fields, group, member, named, open,
     outcome, pass, portal, with_file,
 };
-use crate::admin::roles::{operator, with_scopes};
-use crate::harness::{ADA, ResultExt};
+use crate::admin::roles::with_scopes;
+use crate::harness::{ADA, ResultExt, operator};
 
 #[tokio::test]
 async fn token_changes_applications_only_with_their_own_scope() {

@@ -9,8 +9,7 @@ use serde_json::json;
 use super::setup::{
     ADMITTED, CAROL, NEEDS_LEVEL_2, Outcome, WIKI, add, change_wiki, check, member, open, outcome, pass, portal,
 };
-use crate::account::reports::report_latest;
-use crate::harness::accounts::{BOB, DECADE, MILLISECOND, MINUTE, with_totp};
+use crate::harness::accounts::{BOB, DECADE, MILLISECOND, MINUTE, report_latest, with_totp};
 use crate::harness::{ResultExt, TestApp};
 
 /// Stores the wiki with level 1, and with level 2 from 10 minutes on. Returns that time.

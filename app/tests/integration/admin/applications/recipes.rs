@@ -8,8 +8,8 @@ use postern_identity::applications::{ApplicationFields, InvalidField};
 use serde_json::{Value, json};
 
 use super::setup::{fields, named, portal};
-use crate::admin::roles::{operator, with_scopes};
-use crate::harness::{ADA, ResultExt, TestApp};
+use crate::admin::roles::with_scopes;
+use crate::harness::{ADA, ResultExt, TestApp, operator};
 
 async fn add(app: &TestApp, settings: Value) -> Result<ApplicationCredentials, AdminError<ApplicationRefusal>> {
     app.portal.admin.applications().register(&fields(settings)).await

@@ -6,8 +6,7 @@ use serde_json::json;
 use super::setup::Outcome::{self, Accept, Reject};
 use super::setup::{Client, FREE_ATTEMPTS, STEP, refusals, ssh_and_ada};
 use super::wire::{MESSAGE_AUTHENTICATOR, Message, STATE};
-use crate::account::reports::report_latest;
-use crate::harness::accounts::{BOB, with_key};
+use crate::harness::accounts::{BOB, report_latest, with_key};
 use crate::harness::{ADA, ResultExt, TestApp};
 
 const CAROL: &str = "carol@example.org";

@@ -1,4 +1,4 @@
-//! Fixtures for the vault tests.
+//! Vault entries, and requests that store and list them.
 
 use postern_vault::{AddOutcome, EncSecret, Entry, Name, Replacement, UserHash, VaultRefusal, Vaults};
 

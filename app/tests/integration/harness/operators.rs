@@ -1,0 +1,52 @@
+//! Accounts with a role, and the recovery links that operators issue.
+
+use postern_admin::{AccessRefusal, Administration, Authorizer};
+use postern_core::engine::Result;
+use postern_core::factor::security_key;
+use postern_core::model::{FactorId, Refusal, Role};
+use postern_identity::users::SignedIn;
+use postern_sign_in::SignInOutcome;
+use postern_testing::Authenticator;
+
+use crate::harness::{ResultExt, TestApp, Visitor};
+
+/// Creates an account with a role and a confirmed key, in a session that this key has proved.
+pub async fn operator(app: &TestApp, address: &str, role: Role) -> (Visitor, Authenticator) {
+    let browser = app.visitor().await.sign_in(address).await;
+    let mut key = Authenticator::new(address.as_bytes()[0]);
+    let fingerprint = browser.fingerprint(browser.register(&mut key).await).await;
+    app.portal.admin.accounts().grant_role(&address, role, Some(&fingerprint)).await.done();
+    browser.step_up_with(&mut key).await;
+    (browser, key)
+}
+
+impl TestApp {
+    /// Issues a recovery link and returns its token.
+    pub async fn issue_recovery_token(&self, address: &str) -> String {
+        let link = self.portal.admin.accounts().issue_recovery_link(&address).await.done();
+        link.url.expose().split_once("/recover?ticket=").expect("a ticket").1.to_owned()
+    }
+}
+
+impl Visitor {
+    /// Returns the admin use cases with this session's permissions.
+    pub async fn as_operator(&self) -> Result<Administration, AccessRefusal> {
+        let state = self.app.portal.users.load_session_state(&self.context).await;
+        let state = state.map_err(|_| Refusal::NoSession)?;
+        Authorizer::new(&self.app.portal.admin).for_session(&self.context, &state)
+    }
+
+    /// Redeems a recovery link with the emailed code.
+    pub async fn redeem(&self, ticket: &str) -> Result<SignedIn> {
+        self.app.portal.sign_in.begin_recovery(&self.context, ticket).await?;
+        match self.submit_sign_in_code(&self.emailed_code().await).await? {
+            SignInOutcome::SignedIn(signed_in) => Ok(signed_in),
+            SignInOutcome::SecondFactorRequired(_) => panic!("the recovery link was ignored"),
+        }
+    }
+
+    pub async fn fingerprint(&self, id: FactorId) -> String {
+        let state = self.app.portal.users.load_session_state(&self.context).await.done();
+        state.enrolled().find(|factor| factor.id == id).and_then(security_key::fingerprint).expect("a key")
+    }
+}
