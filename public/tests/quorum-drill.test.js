@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { publicKeyOf, sign } from "../quorum/drill-key.js";
 import { read } from "../quorum/share.js";
 
-const { prefix, shares, drill } = JSON.parse(readFileSync(new URL("../../app/tests/integration/quorum/shares.json", import.meta.url), "utf8"));
+const { prefix, shares, drill } = JSON.parse(readFileSync(new URL("../../app/tests/mfa/quorum/shares.json", import.meta.url), "utf8"));
 
 test("public key and signature of a share match the test vector", async () => {
   const share = await read(shares[0]);

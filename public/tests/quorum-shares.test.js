@@ -9,7 +9,7 @@ import { split } from "../quorum/shamir.js";
 import { deal } from "../quorum/share.js";
 import { errorCode } from "./error-code.js";
 
-const example = JSON.parse(readFileSync(new URL("../../app/tests/integration/quorum/shares.json", import.meta.url), "utf8"));
+const example = JSON.parse(readFileSync(new URL("../../app/tests/mfa/quorum/shares.json", import.meta.url), "utf8"));
 
 const KEY = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 

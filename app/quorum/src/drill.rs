@@ -82,7 +82,7 @@ mod tests {
     #[test]
     fn key_and_signature_match_javascript_test_vector() {
         let example: serde_json::Value =
-            serde_json::from_str(include_str!("../../tests/integration/quorum/shares.json")).expect("JSON");
+            serde_json::from_str(include_str!("../../tests/mfa/quorum/shares.json")).expect("JSON");
         let text = |value: &serde_json::Value| value.as_str().expect("text").to_owned();
         let key = DrillKey::from_share(&text(&example["shares"][0]).parse().expect("valid share"));
         let drill = &example["drill"];

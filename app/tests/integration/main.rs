@@ -1,21 +1,17 @@
-//! Integration tests that use an in-memory store and a manual clock.
+//! Integration tests that use an in-memory store and a manual clock. Those of the factors are in `tests/mfa`.
 
 mod account;
 mod admin;
 mod architecture;
 mod backup;
-mod demo;
 mod directory;
+#[path = "../harness/mod.rs"]
 mod harness;
 mod i18n;
 mod identity;
-mod mfa_api;
 #[cfg(debug_assertions)]
 mod pages;
-mod quorum;
-mod sign_in;
 mod sso;
 mod state_machine;
-mod vault;
 mod web;
 mod wrong_clock;

@@ -87,7 +87,7 @@ fn three_of_five_custodians_generate_a_code_across_two_instances() {
     // The secret is split by the server, by the CLI and by the browser.
     for mode_flags in ["", " --offline --drill", " in a browser"] {
         let split_output = if mode_flags == " in a browser" {
-            serde_json::from_str(include_str!("../../../../app/tests/integration/quorum/shares.json")).expect("JSON")
+            serde_json::from_str(include_str!("../../../../app/tests/mfa/quorum/shares.json")).expect("JSON")
         } else {
             dealer.json(&format!("deal --shares 5 --threshold 3{mode_flags}"), TOTP_URI)
         };
@@ -102,7 +102,7 @@ fn three_of_five_custodians_generate_a_code_across_two_instances() {
             assert_eq!(answered_flags(&dealer.json(&format!("drill start {drill}"), "")), [false; 3]);
             let (_, status, _) = dealer.run(&format!("drill status {drill}"), "");
             assert!(status.contains("0 of 5 custodians"), "{status}");
-            let other_shares = include_str!("../../../../app/tests/integration/quorum/shares.json");
+            let other_shares = include_str!("../../../../app/tests/mfa/quorum/shares.json");
             let failure = dealer.json_error(&format!("drill answer {drill}"), other_shares);
             assert_eq!(failure["error"], "this share belongs to another group");
         }

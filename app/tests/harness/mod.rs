@@ -1,5 +1,7 @@
 //! Shared fixtures: an application with a manual clock and captured emails, and simulated browsers.
 
+#![allow(dead_code, unused_imports, reason = "each test binary uses only some of the fixtures")]
+
 mod access_review;
 pub mod accounts;
 mod answer;

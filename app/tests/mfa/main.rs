@@ -1,0 +1,11 @@
+//! Integration tests of the factors and signing in, the demo, the MFA API, the vault and quorums.
+//!
+//! They are apart from `tests/integration` so that compiling either takes less than 2 GiB of memory.
+
+mod demo;
+#[path = "../harness/mod.rs"]
+mod harness;
+mod mfa_api;
+mod quorum;
+mod sign_in;
+mod vault;
