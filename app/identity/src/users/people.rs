@@ -12,6 +12,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
+use itertools::Itertools as _;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{EmailAddress, FactorStrength, GroupId, Timestamp, UserId};
 use postern_core::port::{Key, StoreError};
@@ -117,15 +118,6 @@ impl AccountSort {
         let name = text.strip_prefix('-').unwrap_or(text);
         let order = AccountOrder::iter().find(|order| order.name() == name)?;
         Some(Self { order, is_reversed: name != text })
-    }
-
-    /// Keeps the first `limit` keys, in order, without sorting the others.
-    fn keep_first(self, keys: &mut Vec<SortKey<'_>>, limit: usize) {
-        if keys.len() > limit {
-            keys.select_nth_unstable_by(limit, |a, b| self.compare(a, b));
-            keys.truncate(limit);
-        }
-        keys.sort_unstable_by(|a, b| self.compare(a, b));
     }
 
     fn compare(self, a: &SortKey<'_>, b: &SortKey<'_>) -> Ordering {
@@ -332,25 +324,22 @@ impl People {
 
         let now = self.backend.now();
         let mut counts = StatusCounts::default();
-        let mut keys = Vec::new();
-        for (id, entry) in matching {
-            let row = &entry.row;
-            counts.add(row, now);
-            if filter.status.is_none_or(|status| status.applies_to(row, now)) {
-                keys.push(sort.order.key(id, entry));
-            }
-        }
+        let selected = matching
+            .inspect(|(_, entry)| counts.add(&entry.row, now))
+            .filter(|(_, entry)| filter.status.is_none_or(|status| status.applies_to(&entry.row, now)));
 
-        let total = keys.len();
-        if let Some(after) = &after {
-            let after = sort_key(after.number, &after.text, after.id);
-            keys.retain(|key| sort.compare(key, &after).is_gt());
-        }
-        let offset = total - keys.len();
+        let after = after.as_ref().map(|after| sort_key(after.number, &after.text, after.id));
+        let mut remaining = 0;
+        let keys: Vec<_> = selected
+            .map(|(id, entry)| sort.order.key(id, entry))
+            .filter(|key| after.is_none_or(|after| sort.compare(key, &after).is_gt()))
+            .inspect(|_| remaining += 1)
+            .k_smallest_by(limit, |a, b| sort.compare(a, b))
+            .collect();
 
-        let has_more = keys.len() > limit;
-        sort.keep_first(&mut keys, limit);
-
+        let total = filter.status.map_or(counts.all, |status| counts.of(status));
+        let offset = total - remaining;
+        let has_more = remaining > limit;
         let next = keys.last().filter(|_| has_more).map(|key| self.seal_cursor(*key)).transpose()?;
         Ok(PeoplePage { ids: keys.into_iter().map(|(.., id)| id).collect(), next, total, offset, counts })
     }
@@ -376,10 +365,9 @@ impl People {
             }
         }
 
-        Ok(matches.map(|(_, mut keys)| {
-            let total = keys.len();
-            AccountSort::from(AccountOrder::Name).keep_first(&mut keys, limit);
-            StatusMatches { total, first: keys.into_iter().map(|(.., id)| id).collect() }
+        Ok(matches.map(|(_, keys)| StatusMatches {
+            total: keys.len(),
+            first: keys.into_iter().k_smallest(limit).map(|(.., id)| id).collect(),
         }))
     }
 
