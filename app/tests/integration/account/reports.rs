@@ -136,7 +136,7 @@ async fn not_me_link_cancels_pending_email_change() {
     app.advance(MINUTE);
     app.portal.accounts.begin_address_change(&ada.context, BOB).await.done();
     let digits = code(&ada.emailed_code().await);
-    app.portal.reports.report(&app.visitor().await.context, &link).await.done();
+    report(&app, &link).await;
     assert_eq!(app.portal.accounts.finish_address_change(&ada.context, &digits).await.refusal(), Refusal::NoSession);
     let mut returning = app.visitor().await.sign_in_with_totp(&phone).await;
     returning.context.session.handle = ada.context.session.handle;

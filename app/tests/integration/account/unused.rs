@@ -5,7 +5,7 @@ use std::time::Duration;
 use postern_core::rules::session_timeouts::SessionTimeouts;
 use postern_identity::backend::Settings;
 
-use crate::harness::accounts::{HOUR, MINUTE, email_account, with_totp};
+use crate::harness::accounts::{HOUR, MINUTE, email_account, report, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
 const MONTH: Duration = Duration::from_hours(30 * 24);
@@ -111,7 +111,7 @@ async fn not_me_link_extends_expiry_of_account() {
     let notifications = app.notifications().await;
     let link = notifications[0].text.expose().lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
     app.advance_to_just_before(HOUR * 72);
-    app.portal.reports.report(&app.visitor().await.context, link).await.done();
+    report(&app, link).await;
     app.advance_to_just_before(MONTH);
     assert!(is_same_account(&sign_in(&app).await, &ada));
 }

@@ -10,7 +10,7 @@ use postern_identity::users::{Invitee, LifecycleState};
 use postern_testing::{Authenticator, MemoryStore};
 
 use super::roles::with_scopes;
-use crate::harness::accounts::{BOB, HOUR, MINUTE, link_token_sent_to, with_totp};
+use crate::harness::accounts::{BOB, HOUR, MINUTE, link_token_sent_to, report, with_totp};
 use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{ADA, ResultExt, TestApp, operator};
 
@@ -260,7 +260,7 @@ async fn report_revokes_only_the_invitations_since_the_reported_change() {
     let link = link_token_sent_to(&app, ROGUE).await;
     admin.invitations().invite(staff(GRACE)).await.done();
 
-    app.portal.reports.report(&app.visitor().await.context, &link).await.done();
+    report(&app, &link).await;
     assert!(!is_admitted(&app, GRACE).await);
     assert!(is_admitted(&app, BOB).await);
 }

@@ -8,7 +8,7 @@ use postern_core::model::{Network, Permission, Refusal, Role};
 use postern_testing::Authenticator;
 use strum::VariantArray as _;
 
-use crate::harness::accounts::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, link_token_in, report_latest, with_key};
+use crate::harness::accounts::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, link_token_in, report, report_latest, with_key};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, operator};
 
 fn step_up<R: From<Refusal>>() -> R {
@@ -60,7 +60,7 @@ async fn confirming_an_old_key_for_a_role_does_not_let_a_link_suspend_it() {
     let links: Vec<_> = emails.await.iter().filter_map(link_token_in).collect();
     assert_eq!(links.len(), 1, "only the sign-in can be reported");
 
-    let effects = app.portal.reports.report(&app.visitor().await.context, &links[0]).await.done();
+    let effects = report(&app, &links[0]).await;
     assert_eq!(effects.suspended, [""; 0]);
     assert!(app.visitor().await.sign_in_with_passkey(&mut key).await.as_operator().await.is_ok());
 }

@@ -3,7 +3,7 @@
 use postern_core::factor::totp as app;
 use postern_core::model::Email;
 
-use crate::harness::accounts::{BOB, STEP_UP_WINDOW, email_account, with_totp};
+use crate::harness::accounts::{BOB, STEP_UP_WINDOW, email_account, report, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
 async fn rename_repeatedly(ada: &Visitor, times: u32) {
@@ -40,7 +40,7 @@ async fn repeated_event_sends_three_notifications_then_digest() {
         assert!(text.contains(part), "{part} in {text}");
     }
     let link = text.lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
-    app.portal.reports.report(&app.visitor().await.context, link).await.done();
+    report(&app, link).await;
     assert!(!ada.has_valid_session().await, "the link in it works");
 }
 

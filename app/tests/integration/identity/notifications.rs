@@ -13,7 +13,7 @@ use postern_web::ui::path::Page;
 use strum::IntoEnumIterator as _;
 
 use crate::harness::accounts::{
-    BOB, MINUTE, email_account, link_token_sent_to, plain_codes, recovery, totp, with_key, with_recovery_codes,
+    BOB, MINUTE, email_account, link_token_sent_to, plain_codes, recovery, report, totp, with_key, with_recovery_codes,
     with_totp,
 };
 use crate::harness::{ADA, ORIGIN, ResultExt, TestApp, Visitor, code};
@@ -163,7 +163,7 @@ async fn address_change_notifies_both_addresses() {
     // The "This wasn't me" link sent to the old email address works.
     let text = emails[0].text.expose();
     let link = text.lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
-    app.portal.reports.report(&app.visitor().await.context, link).await.done();
+    report(&app, link).await;
     assert!(!ada.has_valid_session().await);
 }
 

@@ -20,7 +20,7 @@ use postern_sso::gate::{
 use postern_testing::SeededEntropy;
 use serde_json::json;
 
-use crate::harness::accounts::{HOUR, MINUTE, STEP_UP_WINDOW, email_account, ticket, with_key, with_totp};
+use crate::harness::accounts::{HOUR, MINUTE, STEP_UP_WINDOW, email_account, report, ticket, with_key, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, masters};
 
 pub const WIKI: &str = "https://wiki.example.org/";
@@ -269,7 +269,7 @@ async fn app_password_is_revoked_only_by_not_me_link_factor_reset_or_account_del
                 // The "This wasn't me" link also revokes app passwords that are more than an hour old.
                 let ticket = ticket(&app).await;
                 app.advance(HOUR * 2);
-                let report = app.portal.reports.report(&app.visitor().await.context, &ticket).await.done();
+                let report = report(&app, &ticket).await;
                 assert_eq!(report.app_passwords, 1);
                 let emails = app.notifications().await.pop().expect("an email");
                 assert!(emails.text.expose().contains("Your app password was removed"), "{}", emails.text.expose());

@@ -6,7 +6,9 @@ use postern_core::model::{ApiKey, ClientOptions, Network, Refusal, SuspensionCau
 use postern_identity::audit::Actor;
 use postern_mfa_api::{ApiCredentials, ClientRefusal, PortableClient, Result};
 
-use crate::harness::accounts::{BOB, MINUTE, STEP_UP_WINDOW, email_account, report_latest, ticket, totp, with_totp};
+use crate::harness::accounts::{
+    BOB, MINUTE, STEP_UP_WINDOW, email_account, report, report_latest, ticket, totp, with_totp,
+};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, address};
 
 struct Service<'a> {
@@ -91,7 +93,7 @@ async fn report_suspends_a_key_of_an_address_that_the_intruder_has_moved_to_anot
     app.portal.admin.accounts().release_address(&address(BOB)).await.done();
     app.advance(MINUTE);
     let intruder = app.visitor().await.sign_in(BOB).await;
-    app.portal.reports.report(&app.visitor().await.context, &link).await.done();
+    report(&app, &link).await;
     assert_eq!(service.keep(&intruder).await.refusal(), ClientRefusal::UnknownApiKey);
     assert!(!service.works().await);
 }
@@ -103,7 +105,7 @@ async fn key_requested_before_a_report_or_a_deletion_cannot_be_activated() {
     make_reportable_change(&email_account(&app).await).await;
     let link = ticket(&app).await;
     let before_report = request_key(&app).await;
-    app.portal.reports.report(&app.visitor().await.context, &link).await.done();
+    report(&app, &link).await;
     assert_eq!(clients.activate(Network::LOCAL, ADA, &before_report).await.refusal(), ClientRefusal::UnknownApiKey);
     clients.activate(Network::LOCAL, ADA, &request_key(&app).await).await.expect("a later request is valid");
 

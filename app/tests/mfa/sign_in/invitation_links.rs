@@ -5,7 +5,7 @@ use postern_core::factor::{email_code, recovery_codes, totp};
 use postern_core::model::{EventKind, Language, Refusal, Role};
 use postern_identity::users::{Invitee, LifecycleState};
 
-use crate::harness::accounts::{BOB, HOUR, MILLISECOND, invitation_token, link_token_in};
+use crate::harness::accounts::{BOB, HOUR, MILLISECOND, invitation_token, link_token_in, report};
 use crate::harness::{ADA, ResultExt, TestApp, concurrently, operator};
 
 const INVITER: &str = "grace@example.org";
@@ -196,6 +196,6 @@ async fn first_method_and_its_recovery_codes_share_one_email_whose_link_suspends
         assert!(events.iter().any(|event| (event.kind, event.factor.clone()) == expected), "{expected:?}");
     }
     let link = link_token_in(&emails[1]).expect("a link");
-    let effects = app.portal.reports.report(&app.visitor().await.context, &link).await.done();
+    let effects = report(&app, &link).await;
     assert_eq!(effects.suspended, ["Authenticator app", "Recovery codes"]);
 }
