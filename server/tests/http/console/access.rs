@@ -380,6 +380,17 @@ async fn step_up_returns_to_the_review_with_its_date() {
 }
 
 #[tokio::test]
+async fn overview_of_an_application_for_an_empty_group_says_that_nobody_is_allowed() {
+    let mut console = Console::open().await;
+    console.change(json!({ "who": ["group:it"] })).await;
+
+    let text = console.overview().await.text();
+
+    assert!(text.contains("No active person is allowed."), "{text}");
+    assert!(!text.contains("can meet this"), "{text}");
+}
+
+#[tokio::test]
 async fn other_roles_see_the_rules_but_cannot_change_them() {
     for role in [Role::HelpDesk, Role::Auditor] {
         let mut console = Console::with_role(role).await;
