@@ -29,7 +29,7 @@ use anyhow::{Result, anyhow};
 use clap::{Arg, CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 use clap_complete::Shell;
 use postern_config::{Config, ConfigSources, DEFAULT_FILE, FILE_VARIABLE, SETTINGS, Secrecy, Setting};
-use postern_core::model::{EmailAddress, Language};
+use postern_core::model::{EmailAddress, Language, UserId};
 use postern_core::port::Clock as _;
 use postern_platform::telemetry::{Logger, format_error_chain};
 use postern_platform::{SystemClock, SystemEntropy, process};
@@ -324,12 +324,26 @@ async fn run_with_config(
 /// # Errors
 ///
 /// Fails for invalid usage, and for `--help` and `--version`. [`clap::Error::exit`] handles all of them.
-pub fn parse(args: impl IntoIterator<Item = impl Into<OsString> + Clone>) -> Result<Invocation, clap::Error> {
-    let matches = definition().try_get_matches_from(args)?;
+pub fn parse(args: impl IntoIterator<Item = impl Into<OsString>>) -> Result<Invocation, clap::Error> {
+    let args: Vec<OsString> = args.into_iter().map(Into::into).collect();
+    let needs_hyphen_values = args.iter().filter_map(|arg| arg.to_str()).any(is_id_with_leading_hyphen);
+    let definition = if needs_hyphen_values { definition() } else { forbid_hyphen_values(definition()) };
+
+    let matches = definition.try_get_matches_from(args)?;
     let CommandLine { config, command } = CommandLine::from_arg_matches(&matches)?;
     let names = SETTINGS.iter().filter(|setting| setting.flag().is_some()).map(|setting| setting.name.as_str());
     let flags = names.filter_map(|name| Some((name, matches.get_one::<String>(name)?.clone()))).collect();
     Ok(Invocation { command: command.unwrap_or(Command::Serve), sources: ConfigSources::from_process(config, flags) })
+}
+
+/// The ids of accounts, factors, devices, quorum sessions and drills share one format, and one in 64 starts with `-`.
+fn is_id_with_leading_hyphen(text: &str) -> bool {
+    text.starts_with('-') && text.parse::<UserId>().is_ok()
+}
+
+/// Undoes `allow_hyphen_values` everywhere, because such an argument would also take a mistyped flag for its value.
+fn forbid_hyphen_values(command: clap::Command) -> clap::Command {
+    command.mut_args(|arg| arg.allow_hyphen_values(false)).mut_subcommands(forbid_hyphen_values)
 }
 
 /// Builds the clap command with a global flag per setting. Only `serve --help` lists them all.
@@ -399,6 +413,42 @@ mod tests {
     fn argument_is_quoted_only_if_a_shell_would_change_it() {
         assert_eq!(quote_for_shell("/srv/postern/postern.toml"), "/srv/postern/postern.toml");
         assert_eq!(quote_for_shell("/srv/Ada's portal"), r"'/srv/Ada'\''s portal'");
+    }
+
+    #[test]
+    fn id_that_starts_with_a_hyphen_is_not_parsed_as_a_flag() {
+        let lines = [
+            "accounts show ID",
+            "accounts delete --yes ID",
+            "accounts list --search ID",
+            "accounts remove-factor ID ID",
+            "accounts sign-out-device ID ID",
+            "accounts role grant ID auditor",
+            "audit export --account ID",
+            "tokens assign 987654321 ID",
+            "quorum join ID",
+            "quorum drill answer ID",
+        ];
+        for line in lines {
+            for id in ["-08QHBLf-fI2jTKKTSGd4A", "--gvuuSpJpc3JhGBHG6bIw", "-hgvuuSpJpc3JhGBHG6bIw"] {
+                let line = format!("postern {} --json", line.replace("ID", id));
+                let invocation = parse(line.split(' ')).unwrap_or_else(|error| panic!("{line}: {error}"));
+                let command = format!("{:?}", invocation.command);
+                assert!(command.contains(id) && command.contains("json: true"), "{line}: {command}");
+            }
+        }
+    }
+
+    #[test]
+    fn flag_is_not_parsed_as_an_account() {
+        for (line, expected) in [
+            ("accounts delete -y ada", "unexpected argument '-y'"),
+            ("accounts why --account=ada@example.org", "unexpected argument '--account'"),
+            ("accounts list --search --json", "a value is required for '--search"),
+        ] {
+            let error = parse(format!("postern {line}").split(' ')).err().expect("a usage error").to_string();
+            assert!(error.contains(expected), "{line}: {error}");
+        }
     }
 
     #[test]

@@ -66,7 +66,7 @@ pub enum AccountsCommand {
     #[command(after_help = examples(&["accounts list --status not-enrolled"]))]
     List {
         /// An id, or a part of a name, a user name, or a current or former address
-        #[arg(long, value_name = "TEXT")]
+        #[arg(long, value_name = "TEXT", allow_hyphen_values = true)]
         search: Option<String>,
         /// Only the members of this group
         #[arg(long)]
@@ -331,7 +331,7 @@ pub enum AuditCommand {
     #[command(after_help = examples(&["audit export --application wiki.example.org --since 2027-01-01"]))]
     Export {
         /// Only events by or about this account
-        #[arg(long)]
+        #[arg(long, allow_hyphen_values = true)]
         account: Option<String>,
         /// Only events of the application with this host or name
         #[arg(long, value_name = "NAME")]
@@ -424,7 +424,7 @@ pub enum ClientsCommand {
 #[serde(transparent)]
 pub struct Account {
     /// An email address, a user name or an id. A former address works only to show, disable or delete the account
-    #[arg(id = "account", value_name = "ACCOUNT")]
+    #[arg(id = "account", value_name = "ACCOUNT", allow_hyphen_values = true)]
     pub name: String,
 }
 

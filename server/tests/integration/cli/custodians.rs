@@ -183,14 +183,3 @@ fn share_is_sent_only_to_the_configured_portal() {
     // Shares are not accepted as arguments, which would be visible in the process list.
     assert_eq!(machine.run(&format!("join {id} LJNFUWS2$1$AVpa"), "").0, 2);
 }
-
-/// Ids are base64url, so one in 64 starts with a hyphen.
-#[test]
-fn id_that_starts_with_a_hyphen_is_not_parsed_as_a_flag() {
-    for command in ["join", "code", "status", "end", "drill answer", "drill start", "drill status"] {
-        for id in ["-wgvuuSpJpc3JhGBHG6bIw", "--gvuuSpJpc3JhGBHG6bIw", "-hgvuuSpJpc3JhGBHG6bIw"] {
-            // The command runs and fails with exit code 1. A usage error would give 2.
-            Machine::offline().json_error(&format!("{command} {id}"), "");
-        }
-    }
-}
