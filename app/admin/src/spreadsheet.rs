@@ -13,7 +13,7 @@ pub(crate) fn csv_lines<T: AsRef<str>, const N: usize>(rows: impl IntoIterator<I
 /// Puts an apostrophe before everything that a spreadsheet would run as a formula (CWE-1236). Depending on its locale,
 /// a spreadsheet splits lines at semicolons or tabs and ignores the quotes around a text, so a cell can begin within
 /// it.
-pub(crate) fn escape_formulas(text: &str) -> String {
+fn escape_formulas(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     let mut is_cell_start = true;
     for c in text.chars() {

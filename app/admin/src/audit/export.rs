@@ -3,7 +3,30 @@
 use postern_identity::audit::AuditRecord;
 use serde::{Deserialize, Serialize};
 
-use crate::spreadsheet::escape_formulas;
+use crate::spreadsheet::csv_lines;
+
+const COLUMNS: [&str; 20] = [
+    "id",
+    "time",
+    "action",
+    "actor_type",
+    "actor",
+    "actor_id",
+    "actor_token",
+    "actor_token_id",
+    "subject",
+    "subject_id",
+    "application",
+    "factor",
+    "level",
+    "network",
+    "request_id",
+    "address",
+    "detail",
+    "count",
+    "application_id",
+    "values",
+];
 
 /// The format of an export.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -29,7 +52,7 @@ impl ExportFormat {
     pub(super) fn header(self) -> String {
         match self {
             Self::Jsonl => String::new(),
-            Self::Csv => to_csv(vec![AuditRecord::default()], true).split_inclusive('\n').take(1).collect(),
+            Self::Csv => csv_lines([COLUMNS]),
         }
     }
 
@@ -37,30 +60,59 @@ impl ExportFormat {
         let line = |record| serde_json::to_string(record).ok().map(|line| line + "\n");
         match self {
             Self::Jsonl => records.iter().filter_map(line).collect(),
-            Self::Csv => to_csv(records, false),
+            Self::Csv => csv_lines(records.into_iter().map(cells)),
         }
     }
 }
 
-/// The last column. CSV has no lists, so the values are JSON.
-#[derive(Serialize)]
-struct ValuesColumn {
-    values: Option<String>,
+fn cells(record: AuditRecord) -> [String; COLUMNS.len()] {
+    // CSV has no lists, so the values are JSON.
+    let values = (!record.values.is_empty()).then(|| serde_json::json!(record.values).to_string());
+    [
+        record.id,
+        record.time,
+        record.action,
+        record.actor_type,
+        record.actor.unwrap_or_default(),
+        record.actor_id.unwrap_or_default(),
+        record.actor_token.unwrap_or_default(),
+        record.actor_token_id.unwrap_or_default(),
+        record.subject.unwrap_or_default(),
+        record.subject_id.unwrap_or_default(),
+        record.application.unwrap_or_default(),
+        record.factor.unwrap_or_default(),
+        record.level.map(|level| level.to_string()).unwrap_or_default(),
+        record.network.unwrap_or_default(),
+        record.request_id.unwrap_or_default(),
+        record.address.unwrap_or_default(),
+        record.detail.unwrap_or_default(),
+        record.count.to_string(),
+        record.application_id.unwrap_or_default(),
+        values.unwrap_or_default(),
+    ]
 }
 
-fn to_csv(records: Vec<AuditRecord>, has_header: bool) -> String {
-    let mut writer = csv::WriterBuilder::new().has_headers(has_header).from_writer(Vec::new());
-    for mut record in records {
-        // People choose these texts.
-        let AuditRecord { actor, actor_token, subject, application, application_id, address, detail, .. } = &mut record;
-        for text in [actor, actor_token, subject, application, application_id, address, detail].into_iter().flatten() {
-            *text = escape_formulas(text);
+#[cfg(test)]
+mod tests {
+    use std::collections::HashMap;
+
+    use super::*;
+
+    #[test]
+    fn every_text_is_escaped_and_in_the_column_of_its_field() {
+        let mut record = serde_json::json!(AuditRecord::default());
+        let mut names: Vec<String> = record.as_object().expect("an object").keys().cloned().collect();
+        names.retain(|name| name != "level" && name != "count");
+        for name in &names {
+            // One id in 64 starts with a hyphen.
+            record[name] = format!("-{name}").into();
         }
 
-        let values = std::mem::take(&mut record.values);
-        let values = (!values.is_empty()).then(|| escape_formulas(&serde_json::json!(values).to_string()));
-        // Writing flat structs to memory cannot fail.
-        let _ = writer.serialize((record, ValuesColumn { values }));
+        let header = ExportFormat::Csv.header();
+        let row = ExportFormat::Csv.encode(vec![serde_json::from_value(record).expect("a record")]);
+        let cells: HashMap<_, _> = header.split(',').zip(row.split(',')).collect();
+        for name in names {
+            assert_eq!(cells[name.as_str()], format!("'-{name}"));
+        }
     }
-    writer.into_inner().ok().and_then(|bytes| String::from_utf8(bytes).ok()).unwrap_or_default()
 }
