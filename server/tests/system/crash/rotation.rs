@@ -141,7 +141,9 @@ async fn create_users(clients: Clients, service: &Service, count: usize) -> Vec<
     run_concurrently(count, |number| {
         let caller = Arc::clone(&caller);
         async move {
-            let enrolment = caller.begin_totp(Setting::default(), None, None).await.expect("a user");
+            // With six digits and this many users, a used code would now and then equal that of a later time step.
+            let setting = Setting { digits: 8, ..Setting::default() };
+            let enrolment = caller.begin_totp(setting, None, None).await.expect("a user");
             let phone = Phone::scan(enrolment.provisioning.uri.expose());
             let used_code = (number.is_multiple_of(USED_CODE_INTERVAL)).then(|| phone.code_at(unix_time()));
             if let Some(used_code) = &used_code {
