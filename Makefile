@@ -5,7 +5,7 @@ SHELL := bash
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
 .PHONY: help run demo-redis dev-https test test-slow test-all lint build rust modules playwright api-fuzz mutants
-.PHONY: book pictures test-interop
+.PHONY: book pictures test-extended test-interop
 .PHONY: test-browsers test-deploy test-partitions test-cloud release image dev-up staging-up bench bench-scale
 .PHONY: qr-library vault-libraries quorum-library icons
 
@@ -14,6 +14,8 @@ TARGET := $(abspath $(or $(CARGO_TARGET_DIR),target))
 # One process runs many tests, so that they share keys and parsed documents. Many wait, so threads outnumber cores.
 CARGO_TEST := cargo test --locked --workspace --no-fail-fast
 export RUST_TEST_THREADS ?= $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
+# The second run, on Redis, of HTTP tests that do not depend on the store.
+REDIS_COPIES := ::slow_redis::
 # nextest stops a system test that hangs.
 SYSTEM_RUNNER := $(shell cargo nextest --version >/dev/null 2>&1 && echo nextest run || echo test)
 SYSTEM_TESTS = cargo $(SYSTEM_RUNNER) --locked --workspace --no-fail-fast --test system -- $(SKIPPED:%=--skip %::)
@@ -64,12 +66,16 @@ test-all: setup-test-slow test lint test-slow ## Runs test, lint and test-slow, 
 
 test-slow: setup-test-slow book build ## Tests proxies, failovers, crashes, other clients and accessibility; needs micromamba
 	$(call step,licences and sources,.tools/bin/cargo-deny --locked check licenses bans sources)
-	$(call step,documentation,RUSTDOCFLAGS=-Dwarnings cargo doc --locked --workspace --no-deps)
 	$(call step,documentation tests,$(CARGO_TEST) --doc)
-	$(call step,slow Rust tests,$(CARGO_TEST) --tests -- ::slow_)
+	$(call step,slow Rust tests,$(CARGO_TEST) --tests -- ::slow_ --skip $(REDIS_COPIES))
 	$(call step,system tests$(if $(SKIPPED), except those that need root or /dev/net/tun: $(SKIPPED)),$(SYSTEM_TESTS) --skip ::interop_)
 	$(call step,API fuzzing,$(DEBUG_BINARY) end2end/fuzz/run --seed 1 --max-examples 8)
 	$(call step,slow browser tests,cd end2end; $(DEBUG_BINARY) npm run --silent test:slow)
+
+test-extended: setup-test-slow build ## Repeats tests on Redis and in German, and checks the rustdoc; needs micromamba
+	$(call step,documentation,RUSTDOCFLAGS=-Dwarnings cargo doc --locked --workspace --no-deps)
+	$(call step,HTTP tests on Redis,$(CARGO_TEST) --tests -- $(REDIS_COPIES))
+	$(call step,accessibility in German,cd end2end; $(DEBUG_BINARY) npm run --silent test:german)
 
 setup-%:
 	$(call step,set-up for $*,.ci/setup $*)

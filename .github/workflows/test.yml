@@ -1,4 +1,4 @@
-# Runs both test tiers, the lints, the interoperability tests and the partition test, and checks the dependencies for security advisories.
+# Runs both test tiers, the lints, and the extended, interoperability and partition tests, and checks the dependencies for security advisories.
 name: test
 on:
   push:
@@ -27,6 +27,22 @@ jobs:
       - uses: actions/upload-artifact@v4
         if: failure()
         with: { name: playwright-report, path: end2end/playwright-report }
+
+  extended:
+    runs-on: ubuntu-24.04
+    container: rust:1.95-bookworm
+    timeout-minutes: 60
+    env:
+      RUSTUP_TOOLCHAIN: 1.95.0
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: 20 }
+      - uses: mamba-org/setup-micromamba@v2
+      - run: make test-extended
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with: { name: extended-report, path: end2end/playwright-report }
 
   interop:
     runs-on: ubuntu-24.04

@@ -9,8 +9,10 @@ export const WIDTHS = { phone: 390, desk: 1280 } as const;
 const NARROWEST = 320;
 const HEIGHT = 844;
 
+const CONTRAST = "color-contrast";
+
 /** The rules whose result depends on the theme or on the layout. */
-const VISUAL_RULES = ["color-contrast", "link-in-text-block", "scrollable-region-focusable"];
+const VISUAL_RULES = [CONTRAST, "link-in-text-block", "scrollable-region-focusable"];
 
 /** Each language runs all rules at one width. Together they cover all rules and both themes at both widths. */
 const PASSES = {
@@ -26,6 +28,7 @@ const PASSES = {
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const pagesWithAxe = new WeakSet<Page>();
+const checkedTextStyles = new Set<string>();
 
 export async function inspect(page: Page, state: string) {
   await stopReloads(page);
@@ -37,7 +40,8 @@ export async function inspect(page: Page, state: string) {
     await page.setViewportSize({ width, height: HEIGHT });
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
     expect.soft(await overflow(page), `${state}: wider than ${width}`).toEqual([]);
-    expect.soft(await axeViolations(page, runOnly), `${state}, ${width} px, ${colorScheme}`).toEqual([]);
+    const checksContrast = await hasNewTextStyle(page);
+    expect.soft(await axeViolations(page, checksContrast, runOnly), `${state}, ${width} px, ${colorScheme}`).toEqual([]);
   }
   if (language() === "en") expect.soft(await overflowOfLongWords(page), `${state}: overflow with longer words`).toEqual([]);
 }
@@ -87,10 +91,40 @@ async function overflowOfLongWords(page: Page): Promise<string[]> {
   return wide;
 }
 
-function axeViolations(page: Page, runOnly?: string[]): Promise<string[]> {
-  return page.evaluate(async (runOnly) => {
+/**
+ * Returns whether the page has text in a colour, size and background that this worker has not checked yet. Contrast is
+ * by far the slowest rule, and most pages repeat the styles of others.
+ */
+async function hasNewTextStyle(page: Page): Promise<boolean> {
+  const styles = await page.evaluate(() => {
+    const backdrop = (element: Element | null): string => {
+      if (!element) return "";
+      const { backgroundColor, backgroundImage, opacity } = getComputedStyle(element);
+      const layer = `${backgroundColor} ${backgroundImage} ${opacity};`;
+      return (layer === "rgba(0, 0, 0, 0) none 1;" ? "" : layer) + backdrop(element.parentElement);
+    };
+    const hasText = (element: Element) =>
+      element.matches("input, select, textarea") || [...element.childNodes].some((node) => node instanceof Text && node.data.trim());
+
+    return [...document.querySelectorAll("body *")].filter((element) => hasText(element) && element.checkVisibility()).map((element) => {
+      const { color, fontSize, fontWeight } = getComputedStyle(element);
+      return `${color} ${fontSize} ${fontWeight} on ${backdrop(element)}`;
+    });
+  });
+
+  const known = checkedTextStyles.size;
+  for (const style of styles) checkedTextStyles.add(style);
+  return checkedTextStyles.size > known;
+}
+
+function axeViolations(page: Page, checksContrast: boolean, runOnly?: string[]): Promise<string[]> {
+  const options = checksContrast
+    ? { runOnly }
+    : { runOnly: runOnly?.filter((rule) => rule !== CONTRAST), rules: { [CONTRAST]: { enabled: false } } };
+
+  return page.evaluate(async (options) => {
     const axe = (window as unknown as { loadAxe(): typeof import("axe-core") }).loadAxe();
-    const { violations } = await axe.run(document, { resultTypes: ["violations"], selectors: false, runOnly });
+    const { violations } = await axe.run(document, { resultTypes: ["violations"], selectors: false, ...options });
     return violations.flatMap(({ id, help, nodes }) => nodes.map((node) => `${id}: ${help}: ${node.html} ${node.failureSummary}`));
-  }, runOnly);
+  }, options);
 }

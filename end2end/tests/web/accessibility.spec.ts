@@ -1,4 +1,5 @@
-// Accessibility and layout. The slow tier checks every page in every state and language, the fast tier the main pages.
+// Accessibility and layout. The fast tier checks the main pages, the slow tier every page in every state, and
+// `make test-extended` the same in German.
 import { allScenarios } from "../../visual/all-scenarios.ts";
 import { COMPANY } from "../../visual/company.ts";
 import { companyScenarios } from "../../visual/company-scenarios.ts";
