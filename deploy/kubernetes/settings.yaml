@@ -8,6 +8,13 @@ metadata:
 data:
   POSTERN_PUBLIC_ORIGIN: https://mfa.example.org
   POSTERN_MAIL_FROM: Postern <mfa@example.org>
+  # What `postern init` writes: people need an invitation and a second factor.
+  POSTERN_SIGN_UP: "closed"
+  POSTERN_REQUIRE_SECOND_FACTOR: "true"
+  POSTERN_FEATURES_WALKTHROUGH: "off"
+  POSTERN_FEATURES_VAULT: "accounts"
+  POSTERN_FEATURES_QUORUM: "accounts"
+  POSTERN_FEATURES_CLIENTS: "accounts"
   # An emptyDir is world-writable, so Postern creates a private directory in it.
   POSTERN_DATA_DIR: /data/postern
   # The addresses of the ingress controller's pods.

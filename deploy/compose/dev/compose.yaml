@@ -23,6 +23,8 @@ services:
       <<: *environment
       POSTERN_TLS_CERTIFICATE_FILE: /data/certificate/certificate.pem
       POSTERN_TLS_KEY_FILE: /data/certificate/key.pem
+      # Anybody can sign up and use the walkthrough. The ports are published only on this machine.
+      POSTERN_SIGN_UP: open
       POSTERN_SMTP_URL: smtp://localhost:1025
       POSTERN_MAIL_FROM: Postern <postern@example.org>
     ports:

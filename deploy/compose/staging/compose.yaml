@@ -2,6 +2,7 @@
 #   cp .env.example .env    and fill it in
 #   sudo ./make-secrets     and put the SMTP URL in secrets/smtp-url
 #   docker compose up --detach --wait
+#   docker compose exec postern-1 postern setup-link
 # Unless a release migrates the store (docs/tasks/upgrade.md), upgrade by restarting the instances one at a time:
 #   for i in 1 2; do docker compose up --detach --no-deps --wait postern-$i; done
 # If it does:
@@ -26,6 +27,13 @@ x-postern: &postern
     POSTERN_SMTP_URL_FILE: /run/secrets/smtp-url
     POSTERN_TRUSTED_PROXIES: ${PROXY_NETWORK:-172.30.57.0/24}
     POSTERN_DRAIN: 5
+    # What `postern init` writes: people need an invitation and a second factor.
+    POSTERN_SIGN_UP: "closed"
+    POSTERN_REQUIRE_SECOND_FACTOR: "true"
+    POSTERN_FEATURES_WALKTHROUGH: "off"
+    POSTERN_FEATURES_VAULT: "accounts"
+    POSTERN_FEATURES_QUORUM: "accounts"
+    POSTERN_FEATURES_CLIENTS: "accounts"
   secrets: [master-key, redis-url, smtp-url]
   networks: [proxy, store]
   depends_on:

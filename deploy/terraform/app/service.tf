@@ -19,6 +19,13 @@ locals {
     POSTERN_BACKUP_EVERY  = "1"
     POSTERN_BACKUP_KEEP   = "2"
     AWS_REGION            = var.region
+    # What `postern init` writes: people need an invitation and a second factor.
+    POSTERN_SIGN_UP               = "closed"
+    POSTERN_REQUIRE_SECOND_FACTOR = "true"
+    POSTERN_FEATURES_WALKTHROUGH  = "off"
+    POSTERN_FEATURES_VAULT        = "accounts"
+    POSTERN_FEATURES_QUORUM       = "accounts"
+    POSTERN_FEATURES_CLIENTS      = "accounts"
   }, var.settings)
 
   secrets = {

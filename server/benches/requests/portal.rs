@@ -72,6 +72,7 @@ impl Setup {
             ("POSTERN_REDIS_URL", &redis_url),
             ("POSTERN_SMTP_URL", &mail.url()),
             ("POSTERN_MAIL_FROM", "Postern <mfa@example.org>"),
+            ("POSTERN_SIGN_UP", "open"),
             ("POSTERN_PORTAL_FRONT", "walkthrough"),
             ("POSTERN_LIMITS_EMAILS_PER_HOUR", "1000000"),
         ]);

@@ -23,6 +23,11 @@ const BACKUP_DIR: &str = "before-upgrade";
 
 const STRICTER_RULES: &str = "Some of what was allowed no longer is: read \"What gets stricter\" in CHANGELOG.md.";
 
+const CLOSED_BY_DEFAULT: &str = "Sign-up is now closed, because sign_up is not set. Existing accounts keep working, \
+    but asking a quorum for a code now needs one. \
+    To open the portal as before, set sign_up = \"open\". That also restores the defaults of features.walkthrough, \
+    features.vault, features.quorum, features.clients, accounts.allow_address_change and accounts.allow_deletion.";
+
 /// A finished upgrade.
 pub struct UpgradeReport {
     /// `None` if an interrupted run has made the backup.
@@ -54,9 +59,18 @@ pub(crate) async fn run(portal: &dyn Portal, config: &Config, prints_json: bool)
         outln!("The store needs no upgrade.");
     }
     if is_upgraded && !prints_json {
-        outln!("{STRICTER_RULES}");
+        outln!("{}", advice(config));
     }
     Ok(())
+}
+
+/// Returns what gets stricter for this portal.
+fn advice(config: &Config) -> String {
+    if config.is_closed_by_default() {
+        format!("{CLOSED_BY_DEFAULT} {STRICTER_RULES}")
+    } else {
+        STRICTER_RULES.to_owned()
+    }
 }
 
 /// The portal would do this when it starts, but commands that run before then need the indexes too.
@@ -98,6 +112,6 @@ pub async fn upgrade_store(config: &Config, store: &dyn Store, now: Timestamp) -
     postern_store::check_no_instances(store).await.context("the upgrade is unfinished")?;
     upgrade.finish().await.context("the upgrade is unfinished")?;
 
-    tracing::info!(version = STORE_VERSION, advice = STRICTER_RULES, "the store was upgraded");
+    tracing::warn!(version = STORE_VERSION, advice = advice(config), "the store was upgraded");
     Ok(Some(UpgradeReport { backup }))
 }

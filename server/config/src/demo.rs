@@ -105,7 +105,7 @@ pub(super) fn parse_public_origin(text: &str) -> Result<PublicOrigin, String> {
 }
 
 /// Returns whether only this machine can reach Postern. A proxy may bring in anybody, and need not say so in a header.
-fn is_local(origin: &PublicOrigin, reader: &Reader) -> bool {
+pub(super) fn is_local(origin: &PublicOrigin, reader: &Reader) -> bool {
     let listens_on_loopback = listen_address(reader).is_some_and(|address| address.ip().to_canonical().is_loopback());
     origin.is_loopback() && listens_on_loopback && trusted_proxies(reader).is_none()
 }

@@ -39,6 +39,7 @@ use postern_identity::settings;
 
 use postern_core::model::Secret;
 use postern_core::port::Entropy;
+use postern_core::rules::sign_up::SignUp;
 use postern_core::seal::{MasterBytes, PasswordHash};
 pub use postern_identity::settings::{ConfigErrors, Secrecy, Setting};
 use postern_identity::settings::{RawValues, Settings, Source, computed, list, optional, setting};
@@ -230,6 +231,20 @@ impl Config {
         Declarations { gate: self.gate.clone(), applications: self.apps.applications.clone() }
     }
 
+    /// Returns the settings of the portal with their computed fields, except for the expected store.
+    pub fn portal_settings(&self) -> Settings {
+        Settings {
+            is_demo: self.is_demo(),
+            is_store_shared: self.store().is_shared(),
+            origin: self.public_origin.as_str().to_owned(),
+            listen_address: self.address,
+            terminates_tls: self.tls.is_some(),
+            has_trusted_proxies: !self.trusted_proxies.is_empty(),
+            branding: self.branding.clone(),
+            ..self.settings.clone()
+        }
+    }
+
     /// Merges, parses and validates the configuration.
     ///
     /// # Errors
@@ -293,6 +308,12 @@ impl Config {
 
     pub fn is_demo(&self) -> bool {
         matches!(self.mail, Mail::Demo)
+    }
+
+    /// Returns whether sign-up is closed only because `sign_up` is not set. Up to 0.3.0, that left it open.
+    pub fn is_closed_by_default(&self) -> bool {
+        let is_default = self.raw.get("sign_up").is_none_or(|(_, source)| *source == Source::Default);
+        is_default && self.settings.sign_up == SignUp::Closed
     }
 
     pub fn certificate_files(&self) -> Option<&CertificateFiles> {

@@ -110,6 +110,11 @@ pub(super) fn merge(sources: &ConfigSources, settings: &'static [Setting]) -> (R
         let origin = format!("http://localhost:{}", address.port());
         reader.values.insert("public_origin", (origin.into(), Source::Default));
     }
+
+    let is_local = origin::public_origin(&reader).is_some_and(|origin| demo::is_local(&origin, &reader));
+    if is_local || reader.is_demo_command {
+        postern_identity::settings::open_sign_up_by_default(&mut reader);
+    }
     (reader, config_file)
 }
 

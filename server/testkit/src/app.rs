@@ -49,7 +49,7 @@ impl Backend {
 /// Runs each test with each store. The test gets the [`Backend`] as its argument.
 ///
 /// The store suite shows that the stores behave alike, so the Redis copies are in a module `slow_redis`, which only
-/// `make test-all` runs. Tests that depend on the store, such as races, begin with `mod redis;` to run in `make test`.
+/// `make test-extended` runs. Tests that depend on the store, such as races, begin with `mod redis;` to run in `make test`.
 #[macro_export]
 macro_rules! on_each_store {
     (mod $redis:ident; $(async fn $name:ident($backend:ident: Backend) $body:block)*) => {
@@ -159,6 +159,7 @@ impl TestApp {
             ("POSTERN_MAIL_FROM".to_owned(), "Postern <mfa@example.org>".to_owned()),
             ("POSTERN_REDIS_URL".to_owned(), backend.redis_url()),
             ("POSTERN_ACCOUNTS_DOMAINS".to_owned(), "example.org".to_owned()),
+            ("POSTERN_SIGN_UP".to_owned(), "open".to_owned()),
             ("POSTERN_PORTAL_FRONT".to_owned(), "walkthrough".to_owned()),
         ];
         for (name, value) in settings {

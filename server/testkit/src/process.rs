@@ -166,6 +166,7 @@ impl Process {
     /// need a token for that, so this makes it a real portal, whose mail server is unreachable.
     pub fn trust_test_as_proxy(&mut self) {
         self.set("POSTERN_TRUSTED_PROXIES", "127.0.0.1");
+        self.set("POSTERN_SIGN_UP", "open");
         self.set("POSTERN_SMTP_URL", "smtp://127.0.0.1:1");
         self.set("POSTERN_MAIL_FROM", "mfa@example.org");
     }

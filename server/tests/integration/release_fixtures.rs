@@ -136,6 +136,7 @@ impl Portal {
         let process = Process::new(&[
             ("POSTERN_MASTER_KEY", master_key),
             ("POSTERN_PUBLIC_ORIGIN", ORIGIN),
+            ("POSTERN_SIGN_UP", "open"),
             ("POSTERN_SMTP_URL", &mail.url()),
             ("POSTERN_MAIL_FROM", "Postern <mfa@example.org>"),
             ("POSTERN_LIMITS_EMAILS_PER_NETWORK", "1000"),

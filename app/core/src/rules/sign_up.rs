@@ -5,10 +5,9 @@ use serde::{Deserialize, Serialize};
 use crate::model::{AddressError, EmailAddress};
 
 /// The sign-up policy (setting `sign_up`).
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SignUp {
     /// Anyone with a verified email address.
-    #[default]
     Open,
     /// Only people with an invitation.
     Closed,

@@ -2,6 +2,7 @@
 
 use postern_core::rules::features::{Availability, Features};
 
+use super::error::Source;
 use super::parse::{self, one_of};
 use super::schema::{Field, Reader, optional};
 use crate::settings;
@@ -39,6 +40,13 @@ fn availability(name: &'static str) -> Field<Availability> {
         .validate(|value, reader| value.or(Some(if is_sign_up_open(reader) { Everyone } else { Accounts })))
 }
 
+/// Opens sign-up, and the features with it, unless the operator has set `sign_up`.
+pub fn open_sign_up_by_default(reader: &mut Reader) {
+    if !reader.is_set("sign_up") {
+        reader.values.insert("sign_up", ("open".to_owned().into(), Source::Default));
+    }
+}
+
 fn is_sign_up_open(reader: &Reader) -> bool {
-    reader.text("sign_up").is_none_or(|text| text == "open")
+    reader.text("sign_up") == Some("open")
 }

@@ -16,6 +16,7 @@ use postern_core::rules::session_timeouts::SessionTimeouts;
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
 
 pub use error::{ConfigErrors, ParseResult, Source, expected};
+pub use features::open_sign_up_by_default;
 pub use schema::{Field, RawValues, Reader, Secrecy, Setting, VARIABLE_PREFIX, computed, list, optional, setting};
 pub use session::max_lifetime as max_session_lifetime;
 
@@ -33,8 +34,9 @@ crate::settings! {
         pub listen_address: SocketAddr = computed(|_| SocketAddr::from(([127, 0, 0, 1], 3000))),
         /// Whether the server listens for HTTPS, without a reverse proxy in front of it.
         pub terminates_tls: bool = computed(|_| false),
-        /// Whether `trusted_proxies` has an entry. Without one, the gate answers nobody.
-        pub has_trusted_proxies: bool = computed(|_| false),
+        /// Whether `trusted_proxies` has an entry. Without one, the gate answers nobody. Only the server knows this, so
+        /// the default causes no warning.
+        pub has_trusted_proxies: bool = computed(|_| true),
         /// Whether emails go to the demo outbox instead of a mail server.
         pub is_demo: bool = computed(|_| false),
         /// Whether the store is Redis, where a failover can leave an instance with an outdated primary.
@@ -50,8 +52,8 @@ crate::settings! {
         /// Support contact, shown verbatim to users who need help.
         pub support: Option<String> = optional("support.contact", parse::line),
         /// Who can create an account: `open`, `closed`, or a list of email addresses and domains. Others need
-        /// `postern accounts invite`.
-        pub sign_up: SignUp = setting("sign_up", "open", parse::sign_up).allow_array(),
+        /// `postern accounts invite`. A demo, or a portal that only this machine can reach, defaults to `open`.
+        pub sign_up: SignUp = setting("sign_up", "closed", parse::sign_up).allow_array(),
         pub features: Features = features::section(),
         /// Your organisation's email domains, besides those in `sign_up`. People there get a user name from their
         /// address. Others get a random one, unless an administrator chooses it.
@@ -86,7 +88,10 @@ crate::settings! {
 }
 
 impl Default for Settings {
+    /// Returns the defaults of a portal that only this machine can reach.
     fn default() -> Self {
-        Self::section().default_value()
+        let mut reader = Reader::default();
+        open_sign_up_by_default(&mut reader);
+        Self::section().read(&mut reader).expect("defaults are valid")
     }
 }

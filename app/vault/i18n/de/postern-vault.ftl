@@ -9,6 +9,8 @@ duration-seconds-short = { $count } s
 ## Vault
 
 vault-title = Tresor
+vault-needs-account = Melden Sie sich an, um einen Tresor zu erstellen.
+    .text = Einen vorhandenen Tresor können Sie ohne Konto öffnen.
 vault-heading = Ihr Tresor
 vault-intro = Ihre Authenticator-Codes, in jedem Browser. Ihr Gerät verschlüsselt die Schlüssel, der Server kann sie nicht lesen.
 vault-unused = Dieses Portal löscht einen Tresor, den { $days } Tage lang niemand geöffnet hat. Mit jedem Öffnen beginnt die Frist neu.

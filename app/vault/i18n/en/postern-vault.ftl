@@ -9,6 +9,8 @@ duration-seconds-short = { $count } s
 ## Vault
 
 vault-title = Vault
+vault-needs-account = Sign in to create a vault.
+    .text = You can open an existing vault without an account.
 vault-heading = Your vault
 vault-intro = Your authenticator codes, in any browser. Their keys are encrypted on your device, so the server can’t read them.
 vault-unused = This portal deletes a vault that nobody has opened for { $days } days. Opening it resets that time.

@@ -9,6 +9,8 @@ duration-seconds-short = { $count } s
 ## Vault
 
 vault-title = Coffre
+vault-needs-account = Connectez-vous pour créer un coffre.
+    .text = Vous pouvez ouvrir un coffre existant sans compte.
 vault-heading = Votre coffre
 vault-intro = Vos codes d’authentification, dans tout navigateur. Leurs clés sont chiffrées sur votre appareil, et le serveur ne peut pas les lire.
 vault-unused = Ce portail supprime tout coffre qui n’a pas été ouvert depuis { $days } jours. Chaque ouverture relance ce délai.

@@ -18,7 +18,11 @@ use super::service::Vaults;
 const SCRIPTS: &[&str] = &["copy.js", "save.js", "vault/page/main.js"];
 
 pub(super) async fn load_page() -> UiResult {
-    Ok(Reply::page(t!("vault-title"), SCRIPTS, content(&site(), &expect_context())))
+    let (request, vaults) = context::<Vaults>()?;
+    let needs_account = vaults.backend.settings.features.vault.check(request.context.is_signed_in()).is_err();
+    let note = needs_account.then(|| view! { <Note note=NoteView::info(message!("vault-needs-account")) /> });
+
+    Ok(Reply::page(t!("vault-title"), SCRIPTS, (note, content(&site(), &vaults))))
 }
 
 /// Renders the vault page without session data, for the service worker's offline cache.

@@ -38,9 +38,8 @@ fn check_origin(origin: &PublicOrigin) -> Finding {
 fn check_public_access(config: &Config) -> Finding {
     let features = config.settings.features;
     let is_public = |availability| availability == Availability::Everyone;
-    let is_sign_up_open = matches!(config.settings.sign_up, SignUp::Open);
     let abilities = [
-        (is_sign_up_open, "create an account (sign_up)"),
+        (config.settings.sign_up == SignUp::Open, "create an account (sign_up)"),
         (is_public(features.walkthrough), "use the walkthrough (features.walkthrough)"),
         (is_public(features.vault), "create a vault (features.vault)"),
         (is_public(features.quorum), "create a quorum (features.quorum)"),
@@ -53,7 +52,7 @@ fn check_public_access(config: &Config) -> Finding {
         return Check::Strangers
             .finding(Good, "can create nothing, and only use vaults, quorum shares and API keys that they hold");
     }
-    Check::Strangers.finding(if is_sign_up_open { Good } else { Advice }, format!("can {}", abilities.join(", ")))
+    Check::Strangers.finding(Advice, format!("can {}", abilities.join(", ")))
 }
 
 fn check_master_keys(keys: &MasterKeys) -> Finding {

@@ -143,3 +143,23 @@ fn check_required_flags(args: &InitArgs, draft: &Draft) -> Result<()> {
     ensure!(missing.is_empty(), "missing {}; there is no terminal to ask on", missing.join(", "));
     Ok(())
 }
+
+#[cfg(test)]
+mod tests {
+    use super::CLOSED_DEFAULTS;
+
+    #[test]
+    fn templates_that_do_not_run_init_state_its_strict_values() {
+        for template in [
+            include_str!("../../../../deploy/compose/staging/compose.yaml"),
+            include_str!("../../../../deploy/kubernetes/settings.yaml"),
+            include_str!("../../../../deploy/terraform/app/service.tf"),
+        ] {
+            for (name, value) in CLOSED_DEFAULTS {
+                let variable = format!("POSTERN_{}", name.replace('.', "_").to_uppercase());
+                let line = template.lines().find(|line| line.trim_start().starts_with(&variable)).expect(&variable);
+                assert!(line.ends_with(&format!(" \"{value}\"")), "{line}");
+            }
+        }
+    }
+}

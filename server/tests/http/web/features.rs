@@ -9,7 +9,7 @@ use testkit::browser::Browser;
 use crate::quorum::pages::deal;
 use crate::vault::api::{TOTPS, with_user_hash};
 
-const PAGES: [&str; 7] = ["/totp", "/vault", "/quorum", "/quorum/split", "/quorum/ask", "/quorum/redeal", "/clients"];
+const PAGES: [&str; 6] = ["/totp", "/quorum", "/quorum/split", "/quorum/ask", "/quorum/redeal", "/clients"];
 
 #[tokio::test]
 async fn feature_that_is_off_has_no_routes_links_or_documentation() {
@@ -103,7 +103,8 @@ async fn creating_a_vault_needs_an_account_and_using_it_does_not() {
 
     let page = ada.open("/vault").await;
     page.page(200, "Your vault");
-    assert!(!page.body.contains("don’t need an account"));
+    assert!(!page.body.contains("don’t need an account") && !page.body.contains("Sign in to create"));
+    app.browser().get("/vault").await.page(200, "Sign in to create a vault");
 }
 
 #[tokio::test]

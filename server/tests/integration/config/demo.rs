@@ -1,8 +1,10 @@
 //! The configuration of `postern demo`.
 
 use postern_config::{Config, ConfigSources, MasterKeys};
+use postern_core::rules::features::Availability;
+use postern_core::rules::sign_up::SignUp;
 
-use super::{KEY, load_errors, variables};
+use super::{KEY, load, load_errors, variables};
 
 fn load_demo(sources: ConfigSources) -> Config {
     Config::load(&ConfigSources { demo_token: Some("token".to_owned().into()), ..sources }).expect("valid settings")
@@ -44,4 +46,27 @@ fn demo_ignores_the_servers_and_the_master_key_of_a_real_portal() {
 
     assert!(config.is_demo() && matches!(config.master_keys, MasterKeys::Generated));
     assert!(config.ldap.is_none() && config.backup.is_none() && config.settings.radius_address.is_none());
+}
+
+#[test]
+fn sign_up_defaults_to_open_only_in_a_demo_or_on_this_machine() {
+    let local = [
+        ("POSTERN_SMTP_URL", "smtp://127.0.0.1:1025"),
+        ("POSTERN_MAIL_FROM", "mfa@example.org"),
+        ("POSTERN_MASTER_KEY", KEY),
+    ];
+    assert_eq!(load(&local).expect("valid settings").settings.sign_up, SignUp::Open);
+
+    for exposure in [
+        ("POSTERN_ADDRESS", "0.0.0.0:3000"),
+        ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),
+        ("POSTERN_TRUSTED_PROXIES", "127.0.0.1"),
+    ] {
+        let settings = [&local[..], &[exposure]].concat();
+        let portal = load(&settings).expect("valid settings");
+        assert!(portal.is_closed_by_default() && !portal.settings.allow_deletion, "{exposure:?}");
+        assert_eq!(portal.settings.features.walkthrough, Availability::Accounts);
+
+        assert_eq!(load_demo(variables(&settings)).settings.sign_up, SignUp::Open, "{exposure:?}");
+    }
 }

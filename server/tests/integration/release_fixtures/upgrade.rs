@@ -90,3 +90,18 @@ async fn slow_redis_is_upgraded_only_by_the_command_and_without_instances() {
     assert_eq!(portal.run_json(&["upgrade"])["upgraded"], true);
     verify(portal, &folder, Source::Store).await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn upgrade_names_the_setting_that_opens_a_portal_which_relied_on_open_sign_up() {
+    for (sign_up, is_named) in [("", true), ("closed", false)] {
+        let mut portal = Portal::with_store_of(&fixture("0.3.0")).await;
+        portal.process.set("POSTERN_TRUSTED_PROXIES", "127.0.0.1");
+        portal.process.set("POSTERN_SIGN_UP", sign_up);
+
+        let output = portal.process.command(&["upgrade"]).output().expect("the binary is built");
+
+        let message = String::from_utf8_lossy(&output.stdout);
+        assert!(message.starts_with("Upgraded."), "{output:?}");
+        assert_eq!(message.contains("set sign_up = \"open\""), is_named, "{message}");
+    }
+}
