@@ -5,8 +5,8 @@ local postern = "http://127.0.0.1:3000/api/v1/forward-auth"
 
 -- Request headers to send to Postern.
 local asked = {
-  "accept", "accept-language", "authorization", "cookie", "referer", "sec-fetch-mode", "sec-fetch-site",
-  "sec-websocket-key", "x-requested-with",
+  "accept", "accept-language", "authorization", "cookie", "origin", "referer", "sec-fetch-mode",
+  "sec-fetch-site", "sec-websocket-key", "x-requested-with",
 }
 -- Response headers to forward to the application.
 local told = {

@@ -65,6 +65,8 @@ fn reason(request: &RefusalView) -> Option<String> {
         ("factor_too_old", _) => t!("console-app-reason", "fresh"),
         ("no_rule", _) => t!("console-app-reason", "no-rule"),
         ("ambiguous_path", _) => t!("console-app-reason", "ambiguous-path"),
+        ("cookie_not_exchanged", _) => t!("console-app-reason", "cookie-not-exchanged"),
+        ("cookie_of_other_host", _) => t!("console-app-reason", "cookie-of-other-host"),
         ("disabled", _) => t!("console-person-refused", "disabled"),
         ("no_authenticator", _) => t!("console-needs-authenticator"),
         ("locked", _) => t!("console-radius-reason", "locked"),

@@ -19,6 +19,7 @@ use postern_web::ui::{ApplicationRequest, Destination, ReturnAddress, Site};
 
 use super::error::{AppPasswordRefusal, GateRefusal, PassState, UseCaseError};
 use super::page;
+use super::prefetch::START_PATH;
 use super::problems::{self, AppPasswordRateLimit, GateRoute};
 use super::service::{Gate, GateRequest, Identity, RefusedUser};
 use super::tokens::{CODE_PATH, HOST_COOKIE, SHARED_COOKIE, nonce_cookie, without_pass};
@@ -51,6 +52,8 @@ pub struct ForwardAuth {
 enum Denial {
     /// The proxy's subrequest is untrusted or malformed. Contains the error message.
     Proxy(&'static str),
+    /// The request begins a [prefetch](super::prefetch) of the gate cookie.
+    Prefetch(Target),
     /// The request redeems a one-time code for the gate cookie.
     CodeExchange(Target),
     Browser(Box<BrowserDenial>),
@@ -103,7 +106,9 @@ impl ProxyFamily {
             Self::Forwarded => StatusCode::FOUND,
             Self::Original => StatusCode::UNAUTHORIZED,
         };
-        let mut response = (status, [(header::LOCATION, location)]).into_response();
+        // The portal's page may follow the redirect as part of a prefetch.
+        let policy = [("cross-origin-resource-policy", "same-site")];
+        let mut response = (status, policy, [(header::LOCATION, location)]).into_response();
         response.headers_mut().extend(cookie.map(|cookie| (header::SET_COOKIE, cookie)));
         response
     }
@@ -185,6 +190,9 @@ impl ForwardAuth {
             self.proxies.report_malformed(uri.path());
             return Err(Denial::Proxy("The reported request can't be read."));
         };
+        if method.is_get() && target.path().starts_with(START_PATH) {
+            return Err(Denial::Prefetch(target));
+        }
         if method.is_get() && target.path().starts_with(CODE_PATH) {
             return Err(Denial::CodeExchange(target));
         }
@@ -203,6 +211,10 @@ impl ForwardAuth {
             None => match self.gate.check(request).await {
                 Ok(identity) => Ok(identity),
                 Err(UseCaseError::Refused(refusal)) => {
+                    if !is_navigation(headers) {
+                        Box::pin(self.gate.record_missing_cookie(request, refusal.pass_state(), headers)).await;
+                    }
+
                     let has_session = refusal.pass_state() == PassState::Valid;
                     let user = if has_session { self.gate.find_refused_user(request).await } else { None };
                     Err(Denial::Browser(Box::new(BrowserDenial { target, method, refusal, user })))
@@ -216,6 +228,7 @@ impl ForwardAuth {
         match denial {
             Denial::Proxy(detail) => Err(forbidden(detail)),
             Denial::Internal(error) => Err(error.to_problem()),
+            Denial::Prefetch(target) => self.start_prefetch(family, target, headers),
             Denial::CodeExchange(target) => self.exchange_code(family, target, headers).await,
             Denial::AppPassword(target, refusal) => Ok(deny_app_password(family, target, *refusal)),
             Denial::Browser(denial) => {
@@ -299,17 +312,36 @@ impl ForwardAuth {
         if may_have_password { with_basic_challenge(response, target) } else { response }
     }
 
+    /// Sets the nonce cookie, and redirects to the portal for a one-time code.
+    fn start_prefetch(&self, family: ProxyFamily, target: &Target, headers: &HeaderMap) -> ApiResult<Response> {
+        if headers.get("sec-fetch-site").is_none_or(|site| site != "same-site") {
+            return Err(forbidden("Only a portal on the same site can fetch the gate cookie in the background."));
+        }
+
+        let nonce = self.gate.tokens.nonce(headers);
+        let Some(path) = self.gate.prefetch_code_path(target, &nonce)? else {
+            return Err(forbidden("The ticket is not for this host."));
+        };
+        Ok(family.redirect(format!("{}{path}", self.site.origin()), nonce_cookie(nonce)))
+    }
+
     /// Exchanges a one-time code for the gate cookie. Redirects to the application's root if the code is invalid.
     async fn exchange_code(&self, family: ProxyFamily, target: &Target, headers: &HeaderMap) -> ApiResult<Response> {
         let code = target.path().strip_prefix(CODE_PATH).unwrap_or_default();
-        Ok(match self.gate.tokens.redeem_code(code).await? {
-            Some(grant) if grant.is_at(target.host()) => {
-                // Tabs that open at once overwrite each other's nonce. Those that lose still keep their URL.
-                let cookie = if grant.is_for(headers) { grant.pass.header() } else { None };
-                family.redirect(grant.return_to, cookie)
+        let Some(grant) = self.gate.tokens.redeem_code(code).await?.filter(|grant| grant.is_at(target)) else {
+            return Ok(family.redirect(target.clone().with_path("/").to_string(), None));
+        };
+
+        match (grant.is_prefetch, grant.is_for(headers)) {
+            (false, true) => Ok(family.redirect(grant.return_to, grant.pass.header())),
+            // Tabs that open at once overwrite each other's nonce. Those that lose still keep their URL.
+            (false, false) => Ok(family.redirect(grant.return_to, None)),
+            (true, true) => {
+                let icon = format!("{}{}", self.site.origin(), self.site.assets.icon);
+                Ok(family.redirect(icon, grant.pass.header()))
             }
-            _ => family.redirect(target.clone().with_path("/").to_string(), None),
-        })
+            (true, false) => Err(forbidden("The code is not for this browser.")),
+        }
     }
 }
 

@@ -6,7 +6,9 @@ mod app_password_page;
 mod app_passwords;
 mod error;
 mod level_prompt;
+mod missing_cookie;
 mod page;
+mod prefetch;
 mod problems;
 mod service;
 mod tables;
@@ -27,5 +29,5 @@ use postern_web::ui::Routes;
 
 /// Returns the pages. The server mounts [`api::routes`] separately, because they depend on its proxies.
 pub fn routes(gate: Gate) -> Routes {
-    page::routes().merge(app_password_page::routes()).provide(gate)
+    page::routes().merge(prefetch::routes()).merge(app_password_page::routes()).provide(gate)
 }

@@ -23,7 +23,7 @@ use postern_web::ui::{
 use super::error::{GateRefusal, PassState, UseCaseError};
 use super::level_prompt::claim_level_prompt;
 use super::service::{Gate, RefusedUser};
-use super::tokens::{PassCookie, SHARED_COOKIE};
+use super::tokens::{Grant, PassCookie, SHARED_COOKIE};
 
 const PAGE: Page = Page::GATE;
 
@@ -87,17 +87,26 @@ async fn load_page() -> UiResult {
         return Ok(Reply::redirect(Page::UPCOMING_LEVEL));
     }
 
-    let (href, cookie) = match pass {
+    // This is a page, because CSP `form-action` blocks cross-origin redirects after a form submission.
+    let text = t!("gate-opens", host = &name);
+    let notice = Notice::new(t!("gate-opening"), text, t!("gate-open", host = &name), return_to.to_string());
+    match pass {
         Some(pass) if !gate.can_set_cookie(pass.domain.as_deref()) => {
-            let url = gate.tokens.issue_code(state.session.user, &return_to, pass, nonce.unwrap_or_default()).await?;
-            let Some(url) = url else { return Ok(too_many_codes(&site, &return_to)) };
-            (url, None)
+            let images = gate.prefetch_urls(state.session.handle, &return_to, pass.domain.clone())?;
+            let follow = Follow::AfterPrefetch { images, target: return_to.to_string() };
+
+            let nonce = nonce.unwrap_or_default();
+            let grant = Grant { nonce, pass, return_to: return_to.to_string(), is_prefetch: false };
+            Ok(match gate.tokens.issue_code(state.session.user, &return_to, &grant).await? {
+                Some(href) => Notice { href, follow, ..notice }.reply(&site),
+                None => too_many_codes(&site, &return_to),
+            })
         }
-        pass => (return_to.to_string(), pass.and_then(PassCookie::header)),
-    };
-    // Use a refresh page, because CSP `form-action` blocks cross-origin redirects after a form submission.
-    let notice = Notice::new(t!("gate-opening"), t!("gate-opens", host = &name), t!("gate-open", host = &name), href);
-    Ok(Notice { follow: Follow::Automatically, ..notice }.reply(&site).cookie(cookie))
+        pass => {
+            let cookie = pass.and_then(PassCookie::header);
+            Ok(Notice { follow: Follow::Automatically, ..notice }.reply(&site).cookie(cookie))
+        }
+    }
 }
 
 /// Renders the page for a return address that is missing or cannot be decrypted.

@@ -5,7 +5,7 @@ use postern_core::model::UserId;
 use postern_core::port::Key;
 use postern_core::seal::LookupKey;
 
-use super::tokens::{Grant, Pass, Scope, Ticket};
+use super::tokens::{Grant, Pass, PrefetchTicket, Scope, Ticket};
 
 const GATE: &str = "gate";
 
@@ -14,9 +14,9 @@ pub(super) fn code(lookup: &LookupKey, code: &str) -> RecordKey<Grant> {
     RecordKey::new(lookup.name("gate code", code), "gate-code", 6 * KIB)
 }
 
-/// Counts the one-time codes of an account.
-pub(super) fn issued_codes(account: UserId) -> Key {
-    Key::new(account, "gate-codes")
+/// Counts the one-time codes of an account. Prefetches count separately, so that they never cause an error page.
+pub(super) fn issued_codes(account: UserId, is_prefetch: bool) -> Key {
+    Key::new(account, if is_prefetch { "gate-prefetches" } else { "gate-codes" })
 }
 
 /// The associated data of a gate cookie.
@@ -43,4 +43,9 @@ pub(super) fn level_prompts(account: UserId) -> Key {
 /// The associated data of a ticket.
 pub(super) fn ticket() -> RecordKey<Ticket> {
     RecordKey::new(GATE, "gate-return", 5 * KIB)
+}
+
+/// The associated data of a prefetch ticket.
+pub(super) fn prefetch_ticket() -> RecordKey<PrefetchTicket> {
+    RecordKey::new(GATE, "gate-prefetch", KIB)
 }

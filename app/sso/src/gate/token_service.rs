@@ -19,7 +19,7 @@ use serde::de::DeserializeOwned;
 
 use super::error::PassState;
 use super::tables;
-use super::tokens::{CODE_PATH, Grant, NONCE_COOKIE, Pass, PassCookie, Scope, Ticket};
+use super::tokens::{CODE_PATH, Grant, NONCE_COOKIE, Pass, PassCookie, PrefetchTicket, Scope, Ticket};
 
 const CODE_TTL: Duration = Duration::from_mins(2);
 
@@ -77,6 +77,14 @@ impl Tokens {
         self.decrypt(&tables::ticket(), text).ok()
     }
 
+    pub(crate) fn issue_prefetch_ticket(&self, ticket: &PrefetchTicket) -> Result<String, InternalError> {
+        self.encrypt(&tables::prefetch_ticket(), ticket)
+    }
+
+    pub(crate) fn read_prefetch_ticket(&self, text: &str) -> Option<PrefetchTicket> {
+        self.decrypt(&tables::prefetch_ticket(), text).ok()
+    }
+
     /// Returns the nonce from the request's cookie, or generates a new one.
     pub fn nonce(&self, headers: &HeaderMap) -> String {
         let is_valid = |value: &&str| BASE64URL_NOPAD.decode(value.as_bytes()).is_ok_and(|bytes| bytes.len() == 16);
@@ -91,22 +99,19 @@ impl Tokens {
         &self,
         account: UserId,
         target: &Target,
-        pass: PassCookie,
-        nonce: String,
+        grant: &Grant,
     ) -> Result<Option<String>, InternalError> {
         let now = self.backend.now();
-        if let Count::Over(_) =
-            self.backend.store.count(&tables::issued_codes(account), &CODES_PER_ACCOUNT, now).await?
-        {
+        let counter = tables::issued_codes(account, grant.is_prefetch);
+        if let Count::Over(_) = self.backend.store.count(&counter, &CODES_PER_ACCOUNT, now).await? {
             return Ok(None);
         }
 
         let code = self.random();
         let key = tables::code(&self.backend.lookup, &code);
-        let grant = Grant { nonce, pass, return_to: target.to_string() };
         // If a crash loses the code, the browser fetches another.
-        self.backend.records.put_deferred(&key, &grant, now + CODE_TTL, now).await?;
-        Ok(Some(target.clone().with_path(&format!("{CODE_PATH}{code}")).with_https().to_string()))
+        self.backend.records.put_deferred(&key, grant, now + CODE_TTL, now).await?;
+        Ok(Some(target.https_root().with_path(&format!("{CODE_PATH}{code}")).to_string()))
     }
 
     /// Consumes a code. Only a browser that passes [`Grant::is_for`] may receive the cookie.

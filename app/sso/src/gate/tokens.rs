@@ -4,6 +4,7 @@
 //! - A *ticket* carries the return address to the portal, encrypted, so that anonymous requests cause no writes. It
 //!   grants nothing, so it does not expire.
 //! - A one-time *code* is exchanged for the pass at the application's host, for which the portal cannot set cookies.
+//! - A *prefetch ticket* lets one session fetch a code for one host in the background: see [`super::prefetch`].
 
 use std::time::Duration;
 
@@ -105,18 +106,32 @@ pub struct Ticket {
     pub pass: PassState,
 }
 
+#[derive(Serialize, Deserialize)]
+pub struct PrefetchTicket {
+    pub session: SessionHandle,
+    /// The root URL of the host that gets the cookie.
+    pub url: String,
+    /// The domain that shares the cookie, or `None` if it belongs to the host.
+    pub domain: Option<String>,
+    /// Set by the gate, once the browser has been at the host.
+    pub nonce: Option<String>,
+}
+
 /// The stored data for which a one-time code is exchanged.
 #[derive(Serialize, Deserialize)]
 pub struct Grant {
     pub nonce: String,
     pub pass: PassCookie,
     pub return_to: String,
+    /// Whether the browser redeems the code in the background, and so is not sent on to `return_to`.
+    #[serde(default)]
+    pub is_prefetch: bool,
 }
 
 impl Grant {
-    /// Returns whether the code was issued for this host.
-    pub fn is_at(&self, host: &str) -> bool {
-        self.return_to.parse::<Target>().is_ok_and(|url| url.host() == host)
+    /// Returns whether the code was sent to the host and port at which it is redeemed.
+    pub fn is_at(&self, target: &Target) -> bool {
+        self.return_to.parse::<Target>().is_ok_and(|url| url.https_root() == target.https_root())
     }
 
     /// Returns whether the code was issued for the browser that sent these headers.

@@ -33,6 +33,12 @@ pub enum Follow {
     },
     /// The page redirects to the link. Only for pages on the portal's host, because it loads a script.
     Automatically,
+    /// The page loads `images`, which set cookies. It redirects to `target` if the first one loads, and otherwise or
+    /// without scripts to the link. Only for the portal's host too.
+    AfterPrefetch {
+        images: Vec<String>,
+        target: String,
+    },
     /// The page posts these fields to the link, or without scripts offers a button. Only for the portal's host too.
     ByPost(Vec<(&'static str, String)>),
 }
@@ -63,9 +69,10 @@ impl Notice {
     /// Renders the page, with a content security policy that allows only its inline style (CSP Level 3 §2.3.1).
     pub fn reply(&self, site: &Site) -> Reply {
         // `form-action` would also apply to the redirects with which an application answers the form.
-        let (script, form_action) = match self.follow {
+        let (script, directives) = match self.follow {
             Follow::SameTab | Follow::NewTab | Follow::Never { .. } => (None, " form-action 'none';"),
             Follow::Automatically => (Some(FRAGMENT_SCRIPT), " form-action 'none';"),
+            Follow::AfterPrefetch { .. } => (Some("prefetch.js"), " img-src https:; form-action 'none';"),
             Follow::ByPost(_) => (Some("form-post.js"), ""),
         };
         let script = script.and_then(|name| site.assets.script(name)).map(|script| script.path.as_str());
@@ -76,7 +83,7 @@ impl Notice {
         let hash = BASE64.encode(&Sha256::digest(style));
         let scripts = if script.is_some() { " script-src 'self';" } else { "" };
         let policy = format!(
-            "default-src 'none';{scripts} style-src 'sha256-{hash}';{form_action} frame-ancestors 'none'; base-uri 'none'"
+            "default-src 'none';{scripts} style-src 'sha256-{hash}';{directives} frame-ancestors 'none'; base-uri 'none'"
         );
         Reply::html(html).header(header::CONTENT_SECURITY_POLICY, policy)
     }

@@ -71,6 +71,7 @@ crate::pages! {
     ADMIN_API_TOKENS = "/admin/api-tokens";
     /// Redirects to an application protected by forward auth.
     GATE = "/gate";
+    GATE_CODE = "/gate/code";
     /// Continues an authorization request of OpenID Connect.
     AUTHORIZATION = "/oidc/continue";
     /// The demo's sample company.

@@ -70,10 +70,17 @@ impl Target {
         Self { path_and_query: path_and_query.to_owned(), ..self }
     }
 
-    /// Upgrades the scheme to HTTPS, keeping any explicit port.
+    /// Replaces the host with one in lower case, and keeps the port.
     #[must_use]
-    pub fn with_https(self) -> Self {
-        Self { is_https: true, ..self }
+    pub fn with_host(self, host: &str) -> Self {
+        Self { host: host.to_owned(), ..self }
+    }
+
+    /// Returns the root of the host over HTTPS, keeping any explicit port.
+    #[must_use]
+    pub fn https_root(&self) -> Self {
+        let port = self.port.filter(|port| *port != 443);
+        Self { is_https: true, host: self.host.clone(), port, path_and_query: "/".to_owned() }
     }
 
     /// Drops the query, and then the path, as needed to fit them within `max_len` bytes.
@@ -187,13 +194,13 @@ mod tests {
     }
 
     #[test]
-    fn upgrade_to_https_keeps_the_port() {
+    fn https_root_keeps_the_port() {
         for (text, address) in [
-            ("http://app.example.org/a?b", "https://app.example.org/a?b"),
+            ("http://app.example.org/a?b", "https://app.example.org/"),
             ("http://app.example.org:81/", "https://app.example.org:81/"),
             ("https://app.example.org/", "https://app.example.org/"),
         ] {
-            assert_eq!(text.parse::<Target>().map(|target| target.with_https().to_string()).as_deref(), Ok(address));
+            assert_eq!(text.parse::<Target>().map(|target| target.https_root().to_string()).as_deref(), Ok(address));
         }
     }
 

@@ -1,8 +1,9 @@
 //! The exchange of a one-time code for the gate cookie, where the portal cannot set that itself.
 
 use postern_testing::Authenticator;
-use testkit::account::{ADA, signed_in};
-use testkit::app::Backend;
+use testkit::account::{ADA, GRACE, signed_in};
+use testkit::app::{Backend, TestApp};
+use testkit::browser::TestResponse;
 use testkit::on_each_store;
 
 use crate::sign_in::step_up::add_key;
@@ -50,7 +51,9 @@ on_each_store! {
             let expired = code().await;
             app.advance(121);
             let wrong_host = code().await.replace("intranet.example.org", "wiki.example.org");
+            let wrong_port = code().await.replace("intranet.example.org", "intranet.example.org:8443");
             for (code, cookie, next) in [
+                (wrong_port, start, "https://intranet.example.org:8443/"),
                 (first, start, start_page),
                 (expired, start, start_page),
                 (code().await, "other=1", address),
@@ -66,8 +69,49 @@ on_each_store! {
             let page = browser.open(portal_url.strip_prefix("https://door.example.org").expect("the portal")).await;
             let code = page.attribute("main a", "href").expect("a link");
             assert!(code.starts_with("https://intranet.example.org:81/postern-gate/pass/"), "{code}");
+            assert!(check_auth(&code, start).await.1.starts_with("__Host-postern-gate="));
         }
     }
+}
+
+/// Sends a request of an image on the portal's page to the gate. `site` is its `Sec-Fetch-Site`.
+async fn load_image(app: &TestApp, url: &str, site: &str, set_cookie: &str) -> TestResponse {
+    let cookie = set_cookie.split(';').next().expect("a cookie");
+    let request = auth_request(app, &app.browser(), ProxyFamily::Forwarded, "GET", url);
+    send(request.header("sec-fetch-site", site).header("cookie", cookie)).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn prefetch_is_bound_to_its_host_its_session_and_the_nonce_of_the_host() {
+    let (app, _rules) = open(Backend::Embedded, &NO_SHARING).await;
+    let mut ada = signed_in(&app, ADA).await;
+    let mut grace = signed_in(&app, GRACE).await;
+    let page = ada.open(&portal_path(&navigate(&app, &ada, WIKI).await)).await;
+    let image = page.attribute("main a", "data-images").expect("an image");
+
+    assert_eq!(load_image(&app, &image, "cross-site", "").await.status, 403);
+    for other in ["intranet.example.org", "wiki.example.org:8443"] {
+        assert_eq!(load_image(&app, &image.replace("wiki.example.org", other), "same-site", "").await.status, 403);
+    }
+    let ticket = image.rsplit('/').next().expect("a ticket");
+    assert_eq!(ada.get(&format!("/gate/code?ticket={ticket}")).await.status, 403, "it has no nonce yet");
+
+    let started = load_image(&app, &image, "same-site", "").await;
+    let nonce = &started.cookies()[0];
+    let path = started.location().expect("the portal").replace("https://door.example.org", "");
+    assert_eq!(grace.get(&path).await.status, 403);
+    let anonymous = app.browser().get(&path).await;
+    assert!(anonymous.cookies().is_empty() && !anonymous.location().is_some_and(|url| url.starts_with(WIKI)));
+
+    let code = ada.get(&path).await.location().expect("a code");
+    let without_nonce = load_image(&app, &code, "same-site", "").await;
+    assert!(without_nonce.status == 403 && without_nonce.cookies().is_empty());
+
+    let code = ada.get(&path).await.location().expect("a code");
+    let redeemed = load_image(&app, &code, "same-site", nonce).await;
+    assert!(redeemed.location().is_some_and(|url| url.starts_with("https://door.example.org/assets/favicon.")));
+    assert_allowed(&load_image(&app, WIKI, "same-site", &redeemed.cookies()[0]).await, ADA, "1");
+    assert!(load_image(&app, &code, "same-site", nonce).await.cookies().is_empty(), "it works once");
 }
 
 #[tokio::test(flavor = "multi_thread")]

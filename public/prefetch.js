@@ -1,0 +1,35 @@
+// @ts-check
+/**
+ * Fetches the gate cookie for each host of an application, and then opens the application. The redirects behind the
+ * images are described in `app/sso/src/gate/prefetch.rs`.
+ */
+
+/** How long an unreachable host may delay the application, in milliseconds. */
+const TIMEOUT = 5000;
+
+/**
+ * Resolves to whether the image loads in time.
+ * @param {string} url
+ * @returns {Promise<boolean>}
+ */
+function load(url) {
+  return new Promise((resolve) => {
+    const image = new Image();
+    image.onload = () => resolve(true);
+    image.onerror = () => resolve(false);
+    image.src = url;
+    setTimeout(() => resolve(false), TIMEOUT);
+  });
+}
+
+const link = document.querySelector("a[data-images]");
+
+if (link instanceof HTMLAnchorElement) {
+  const { images = "", target = "" } = link.dataset;
+  // Browsers keep the fragment of the application's URL across redirects, but not across this page.
+  link.hash = location.hash;
+
+  void Promise.all(images.split(" ").map(load)).then(([hasCookie]) => location.replace(hasCookie ? target + location.hash : link.href));
+}
+
+export {};
