@@ -18,6 +18,7 @@ use postern_identity::email::{self, Envelope};
 use postern_identity::users::{address_of, checked_name};
 
 use super::error::{ClientRefusal, Result};
+use super::ownership::Requester;
 use super::secrets::verifier;
 use super::service::{Clients, revoke_other_secrets};
 use super::tables;
@@ -53,7 +54,8 @@ impl Clients {
     ///
     /// `NotAnAddress`, or `SendTooSoon` and `TooManySends` for the rate limits of emails.
     pub async fn request_key(&self, network: Network, address: &str, session: Option<&Session>) -> Result<()> {
-        let to: EmailAddress = address.parse().map_err(Refusal::from)?;
+        let typed: EmailAddress = address.parse().map_err(Refusal::from)?;
+        let to = self.repository.stored_spelling(&typed, self.backend.now()).await?.unwrap_or(typed);
         let client = self.create_key(network, &to).await?;
 
         let requested_by = session.map(|session| session.handle);
@@ -81,7 +83,7 @@ impl Clients {
         Ok(client)
     }
 
-    /// Creates and activates a named API key for the account that is signed in. Needs a step-up, and sends no email.
+    /// Creates and activates a named API key for the account that is signed in. Needs a step-up.
     pub(super) async fn create_owned(&self, context: &SessionContext, name: &str) -> Result<ShownSecret> {
         self.check_gateway_key("")?;
         if !context.is_signed_in() {
@@ -100,7 +102,7 @@ impl Clients {
 
             let mut client = Client { name: Some(name.clone()), ..self.new_client(&owner) };
             let secret = self.add_secret(&mut client, true);
-            self.stage_activation(&mut tx, client.clone(), &actor, network).await?;
+            self.stage_activation(&mut tx, client.clone(), &actor, network, Some(Requester::Session(context))).await?;
             if tx.commit().await?.is_done() {
                 tracing::info!(target: "postern::auth", client = %client.id, result = "activated", %network, "client");
                 return Ok(ShownSecret::new(&client, secret));
@@ -130,7 +132,7 @@ impl Clients {
             if tx.get(&slot.key).await?.is_some() {
                 return Err(ClientRefusal::InvalidCredentials.into());
             }
-            self.stage_activation(&mut tx, client.clone(), operator, Network::LOCAL).await?;
+            self.stage_activation(&mut tx, client.clone(), operator, Network::LOCAL, None).await?;
             if dry_run || tx.commit().await?.is_done() {
                 return Ok(());
             }
@@ -194,8 +196,9 @@ impl Clients {
             if client.activated.is_some() && !may_replace_secret {
                 return self.reject_credentials(network, key, ClientRefusal::AlreadyActivated).await;
             }
+            let requester = client.activated.is_none().then_some(Requester::Anonymous(network));
             let secret = self.add_secret(&mut client, is_from_ui);
-            self.stage_activation(&mut tx, client.clone(), &Actor::ANONYMOUS, network).await?;
+            self.stage_activation(&mut tx, client.clone(), &Actor::ANONYMOUS, network, requester).await?;
             if tx.commit().await?.is_done() {
                 tracing::info!(target: "postern::auth", client = %client.id, result = "activated", %network, "client");
                 return Ok(ShownSecret::new(&client, secret));
@@ -223,8 +226,9 @@ impl Clients {
         mut client: Client,
         actor: &Actor,
         network: Network,
+        requester: Option<Requester<'_>>,
     ) -> Result<()> {
-        self.tie_to_account(tx, &mut client).await?;
+        self.tie_to_account(tx, &mut client, requester).await?;
         self.add_to_owner(tx, &client).await?;
         self.slot(client.key.as_str()).put(tx, &client)?;
         Ok(self.audit.stage(tx, self.event(Action::ApiKeyActivated, actor, Some(network), &client))?)

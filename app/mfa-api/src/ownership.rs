@@ -4,6 +4,7 @@
 use async_trait::async_trait;
 use postern_core::assurance::AccountAction;
 use postern_core::engine::{InternalError, Paged, Transaction};
+use postern_core::model::Network;
 use postern_core::model::{
     Account, ApiKey, Client, ClientState, EmailAddress, Issuer, Refusal, SessionContext, SuspensionCause, Usage, User,
     UserId,
@@ -11,12 +12,30 @@ use postern_core::model::{
 use postern_core::port::Key;
 use postern_core::rules::limits::MAX_API_KEYS;
 use postern_identity::audit::{Action, Actor, ActorKind};
+use postern_identity::email::AccountChange;
 use postern_identity::users::{ApiKeys, HandOver, Suspension, address_of};
 use postern_identity::{email, i18n};
 
 use super::error::{ClientRefusal, Result, UseCaseError};
 use super::service::{Clients, PAGE_SIZE};
 use super::{rotation, tables};
+
+/// Who obtains the first secret of an API key, unless that is an operator.
+#[derive(Clone, Copy)]
+pub(super) enum Requester<'a> {
+    Session(&'a SessionContext),
+    /// Somebody on this network who knows the key.
+    Anonymous(Network),
+}
+
+impl Requester<'_> {
+    const fn network(self) -> Network {
+        match self {
+            Self::Session(context) => context.network,
+            Self::Anonymous(network) => network,
+        }
+    }
+}
 
 #[async_trait]
 impl ApiKeys for Clients {
@@ -205,8 +224,14 @@ impl Clients {
     }
 
     /// Numbers an activation as a change to the account that has or reserves the address, if there is one, and gives the
-    /// key its end date. Fails with [`Refusal::AccountDisabled`] if that account is disabled.
-    pub(super) async fn tie_to_account(&self, tx: &mut Transaction<'_>, client: &mut Client) -> Result<()> {
+    /// key its end date. The account is notified of a new key from a `requester`. Fails with
+    /// [`Refusal::AccountDisabled`] if that account is disabled.
+    pub(super) async fn tie_to_account(
+        &self,
+        tx: &mut Transaction<'_>,
+        client: &mut Client,
+        requester: Option<Requester<'_>>,
+    ) -> Result<()> {
         client.issuer = None;
         let Some(id) = self.repository.address_owner(tx, &client.address).await? else { return Ok(()) };
         let Some(mut edit) = self.users.edit(tx, id).await? else { return Ok(()) };
@@ -219,6 +244,14 @@ impl Clients {
         // An invited account has no power over the keys of its address.
         client.owner_ends_at = edit.user.ends_at().filter(|_| !edit.user.is_invited());
 
+        if let Some(requester) = requester {
+            let change = AccountChange::ApiKeyCreated(client.key.prefix().to_owned());
+            edit.effects.log_external(change.kind(), requester.network().into())?;
+            match requester {
+                Requester::Session(context) => edit.effects.notify(&edit.user, context, &change)?,
+                Requester::Anonymous(network) => edit.effects.notify_of_stranger(&edit.user, network, &change)?,
+            }
+        }
         Ok(self.users.save(tx, edit).await?)
     }
 

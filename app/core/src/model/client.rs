@@ -279,6 +279,12 @@ impl Client {
         self.address.normalized() == address.normalized()
     }
 
+    /// Returns whether a caller with this key's secret may get further keys for `address` without an email. After a
+    /// hand-over it may not, because the former owner knows the secret.
+    pub fn vouches_for(&self, address: &EmailAddress) -> bool {
+        self.is_owned_by(address) && !self.is_handed_over
+    }
+
     /// Returns whether the key does not work because of an operator, or of what happened to its owner's account.
     pub const fn is_suspended(&self) -> bool {
         self.is_owner_disabled || self.suspended_by.is_some()

@@ -143,6 +143,8 @@ pub enum EventKind {
     ApplicationUnlocked,
     /// An operator handed an API key over to the account.
     ApiKeyReceived,
+    /// An API key for the account's address got its secret.
+    ApiKeyCreated,
 }
 
 /// An activity log category. Each has its own capacity, so that frequent events cannot evict important ones.
@@ -194,11 +196,16 @@ impl fmt::Display for EventKind {
 }
 
 impl EventKind {
-    /// Returns whether the event adds or upgrades a factor, which its "This wasn't me" link would suspend.
+    /// Returns whether the event adds or upgrades a factor or an API key, which its "This wasn't me" link would suspend.
     pub const fn adds_factor(self) -> bool {
         matches!(
             self,
-            Self::AccountMade | Self::Enrolled | Self::CodesRenewed | Self::KeyApproved | Self::RoleKeyConfirmed
+            Self::AccountMade
+                | Self::Enrolled
+                | Self::CodesRenewed
+                | Self::KeyApproved
+                | Self::RoleKeyConfirmed
+                | Self::ApiKeyCreated
         )
     }
 
@@ -230,9 +237,11 @@ impl EventKind {
             | Self::ApplicationUnlocked
             | Self::Reset
             | Self::Unblocked => ActivityCategory::Account,
-            Self::Enrolled | Self::Removed | Self::AppPasswordCreated | Self::AppPasswordRemoved => {
-                ActivityCategory::Factors
-            }
+            Self::Enrolled
+            | Self::Removed
+            | Self::AppPasswordCreated
+            | Self::AppPasswordRemoved
+            | Self::ApiKeyCreated => ActivityCategory::Factors,
             Self::SignedIn | Self::SignedOut | Self::CountNotRisen => ActivityCategory::SignIns,
             Self::Passed | Self::Renamed | Self::SessionsEnded | Self::Exported | Self::RadiusAccepted => {
                 ActivityCategory::Routine

@@ -185,6 +185,7 @@ impl From<EventKind> for Action {
             EventKind::AppPasswordRemoved => Self::AppPasswordRemoved,
             EventKind::RoleChanged => Self::RoleGranted,
             EventKind::RoleKeyConfirmed => Self::RoleKeyConfirmed,
+            EventKind::ApiKeyCreated => Self::ApiKeyActivated,
             EventKind::ApiKeyReceived => Self::ApiKeyHandedOver,
             EventKind::TokenAssigned => Self::HardwareTokenAssigned,
             EventKind::AdminTokenCreated => Self::AdminTokenCreated,

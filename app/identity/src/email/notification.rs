@@ -63,6 +63,8 @@ pub enum AccountChange {
     TokenAssigned(String),
     /// Holds the first characters of the key. Its name is left out, because the former owner has chosen it.
     ApiKeyReceived(String),
+    /// Holds the first characters of the key.
+    ApiKeyCreated(String),
     AdminTokenCreated(String),
     /// Holds the name of the application.
     ApplicationLocked(String),
@@ -105,6 +107,7 @@ impl AccountChange {
             Self::AppPasswordRemoved(_) => EventKind::AppPasswordRemoved,
             Self::RoleChanged(_) => EventKind::RoleChanged,
             Self::TokenAssigned(_) => EventKind::TokenAssigned,
+            Self::ApiKeyCreated(_) => EventKind::ApiKeyCreated,
             Self::ApiKeyReceived(_) => EventKind::ApiKeyReceived,
             Self::AdminTokenCreated(_) => EventKind::AdminTokenCreated,
             Self::ApplicationLocked(_) => EventKind::ApplicationLocked,
@@ -172,6 +175,7 @@ impl AccountChange {
             Self::RoleChanged(None) => t!("notification-role-changed", "revoked"),
             Self::AdminTokenCreated(name) => t!("notification-admin-token-created", "text", name = name),
             Self::ApplicationLocked(name) => t!("notification-application-locked", "text", name = name),
+            Self::ApiKeyCreated(prefix) => t!("notification-api-key-created", "text", prefix = prefix),
             Self::ApiKeyReceived(prefix) => t!("notification-api-key-received", "text", prefix = prefix),
             Self::TokenAssigned(serial) => t!("notification-token-assigned", "text", serial = serial),
         }
@@ -209,6 +213,7 @@ fn title(kind: EventKind) -> String {
         EventKind::AppPasswordRemoved => t!("notification-app-password-removed"),
         EventKind::RoleChanged => t!("notification-role-changed"),
         EventKind::TokenAssigned => t!("notification-token-assigned"),
+        EventKind::ApiKeyCreated => t!("notification-api-key-created"),
         EventKind::ApiKeyReceived => t!("notification-api-key-received"),
         EventKind::AdminTokenCreated => t!("notification-admin-token-created"),
         EventKind::ApplicationLocked => t!("notification-application-locked"),

@@ -83,7 +83,7 @@ struct MadeApiKey {
     security((), ("gateway" = [])),
     request_body(content = AskApiKey, description = "The address for the key."),
     responses(
-        (status = OK, description = "The key, for a client that requests another one for its own address.", body = MadeApiKey),
+        (status = OK, description = "The key, for a client that requests another one for its own address, unless it was handed over.", body = MadeApiKey),
         (status = NO_CONTENT, description = "The email is on its way."),
         ErrorResponses<(ApiRoute, StateChange, JsonBody, ApiKeyRequest)>,
     ),
@@ -96,9 +96,8 @@ async fn request_key(
     creator: Creator,
     Json(AskApiKey { email }): Json<AskApiKey>,
 ) -> ApiResult<Response> {
-    // The client has already verified this address. Keys for other addresses are sent by email.
     if let Some(caller) = caller
-        && email.parse().is_ok_and(|address| caller.client.is_owned_by(&address))
+        && email.parse().is_ok_and(|address| caller.client.vouches_for(&address))
     {
         let client = clients.create_key(network, &caller.client.address).await?;
         let api_key_value = client.key.to_string();

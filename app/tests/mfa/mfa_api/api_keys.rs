@@ -104,6 +104,16 @@ async fn concurrent_activations_return_one_secret() {
 }
 
 #[tokio::test]
+async fn api_key_goes_to_the_stored_spelling_of_an_address() {
+    let app = TestApp::open().await;
+    app.account(ADA).await;
+
+    app.portal.clients.request_key(network(1), "ADA@example.org", None).await.done();
+
+    assert_eq!(app.take_email().await.to.to_string(), ADA);
+}
+
+#[tokio::test]
 async fn api_key_emails_are_rate_limited() {
     let app = TestApp::open().await;
     app.portal.clients.request_key(network(1), ADA, None).await.done();

@@ -360,6 +360,7 @@ refusal-operator-only = Das kann nur ein Administrator tun
     .text = Bitten Sie { $contact } um diese Änderung.
 activity-role-changed = Verwaltungsrolle geändert
 activity-api-key-received = API-Schlüssel erhalten
+activity-api-key-created = API-Schlüssel erstellt
 activity-token-assigned = Hardware-Token zugewiesen
 
 ## Console: frame and components

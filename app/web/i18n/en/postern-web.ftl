@@ -360,6 +360,7 @@ refusal-operator-only = Only an administrator can do this
     .text = Ask { $contact } to make this change.
 activity-role-changed = Administrative role changed
 activity-api-key-received = API key received
+activity-api-key-created = API key created
 activity-token-assigned = Hardware token assigned
 
 ## Console: frame and components

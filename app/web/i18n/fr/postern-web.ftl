@@ -360,6 +360,7 @@ refusal-operator-only = Seul un administrateur peut effectuer cette action
     .text = Contactez { $contact } pour demander cette modification.
 activity-role-changed = Rôle d’administration modifié
 activity-api-key-received = Clé d’API reçue
+activity-api-key-created = Clé d’API créée
 activity-token-assigned = Jeton matériel attribué
 
 ## Console: frame and components

@@ -82,6 +82,7 @@ pub fn describe_event(kind: EventKind, name: &str) -> String {
         EventKind::AppPasswordRemoved => t!("activity-app-password-removed"),
         EventKind::AdminTokenCreated => t!("activity-admin-token-created"),
         EventKind::RoleChanged => t!("activity-role-changed"),
+        EventKind::ApiKeyCreated => t!("activity-api-key-created"),
         EventKind::ApiKeyReceived => t!("activity-api-key-received"),
         EventKind::TokenAssigned => t!("activity-token-assigned"),
         EventKind::RadiusAccepted => t!("activity-radius-accepted", name = name),

@@ -102,6 +102,20 @@ async fn v3_api_keys_can_be_created_activated_and_rotated() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn secret_of_a_key_that_was_handed_over_gets_no_key_of_the_new_owner() {
+    use testkit::account::{GRACE, signed_in};
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut leaver = service(&app).await;
+    signed_in(&app, GRACE).await;
+    let keys = app.services().admin.api_keys();
+    let handle = postern_identity::users::ApiKeys::handle(&app.services().clients, &leaver.key.parse().expect("a key"));
+    keys.hand_over(&handle, &GRACE).await.expect("a new owner");
+
+    app.advance(31);
+    leaver.post("/api-key", json!({ "email": GRACE })).await.expect(204);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn activation_requires_gateway_key_if_configured() {
     let gateway = "0123456789abcdef";
     let app = TestApp::with(Backend::Embedded, &[("POSTERN_CLIENTS_GATEWAY_KEY", gateway)]).await;

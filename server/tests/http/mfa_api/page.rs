@@ -315,12 +315,11 @@ on_each_store! {
     }
 
     async fn owner_keeps_a_reported_api_key_after_step_up(backend: Backend) {
-        use testkit::account::forms::{EXPORT, STEP_UP};
+        use testkit::account::forms::STEP_UP;
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
-        owner.browser.post_form(EXPORT, &[]).await;
-        let link = emailed_link(&app, ADA, "The data of your account was exported").await;
         let (key, secret) = create_key(&mut owner.browser).await;
+        let link = emailed_link(&app, ADA, "An API key was created").await;
         let mut reporter = app.browser();
         let page = reporter.open(&link).await;
         reporter.submit(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
