@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use http::request::Parts;
+use postern_core::model::FactorId;
 use postern_core::model::TimeZone;
 use postern_directory::DirectorySync;
 use postern_identity::applications::{Monitor, Registry};
@@ -66,6 +67,14 @@ impl Administration {
     #[must_use]
     pub fn for_request(mut self, request: &Parts) -> Self {
         self.operator.attempt = Arc::new(Attempt::of(request));
+        self
+    }
+
+    /// Takes the factor that was verified for this request, on a page that names its change. It counts only if it is the
+    /// confirmed key that proves the session.
+    #[must_use]
+    pub fn with_assertion(mut self, factor: FactorId) -> Self {
+        self.operator.has_own_assertion = self.operator.identity.key == Some(factor);
         self
     }
 

@@ -46,6 +46,8 @@ impl Identity {
 pub struct Operator {
     pub(crate) identity: Arc<Identity>,
     pub(crate) attempt: Arc<Attempt>,
+    /// Whether the session's confirmed key was verified for this request alone.
+    pub(crate) has_own_assertion: bool,
     backend: Arc<Backend>,
     users: Users,
     audit: AuditLog,
@@ -53,7 +55,7 @@ pub struct Operator {
 
 impl Operator {
     pub(crate) fn new(identity: Identity, backend: Arc<Backend>, users: Users, audit: AuditLog) -> Self {
-        Self { identity: Arc::new(identity), attempt: Arc::default(), backend, users, audit }
+        Self { identity: Arc::new(identity), attempt: Arc::default(), has_own_assertion: false, backend, users, audit }
     }
 
     pub fn actor(&self) -> &Actor {
@@ -94,6 +96,13 @@ impl Operator {
             return Err(self.refuse(RequestRefusal::NotWithToken, "not with a token"));
         }
         Ok(())
+    }
+
+    /// Checks that the operator may let somebody use a role, or use it for longer. A recent proof is not enough for a
+    /// session, because a copy of its cookie has that too.
+    pub(crate) fn require_assertion(&self) -> Result<(), RequestRefusal> {
+        self.require_person()?;
+        if self.identity.session.is_some() && !self.has_own_assertion { Err(step_up()) } else { Ok(()) }
     }
 
     /// Records that the operator has tried something that they may not do. `missing` says what they lack.

@@ -50,7 +50,7 @@ use postern_core::rules::features::Availability;
 use postern_identity::users::SessionState;
 use postern_web::ui::path::OPEN_DEMO_CONSOLE;
 use postern_web::ui::prelude::*;
-use postern_web::ui::{FormBody, RefusedForm, handle_refusal, sign_in_first};
+use postern_web::ui::{FormBody, PendingStepUp, RefusedForm, handle_refusal, sign_in_first};
 use strum::VariantArray as _;
 
 #[cfg(debug_assertions)]
@@ -190,11 +190,14 @@ async fn authorize() -> Result<Administration> {
     let state = if request.context.is_signed_in() { Some(request.state().await?) } else { None };
     let mut admin = authorize_session(&authorizer, &request.context, state.as_deref()).await?;
 
-    if let Some(parts) = with_context(Parts::clone) {
-        admin = admin.for_request(&parts);
-    }
+    let Some(parts) = with_context(Parts::clone) else { return Ok(admin) };
+    admin = admin.for_request(&parts);
+
     if let Some(FormBody(body)) = with_context(FormBody::clone) {
         admin = admin.with_parameters(url::form_urlencoded::parse(&body));
+        if let Some(factor) = PendingStepUp::verified_for(&request, parts.uri.path(), &body).await? {
+            admin = admin.with_assertion(factor);
+        }
     }
     Ok(admin)
 }

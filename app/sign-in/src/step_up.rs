@@ -2,7 +2,7 @@
 
 use postern_core::factor::{email_code, security_key};
 use postern_core::metrics;
-use postern_core::model::{FactorKind, FactorStrength, Refusal};
+use postern_core::model::{FactorId, FactorKind, FactorStrength, Refusal};
 use postern_identity::users::{FactorAnswer, SessionState, Users};
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::flash::{FlashContent, FormRefusal};
@@ -40,8 +40,9 @@ async fn load_page() -> UiResult {
     state.account().ok_or(Refusal::NoSession)?;
 
     let reason = pending.as_ref().and_then(|pending| InsufficientProof::find(&state, pending));
-    let (form, kinds, is_confirmed) =
-        pending.map(|pending| (Some(pending.form), pending.accepted_kinds, pending.is_confirmed)).unwrap_or_default();
+    let (form, kinds, is_confirmed) = pending
+        .map(|pending| (Some(pending.form), pending.accepted_kinds, pending.verified_with.is_some()))
+        .unwrap_or_default();
     // Tabs share the form. If another tab has used or replaced it, the application's page decides again what this tab
     // needs.
     if let Some(ReturnApplication { name, page, .. }) = return_application()
@@ -88,8 +89,8 @@ async fn load_challenge(
 async fn verify_factor(code: Input, answer: Input) -> UiResult {
     let (request, sign_in) = context::<SignIn>()?;
     let result = async {
-        sign_in.step_up(&request.context, &read_challenge_response(&code, &answer)?).await?;
-        Ok(resume(&request, &sign_in.users).await)
+        let passed = sign_in.step_up(&request.context, &read_challenge_response(&code, &answer)?).await?;
+        Ok(resume(&request, &sign_in.users, passed.factor).await)
     };
     show_refusal_on_page(result.await, &expect_context())
 }
@@ -100,8 +101,8 @@ async fn verify_demo_key() -> UiResult {
     let demo_key = expect_context::<DemoKey>();
     let result = async {
         let answer = demo_key.answer(&request.context).await?;
-        sign_in.step_up(&request.context, &FactorAnswer::new(security_key::KIND, answer.as_str())).await?;
-        Ok(resume(&request, &sign_in.users).await)
+        let passed = sign_in.step_up(&request.context, &FactorAnswer::new(security_key::KIND, answer.as_str())).await?;
+        Ok(resume(&request, &sign_in.users, passed.factor).await)
     };
     show_refusal_on_page(Box::pin(result).await, &security_key::KIND)
 }
@@ -113,7 +114,7 @@ fn show_refusal_on_page(result: UiResult, kind: &FactorKind) -> UiResult {
 }
 
 /// Offers to resubmit the interrupted form. Returns to its page if some fields were not saved, or if it has no summary.
-async fn resume(request: &RequestContext, users: &Users) -> Reply {
+async fn resume(request: &RequestContext, users: &Users, verified: FactorId) -> Reply {
     let Some(mut pending) = metrics::best_effort("intent", PendingStepUp::load(request).await).flatten() else {
         return continue_without_form();
     };
@@ -127,7 +128,7 @@ async fn resume(request: &RequestContext, users: &Users) -> Reply {
     }
 
     if pending.form.has_all_fields && pending.form.summary.is_some() {
-        pending.is_confirmed = true;
+        pending.verified_with = Some(verified);
         metrics::best_effort("intent", pending.save(request).await);
         return Reply::redirect(PAGE);
     }

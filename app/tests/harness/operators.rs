@@ -36,6 +36,12 @@ impl Visitor {
         Authorizer::new(&self.app.portal.admin).for_session(&self.context, &state)
     }
 
+    /// Like [`Self::as_operator`], for a request for which the session's key was verified.
+    pub async fn as_operator_with_assertion(&self) -> Administration {
+        let key = self.factor(&security_key::KIND).await.expect("a key");
+        self.as_operator().await.expect("an operator").with_assertion(key)
+    }
+
     /// Redeems a recovery link with the emailed code.
     pub async fn redeem(&self, ticket: &str) -> Result<SignedIn> {
         self.app.portal.sign_in.begin_recovery(&self.context, ticket).await?;

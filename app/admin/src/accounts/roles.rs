@@ -18,7 +18,7 @@ impl AccountService {
     /// # Errors
     ///
     /// `NotWithToken`, `UnknownFingerprint`, `OwnAccount` for a key of the operator's own, or `LastAdministrator` if no
-    /// other would remain.
+    /// other would remain. A session needs a step-up for this request.
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn grant_role(&self, account: AccountRef<'_>, role: Role, fingerprint: Option<&str>) -> Result<()> {
         let id = self.targets.find_target(ManageRoles, account).await?.id;
@@ -50,6 +50,7 @@ impl AccountService {
             if old != Some(role) && edit.user.ends_at().is_some() {
                 require_other_administrator(&mut tx, &edit).await?;
             }
+            self.operator.require_assertion()?;
 
             self.targets
                 .save(&mut tx, edit, self.targets.notified_change(AccountChange::RoleChanged(Some(role))))

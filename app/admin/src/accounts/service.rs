@@ -163,7 +163,8 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// `UnknownFingerprint`, `OwnAccount` for the operator's own, or `NotWithToken` for an account with a role.
+    /// `UnknownFingerprint`, `OwnAccount` for the operator's own, or for an account with a role `NotWithToken` or a
+    /// step-up.
     /// Also fails if the account is not found, or the operator may not change it.
     pub async fn approve_key(&self, account: AccountRef<'_>, fingerprint: &str) -> Result<()> {
         self.targets
@@ -186,8 +187,12 @@ impl AccountService {
 
         let key = security_key::find_by_fingerprint(user.all_factors(), fingerprint);
         let key = key.ok_or(AccountRefusal::UnknownFingerprint)?.clone();
+        if user.role().is_some() {
+            self.operator.require_assertion()?;
+        }
+
         let was_approved = assurance::is_approved_key(user, key.id);
-        assurance::keep_factor(user, key.id, self.backend.now());
+        assurance::resume_factor(user, key.id, self.backend.now());
         assurance::approve_key(user, key.id, self.backend.now());
         let others: Vec<FactorId> = user.all_factors().map(|it| it.id).filter(|id| *id != key.id).collect();
         if let Some(grant) = &mut account_mut(user)?.role {

@@ -7,6 +7,7 @@ mod outbox;
 mod queue;
 pub mod report_link;
 mod report_ticket;
+mod role_alert;
 pub(crate) mod tables;
 mod template;
 #[cfg(test)]
@@ -19,6 +20,7 @@ pub use outbox::DemoOutbox;
 pub use queue::EmailQueue;
 pub(crate) use queue::Limit;
 pub use report_ticket::ReportTicket;
+pub(crate) use role_alert::{RoleAlert, RoleGain, role_alert};
 pub use template::{CodeForm, Sender, test};
 pub use template::{Envelope, api_key, email_code, invitation, orphaned_api_keys, reminder};
 pub(crate) use template::{ExpiringKind, expiry_notice};

@@ -89,6 +89,12 @@ impl EmailQueue {
         self.stage_job(tx, Lane::Mass, &EmailJob::Email(email), expires_at)
     }
 
+    /// Like [`Self::stage`], for an email that must not wait behind invitations.
+    pub(crate) fn stage_alert(&self, tx: &mut Transaction<'_>, email: Email) -> Result<(), InternalError> {
+        let expires_at = email.expires_at;
+        self.stage_job(tx, Lane::Bulk, &EmailJob::Email(email), expires_at)
+    }
+
     /// Queues a notification with the change that it describes.
     pub(crate) fn stage_notification(
         &self,

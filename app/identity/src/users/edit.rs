@@ -11,6 +11,7 @@ use postern_core::model::{
 use super::account_state::LifecycleState;
 use super::effects::Effects;
 use super::records::PersonRow;
+use super::role_access::RoleAccess;
 use super::state::add_address_to_history;
 use super::unique::UniqueKeys;
 use crate::audit::Action;
@@ -42,7 +43,7 @@ pub(crate) struct Derived {
     pub(super) proofs: Vec<(SessionHandle, FactorId)>,
     pub(super) disabled_at: Option<Timestamp>,
     pub(super) last_report: Option<ChangeNumber>,
-    pub(super) has_role: bool,
+    pub(super) role: Option<RoleAccess>,
     pub(super) last_withdrawal: Option<ChangeNumber>,
     pub(super) last_revoked_token: Option<AppPasswordId>,
 }
@@ -62,7 +63,7 @@ impl Derived {
             proofs: proofs.collect(),
             disabled_at: account.and_then(Account::disabled_since),
             last_report: account.and_then(|account| account.changes.last_report()),
-            has_role: user.role().is_some(),
+            role: RoleAccess::of(user),
             last_withdrawal: account.and_then(|account| account.changes.last_withdrawal()),
             last_revoked_token: account.and_then(|account| account.changes.last_revoked_token()),
         }

@@ -10,6 +10,7 @@
 //! | `api_keys`, `code_limits` | what other features need to know about API keys and email codes |
 //! | `enrolment_window`, `issuers`, `level_3_rules` | when a first factor or a first key needs an operator |
 //! | `expiring`, `expiry_notices` | the email before an app password or an admin token expires |
+//! | `role_access`, `role_alerts` | the email to all administrators when somebody gains the use of a role |
 //! | `last_email` | what became of the last email to each account |
 //! | `state`, `activity` | what a session knows about its user, and what the owner sees of its past |
 //!
@@ -38,6 +39,8 @@ mod people_bucket;
 mod rebuild;
 pub mod records;
 mod repository;
+mod role_access;
+mod role_alerts;
 mod service;
 mod sessions;
 mod state;

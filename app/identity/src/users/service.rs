@@ -157,6 +157,10 @@ impl Users {
 
         let after = Derived::of(&user, tx.now);
         self.stage_derived(tx, id, &before, &after).await?;
+        if let Some(gain) = after.role.as_ref().and_then(|role| role.gain_since(before.role.as_ref())) {
+            let actor = effects.audit.last().map(|event| &event.actor);
+            Box::pin(self.alert_administrators(tx, (id, &user), gain, actor)).await?;
+        }
 
         let only_adds = |event: &AuditEvent| matches!(event.action, Action::SignedIn | Action::ApplicationOpened);
         let new_proofs = after.proofs_since(&before);
@@ -167,7 +171,7 @@ impl Users {
             ends_grants: before.has_grants && affects_grants,
             new_proofs,
             logs_out_everywhere: before.has_grants && is_locked,
-            withdraws_invitations: before.has_role && after.has_withdrawn_since(&before),
+            withdraws_invitations: before.role.is_some() && after.has_withdrawn_since(&before),
             api_keys: ApiKeyFollowUp {
                 restored_since,
                 copies_end_date: user.ends_at().is_some() && after.has_gained_address_since(&before),
@@ -199,7 +203,7 @@ impl Users {
             ends_grants: before.has_grants,
             new_proofs: Vec::new(),
             logs_out_everywhere: before.has_grants,
-            withdraws_invitations: before.has_role,
+            withdraws_invitations: before.role.is_some(),
             api_keys: ApiKeyFollowUp::default(),
         };
         self.stage_follow_up(tx, &follow_up)?;

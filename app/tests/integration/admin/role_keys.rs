@@ -155,6 +155,6 @@ async fn only_another_administrator_confirms_a_key_by_its_fingerprint() {
     );
     assert!(!opens_console(&app, &mut spare).await);
 
-    bob.as_operator().await.expect("an administrator").accounts().approve_key(&ADA, &fingerprint).await.done();
+    bob.as_operator_with_assertion().await.accounts().approve_key(&ADA, &fingerprint).await.done();
     assert!(opens_console(&app, &mut spare).await);
 }

@@ -111,7 +111,7 @@ async fn resolution_does_not_follow_an_entry_to_another_address() {
 async fn account_with_a_role_is_linked_only_singly_and_by_a_person() {
     let app = TestApp::open().await;
     operator(&app, ADA, Role::Auditor).await;
-    let administrator = operator(&app, CAROL, Role::Administrator).await.0.as_operator().await.expect("an operator");
+    let administrator = operator(&app, CAROL, Role::Administrator).await.0.as_operator_with_assertion().await;
     follow_ada_and_bob(&app).await;
     assert_eq!(conflicts(&app.confirm_directory().await), [(ConflictKind::HasRole, "ada")]);
     let without_roles = with_token(&administrator, &[Permission::ManageAccounts]).await;

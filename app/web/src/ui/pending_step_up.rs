@@ -2,7 +2,7 @@
 //! browser that submitted it, not to the session.
 
 use postern_core::engine::InternalError;
-use postern_core::model::{FactorKind, Refusal};
+use postern_core::model::{FactorId, FactorKind, Refusal};
 use serde::{Deserialize, Serialize};
 
 use super::browser_nonce::NonceCookie;
@@ -58,8 +58,9 @@ pub struct PendingStepUp {
     pub form: RefusedForm,
     /// Factor kinds that satisfy the step-up.
     pub accepted_kinds: Vec<FactorKind>,
-    /// Whether the step-up has been completed.
-    pub is_confirmed: bool,
+    /// The factor that has completed the step-up, on the page that describes the form.
+    #[serde(default)]
+    pub verified_with: Option<FactorId>,
     nonce: String,
     /// The name of the note that holds this value.
     note: String,
@@ -75,7 +76,7 @@ impl PendingStepUp {
         let nonce = request.issue_nonce(NonceCookie::StepUp);
         let has_room = request.app.notes.reserve(&request.context, NOTE, MAX_FORMS).await?;
         let note = if has_room { own_note(&nonce) } else { NOTE.to_owned() };
-        Self { form, accepted_kinds, is_confirmed: false, nonce, note }.save(request).await
+        Self { form, accepted_kinds, verified_with: None, nonce, note }.save(request).await
     }
 
     /// Returns the form that this browser submitted last, if it still waits.
@@ -91,6 +92,19 @@ impl PendingStepUp {
             }
         }
         Ok(None)
+    }
+
+    /// Returns the factor that was verified for exactly this submission of the form at `path`, in this browser.
+    ///
+    /// # Errors
+    /// Fails as [`load`](Self::load) does.
+    pub async fn verified_for(
+        request: &RequestContext,
+        path: &str,
+        body: &[u8],
+    ) -> Result<Option<FactorId>, InternalError> {
+        let pending = Self::load(request).await?;
+        Ok(pending.filter(|pending| pending.form.is_resubmitted_by(path, body)).and_then(|it| it.verified_with))
     }
 
     /// Deletes the form that waits for this browser if its path is `path`, so that it is not offered a second time.

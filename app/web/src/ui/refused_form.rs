@@ -91,6 +91,13 @@ impl RefusedForm {
         self.echoed.iter().filter(|(_, value)| !value.is_empty()).cloned().collect()
     }
 
+    /// Returns whether a request is the resubmission of this form, with no field changed, added or left out.
+    pub(super) fn is_resubmitted_by(&self, path: &str, body: &[u8]) -> bool {
+        let fields = form_urlencoded::parse(body).into_owned().filter(|(name, _)| name != TOKEN_FIELD);
+        let expected = self.resubmitted_fields().into_iter().map(|(name, value)| (name.to_string(), value));
+        self.path == path && fields.eq(expected)
+    }
+
     /// Returns the body with which the form would be resubmitted.
     pub(super) fn echoed_body(&self) -> String {
         form_urlencoded::Serializer::new(String::new()).extend_pairs(self.resubmitted_fields()).finish()

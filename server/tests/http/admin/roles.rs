@@ -8,10 +8,10 @@ use postern_identity::applications::ApplicationFields;
 use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
-use testkit::account::{ADA, GRACE, Owner, signed_in};
+use testkit::account::{ADA, GRACE, Owner, signed_in, wait_for_emails};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
-use testkit::visit::ADDRESS;
+use testkit::visit::{ADDRESS, enrol_totp};
 
 use crate::demo::sample_company;
 use crate::demo::walkthrough::verify_email;
@@ -278,6 +278,70 @@ async fn step_up_resumes_and_names_only_the_form_of_its_own_browser() {
         assert_eq!(grace.role, resumes.then_some(Auditor));
         assert_eq!(post_grant_role(&mut thief).await.status, 401);
     }
+}
+
+/// Verifies `key` on the step-up page that has interrupted a form, and returns the page after that.
+pub async fn verify_key(browser: &mut Browser, key: &mut Authenticator, interrupted: TestResponse) -> TestResponse {
+    assert_eq!(interrupted.location().as_deref(), Some("/step-up"), "{interrupted:?}");
+
+    let challenge = browser.follow(interrupted).await;
+    let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
+    let answer = key.get(&options, &browser.origin, |_| {}).to_string();
+    browser.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await
+}
+
+#[tokio::test]
+async fn each_use_of_a_role_is_granted_by_its_own_assertion_and_emailed_to_administrators() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let admin = &app.services().admin;
+    add_key(&mut signed_in(&app, GRACE).await, &mut Authenticator::new(2)).await;
+    let grace = async || admin.inspection().account(&GRACE).await.expect("an account");
+    let fingerprint = grace().await.factors.into_iter().find_map(|factor| factor.fingerprint).expect("a key");
+    admin.accounts().set_end_date(&GRACE, "2098-01-01T00:00:00Z".parse().ok()).await.expect("an end date");
+    let (mut ada, mut key) = operator_with_key(&app, Some(Administrator)).await;
+
+    let changes = [
+        ("role", Some(("role", "auditor"))),
+        ("approve-key", Some(("fingerprint", fingerprint.as_str()))),
+        ("end-date", Some(("end_date", "2099-03-31"))),
+        ("remove-end-date", None),
+        ("change", Some(("action", "enable"))),
+    ];
+    for (count, (form, field)) in (1..).zip(changes) {
+        if form == "change" {
+            admin.accounts().disable(&GRACE).await.expect("an account");
+        }
+        let path = format!("/forms/admin/person/{form}");
+        let fields: Vec<_> = [("id", GRACE)].into_iter().chain(field).collect();
+
+        let before = json!(grace().await);
+        let interrupted = ada.post_form(&path, &fields).await;
+        let page = verify_key(&mut ada, &mut key, interrupted).await;
+        assert_eq!(json!(grace().await), before, "{form}");
+
+        ada.submit(&page, &path, &[]).await;
+        assert_ne!(json!(grace().await), before, "{form}");
+        wait_for_emails(&app, ADA, "Access to the admin console has changed", count).await;
+    }
+}
+
+#[tokio::test]
+async fn assertion_for_a_role_covers_no_other_change_and_a_code_does_not_replace_it() {
+    let app = TestApp::open(Backend::Embedded).await;
+    signed_in(&app, GRACE).await;
+    let (mut ada, mut key) = operator_with_key(&app, Some(Administrator)).await;
+    let phone = enrol_totp(&app, &mut ada).await;
+
+    let interrupted = ada.post_form(GRANT_ROLE, &[("id", GRACE), ("role", "auditor")]).await;
+    verify_key(&mut ada, &mut key, interrupted).await;
+    let mut thief = ada.clone();
+    assert_eq!(post_grant_role(&mut thief).await.location().as_deref(), Some("/step-up"));
+
+    app.advance(60);
+    let code = phone.code_at(app.unix_time());
+    let verified = thief.post_form("/forms/step-up/totp", &[("code", &code)]).await;
+    assert!(thief.follow(verified).await.has_form(GRANT_ROLE), "the code is right");
+    assert_eq!(post_grant_role(&mut thief).await.location().as_deref(), Some("/step-up"));
 }
 
 #[tokio::test]

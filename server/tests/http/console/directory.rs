@@ -4,13 +4,14 @@ use postern_admin::DirectoryRequest;
 use postern_core::model::Role;
 use postern_directory::{Entry, ReadError, ReadErrorKind};
 use postern_identity::users::LifecycleState;
+use postern_testing::Authenticator;
 use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::fake_directory::{FakeDirectory, entry};
 use testkit::wait;
 
-use crate::admin::roles::operator;
+use crate::admin::roles::{operator, operator_with_key, verify_key};
 use crate::sign_in::step_up::STALE_SECS;
 
 const PAGE: &str = "/admin/directory";
@@ -26,15 +27,16 @@ struct Portal {
     app: TestApp,
     directory: FakeDirectory,
     browser: Browser,
+    key: Authenticator,
 }
 
 impl Portal {
     async fn open(role: Role, entries: impl IntoIterator<Item = Entry>) -> Self {
         let app = TestApp::open(Backend::Embedded).await;
-        let browser = operator(&app, Some(role)).await;
+        let (browser, key) = operator_with_key(&app, Some(role)).await;
         let directory = FakeDirectory::connect(&app.services().directory, &["staff"]);
         directory.set_entries(entries);
-        Self { app, directory, browser }
+        Self { app, directory, browser, key }
     }
 
     /// Like [`Self::open`], for an administrator who has confirmed the first run.
@@ -257,7 +259,9 @@ async fn conflict_is_resolved_on_a_page_that_names_entry_and_account() {
     let question = portal.browser.open(&url).await;
     assert_says(&question, &ada.dn);
     assert_says(&question, "(ada.byron)");
-    portal.submit(&question, LINK).await;
+    let interrupted = portal.browser.post(&question, LINK, &[]).await;
+    let confirmed = verify_key(&mut portal.browser, &mut portal.key, interrupted).await;
+    portal.submit(&confirmed, LINK).await;
     assert!(portal.needs_attention().await.is_empty());
     assert_eq!(portal.browser.open(&url).await.path, PAGE);
 

@@ -3,12 +3,13 @@
 use postern_admin::{AccountView, DirectoryRequest, DisabledBy};
 use postern_core::model::Role;
 use postern_directory::Entry;
+use postern_testing::Authenticator;
 use testkit::account::{GRACE, Owner};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::fake_directory::{FakeDirectory, entry};
 
-use crate::admin::roles::operator;
+use crate::admin::roles::{operator_with_key, verify_key};
 
 const PAGE: &str = "/admin/people/person?id=grace.hopper";
 const CHANGE: &str = "/forms/admin/person/change";
@@ -18,6 +19,7 @@ struct Portal {
     app: TestApp,
     directory: FakeDirectory,
     administrator: Browser,
+    key: Authenticator,
     grace: Owner,
 }
 
@@ -26,9 +28,9 @@ impl Portal {
     async fn open() -> Self {
         let app = TestApp::open(Backend::Embedded).await;
         let grace = Owner::sign_up(&app, GRACE).await;
-        let administrator = operator(&app, Some(Role::Administrator)).await;
+        let (administrator, key) = operator_with_key(&app, Some(Role::Administrator)).await;
         let directory = FakeDirectory::connect(&app.services().directory, &["staff"]);
-        let portal = Self { app, directory, administrator, grace };
+        let portal = Self { app, directory, administrator, key, grace };
         portal.sync([graces_entry()]).await;
         portal
     }
@@ -120,7 +122,9 @@ async fn returned_leaver_with_a_role_needs_attention_and_is_enabled_after_a_warn
 
     let question = portal.ask("enable").await.expect("a link");
     assert!(question.text().contains("This account has a role"), "{}", question.text());
-    let page = portal.administrator.submit(&question, CHANGE, &[]).await;
+    let interrupted = portal.administrator.post(&question, CHANGE, &[]).await;
+    let confirmed = verify_key(&mut portal.administrator, &mut portal.key, interrupted).await;
+    let page = portal.administrator.submit(&confirmed, CHANGE, &[]).await;
 
     assert!(page.text().contains("Grace Hopper was enabled."), "{}", page.text());
     assert_eq!(portal.account().await.disabled_by, []);
