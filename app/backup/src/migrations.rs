@@ -5,19 +5,22 @@
 use std::collections::BTreeMap;
 
 use postern_core::engine::{InternalError, RecordKey, records};
-use postern_core::model::{Account, EmailAddress, EnrolmentWindow, GroupId, Timestamp, User, UserId};
+use postern_core::model::{Account, EmailAddress, EnrolmentWindow, Group, GroupId, GroupName, Timestamp, User, UserId};
 use postern_core::port::{Content, Entropy, Key, LoadedRecord, Revision, StoredValue};
 use postern_core::rules::gate::Member;
 use postern_core::rules::sign_up::AllowListEntry;
 use postern_core::seal::Sealer;
-use postern_identity::applications::tables::is_application;
-use postern_identity::applications::{self, Application};
+use postern_identity::applications::tables::{is_application, is_group};
+use postern_identity::applications::{self, Application, Groups, SentGroup, SentGroups};
 use postern_identity::users::{self, address_of, last_written};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 /// All migrations, oldest first. Until the last one is released, a change of the layout adds its step there.
-pub const MIGRATIONS: &[Migration] = &[Migration { from: 7, release: "0.2.0", steps: &[ACCOUNTS_AND_RULES] }];
+pub const MIGRATIONS: &[Migration] = &[
+    Migration { from: 7, release: "0.2.0", steps: &[ACCOUNTS_AND_RULES] },
+    Migration { from: 8, release: "0.3.0", steps: &[SENT_GROUPS] },
+];
 
 /// The version of the stored data that this binary reads and writes.
 pub const STORE_VERSION: u32 = MIGRATIONS[MIGRATIONS.len() - 1].from + 1;
@@ -233,4 +236,42 @@ fn name_accounts_by_id(before: &Application<GroupId>, owners: &BTreeMap<String, 
         });
     }
     application
+}
+
+/// Version 0.3.0 sent an application the groups that it admits, besides those in its list. They join the list.
+const SENT_GROUPS: Step = Step { uses: |key| is_application(key) || is_group(key), apply: complete_sent_groups };
+
+fn complete_sent_groups(data: &mut Dataset<'_>) -> Result<(), InternalError> {
+    let mut groups = Groups::default();
+    for group in data.read::<Option<Group>>(is_group).into_iter().filter_map(|(_, group)| group) {
+        groups.insert(group);
+    }
+
+    for (_, mut stored) in data.read::<Application<GroupId>>(is_application) {
+        let unlisted = groups_sent_besides_list(&stored.map_groups(&|id| groups.name(*id).cloned()));
+        let SentGroups::Listed(entries) = &mut stored.sent_groups else { continue };
+
+        for group in unlisted.iter().filter_map(|name| groups.find(name)) {
+            let name = group.name.to_string();
+            if entries.len() < SentGroups::MAX_ENTRIES {
+                tracing::info!(application = stored.name, group = name, "listed a group that the application receives");
+                entries.push(SentGroup { group: Some(group.id), name });
+            } else {
+                tracing::warn!(
+                    application = stored.name,
+                    group = name,
+                    "the list is full, so a group is no longer sent"
+                );
+            }
+        }
+        data.put(&applications::tables::application(&stored.id), &stored)?;
+    }
+    Ok(())
+}
+
+/// A group with the name of the recipe's administrator role was never sent that way.
+fn groups_sent_besides_list(application: &Application) -> Vec<GroupName> {
+    let admin_role = application.openid().and_then(|openid| openid.recipe.as_ref()?.admin_role.as_ref());
+    let is_admin_role = |group: &GroupName| admin_role.is_some_and(|role| role.eq_ignore_ascii_case(group.as_str()));
+    application.unsent_groups().into_iter().filter(|group| !is_admin_role(group)).collect()
 }

@@ -1,11 +1,7 @@
 //! The panel of the groups that an application receives, and its form.
 
-use std::collections::BTreeSet;
-
 use postern_admin::{AdminRefusal, ApplicationRefusal, ApplicationView, ConnectionKind, Result};
-use postern_core::model::GroupName;
 use postern_core::model::Permission::ManageApplications;
-use postern_core::rules::gate::Member;
 use postern_identity::applications::{ApplicationFields, GroupAttribute, InvalidField, SentGroup, SentGroups};
 use postern_identity::i18n::SLOT;
 use postern_web::ui::prelude::*;
@@ -92,7 +88,7 @@ async fn summarize(form: SendGroups) -> UiResult<ActionSummary> {
     let saved = authorize().await?.applications().get(form.id.text()).await?.application;
     let groups = match form.apply(&saved.settings)? {
         SentGroups::All => t!("console-sent-groups", "all"),
-        SentGroups::Listed(entries) if entries.is_empty() => t!("console-sent-groups", "only-admitted"),
+        SentGroups::Listed(entries) if entries.is_empty() => t!("console-sent-groups", "none"),
         SentGroups::Listed(entries) => {
             let describe = |entry: &SentGroup| format!("{} → {}", group_label(entry), entry.name);
             entries.iter().map(describe).collect::<Vec<_>>().join(", ")
@@ -109,29 +105,13 @@ async fn summarize(form: SendGroups) -> UiResult<ActionSummary> {
 /// What the settings of an application send.
 struct SavedList {
     is_all: bool,
-    /// The entries of the list, and those that `admitted` adds.
     rows: Vec<SentGroup>,
-    admitted: BTreeSet<GroupName>,
 }
 
 impl SavedList {
     fn of(settings: &ApplicationFields) -> Self {
-        let of_paths = settings.paths.iter().flatten().flat_map(|rule| &rule.who);
-        let who = settings.who.iter().chain(of_paths).flatten();
-        let mut admitted: BTreeSet<_> =
-            who.filter_map(|entry| entry.parse::<Member>().ok()?.group().cloned()).collect();
-        if let Some(recipe) = &settings.recipe {
-            admitted.retain(|group| !recipe.reserves(group));
-        }
         let sent = settings.send_groups.as_deref().and_then(SentGroups::parse).unwrap_or_default();
-
-        Self { is_all: sent.is_all(), rows: sent.entries(&admitted), admitted }
-    }
-
-    /// Returns whether a row is the only one of a group that gives access, and so cannot be removed.
-    fn is_required(&self, row: &SentGroup) -> bool {
-        row.group.as_ref().is_some_and(|group| self.admitted.contains(group))
-            && self.rows.iter().filter(|other| other.group == row.group).count() == 1
+        Self { is_all: sent.is_all(), rows: sent.entries().to_vec() }
     }
 }
 
@@ -184,9 +164,7 @@ fn hints(application: &ApplicationView, list: &SavedList, administrator_name: Op
     } else if list.is_all {
         lines.push(t!("console-sent-groups", "no-list"));
     } else {
-        if !list.admitted.is_empty() {
-            lines.push(t!("console-sent-groups", "admitted"));
-        } else if !is_radius && list.rows.iter().all(|row| row.group.is_some()) {
+        if !is_radius && list.rows.iter().all(|row| row.group.is_some()) {
             lines.push(t!("console-sent-groups", "placeholder", name = SentGroups::PLACEHOLDER));
         }
         lines.push(t!("console-sent-groups", "unlisted"));
@@ -243,8 +221,7 @@ fn form(
     ];
     let attribute =
         (application.connection == ConnectionKind::Radius).then(|| attribute_field(application, entered, &shown));
-    let rows =
-        rows(list, &|position, row| row_fields(position, row, !list.is_required(row), entered, shown_at[position]));
+    let rows = rows(list, &|position, row| row_fields(position, row, entered, shown_at[position]));
     let addition = addition_fields(list, groups, entered);
 
     view! {
@@ -294,26 +271,18 @@ fn rows(list: &SavedList, name: &dyn Fn(usize, &SentGroup) -> AnyView) -> Option
 }
 
 /// `shown_at` is the position that the row had in the form that was `entered`.
-fn row_fields(
-    position: usize,
-    row: &SentGroup,
-    is_removable: bool,
-    entered: &FlashMessage,
-    shown_at: Option<usize>,
-) -> AnyView {
+fn row_fields(position: usize, row: &SentGroup, entered: &FlashMessage, shown_at: Option<usize>) -> AnyView {
     let group = group_label(row);
-    let remove = is_removable.then(|| {
-        let name = field!(SendGroups.remove);
-        let value = position.to_string();
-        let checked = shown_at.is_some_and(|at| entered.echoed_values(name).any(|removed| removed.parse() == Ok(at)));
-        let label = t!("console-sent-groups", "remove", group = group.as_str(), name = row.name.as_str());
-        view! {
-            <label class="remove">
-                <input type="checkbox" name=name value=value checked=checked aria-label=label />
-                <Icon name=IconName::Close />
-            </label>
-        }
-    });
+    let name = field!(SendGroups.remove);
+    let value = position.to_string();
+    let checked = shown_at.is_some_and(|at| entered.echoed_values(name).any(|removed| removed.parse() == Ok(at)));
+    let label = t!("console-sent-groups", "remove", group = group.as_str(), name = row.name.as_str());
+    let remove = view! {
+        <label class="remove">
+            <input type="checkbox" name=name value=value checked=checked aria-label=label />
+            <Icon name=IconName::Close />
+        </label>
+    };
 
     let name = field!(SendGroups.sent_as);
     let value = shown_at.and_then(|at| entered.echoed_values(name).nth(at)).unwrap_or(&row.name).to_owned();

@@ -1,6 +1,5 @@
 //! The recipe with which an application was added. The recipes themselves are in `postern-admin`.
 
-use postern_core::model::GroupName;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -21,11 +20,6 @@ pub struct RecipeChoice {
 impl RecipeChoice {
     pub const fn new(id: String, url: Option<String>) -> Self {
         Self { id, url, admin_role: None }
-    }
-
-    /// Returns whether the application would take a group's own name for its administrator role.
-    pub fn reserves(&self, group: &GroupName) -> bool {
-        self.admin_role.as_ref().is_some_and(|role| role.eq_ignore_ascii_case(group.as_str()))
     }
 
     /// Returns the rest of `uri`, if that is the application's address or below it.

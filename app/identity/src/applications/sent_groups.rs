@@ -14,7 +14,7 @@ pub enum SentGroups<G = GroupName> {
     /// Every group, under its own name.
     #[default]
     All,
-    /// These, in this order, followed by the groups that the application admits.
+    /// Only these, in this order.
     Listed(Vec<SentGroup<G>>),
 }
 
@@ -33,10 +33,14 @@ impl<G> SentGroups<G> {
         matches!(self, Self::All)
     }
 
+    /// Returns the entries of the list. There are none without a list.
+    pub fn entries(&self) -> &[SentGroup<G>] {
+        if let Self::Listed(entries) = self { entries } else { &[] }
+    }
+
     /// Returns the groups that the list names.
     pub fn groups(&self) -> impl Iterator<Item = &G> {
-        let entries = if let Self::Listed(entries) = self { entries.as_slice() } else { &[] };
-        entries.iter().filter_map(|entry| entry.group.as_ref())
+        self.entries().iter().filter_map(|entry| entry.group.as_ref())
     }
 
     /// Identifies the groups in another way. Those for which `convert` returns `None` are left out.
@@ -54,7 +58,7 @@ impl<G> SentGroups<G> {
 }
 
 impl SentGroups {
-    /// The maximum number of entries. With the 32 groups that an account can have, their names fit into a RADIUS packet.
+    /// The maximum number of entries. Their names fit into a RADIUS packet.
     pub const MAX_ENTRIES: usize = 50;
 
     /// What a web application with a list receives instead of nothing. Some, such as Open WebUI, take an empty list for
@@ -82,21 +86,19 @@ impl SentGroups {
         }
     }
 
-    /// Returns the entries of the list, followed by those that the `admitted` groups add. There are none without a list.
-    pub fn entries<'a>(&self, admitted: impl IntoIterator<Item = &'a GroupName>) -> Vec<SentGroup> {
-        let Self::Listed(entries) = self else { return Vec::new() };
-        let added = admitted.into_iter().filter(|group| !mentions(entries, group));
-        let added = added.map(|group| SentGroup { group: Some(group.clone()), name: group.to_string() });
-        entries.iter().cloned().chain(added).collect()
-    }
-
     /// Returns the names for a member of `groups`.
-    pub(super) fn names(&self, groups: Vec<GroupName>, is_admitted: impl Fn(&GroupName) -> bool) -> Vec<String> {
+    pub(super) fn names(&self, groups: Vec<GroupName>) -> Vec<String> {
         let Self::Listed(entries) = self else { return groups.into_iter().map(String::from).collect() };
 
         let listed = entries.iter().filter(|entry| entry.group.as_ref().is_none_or(|group| groups.contains(group)));
-        let added = groups.iter().filter(|group| is_admitted(group) && !mentions(entries, group));
-        distinct(listed.map(|entry| entry.name.clone()).chain(added.map(ToString::to_string)))
+        distinct(listed.map(|entry| entry.name.clone()))
+    }
+
+    /// Returns whether there is a list, which neither has a group nor gives its name to another.
+    pub(super) fn omits(&self, group: &GroupName) -> bool {
+        let mentions =
+            |entry: &SentGroup| entry.group.as_ref() == Some(group) || entry.name.eq_ignore_ascii_case(group.as_str());
+        !self.is_all() && !self.entries().iter().any(mentions)
     }
 }
 
@@ -137,12 +139,6 @@ impl fmt::Display for SentGroup {
             _ => write!(f, "{}={}", self.source(), self.name),
         }
     }
-}
-
-/// Returns whether a list has a group, or gives its name to others. With `it=admin`, a group that merely is called `admin`
-/// must make no administrators.
-fn mentions(entries: &[SentGroup], group: &GroupName) -> bool {
-    entries.iter().any(|entry| entry.group.as_ref() == Some(group) || entry.name.eq_ignore_ascii_case(group.as_str()))
 }
 
 #[cfg(test)]

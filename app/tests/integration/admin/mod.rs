@@ -1,6 +1,6 @@
 //! What operators do: people, roles, applications, email and diagnosis.
 
-mod applications;
+pub mod applications;
 mod authentication;
 mod bulk_actions;
 mod diagnosis;

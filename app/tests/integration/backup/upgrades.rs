@@ -11,12 +11,15 @@ use postern_core::model::{EnrolmentWindow, LastAccesses, Secret, TimeZone, Times
 use postern_core::port::{Key, PORTAL_SLOT, Store as _};
 use postern_core::rules::settling::Settling;
 use postern_core::seal::Sealer;
+use postern_identity::applications;
 use postern_identity::users::{address_of, tables};
 use postern_testing::{MemoryStore, SeededEntropy};
 use postern_vault::Vaults;
+use serde_json::json;
 
+use crate::admin::applications::setup::{fields, named, portal};
 use crate::harness::accounts::{DECADE, HOUR};
-use crate::harness::{ADA, TestApp, masters};
+use crate::harness::{ADA, ResultExt, TestApp, masters};
 
 /// Rules name an address, and then an account's slot. They also move to another key.
 const EXAMPLE: &[Migration] = &[Migration {
@@ -112,6 +115,41 @@ fn migrations_lead_from_0_2_0_to_this_version_without_a_gap() {
     assert!(MIGRATIONS.iter().map(|migration| migration.from).eq(7..STORE_VERSION));
 }
 
+/// Stamps the store with an earlier version, and runs the real migrations.
+async fn upgrade_from(app: &TestApp, version: &str) {
+    app.store.put(version_key(), version.into(), None, app.now()).await.expect("a store");
+
+    let entropy = Arc::new(SeededEntropy::new(9));
+    let found = Upgrade::find(&*app.store, MIGRATIONS, &masters(&[1]), None, entropy, app.now()).await;
+    let mut upgrade = found.expect("a store").expect("an outdated store");
+    upgrade.begin().await.expect("a store");
+    upgrade.finish().await.expect("an upgrade");
+}
+
+#[tokio::test]
+async fn upgrade_from_0_3_0_lists_the_groups_that_were_sent_besides_the_list() {
+    let app = portal().await;
+    for group in ["staff", "it", "Admin", "owner", "union"] {
+        app.portal.admin.groups().create(&named(group)).await.done();
+    }
+    let settings = json!({
+        "recipe": { "id": "nextcloud", "url": "https://cloud.example.org" },
+        "who": ["group:staff", "group:it", "group:Admin", "group:owner"],
+        "send_groups": ["it=owner"],
+    });
+    let id = app.portal.admin.applications().register(&fields(settings)).await.done().id;
+
+    // The second run stands for one after a crash.
+    for _ in 0..2 {
+        upgrade_from(&app, "8").await;
+    }
+
+    let stored = app.portal.backend.records.load(&applications::tables::application(&id), app.now()).await;
+    let (application, _) = stored.expect("a store").expect("an application");
+    let names: Vec<_> = application.sent_groups.entries().iter().map(|entry| entry.name.as_str()).collect();
+    assert_eq!(names, ["owner", "staff"]);
+}
+
 #[tokio::test]
 async fn upgrade_from_0_2_0_opens_the_enrolment_window_and_begins_to_record_accesses() {
     let app = TestApp::open().await;
@@ -121,14 +159,9 @@ async fn upgrade_from_0_2_0_opens_the_enrolment_window_and_begins_to_record_acce
     user.account.as_mut().expect("an account").enrolment_window = EnrolmentWindow::default();
     user.account.as_mut().expect("an account").last_accesses = LastAccesses::default();
     records.put(&key, &user, None, app.now()).await.expect("a store");
-    app.store.put(version_key(), b"7".to_vec(), None, app.now()).await.expect("a store");
     app.advance(HOUR);
 
-    let entropy = Arc::new(SeededEntropy::new(9));
-    let found = Upgrade::find(&*app.store, MIGRATIONS, &masters(&[1]), None, entropy, app.now()).await;
-    let mut upgrade = found.expect("a store").expect("an outdated store");
-    upgrade.begin().await.expect("a store");
-    upgrade.finish().await.expect("an upgrade");
+    upgrade_from(&app, "7").await;
 
     let (user, _) = records.load(&key, app.now()).await.expect("a store").expect("a user");
     let account = user.account.expect("an account");

@@ -98,10 +98,11 @@ async fn admitted_group_with_the_name_of_the_admin_role_is_sent_only_if_it_is_li
     app.portal.admin.groups().create(&named("admin")).await.done();
     let id = add(&app, nextcloud("https://example.org")).await.expect("an application").id;
 
-    for (list, sent) in [("*=", "no-groups"), ("admin", "admin")] {
-        let mut settings = nextcloud("https://example.org");
-        settings["who"] = json!(["group:admin"]);
-        settings["send_groups"] = json!([list]);
+    for (settings, sent) in [
+        (json!({ "who": ["group:admin"] }), "no-groups"),
+        (json!({ "redirect_uris": ["https://moved.example.org/callback"] }), "no-groups"),
+        (json!({ "send_groups": ["admin"] }), "admin"),
+    ] {
         app.portal.admin.applications().change("Nextcloud", &fields(settings)).await.expect("a change");
 
         let catalog = app.portal.applications.current().await.expect("a store");

@@ -2,7 +2,7 @@
 
 use postern_admin::{GroupRefusal, RequestRefusal};
 use postern_core::rules::gate::HostPattern;
-use postern_identity::applications::SentGroups;
+use postern_identity::applications::{SentGroups, Warning};
 use serde_json::json;
 
 use super::setup::{CAROL, WIKI, add, change_wiki, check, fields, file, group, member, named, pass, portal};
@@ -16,17 +16,17 @@ async fn received(browser: &Visitor) -> String {
 }
 
 #[tokio::test]
-async fn list_selects_and_renames_and_adds_the_groups_that_give_access() {
+async fn list_selects_and_renames_and_adds_no_group_that_gives_access() {
     let app = portal().await;
     let carol = member(&app, CAROL, &["staff", "it", "hr", "union"]).await;
     app.portal.admin.groups().create(&named("board")).await.done();
     add(&app, json!({ "who": ["group:staff"], "paths": [{ "path": "/hr", "who": ["group:hr"] }] })).await.done();
 
     for (list, expected) in [
-        (json!(["it=admin", "board=owner"]), "admin,hr,staff"),
+        (json!(["it=admin", "board=owner"]), "admin"),
         (json!(["staff=user", "hr=user", "it", "it=admin"]), "user,it,admin"),
-        (json!(["*=reader"]), "reader,hr,staff"),
-        (json!(["*="]), "hr,staff"),
+        (json!(["*=reader"]), "reader"),
+        (json!(["*="]), "no-groups"),
         (json!([]), "hr,it,staff,union"),
     ] {
         change_wiki(&app, json!({ "send_groups": list })).await.done();
@@ -63,7 +63,7 @@ async fn renaming_a_group_neither_changes_nor_takes_a_name_of_the_list() {
     groups.create(&named("it")).await.done();
     add(&app, json!({ "who": ["group:staff"], "send_groups": ["it=admin", "hr"] })).await.done();
 
-    groups.change(&group("staff"), &named("Admin")).await.done();
+    groups.change(&group("staff"), &named("readwrite")).await.done();
     groups.change(&group("hr"), &named("owner")).await.done();
 
     assert_eq!(received(&carol).await, "hr");
@@ -96,4 +96,20 @@ async fn list_of_a_rules_file_covers_the_hosts_of_its_wildcard_and_reserves_its_
     assert_eq!(received(&carol).await, "admin");
     let renamed = app.portal.admin.groups().change(&group("union"), &named("board")).await;
     assert_eq!(renamed.refusal(), GroupRefusal::InFile(group("board")));
+}
+
+#[tokio::test]
+async fn file_is_warned_of_a_group_that_it_admits_but_does_not_send() {
+    let app = portal().await;
+    app.portal.admin.groups().create(&named("staff")).await.done();
+
+    for (entry, is_warned) in [("*=user", true), ("staff=user", false)] {
+        let mut declarations = file(&[("wiki.example.org", "group:staff")]);
+        let list = SentGroups::parse(&[entry.to_owned()]).expect("a list");
+        declarations.gate.sent_groups.push((HostPattern::parse("wiki.example.org").expect("a host"), list));
+        app.portal.applications.declare(declarations);
+
+        let warnings = app.portal.admin.applications().list().await.done().remove(0).warnings;
+        assert_eq!(warnings.contains(&Warning::UnsentGroup { group: group("staff") }), is_warned, "{entry}");
+    }
 }

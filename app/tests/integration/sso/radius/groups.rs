@@ -47,15 +47,13 @@ async fn accept_and_its_repetition_have_groups_only_in_the_chosen_attribute() {
 }
 
 #[tokio::test]
-async fn longest_list_and_most_groups_fit_into_a_packet() {
-    let names: Vec<_> = (0..32).map(|number| format!("{number:032}")).collect();
-    let who: Vec<_> = names.iter().map(|name| format!("group:{name}")).collect();
+async fn longest_list_fits_into_a_packet() {
     let width = SentGroup::MAX_NAME_LEN;
     let list: Vec<_> = (0..SentGroups::MAX_ENTRIES).map(|number| format!("*={number:0width$}")).collect();
-    let settings = json!({ "who": who, "send_groups": list, "radius_groups": "class" });
-    let (client, phone) = firewall_and_ada(&names, settings).await;
+    let settings = json!({ "who": ["group:staff"], "send_groups": list, "radius_groups": "class" });
+    let (client, phone) = firewall_and_ada(&["staff".to_owned()], settings).await;
 
     let response = client.exchange(&client.right_request(&phone).signed(&client.secret)).await;
 
-    assert_eq!(response.expect("a response").values(CLASS).len(), names.len() + list.len());
+    assert_eq!(response.expect("a response").values(CLASS).len(), list.len());
 }
