@@ -363,8 +363,10 @@ impl Accounts {
         self.users
             .update(context, |user, effects| {
                 let factor = user.suspended().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?.clone();
-                self.users.authorize(AccountAction::KeepFactor(id), context, user, effects.now)?;
-                assurance::keep_factor(user, id, effects.now);
+                let authorized_by = self.users.authorize(AccountAction::KeepFactor(id), context, user, effects.now)?;
+                let needs_level_3 = self.users.needs_level_3(context.session.user, user);
+                assurance::keep_factor(user, id, authorized_by, needs_level_3, effects.now);
+
                 let change =
                     AccountChange::FactorAdded { name: factor.name.clone(), provider: None, is_before_codes: false };
                 effects.record(user, context, &factor.kind, &change)?;

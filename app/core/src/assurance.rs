@@ -102,7 +102,7 @@ fn needed_strength(action: AccountAction, user: &User) -> FactorStrength {
         |id| user.suspended().find(|factor| factor.id == id).map(|factor| factor.provenance.authorized_by);
     let needed = match action {
         AccountAction::AddFactor | AccountAction::Manage => None,
-        AccountAction::RemoveFactor(id) => user.any_factor(id).map(strength).max(review_strength(id)),
+        AccountAction::RemoveFactor(id) => user.factor(id).map(strength).or_else(|| review_strength(id)),
         AccountAction::KeepFactor(id) => review_strength(id),
         AccountAction::ApproveKey => Some(FactorStrength::Key),
         AccountAction::ChangeAddress | AccountAction::ConfirmProposedAddress | AccountAction::Delete => Some(required),
@@ -167,7 +167,11 @@ pub fn count_sign_out(user: &mut User, actor: SessionHandle, device: Option<Devi
 /// The first key is trusted on first use only within the enrolment window, or while it opens nothing that a code does not.
 pub fn new_key_needs_approval(user: &User, needs_level_3: bool, now: Timestamp) -> bool {
     let is_first = user.account.is_none() || required_strength(user) < FactorStrength::Key;
-    !is_first || (needs_level_3 && user.is_enrolment_window_closed(now))
+    !is_first || first_key_needs_approval(user, needs_level_3, now)
+}
+
+fn first_key_needs_approval(user: &User, needs_level_3: bool, now: Timestamp) -> bool {
+    needs_level_3 && user.is_enrolment_window_closed(now)
 }
 
 /// Like [`add_factor`] for a security key, which [may have to wait for approval](new_key_needs_approval).
@@ -241,8 +245,22 @@ fn remember_required_strength(user: &mut User) {
     }
 }
 
-/// Makes a suspended factor usable again. Does nothing if there is no such factor.
-pub fn keep_factor(user: &mut User, id: FactorId, now: Timestamp) {
+/// Makes a suspended factor usable again at the owner's request. Does nothing if there is no such factor.
+///
+/// A key that only codes have authorised was trusted on first use, and may be a phisher's. Keeping it with a code is
+/// [adding a first key](new_key_needs_approval) at this moment.
+pub fn keep_factor(user: &mut User, id: FactorId, authorized_by: FactorStrength, needs_level_3: bool, now: Timestamp) {
+    if authorized_by < FactorStrength::Key && first_key_needs_approval(user, needs_level_3, now) {
+        let suspended = user.account.iter_mut().flat_map(|account| &mut account.suspended);
+        for key in suspended.filter(|factor| factor.id == id && factor.kind == security_key::KIND) {
+            key.provenance.needs_approval = true;
+        }
+    }
+    resume_factor(user, id, now);
+}
+
+/// Makes a suspended factor usable again, as it was. Does nothing if there is no such factor.
+pub fn resume_factor(user: &mut User, id: FactorId, now: Timestamp) {
     let Some(account) = &mut user.account else { return };
     let Some(factor) = account.suspended.extract_if(.., |factor| factor.id == id).next() else { return };
     user.factors.push(factor);
@@ -273,9 +291,15 @@ pub fn approve_key(user: &mut User, id: FactorId, now: Timestamp) {
 }
 
 /// Returns what the account's required assurance level would be after removing factor `id`.
+///
+/// Removing a suspended key never lowers it. Otherwise a phisher who reads the mailbox could report the owner's first
+/// key, remove it with a code, and add a first key of their own.
 pub fn required_strength_without(user: &User, id: FactorId) -> FactorStrength {
     let required = required_strength(user);
-    if user.any_factor(id).is_some_and(|factor| is_second_factor(factor) && strength(factor) == required) {
+    let is_suspended_key = user.suspended().any(|factor| factor.id == id && strength(factor) == FactorStrength::Key);
+    let is_strongest = |factor: &FactorRecord| is_second_factor(factor) && strength(factor) == required;
+
+    if !is_suspended_key && user.any_factor(id).is_some_and(is_strongest) {
         highest_strength(user.all_factors().filter(|factor| factor.id != id))
     } else {
         required

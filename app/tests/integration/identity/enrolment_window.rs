@@ -3,13 +3,13 @@
 use std::time::Duration;
 
 use postern_admin::{GroupFields, Reason};
-use postern_core::model::{Language, Refusal, Role};
+use postern_core::model::{FactorId, Language, Refusal, Role};
 use postern_identity::backend::Settings;
 use postern_identity::users::Invitee;
 use postern_testing::Authenticator;
 use serde_json::{Value, json};
 
-use crate::harness::accounts::{BOB, DECADE, MILLISECOND, invitation_token, with_totp};
+use crate::harness::accounts::{BOB, DECADE, MILLISECOND, invitation_token, report_latest, with_totp};
 use crate::harness::oidc::{Client, REDIRECT_URI, register};
 use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor, operator};
 
@@ -226,4 +226,42 @@ async fn requiring_a_second_factor_gives_a_mailbox_no_way_to_level_3() {
     reader.register(&mut Authenticator::new(1)).await;
 
     assert_eq!(reader.level().await, 2);
+}
+
+/// Returns a portal in which Ada needs a key for [`PAYROLL`], and has reported the first one, which a phisher has added.
+async fn after_reporting_the_first_key() -> (TestApp, Phone, Authenticator, FactorId) {
+    let app = TestApp::open().await;
+    let (phisher, phone) = with_totp(&app).await;
+    join(&app, "finance").await;
+    PAYROLL.store(&app, REDIRECT_URI).await;
+
+    let mut key = Authenticator::new(1);
+    let id = phisher.register(&mut key).await;
+    report_latest(&app).await;
+    (app, phone, key, id)
+}
+
+#[tokio::test]
+async fn reported_key_that_is_kept_with_a_code_is_approved_only_within_the_window() {
+    for (delay, level) in [(WINDOW / 2, 3), (WINDOW, 2)] {
+        let (app, phone, mut key, id) = after_reporting_the_first_key().await;
+        app.advance(delay);
+
+        let browser = app.visitor().await.sign_in_with_totp(&phone).await;
+        app.portal.accounts.keep_factor(&browser.context, id).await.done();
+
+        assert_eq!(app.visitor().await.sign_in_with_passkey(&mut key).await.level().await, level);
+    }
+}
+
+#[tokio::test]
+async fn code_removes_a_reported_first_key_but_does_not_approve_the_next() {
+    let (app, phone, _, id) = after_reporting_the_first_key().await;
+    app.advance(WINDOW / 2);
+
+    let browser = app.visitor().await.sign_in_with_totp(&phone).await;
+    app.portal.users.remove_factor(&browser.context, id).await.done();
+    browser.register(&mut Authenticator::new(2)).await;
+
+    assert_eq!(browser.level().await, 2);
 }
