@@ -88,6 +88,16 @@ impl Client {
         self.fields().create(self.id.to_owned(), Source::ConfigFile, Some(SECRET)).expect("valid fields")
     }
 
+    /// Declares only this application, with these redirect URIs, as a reload of the configuration file does.
+    pub fn declare_with(self, app: &TestApp, redirect_uris: &[&str]) {
+        let redirect_uris = Some(redirect_uris.iter().map(ToString::to_string).collect());
+        let fields = ApplicationFields { redirect_uris, ..self.fields() };
+        let application = fields.create(self.id.to_owned(), Source::ConfigFile, Some(SECRET)).expect("valid fields");
+
+        let applications = vec![application];
+        app.portal.applications.declare(Declarations { gate: GateSettings::default(), applications });
+    }
+
     /// Adds the application to the store, as a public client.
     pub async fn store(self, app: &TestApp, redirect_uri: &str) {
         let redirect_uris = Some(vec![redirect_uri.to_owned()]);
@@ -103,12 +113,17 @@ impl Client {
 
     /// Requests an authorization code with offline access, and confirms the request of a native program.
     pub async fn authorize(self, browser: &Visitor) -> Option<String> {
+        self.authorize_at(browser, &self.registration(&browser.app).connection.redirect_uris[0]).await
+    }
+
+    /// Like [`Self::authorize`], with another redirect URI than the first.
+    pub async fn authorize_at(self, browser: &Visitor, redirect_uri: &str) -> Option<String> {
         let oidc = &browser.app.portal.oidc;
         let context = &browser.context;
         let registration = self.registration(&browser.app);
         let query = Parameters::from_iter([
             ("client_id", registration.id.as_str()),
-            ("redirect_uri", registration.connection.redirect_uris[0].as_str()),
+            ("redirect_uri", redirect_uri),
             ("code_challenge", CHALLENGE),
             ("code_challenge_method", "S256"),
             ("response_type", "code"),
@@ -125,11 +140,14 @@ impl Client {
     }
 
     pub async fn redeem(self, app: &TestApp, code: &str) -> Option<TokenResponse> {
-        let registration = self.registration(app);
+        self.redeem_at(app, code, &self.registration(app).connection.redirect_uris[0]).await
+    }
+
+    pub async fn redeem_at(self, app: &TestApp, code: &str, redirect_uri: &str) -> Option<TokenResponse> {
         let form = [
             ("grant_type", "authorization_code"),
             ("code", code),
-            ("redirect_uri", registration.connection.redirect_uris[0].as_str()),
+            ("redirect_uri", redirect_uri),
             ("code_verifier", VERIFIER),
         ];
         self.exchange(app, &form).await

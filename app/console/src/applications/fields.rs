@@ -126,6 +126,8 @@ impl<'a> Fields<'a> {
         let saved = self.saved.redirect_uris.as_deref();
         let hint = if self.saved.recipe.as_ref().is_some_and(|recipe| recipe.url.is_some()) {
             t!("console-app-redirect-uris", "recipe-hint")
+        } else if saved.is_some() {
+            t!("console-app-redirect-uris", "change-hint")
         } else {
             t!("console-app-redirect-uris", "hint")
         };

@@ -198,26 +198,37 @@ impl Application {
     pub(crate) fn start_upcoming_level(&mut self, now: Timestamp) {
         if let Some(upcoming) = self.upcoming_level.take_if(|upcoming| upcoming.from <= now) {
             self.requirement.level = upcoming.level;
-            self.record_restriction();
+            self.record_restriction(Vec::new());
         }
     }
 
     /// Returns whether these settings may refuse an OpenID Connect token that `other` accepts.
     pub(super) fn restricts_tokens_of(&self, other: &Self) -> bool {
         self.epoch() > other.epoch()
+            || !self.redirect_uris_removed_since(other).is_empty()
             || self.to_restriction().zip(other.to_restriction()).is_some_and(|(own, other)| own.exceeds(&other))
     }
 
-    /// Makes the present settings apply to existing grants even if they are undone.
-    pub(super) fn record_restriction(&mut self) {
+    /// Returns the redirect URIs that `earlier` has and these settings lack.
+    pub(super) fn redirect_uris_removed_since(&self, earlier: &Self) -> Vec<String> {
+        let Some((present, earlier)) = self.openid().zip(earlier.openid()) else { return Vec::new() };
+        earlier.redirect_uris.iter().filter(|uri| !present.redirect_uris.contains(uri)).cloned().collect()
+    }
+
+    /// Makes the present settings, and the removal of redirect URIs, apply to existing grants even if they are undone.
+    pub(super) fn record_restriction(&mut self, removed_redirect_uris: Vec<String>) {
         if let Some(restriction) = self.to_restriction() {
-            restriction.append_to(&mut self.restrictions);
+            Restriction { removed_redirect_uris, ..restriction }.append_to(&mut self.restrictions);
         }
     }
 
     fn to_restriction(&self) -> Option<Restriction> {
-        let refresh_lifetime = self.openid()?.refresh_lifetime;
-        Some(Restriction { epoch: self.epoch() + 1, requirement: self.requirement.clone(), refresh_lifetime })
+        Some(Restriction {
+            epoch: self.epoch() + 1,
+            requirement: self.requirement.clone(),
+            refresh_lifetime: self.openid()?.refresh_lifetime,
+            removed_redirect_uris: Vec::new(),
+        })
     }
 
     pub(super) fn to_openid(&self) -> Option<OpenIdApplication> {
@@ -265,15 +276,18 @@ impl Application {
 
     /// Returns the names that the application receives for a member of `groups`.
     pub fn sent_names(&self, groups: Vec<GroupName>) -> Vec<String> {
-        let recipe = self.openid().and_then(|openid| openid.recipe.as_ref());
-        let is_reserved = |group: &GroupName| recipe.is_some_and(|recipe| recipe.reserves(group));
-        let mut names = self.sent_groups.names(groups, |group| self.admits_group(group) && !is_reserved(group));
+        let mut names = self.sent_groups.names(groups);
 
         // A RADIUS client may refuse a login for a filter that it does not know.
         if names.is_empty() && !self.sent_groups.is_all() && self.radius().is_none() {
             names.push(SentGroups::PLACEHOLDER.to_owned());
         }
         names
+    }
+
+    /// Returns the groups that the application admits, but that its list omits. Up to 0.3.0, they were sent too.
+    pub fn unsent_groups(&self) -> BTreeSet<GroupName> {
+        self.admitted_groups().filter(|group| self.sent_groups.omits(group)).cloned().collect()
     }
 
     /// Returns the groups that the application admits or lists as sent, sorted.

@@ -179,7 +179,8 @@ impl ApplicationFields {
         check_order(&changed, Some(current))?;
 
         if changed.restricts_tokens_of(current) {
-            changed.record_restriction();
+            let removed_redirect_uris = changed.redirect_uris_removed_since(current);
+            changed.record_restriction(removed_redirect_uris);
         }
         Ok(changed)
     }

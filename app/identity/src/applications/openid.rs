@@ -78,6 +78,11 @@ impl OpenIdConnection {
         Some(format!("{}/", first.origin().ascii_serialization()))
     }
 
+    /// Returns whether a redirect URI is on a loopback address, whose port [may differ](Self::allows) in a request.
+    pub fn has_loopback_redirect_uri(&self) -> bool {
+        self.redirect_uris.iter().any(|uri| split_loopback(uri).is_some())
+    }
+
     /// Returns whether `uri` is among `registered`, compared as text (RFC 9700 §4.1.3). Only the port of a loopback
     /// address may differ (RFC 8252 §7.3), and only for a public client or a URI that was registered without one.
     pub fn allows(&self, registered: &[String], uri: &str) -> bool {

@@ -17,12 +17,19 @@ pub struct Restriction<G = GroupName> {
     pub epoch: u64,
     pub requirement: Requirement<G>,
     pub refresh_lifetime: Duration,
+    /// The redirect URIs that the change removed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub removed_redirect_uris: Vec<String>,
 }
 
 impl<G> Restriction<G> {
     pub(super) fn map_groups<H>(&self, convert: &impl Fn(&G) -> Option<H>) -> Restriction<H> {
-        let requirement = self.requirement.map_groups(convert);
-        Restriction { epoch: self.epoch, requirement, refresh_lifetime: self.refresh_lifetime }
+        Restriction {
+            epoch: self.epoch,
+            requirement: self.requirement.map_groups(convert),
+            refresh_lifetime: self.refresh_lifetime,
+            removed_redirect_uris: self.removed_redirect_uris.clone(),
+        }
     }
 }
 
@@ -37,6 +44,7 @@ impl Restriction {
             || *level > other.requirement.level
             || (max_age.is_some() && other.requirement.max_age.is_none())
             || self.refresh_lifetime < other.refresh_lifetime
+            || self.removed_redirect_uris.iter().any(|uri| !other.removed_redirect_uris.contains(uri))
     }
 
     /// Appends this to the earlier restrictions, and drops those that it implies.

@@ -54,7 +54,8 @@ fn first_page(index: &str) -> IndexRange {
 /// A stored application.
 pub fn application(id: &str) -> RecordKey<Application<GroupId>> {
     // Room for 50 members of 254 bytes, and 20 path rules with as many each.
-    RecordKey::ordered(slot(), APPLICATIONS, id, 320 * KIB)
+    // Or for 16 restrictions, each with as many members and 10 redirect URIs.
+    RecordKey::ordered(slot(), APPLICATIONS, id, 384 * KIB)
 }
 
 /// Returns whether a key is that of a stored application.
@@ -76,6 +77,11 @@ pub fn icon(id: &str) -> RecordKey<IconImage> {
 pub fn group(id: GroupId) -> RecordKey<Option<Group>> {
     // Room for a name, and a description of 200 characters.
     RecordKey::ordered(slot(), GROUPS, id, 2 * KIB)
+}
+
+/// Returns whether a key is that of a group.
+pub fn is_group(key: &Key) -> bool {
+    key.index_position().is_some_and(|(index, _)| index == GROUPS) && key.slot() == slot()
 }
 
 /// The first page of the groups.

@@ -22,7 +22,7 @@ use super::grants::Grants;
 use super::provider::Provider;
 use super::request::{AuthorizationRequest, Callback, Confirmation, Parameters};
 use super::tables;
-use super::token::{Token, TokenKind};
+use super::token::{Hash, Token, TokenKind};
 use crate::gate::{self, GateRefusal, PassState, check_session, principal_of};
 
 /// How many authorization codes a browser gets. Any site can make it ask for one, and each is a write.
@@ -100,7 +100,6 @@ impl Provider {
         // The requirement and the account's groups must be of one moment, because a group can be renamed.
         let catalog = self.registry.current().await?;
         let current = catalog.client(&application.id)?;
-        let application_epoch = current.as_ref().map_or(0, |it| it.epoch());
         let mut requirement = current.map_or(Requirement::NOBODY, |it| it.requirement.clone());
         let principal = principal_of(state, &catalog, &self.backend.settings)?;
 
@@ -149,6 +148,7 @@ impl Provider {
         let entropy = &*self.backend.entropy;
         let secret = Secret::new(entropy.id::<[u8; 16]>());
         let code = Token { kind: TokenKind::Code, user: session.user, grant: entropy.id(), secret };
+        let redirect_uri = Hash::of(&request.redirect_uri);
         let grant = Grant {
             id: code.grant,
             client_id: application.id.clone(),
@@ -160,12 +160,14 @@ impl Provider {
             session_started_at: origin.at,
             epoch: account.sign_in_epoch,
             trust_epoch: origin.is_remembered.then_some(account.trust_epoch),
-            application_epoch,
+            // The redirect URI was checked against `application`, which may be older than `current`.
+            application_epoch: application.epoch(),
+            requested_uri: Some(request.redirect_uri.clone()),
             authentication,
             scopes,
             nonce: request.nonce.clone(),
             pending_id: request.pending_id,
-            code: Code { hash: code.hash(), redirect_uri: request.redirect_uri, challenge: request.challenge },
+            code: Code { hash: code.hash(), redirect_uri, challenge: request.challenge },
             last_exchange: None,
             access_tokens: Vec::new(),
             refresh_token: None,

@@ -49,6 +49,9 @@ pub(super) struct Grant {
     /// restrictions.
     #[serde(default)]
     pub application_epoch: u64,
+    /// The redirect URI of the authorization request. `None` in grants that 0.3.0 or an earlier release stored.
+    #[serde(default)]
+    pub requested_uri: Option<String>,
     pub authentication: Authentication,
     pub scopes: Scopes,
     pub nonce: Option<String>,
@@ -232,8 +235,23 @@ impl Grant {
             && self.authentication.factors.iter().all(|factor| user.factor(*factor).is_some())
     }
 
+    /// Returns whether the redirect URI that received the code is registered, and has not been removed in between.
+    fn has_registered_uri(&self, application: &OpenIdApplication) -> bool {
+        let connection = &application.connection;
+        let restrictions = application.restrictions_after(self.application_epoch);
+        let mut removals = restrictions.iter().map(|restriction| &restriction.removed_redirect_uris);
+
+        let Some(uri) = &self.requested_uri else {
+            // Only a hash is known, which matches no registered URI if a native program chose another port.
+            let has_same_hash = connection.redirect_uris.iter().any(|uri| Hash::of(uri) == self.code.redirect_uri);
+            return (has_same_hash || connection.has_loopback_redirect_uri()) && removals.all(Vec::is_empty);
+        };
+
+        connection.allows(&connection.redirect_uris, uri) && !removals.any(|removed| connection.allows(removed, uri))
+    }
+
     /// Returns whether the grant still gives access: its proof is recent enough, the account upholds it, and its
-    /// application admits that. Each of its tokens also has an expiry of its own.
+    /// application admits that and has kept its redirect URI. Each of its tokens also has an expiry of its own.
     pub fn is_valid(
         &self,
         account: UserId,
@@ -255,6 +273,7 @@ impl Grant {
         Ok(self.is_kept(now)
             && (self.is_redeemed() || now.is_within_last(CODE_LIFETIME, self.expires_at))
             && self.is_upheld(user)
+            && self.has_registered_uri(&application)
             && meets(&application.requirement)
             && application.restrictions_after(self.application_epoch).iter().all(|it| meets(&it.requirement)))
     }

@@ -129,7 +129,7 @@ impl Callback {
 /// A valid authorization request (OpenID Connect Core §3.1.2.1).
 #[derive(Clone, Debug)]
 pub struct AuthorizationRequest {
-    pub(super) redirect_uri: Hash,
+    pub(super) redirect_uri: String,
     pub(super) scopes: Scopes,
     pub(super) nonce: Option<String>,
     /// The PKCE challenge (RFC 7636 §4.2).
@@ -210,7 +210,7 @@ impl AuthorizationRequest {
         let is_native = application.connection.is_public() && leads_to_program(&callback.redirect_uri, issuer);
 
         Ok(Self {
-            redirect_uri: Hash::of(&callback.redirect_uri),
+            redirect_uri: callback.redirect_uri.clone(),
             scopes: &requested_scopes | &application.connection.scopes,
             nonce: nonce.map(str::to_owned),
             challenge: parse_challenge(parameters, application)?,

@@ -46,7 +46,7 @@ pub(super) fn logout_job() -> RecordKey<LogoutJob> {
 
 /// A grant. Once it is redeemed, [`users::tables::grant_index`] lists it.
 pub(super) fn grant(account: UserId, id: GrantId) -> RecordKey<Grant> {
-    // Room for a nonce of 512 bytes, the ids of 28 factors and 10 access tokens.
+    // Room for a nonce and a redirect URI of about 512 bytes each, the ids of 28 factors and 10 access tokens.
     RecordKey::new(users::tables::slot(account), format_args!("oidc-grant/{id}"), 8 * KIB)
 }
 

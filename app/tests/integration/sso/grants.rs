@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures::FutureExt as _;
-use postern_core::port::Store as _;
+use postern_core::port::{Key, Store as _};
 use postern_identity::applications::ApplicationFields;
 use postern_identity::users::tables;
 use postern_sso::oidc::{DeliveryFailure, TokenResponse};
@@ -15,6 +15,7 @@ use crate::harness::oidc::{Client, REDIRECT_URI, deliver_logouts, handle_in, has
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
 const DAY: Duration = Duration::from_hours(24);
+const OTHER_URI: &str = "https://other.example.net/callback";
 
 fn clients() -> [Client; 5] {
     ["wiki", "notes", "board", "mail", "chat"].map(|id| Client { id, level: 1, who: None })
@@ -267,6 +268,130 @@ async fn grants_are_swept_once_after_an_application_gets_stricter() {
     assert!(app.portal.oidc.logouts.lease().await.expect("a store").is_some());
 }
 
+async fn open_at(client: Client, browser: &Visitor, redirect_uri: &str) -> TokenResponse {
+    let code = client.authorize_at(browser, redirect_uri).await.expect("a code");
+    client.redeem_at(&browser.app, &code, redirect_uri).await.expect("tokens")
+}
+
+async fn set_redirect_uris(app: &TestApp, uris: &[&str]) {
+    change_wiki(app, &json!({ "redirect_uris": uris })).await;
+}
+
+#[tokio::test]
+async fn removing_a_redirect_uri_ends_only_its_codes_and_tokens() {
+    let (app, wiki, kept) = stored_wiki().await;
+    set_redirect_uris(&app, &[REDIRECT_URI, OTHER_URI]).await;
+    let ada = email_account(&app).await;
+    let stolen = open_at(wiki, &ada, OTHER_URI).await;
+    let code = wiki.authorize_at(&ada, OTHER_URI).await.expect("a code");
+
+    set_redirect_uris(&app, &[REDIRECT_URI]).await;
+
+    assert!(wiki.redeem_at(&app, &code, OTHER_URI).await.is_none());
+    assert!(!has_access(&app, &stolen).await);
+    assert!(wiki.refresh(&app, &stolen).await.is_none());
+
+    app.portal.oidc.enforce_restrictions().await.expect("a store");
+
+    let logout = (wiki.registration(&app).id.clone(), handle_in(&stolen.id_token));
+    assert_eq!(deliver_logouts(&app).await, BTreeSet::from([logout]));
+    assert!(wiki.refresh(&app, &kept).await.is_some());
+}
+
+#[tokio::test]
+async fn adding_a_redirect_uri_again_revives_no_token() {
+    let (app, wiki, tokens) = stored_wiki().await;
+
+    set_redirect_uris(&app, &[OTHER_URI]).await;
+    // This also removes a URI, and its restriction must not replace the first.
+    set_redirect_uris(&app, &[REDIRECT_URI]).await;
+    let newer = open(wiki, &email_account(&app).await).await;
+
+    assert!(wiki.refresh(&app, &tokens).await.is_none());
+    assert!(wiki.refresh(&app, &newer).await.is_some());
+}
+
+#[tokio::test]
+async fn program_on_another_port_is_signed_out_only_with_its_loopback_uri() {
+    let (app, wiki, _) = stored_wiki().await;
+    let loopback = "http://127.0.0.1/callback";
+    set_redirect_uris(&app, &[REDIRECT_URI, loopback]).await;
+    let ada = email_account(&app).await;
+    let tokens = open_at(wiki, &ada, "http://127.0.0.1:51004/callback").await;
+
+    let id = ada.context.session.user;
+    let stored = app.portal.backend.records.load(&tables::user(id), app.now()).await.expect("a store");
+    let (user, _) = stored.expect("an account");
+
+    for (uri, survives) in [(loopback, true), (REDIRECT_URI, false), (loopback, false)] {
+        set_redirect_uris(&app, &[uri]).await;
+
+        let devices = app.portal.oidc.devices(id, &user).await.expect("a store");
+        assert_eq!(devices.iter().any(|device| device.is_program), survives, "{uri}");
+        assert_eq!(has_access(&app, &tokens).await, survives, "{uri}");
+    }
+}
+
+/// Gives the account's grants the form of 0.3.0, by renaming the field that has their redirect URI.
+async fn forget_requested_uris(browser: &Visitor) {
+    let app = &browser.app;
+    let account = browser.context.session.user;
+    let records = &app.portal.backend.records;
+    let (index, _) = records.load(&tables::grant_index(account), app.now()).await.expect("a store").expect("grants");
+
+    for id in index.select(None, None) {
+        let key = Key::new(tables::slot(account), format!("oidc-grant/{id}"));
+        let sealed = app.store.load(&key, app.now()).await.expect("a store").expect("a grant").value;
+        let mut bytes = records.sealer.open(&key, &sealed).expect("a readable grant");
+
+        let field = b"requested_uri";
+        let start = bytes.windows(field.len()).position(|name| name == field).expect("the field");
+        bytes[start] = b'_';
+
+        let sealed = records.sealer.seal(&key, &bytes, &*records.entropy);
+        app.store.put(key, sealed, None, app.now()).await.expect("a store");
+    }
+}
+
+#[tokio::test]
+async fn grant_of_0_3_0_ends_when_any_redirect_uri_is_removed() {
+    let (app, wiki, tokens) = stored_wiki().await;
+    forget_requested_uris(&email_account(&app).await).await;
+
+    set_redirect_uris(&app, &[REDIRECT_URI, OTHER_URI]).await;
+    assert!(has_access(&app, &tokens).await);
+
+    set_redirect_uris(&app, &[REDIRECT_URI]).await;
+    assert!(wiki.refresh(&app, &tokens).await.is_none());
+}
+
+#[tokio::test]
+async fn removing_a_redirect_uri_from_a_file_ends_only_its_grants() {
+    for is_of_0_3_0 in [false, true] {
+        let app = TestApp::open().await;
+        let [wiki, ..] = clients();
+        register(&app, &[]).await;
+        wiki.declare_with(&app, &[REDIRECT_URI, OTHER_URI]);
+        app.portal.oidc.enforce_restrictions().await.expect("a store");
+
+        let ada = email_account(&app).await;
+        let kept = open(wiki, &ada).await;
+        let stolen = open_at(wiki, &ada, OTHER_URI).await;
+        if is_of_0_3_0 {
+            forget_requested_uris(&ada).await;
+        }
+
+        wiki.declare_with(&app, &[REDIRECT_URI]);
+        assert!(!has_access(&app, &stolen).await);
+
+        app.portal.oidc.enforce_restrictions().await.expect("a store");
+        wiki.declare_with(&app, &[REDIRECT_URI, OTHER_URI]);
+
+        assert!(wiki.refresh(&app, &stolen).await.is_none());
+        assert!(wiki.refresh(&app, &kept).await.is_some());
+    }
+}
+
 #[tokio::test]
 async fn operator_is_told_of_used_applications_that_take_no_logout() {
     let (app, _, _) = stored_wiki().await;
@@ -278,4 +403,5 @@ async fn operator_is_told_of_used_applications_that_take_no_logout() {
     app.portal.upkeep.catch_up().await.expect("a store");
 
     assert_eq!(diagnosis.applications_without_logout(&ADA).await.done(), ["wiki"]);
+    assert_eq!(diagnosis.diagnose(&ADA, None, None).await.done().applications_without_logout, ["wiki"]);
 }
