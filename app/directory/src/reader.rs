@@ -24,6 +24,8 @@ pub struct Entry {
     /// The distinguished name, by which an operator finds the entry.
     pub dn: String,
     pub user_name: Option<String>,
+    /// The `userPrincipalName` in Active Directory.
+    pub principal_name: Option<String>,
     pub display_name: Option<String>,
     /// The email addresses, the preferred one first.
     pub addresses: Vec<String>,

@@ -166,6 +166,10 @@ impl SignIn {
         let Some(found) = self.repository.find_by_address(&address, now).await? else {
             return self.sign_up(context, address, now).await.map(SignInOutcome::SignedIn);
         };
+        // The account may have got the address after the code went to another spelling, and so to another mailbox.
+        if address_of(&found.user)?.is_none_or(|stored| stored.local() != address.local()) {
+            return Err(Refusal::NoPendingCode.into());
+        }
         if found.user.is_disabled_or_ended(now) {
             return Err(Refusal::AccountDisabled.into());
         }

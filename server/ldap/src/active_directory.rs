@@ -11,7 +11,8 @@ use super::attributes::Attributes;
 use super::connection::Connection;
 use super::people::{People, PersonIndex};
 
-const ATTRIBUTES: &[&str] = &["sAMAccountName", "displayName", "cn", "preferredLanguage", "primaryGroupID"];
+const ATTRIBUTES: &[&str] =
+    &["sAMAccountName", "userPrincipalName", "displayName", "cn", "preferredLanguage", "primaryGroupID"];
 /// The attributes that disable an entry or let it expire.
 pub(super) const STATUS_ATTRIBUTES: &[&str] = &["userAccountControl", "accountExpires"];
 /// Requests only the DN (RFC 4511, section 4.5.1.8).
@@ -65,6 +66,7 @@ fn entry(attributes: &Attributes, settings: &LdapSettings) -> Result<Entry, Read
         id: attributes.id(&settings.id_attribute),
         dn: attributes.dn().to_owned(),
         user_name: attributes.text("sAMAccountName"),
+        principal_name: attributes.text("userPrincipalName"),
         display_name: attributes.display_name(),
         addresses: attributes.addresses(&settings.address_attribute),
         language: attributes.language(),

@@ -99,7 +99,7 @@ impl Applier {
     /// Checks that the operator may let an entry decide about this account, which includes enabling it.
     pub(super) fn check_may_link(&self, user: &User) -> Result<(), RequestRefusal> {
         self.operator.check_target(user)?;
-        if user.role().is_some() { self.operator.require_person() } else { Ok(()) }
+        if user.role().is_some() { self.operator.require_assertion() } else { Ok(()) }
     }
 
     /// Applies a change. Returns why it could not, if the reason is this account's alone.
@@ -164,44 +164,48 @@ impl Applier {
     }
 
     async fn commit_login_name(&self, change: &LoginNameChange) -> Result<()> {
-        let LoginNameChange { person, name, .. } = change;
+        let LoginNameChange { person, name, is_dropped, .. } = change;
         let account = person.account.as_ref().or(person.address.as_ref()).ok_or(RequestRefusal::NoAccount)?;
         let id = self.targets.find_id(account).await?;
 
         let mut tx = self.backend.begin();
         loop {
             // A leaver keeps their name until somebody else gets it.
-            if let Some(name) = name
+            if !is_dropped
                 && let Some(holder) = tx.get(&tables::login_name(&self.backend.lookup, name)).await?
                 && let Some(edit) = self.users.edit(&mut tx, holder).await?
             {
-                self.save_login_name(&mut tx, edit, None).await?;
+                self.drop_login_name(&mut tx, edit, name).await?;
             }
 
             let mut edit = self.targets.edit(&mut tx, id).await?;
             if account_mut(&mut edit.user)?.source_entry().is_none_or(|entry| entry.id != person.entry) {
                 return Err(ApplyRefusal::Outdated.into());
             }
-            self.save_login_name(&mut tx, edit, name.as_deref()).await?;
+            if *is_dropped {
+                self.drop_login_name(&mut tx, edit, name).await?;
+            } else {
+                self.give_login_name(&mut tx, edit, name).await?;
+            }
             if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }
     }
 
-    async fn save_login_name(
-        &self,
-        tx: &mut Transaction<'_>,
-        mut edit: UserEdit<'_>,
-        name: Option<&str>,
-    ) -> Result<()> {
+    async fn give_login_name(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>, name: &str) -> Result<()> {
         let link = account_mut(&mut edit.user)?.directory.as_mut().ok_or(ApplyRefusal::Outdated)?;
-        let old = std::mem::replace(&mut link.login_name, name.map(str::to_owned));
+        link.give_login_name(name);
 
-        let event = match name {
-            Some(name) => self.operator.event(Action::DirectoryNameGiven).detail(name),
-            None => self.operator.event(Action::DirectoryNameDropped).detail(old.unwrap_or_default()),
-        };
+        let event = self.operator.event(Action::DirectoryNameGiven).detail(name);
+        Ok(self.targets.save(tx, edit, event.into()).await?)
+    }
+
+    async fn drop_login_name(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>, name: &str) -> Result<()> {
+        let link = account_mut(&mut edit.user)?.directory.as_mut().ok_or(ApplyRefusal::Outdated)?;
+        link.drop_login_name(name);
+
+        let event = self.operator.event(Action::DirectoryNameDropped).detail(name);
         Ok(self.targets.save(tx, edit, event.into()).await?)
     }
 
@@ -278,11 +282,16 @@ impl Applier {
 
         let disabled_at = account.disabled_by_directory_at();
         let is_enabled = entry.is_enabled();
-        let login_name = match change.kind() {
-            ChangeKind::Create | ChangeKind::Adopt => change.login_name.clone(),
-            _ => account.directory_login_name().map(str::to_owned),
+        let login_names = match change.kind() {
+            ChangeKind::Create | ChangeKind::Adopt => change.login_names.clone(),
+            _ => account.directory.as_deref().map(DirectoryLink::login_names).unwrap_or_default(),
         };
-        account.directory = Some(Box::new(DirectoryLink { entry, disabled_at, login_name }));
+        let mut link = Box::new(DirectoryLink { entry, disabled_at, login_name: None, principal_name: None });
+        for name in &login_names {
+            link.give_login_name(name);
+        }
+        account.directory = Some(link);
+
         if enables {
             account.accept_return();
             if edit.user.has_ended(tx.time_bounds().earliest) {

@@ -14,7 +14,7 @@ use postern_identity::audit::{Action, AuditEvent, AuditLog, Subject};
 use postern_identity::backend::Backend;
 use postern_identity::email::EmailQueue;
 use postern_identity::i18n;
-use postern_identity::users::{UserRepository, Users};
+use postern_identity::users::{UserRepository, Users, address_of};
 
 use super::error::{EmailRefusal, Result};
 use super::tables;
@@ -90,6 +90,8 @@ impl EmailService {
             return Err(EmailRefusal::TooManyTestEmails { until }.into());
         }
         let found = self.repository.find_by_address(to, now).await?;
+        let stored_spelling = found.as_ref().and_then(|found| address_of(&found.user).ok().flatten());
+        let to = stored_spelling.as_ref().unwrap_or(to);
         let subject = found.as_ref().and_then(|found| Subject::new(found.id, &found.user));
         self.commit_event(AuditEvent { subject, ..self.operator.event(Action::TestEmailSent).address(to) }).await?;
 

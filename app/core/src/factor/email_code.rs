@@ -58,8 +58,11 @@ impl Purpose {
 /// An email code that has been sent and awaits verification.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct PendingEmailCode {
-    /// The recipient.
+    /// The address as it was typed. Pages show this one, so that they reveal no account.
     pub address: EmailAddress,
+    /// The spelling that the code was sent to instead, if the address has an account.
+    #[serde(default)]
+    pub stored_spelling: Option<EmailAddress>,
     /// A keyed hash of session, purpose and code. The code itself is only in the email.
     #[serde(with = "crate::model::secret::bytes")]
     pub hash: Secret<Vec<u8>>,

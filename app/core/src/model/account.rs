@@ -270,6 +270,16 @@ impl Account {
         if self.directory.is_some() { self.directory_login_name() } else { Some(self.user_name.as_str()) }
     }
 
+    /// Returns the principal name that the directory gives, which is a second login name.
+    pub fn principal_name(&self) -> Option<&str> {
+        self.directory.as_ref()?.principal_name.as_deref()
+    }
+
+    /// Returns whether a normalised name is the account's login name or principal name.
+    pub fn has_login_name(&self, name: &str) -> bool {
+        self.login_name() == Some(name) || self.principal_name() == Some(name)
+    }
+
     /// Returns whether the directory sets the display name, so that nobody else can.
     pub fn has_name_from_directory(&self) -> bool {
         self.source_entry().is_some_and(|entry| entry.display_name.is_some())

@@ -15,6 +15,40 @@ pub struct DirectoryLink {
     /// The entry's user name in ASCII lower case, unless it has none or an administrator has yet to confirm it.
     #[serde(default)]
     pub login_name: Option<String>,
+    /// Likewise the entry's `userPrincipalName`, [normalised](normalized_login_name). Only this name has an `@`.
+    #[serde(default)]
+    pub principal_name: Option<String>,
+}
+
+impl DirectoryLink {
+    /// Returns the login names that the directory gives.
+    pub fn login_names(&self) -> Vec<String> {
+        self.login_name.iter().chain(&self.principal_name).cloned().collect()
+    }
+
+    /// Gives the account a login name, in place of any earlier one of the same kind.
+    pub fn give_login_name(&mut self, name: &str) {
+        if name.contains('@') {
+            self.principal_name = Some(name.to_owned());
+        } else {
+            self.login_name = Some(name.to_owned());
+        }
+    }
+
+    /// Takes a login name from the account, if it has it.
+    pub fn drop_login_name(&mut self, name: &str) {
+        self.login_name.take_if(|held| held.as_str() == name);
+        self.principal_name.take_if(|held| held.as_str() == name);
+    }
+}
+
+/// Returns the form in which login names are compared. All spellings of an address are one name, so that none of them
+/// can go to another account.
+pub fn normalized_login_name(name: &str) -> String {
+    match name.parse::<EmailAddress>() {
+        Ok(address) => address.normalized(),
+        Err(_) => name.to_ascii_lowercase(),
+    }
 }
 
 /// What the directory says about a person. `G` names a group: by its id when stored, and by its name in a plan.

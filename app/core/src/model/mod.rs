@@ -52,7 +52,7 @@ pub use client_options::ClientOptions;
 pub use code::{Code, CodeError};
 pub use context::{Browser, BrowserName, IdRotation, Network, PendingSignIn, Session, SessionContext, SessionKind};
 pub use credential::CredentialKind;
-pub use directory::{DirectoryLink, EntryStatus, SourceEntry};
+pub use directory::{DirectoryLink, EntryStatus, SourceEntry, normalized_login_name};
 pub use email::{Email, EmailKind};
 pub use enrolment_window::EnrolmentWindow;
 pub use event::{ActivityCategory, Event, EventKind, EventSource, summarize};

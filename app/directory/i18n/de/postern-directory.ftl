@@ -33,4 +33,4 @@ directory-problem-duplicate-id = Ein anderer Eintrag hat dieselbe ID, deshalb we
 directory-problem-too-many-groups = Ein Konto kann höchstens in 32 Gruppen sein, deshalb fehlen einige. Ordnen Sie in ldap.groups weniger Gruppen zu.
 directory-problem-no-address = Der Eintrag hat keine gültige E-Mail-Adresse. Tragen Sie eine ein, prüfen Sie, ob ldap.bind_dn das Attribut in ldap.address_attribute lesen darf, oder schließen Sie den Eintrag mit ldap.user_filter aus.
 directory-problem-invalid-name = Der Name ist zu lang oder enthält unzulässige Zeichen und wird deshalb nicht verwendet.
-directory-problem-login-name = RADIUS-Anmeldungen mit uid oder sAMAccountName des Eintrags erreichen dieses Konto nicht. Geben Sie dem Eintrag einen Namen, den kein anderer Eintrag hat.
+directory-problem-login-name = RADIUS-Anmeldungen mit uid, sAMAccountName oder userPrincipalName des Eintrags erreichen dieses Konto nicht. Geben Sie dem Eintrag einen Namen, den niemand sonst als Namen oder Adresse hat.

@@ -33,4 +33,4 @@ directory-problem-duplicate-id = Another entry has the same ID, so both are skip
 directory-problem-too-many-groups = An account can be in 32 groups at most, so some are left out. Map fewer groups in ldap.groups.
 directory-problem-no-address = The entry has no valid email address. Add one, check that ldap.bind_dn may read the attribute in ldap.address_attribute, or leave the entry out with ldap.user_filter.
 directory-problem-invalid-name = The name is too long or has characters that are not allowed, so it is not used.
-directory-problem-login-name = RADIUS logins under the entry’s uid or sAMAccountName do not reach this account. Give the entry a name that no other entry has.
+directory-problem-login-name = RADIUS logins under the entry’s uid, sAMAccountName or userPrincipalName do not reach this account. Give the entry a name that is nobody else’s name or address.

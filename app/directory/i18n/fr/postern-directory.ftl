@@ -33,4 +33,4 @@ directory-problem-duplicate-id = Une autre entrée a le même identifiant, les d
 directory-problem-too-many-groups = Un compte peut appartenir à 32 groupes au plus, certains sont donc omis. Associez moins de groupes dans ldap.groups.
 directory-problem-no-address = L’entrée n’a pas d’adresse e-mail valide. Ajoutez-en une, vérifiez que ldap.bind_dn peut lire l’attribut de ldap.address_attribute, ou excluez l’entrée avec ldap.user_filter.
 directory-problem-invalid-name = Le nom est trop long ou contient des caractères non autorisés, il n’est donc pas utilisé.
-directory-problem-login-name = Les connexions RADIUS sous l’uid ou le sAMAccountName de l’entrée n’atteignent pas ce compte. Donnez à l’entrée un nom qu’aucune autre entrée ne porte.
+directory-problem-login-name = Les connexions RADIUS sous l’uid, le sAMAccountName ou le userPrincipalName de l’entrée n’atteignent pas ce compte. Donnez à l’entrée un nom qui n’est ni le nom ni l’adresse de quelqu’un d’autre.

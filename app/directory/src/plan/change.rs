@@ -18,8 +18,8 @@ pub struct KnownAccount {
     /// Normalised.
     pub address: String,
     pub user_name: String,
-    /// The login name that the directory gives.
-    pub login_name: Option<String>,
+    /// The login names that the directory gives.
+    pub login_names: Vec<String>,
     /// In lower case.
     pub display_name: Option<String>,
     /// Whether the account has signed in, and has an address that it has not verified.
@@ -61,8 +61,8 @@ pub struct Change<'a> {
     pub after: SourceEntry<GroupName>,
     /// What a joiner's user name is derived from.
     pub user_name: Option<String>,
-    /// The login name with which a joiner or an adopted account begins.
-    pub login_name: Option<String>,
+    /// The login names with which a joiner or an adopted account begins.
+    pub login_names: Vec<String>,
     /// A joiner's language.
     pub language: Option<Language>,
     /// Whether it carries out a [`Resolution`].
@@ -138,6 +138,7 @@ impl Change<'_> {
         let name = self.after.display_name.as_deref().map(str::to_lowercase);
         let proposed = self.account.and_then(|account| self.after.proposed_address(&account.address));
         let is_new = |address: &&EmailAddress| self.before().and_then(|it| it.address.as_ref()) != Some(address);
+        let login_name = self.account.and_then(|it| self.login_names.iter().find(|name| **name != it.user_name));
         PlannedChange {
             kind: self.kind(),
             person: self.person(),
@@ -147,20 +148,21 @@ impl Change<'_> {
             leaves: self.leaves().map(ToString::to_string).collect(),
             is_renamed: name.is_some() && self.account.is_some_and(|account| account.display_name != name),
             proposed_address: proposed.filter(is_new).map(ToString::to_string),
-            login_name: self.login_name.clone().filter(|name| self.account.is_some_and(|it| it.user_name != *name)),
+            login_name: login_name.cloned(),
             login_name_holder: None,
         }
     }
 }
 
-/// Gives an account the login name of its entry, or drops its old one. It is separate from the account's [`Change`],
+/// Gives an account a login name of its entry, or drops an old one. It is separate from the account's [`Change`],
 /// because either may have to wait while the other must not.
 #[derive(Clone, Debug)]
 pub struct LoginNameChange {
     /// Has no account for a joiner of the same run.
     pub person: Person,
-    /// `None` drops the name.
-    pub name: Option<String>,
+    pub name: String,
+    /// Whether the account loses the name, rather than gets it.
+    pub is_dropped: bool,
     /// The address of the account that answers to the name so far.
     pub(super) holder: Option<String>,
 }
@@ -176,7 +178,7 @@ impl LoginNameChange {
             leaves: Vec::new(),
             is_renamed: false,
             proposed_address: None,
-            login_name: self.name.clone(),
+            login_name: (!self.is_dropped).then(|| self.name.clone()),
             login_name_holder: self.holder.clone(),
         }
     }
@@ -187,12 +189,12 @@ impl LoginNameChange {
 /// the confirmation that takes their access. For the same reason, a change that takes access counts only for what it takes.
 pub(super) fn digest(changes: &[Change<'_>], names: &[LoginNameChange]) -> String {
     let effect = |change: &Change<'_>| {
-        let Change { account, after, login_name, .. } = change;
+        let Change { account, after, login_names, .. } = change;
         let owner = account.map(|account| account.id.to_string()).or_else(|| change.address());
         match change.kind() {
             ChangeKind::Disable => json!([owner, after.id]),
             _ if change.takes_access() => json!([owner, after.id, change.leaves().collect::<Vec<_>>()]),
-            _ => json!([owner, after.id, after.status, after.groups, login_name]),
+            _ => json!([owner, after.id, after.status, after.groups, login_names]),
         }
         .to_string()
     };

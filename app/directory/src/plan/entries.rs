@@ -3,7 +3,7 @@
 use std::collections::hash_map::Entry as Slot;
 use std::collections::{HashMap, HashSet};
 
-use postern_core::model::{EmailAddress, GroupName, Language, SourceEntry, Timestamp};
+use postern_core::model::{EmailAddress, GroupName, Language, SourceEntry, Timestamp, normalized_login_name};
 use postern_identity::users::checked_display_name;
 
 use super::change::KnownAccount;
@@ -24,6 +24,7 @@ pub(super) struct CheckedEntry {
     pub id: String,
     pub dn: String,
     pub user_name: Option<String>,
+    principal_name: Option<String>,
     pub display_name: Option<String>,
     pub has_invalid_name: bool,
     pub addresses: Vec<EmailAddress>,
@@ -46,6 +47,7 @@ impl CheckedEntry {
             id: entry.id.filter(is_valid_id).unwrap_or_default(),
             dn: printable(&entry.dn, MAX_NAME_CHARS),
             user_name: entry.user_name.map(|name| printable(&name, MAX_NAME_CHARS)),
+            principal_name: entry.principal_name.map(|name| printable(&name, MAX_NAME_CHARS)),
             has_invalid_name: display_name.is_err(),
             display_name: display_name.unwrap_or_default(),
             addresses: entry.addresses.iter().filter_map(|address| address.parse().ok()).collect(),
@@ -65,10 +67,22 @@ impl CheckedEntry {
         self.addresses.iter().find(|address| address.normalized() == account.address).or(self.addresses.first())
     }
 
-    /// Returns the name by which RADIUS clients know the person. An address only ever names the account that has it.
+    /// Returns the user name as a login name. It must have no domain, or it could pass for somebody else's address or
+    /// `DOMAIN\name`.
     pub fn login_name(&self) -> Option<String> {
-        let name = self.user_name.as_ref().filter(|name| !name.is_empty() && !name.contains('@'))?;
-        Some(name.to_ascii_lowercase())
+        let name = self.user_name.as_ref().filter(|name| !name.is_empty() && !name.contains(['@', '\\']))?;
+        Some(normalized_login_name(name))
+    }
+
+    /// Returns the principal name as a login name, if it has the form `name@domain`.
+    pub fn principal_name(&self) -> Option<String> {
+        let name = self.principal_name.as_ref().filter(|name| name.contains('@') && !name.contains('\\'))?;
+        Some(normalized_login_name(name))
+    }
+
+    /// Returns the names by which RADIUS clients know the person.
+    pub fn login_names(&self) -> Vec<String> {
+        self.login_name().into_iter().chain(self.principal_name()).collect()
     }
 
     pub fn person(&self, account: Option<&KnownAccount>) -> Person {

@@ -59,11 +59,14 @@ pub struct Plan<'a> {
     pub proposals: Vec<Proposal>,
 }
 
-/// Returns the normalised addresses that could get a new account, unless they are reserved.
+/// Returns the normalised addresses and principal names that a new account could get, unless they are reserved.
 pub fn unclaimed_addresses(entries: &Entries, accounts: &[KnownAccount]) -> Vec<String> {
     let taken: HashSet<&str> = accounts.iter().map(|account| account.address.as_str()).collect();
     let addresses = entries.unlinked(accounts).filter_map(|entry| entry.addresses.first());
-    addresses.map(EmailAddress::normalized).filter(|address| !taken.contains(address.as_str())).collect()
+    let principal_names = entries.unlinked(accounts).filter_map(CheckedEntry::principal_name);
+
+    let wanted: HashSet<String> = addresses.map(EmailAddress::normalized).chain(principal_names).collect();
+    wanted.into_iter().filter(|address| !taken.contains(address.as_str())).collect()
 }
 
 /// Returns the changes that bring the accounts in line with a complete read of the directory.
@@ -71,7 +74,7 @@ pub fn plan<'a>(entries: &Entries, situation: &Situation<'a>) -> Plan<'a> {
     let mut plan =
         Plan { new_groups: situation.missing_groups.clone(), problems: entries.problems.clone(), ..Plan::default() };
     let matcher = Matcher::new(entries, situation);
-    let names = LoginNames::new(entries, situation.accounts, situation.now);
+    let names = LoginNames::new(entries, situation);
     for entry in entries.unlinked(situation.accounts) {
         plan.admit(entry, &matcher, &names, situation.now);
     }
@@ -79,7 +82,7 @@ pub fn plan<'a>(entries: &Entries, situation: &Situation<'a>) -> Plan<'a> {
     let adopted: HashSet<UserId> = adopted.map(|account| account.id).collect();
     for account in situation.accounts.iter().filter(|account| !adopted.contains(&account.id)) {
         plan.follow(account, entries, situation.now);
-        plan.follow_login_name(account, entries, &names, situation.now);
+        plan.follow_login_names(account, entries, &names, situation.now);
     }
     plan.sort();
     let changes = std::mem::take(&mut plan.changes);
@@ -123,11 +126,10 @@ impl<'a> Plan<'a> {
                 self.conflicts.push(Conflict { kind, person });
             }
             Decision::Link { address, account, is_resolution } => {
-                let login_name =
-                    entry.login_name().filter(|name| entry.is_enabled(now) && names.is_free_for(name, account));
-                if login_name.is_none() {
-                    self.request_login_name(entry, account, names, now);
-                }
+                let wanted = if entry.is_enabled(now) { entry.login_names() } else { Vec::new() };
+                let (login_names, contested): (Vec<_>, Vec<_>) =
+                    wanted.into_iter().partition(|name| names.is_free_for(name, entry, account));
+                self.request_login_names(contested, entry, account, names);
 
                 let after = self.source_entry(entry, Some(address), account, now);
                 let user_name = entry.user_name.clone();
@@ -135,7 +137,7 @@ impl<'a> Plan<'a> {
                     account,
                     after,
                     user_name,
-                    login_name,
+                    login_names,
                     language: entry.language,
                     is_resolution,
                 });
@@ -160,7 +162,7 @@ impl<'a> Plan<'a> {
             account: Some(account),
             after,
             user_name: None,
-            login_name: None,
+            login_names: Vec::new(),
             language: None,
             is_resolution: false,
         };
@@ -175,37 +177,47 @@ impl<'a> Plan<'a> {
         }
     }
 
-    /// Drops the old name of a renamed entry at once, because the directory may give it to somebody else.
-    fn follow_login_name(&mut self, account: &KnownAccount, entries: &Entries, names: &LoginNames<'_>, now: Timestamp) {
-        let Some(Presence::Found(entry)) = account.entry.as_ref().map(|followed| entries.find(followed)) else {
-            return;
-        };
-        if account.login_name == entry.login_name() {
-            return;
-        }
-
-        if account.login_name.is_some() {
-            self.names.push(LoginNameChange { person: entry.person(Some(account)), name: None, holder: None });
-        }
-        self.request_login_name(entry, Some(account), names, now);
-    }
-
-    /// Asks an administrator to confirm the name of an enabled entry.
-    fn request_login_name(
+    /// Drops the old names of a renamed entry at once, because the directory may give them to somebody else.
+    fn follow_login_names(
         &mut self,
-        entry: &CheckedEntry,
-        account: Option<&KnownAccount>,
+        account: &KnownAccount,
+        entries: &Entries,
         names: &LoginNames<'_>,
         now: Timestamp,
     ) {
-        let Some(name) = entry.login_name().filter(|_| entry.is_enabled(now)) else { return };
-        if names.is_shared(&name) {
-            self.add_problem(EntryProblemKind::LoginNameUnavailable, entry, account);
+        let Some(Presence::Found(entry)) = account.entry.as_ref().map(|followed| entries.find(followed)) else {
             return;
+        };
+        let wanted = entry.login_names();
+
+        for name in account.login_names.iter().filter(|name| !wanted.contains(name)) {
+            let person = entry.person(Some(account));
+            self.names.push(LoginNameChange { person, name: name.clone(), is_dropped: true, holder: None });
         }
 
-        let holder = names.holder(&name).map(|holder| holder.address.clone());
-        self.waiting_names.push(LoginNameChange { person: entry.person(account), name: Some(name), holder });
+        if entry.is_enabled(now) {
+            // An account answers to its address anyway.
+            let is_new = |name: &String| !account.login_names.contains(name) && *name != account.address;
+            self.request_login_names(wanted.into_iter().filter(is_new).collect(), entry, Some(account), names);
+        }
+    }
+
+    /// Asks an administrator to confirm names of an enabled entry.
+    fn request_login_names(
+        &mut self,
+        wanted: Vec<String>,
+        entry: &CheckedEntry,
+        account: Option<&KnownAccount>,
+        names: &LoginNames<'_>,
+    ) {
+        if wanted.iter().any(|name| names.is_unavailable(name)) {
+            self.add_problem(EntryProblemKind::LoginNameUnavailable, entry, account);
+        }
+
+        for name in wanted.into_iter().filter(|name| !names.is_unavailable(name)) {
+            let holder = names.holder(&name).map(|holder| holder.address.clone());
+            self.waiting_names.push(LoginNameChange { person: entry.person(account), name, is_dropped: false, holder });
+        }
     }
 
     /// Returns what an account is to keep of an entry, and reports what it cannot use.

@@ -39,7 +39,7 @@ fn local(name: &str) -> KnownAccount {
         id: id.into(),
         address: address(name),
         user_name: name.to_owned(),
-        login_name: None,
+        login_names: Vec::new(),
         display_name: None,
         has_unverified_address: false,
         has_role: false,
@@ -60,7 +60,7 @@ fn linked(name: &str) -> KnownAccount {
         status: EntryStatus::Enabled,
         groups: names(&["staff"]),
     };
-    KnownAccount { groups: entry.groups.clone(), entry: Some(entry), login_name: Some(name.to_owned()), ..local(name) }
+    KnownAccount { groups: entry.groups.clone(), entry: Some(entry), login_names: vec![name.to_owned()], ..local(name) }
 }
 
 #[derive(Default)]
@@ -210,6 +210,59 @@ fn name_that_a_colleagues_entry_has_is_not_offered_for_confirmation() {
     assert_eq!(case.waiting(), []);
     assert_eq!(case.problems(), [EntryProblemKind::LoginNameUnavailable]);
     assert!(matches!(&case.report().changes[..], [change] if change.person.entry == "id-eve"));
+}
+
+#[test]
+fn user_name_with_a_domain_is_no_login_name() {
+    let eve = KnownAccount { login_names: vec![r"example\bob".to_owned()], ..linked("eve") };
+    let case = Case::new([renamed("eve", r"EXAMPLE\bob")], [eve]);
+
+    assert!(matches!(&case.report().changes[..], [change] if change.drops_login_name()));
+    assert_eq!(case.waiting(), []);
+}
+
+fn with_principal_name(name: &str, principal_name: &str) -> Entry {
+    Entry { principal_name: Some(principal_name.to_owned()), ..entry(name) }
+}
+
+#[test]
+fn principal_name_of_an_existing_account_waits_unless_it_is_its_address() {
+    let case = |principal_name, account| Case::new([with_principal_name("ben", principal_name)], [account]);
+
+    assert_eq!(case("ben@corp.example.org", linked("ben")).waiting(), [ChangeKind::LoginName]);
+    assert_eq!(case("ben@corp.example.org", local("ben")).waiting(), [ChangeKind::Adopt, ChangeKind::LoginName]);
+    assert_eq!(case("Ben@example.org", linked("ben")).report(), Report::default());
+}
+
+#[test]
+fn joiner_waits_for_a_principal_name_that_could_be_somebody_elses() {
+    for (principal_name, waiting) in [
+        ("eve@corp.example.org", 0),
+        ("eve@example.org", 0),
+        ("e.adams@corp.example.org", 0),
+        ("dan@corp.example.org", 1),
+        ("bob@corp.example.org", 1),
+        ("root@corp.example.org", 1),
+        ("former@example.org", 1),
+    ] {
+        let mut case = Case::new([with_principal_name("eve", principal_name), entry("bob")], [local("dan")]);
+        case.reserved.insert(address("former"));
+
+        assert_eq!(case.changes(), [ChangeKind::Create; 2], "{principal_name}");
+        assert_eq!(case.report().counts.waiting.login_name, waiting, "{principal_name}");
+    }
+}
+
+#[test]
+fn principal_name_that_is_a_colleagues_address_or_principal_name_is_not_offered() {
+    for taken in ["Dan@example.org", "dan@example.org\u{200b}", "bob@example.org", "bob@corp.example.org"] {
+        let entries = [with_principal_name("eve", taken), with_principal_name("bob", "bob@corp.example.org")];
+        let report = Case::new(entries, [linked("eve"), local("dan")]).report();
+
+        assert!(report.waiting.is_empty(), "{taken}");
+        let problem = report.problems.iter().find(|problem| problem.person.entry == "id-eve");
+        assert_eq!(problem.map(|problem| problem.kind), Some(EntryProblemKind::LoginNameUnavailable), "{taken}");
+    }
 }
 
 #[test]

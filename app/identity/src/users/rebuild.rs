@@ -7,7 +7,7 @@ use postern_core::model::{Timestamp, User, UserId, UserName};
 
 use super::records::{AddressEntry, ApiKeyFollowUp, CredentialEntry, FollowUp, PersonRow};
 use super::service::{FOLLOW_UP_LIFETIME, Users, update_administrator_list};
-use super::unique::{credentials, current_address};
+use super::unique::{credentials, current_address, directory_login_names};
 use super::{people, tables, user_names};
 use crate::audit::{Action, Actor};
 
@@ -23,7 +23,7 @@ impl Users {
     pub async fn rebuild(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<(), InternalError> {
         self.rebuild_address(tx, id).await?;
         self.rebuild_user_name(tx, id).await?;
-        self.rebuild_login_name(tx, id).await?;
+        self.rebuild_login_names(tx, id).await?;
         let Some(user) = load_account(tx, id).await? else { return Ok(()) };
         let lookup = &self.backend.lookup;
         // Whoever has one key in two accounts can use it in both, but as a passkey only in one.
@@ -91,18 +91,25 @@ impl Users {
         tx.put(&key, &AddressEntry { user: owner, is_reserved: false }, None)
     }
 
-    async fn rebuild_login_name(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<(), InternalError> {
+    async fn rebuild_login_names(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<(), InternalError> {
         let Some(user) = load_account(tx, id).await? else { return Ok(()) };
-        let Some(name) = login_name(&user) else { return Ok(()) };
+        for name in directory_login_names(&user) {
+            self.rebuild_login_name(tx, id, &name).await?;
+        }
+        Ok(())
+    }
+
+    async fn rebuild_login_name(&self, tx: &mut Transaction<'_>, id: UserId, name: &str) -> Result<(), InternalError> {
         let key = tables::login_name(&self.backend.lookup, name);
 
         if let Some(other_id) = tx.get(&key).await?.filter(|other| *other != id)
             && let Some(other) = load_account(tx, other_id).await?
-            && login_name(&other) == Some(name)
+            && directory_login_names(&other).iter().any(|held| held == name)
+            && let Some(user) = load_account(tx, id).await?
         {
             for (id, mut user) in [(id, user), (other_id, other)] {
                 if let Some(link) = user.account.as_mut().and_then(|account| account.directory.as_mut()) {
-                    link.login_name = None;
+                    link.drop_login_name(name);
                 }
                 put_account(tx, id, &user)?;
             }
@@ -142,10 +149,6 @@ async fn load_account(tx: &mut Transaction<'_>, id: UserId) -> Result<Option<Use
 pub(super) fn put_account(tx: &mut Transaction<'_>, id: UserId, user: &User) -> Result<(), InternalError> {
     tx.put(&tables::user(id), user, None)?;
     people::stage_row(tx, id, PersonRow::of(user).as_ref())
-}
-
-fn login_name(user: &User) -> Option<&str> {
-    user.account.as_ref()?.directory_login_name()
 }
 
 fn user_name(user: &User) -> Option<UserName> {

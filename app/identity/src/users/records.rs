@@ -82,6 +82,9 @@ pub struct PersonRow {
     /// The login name that the directory gives.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub login_name: Option<String>,
+    /// The principal name that the directory gives.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub principal_name: Option<String>,
 }
 
 impl PersonRow {
@@ -119,6 +122,7 @@ impl PersonRow {
             has_undecided_return: account.awaits_enabling() && account.disabled_at.is_none(),
             entry: account.source_entry().cloned().map(Box::new),
             login_name: account.directory_login_name().map(str::to_owned),
+            principal_name: account.principal_name().map(str::to_owned),
         })
     }
 

@@ -4,7 +4,8 @@ use std::collections::HashSet;
 use std::sync::Arc;
 
 use postern_core::engine::{InternalError, RecordKey, Transaction};
-use postern_core::model::{DeviceId, EmailAddress, Timestamp, User, UserId, UserName};
+use postern_core::factor::email_code::address_of;
+use postern_core::model::{DeviceId, EmailAddress, Timestamp, User, UserId, UserName, normalized_login_name};
 use postern_core::port::{LoadedRecord, Revision};
 
 use super::cache::RecordCache;
@@ -111,6 +112,21 @@ impl UserRepository {
         Ok((user.account.is_some() && has_address(&user, address)?).then_some(FoundAccount { id, user }))
     }
 
+    /// Returns an address as its account spells it, or `None` if it has no account. Emails must go to that spelling,
+    /// because a mail server may take another for another mailbox (RFC 5321, section 2.4). Hits and misses take the
+    /// same number of round trips.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable, or the address's index entry or account is unreadable.
+    pub async fn stored_spelling(
+        &self,
+        address: &EmailAddress,
+        now: Timestamp,
+    ) -> Result<Option<EmailAddress>, InternalError> {
+        let Some(found) = self.find_by_address(address, now).await? else { return Ok(None) };
+        Ok(address_of(&found.user)?)
+    }
+
     /// Returns the account that has a security key. Hits and misses take the same number of round trips.
     ///
     /// # Errors
@@ -137,24 +153,42 @@ impl UserRepository {
         text: &str,
         now: Timestamp,
     ) -> Result<Option<(FoundAccount, Revision)>, InternalError> {
-        let name = text.to_ascii_lowercase();
+        let name = normalized_login_name(text);
         let address = text.parse::<EmailAddress>().ok();
-        let id = match &address {
-            Some(address) => {
-                let key = tables::address(&self.backend.lookup, &address.normalized());
-                self.backend.records.load(&key, now).await?.map(|(entry, _)| entry.user)
-            }
-            None => self.find_by_login_name(&name, now).await?,
+        let id = if address.is_some() {
+            self.find_by_principal_name_or_address(&name, now).await?
+        } else {
+            self.find_by_login_name(&name, now).await?
         };
 
         let Some(id) = id else { return Ok(None) };
         let Some((user, revision)) = self.backend.records.load(&tables::user(id), now).await? else { return Ok(None) };
         let is_current = match (&user.account, &address) {
+            (Some(account), _) if account.has_login_name(&name) => true,
             (Some(_), Some(address)) => has_address(&user, address)?,
-            (Some(account), None) => account.login_name() == Some(name.as_str()),
-            (None, _) => false,
+            _ => false,
         };
         Ok(is_current.then_some((FoundAccount { id, user }, revision)))
+    }
+
+    /// No account is given another's address as its principal name. If both exist, the name came first, and its holder
+    /// keeps it. Takes one round trip.
+    async fn find_by_principal_name_or_address(
+        &self,
+        name: &str,
+        now: Timestamp,
+    ) -> Result<Option<UserId>, InternalError> {
+        let name_key = tables::login_name(&self.backend.lookup, name);
+        let address_key = tables::address(&self.backend.lookup, name);
+        let keys = [name_key.untyped(), address_key.untyped()];
+        let loaded = self.backend.store.load_each(&keys, now).await?;
+
+        let records = &self.backend.records;
+        match loaded.as_slice() {
+            [Some(holder), _] => Ok(Some(records.open(&name_key, &holder.value)?)),
+            [None, Some(owner)] => Ok(Some(records.open(&address_key, &owner.value)?.user)),
+            _ => Ok(None),
+        }
     }
 
     /// A name from the directory takes precedence over a user name. Takes one round trip.

@@ -11,7 +11,7 @@ use postern_core::assurance;
 use postern_core::engine::{InternalError, Result, Transaction};
 use postern_core::factor::email_code::{self, address_of};
 use postern_core::factor::security_key;
-use postern_core::model::{Refusal, Timestamp, User, UserId, UserName};
+use postern_core::model::{DirectoryLink, Refusal, Timestamp, User, UserId, UserName};
 use postern_core::seal::LookupKey;
 
 use super::records::{AddressEntry, CredentialEntry};
@@ -41,8 +41,8 @@ pub(super) struct UniqueKeys {
     addresses: BTreeMap<String, AddressClaim>,
     credentials: BTreeMap<Vec<u8>, CredentialClaim>,
     user_name: Option<UserName>,
-    /// The login name that the directory gives.
-    login_name: Option<String>,
+    /// The login names that the directory gives.
+    login_names: Vec<String>,
     /// Whether addresses stay reserved when the account gives them up.
     reserves_addresses: bool,
     /// Whether applications may know the user name, so that it stays taken for ever.
@@ -66,7 +66,7 @@ impl UniqueKeys {
             addresses,
             credentials: removed.chain(current).collect(),
             user_name: Some(account.user_name.clone()),
-            login_name: account.directory_login_name().map(str::to_owned),
+            login_names: directory_login_names(user),
             reserves_addresses,
             has_signed_in: !user.is_invited(),
         }
@@ -119,7 +119,7 @@ impl UniqueIndex<'_, '_> {
             }
         }
 
-        self.update_login_name(before, after).await?;
+        self.update_login_names(before, after).await?;
         Ok(self.update_user_name(before, after).await?)
     }
 
@@ -178,21 +178,21 @@ impl UniqueIndex<'_, '_> {
     }
 
     /// Only a directory run gives a name, after it has taken it from its holder.
-    async fn update_login_name(&mut self, before: &UniqueKeys, after: &UniqueKeys) -> Result<(), InternalError> {
-        if before.login_name == after.login_name {
-            return Ok(());
-        }
-
-        if let Some(name) = &before.login_name {
+    async fn update_login_names(&mut self, before: &UniqueKeys, after: &UniqueKeys) -> Result<(), InternalError> {
+        for name in &before.login_names {
+            if after.login_names.contains(name) {
+                continue;
+            }
             let key = tables::login_name(self.lookup, name);
             if self.tx.get(&key).await? == Some(self.id) {
                 self.tx.delete(&key);
             }
         }
-        match &after.login_name {
-            Some(name) => self.tx.put(&tables::login_name(self.lookup, name), &self.id, None),
-            None => Ok(()),
+
+        for name in after.login_names.iter().filter(|name| !before.login_names.contains(name)) {
+            self.tx.put(&tables::login_name(self.lookup, name), &self.id, None)?;
         }
+        Ok(())
     }
 
     /// The new name was found to be free in this transaction; see [`super::user_names`].
@@ -216,6 +216,12 @@ impl UniqueIndex<'_, '_> {
 /// Returns the user's address, normalised.
 pub(super) fn current_address(user: &User) -> Option<String> {
     Some(address_of(user).ok()??.normalized())
+}
+
+/// Returns the login names that the directory gives to the user.
+pub(super) fn directory_login_names(user: &User) -> Vec<String> {
+    let link = user.account.as_ref().and_then(|account| account.directory.as_deref());
+    link.map(DirectoryLink::login_names).unwrap_or_default()
 }
 
 /// Returns until when an account can restore a normalised address.

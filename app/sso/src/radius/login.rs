@@ -1,7 +1,7 @@
 //! Verifies a code for one application. Success consumes the code and gives nothing else: no session and no proof.
 //!
 //! A login takes four round trips to the store, whether its code is right or wrong: the name, the account, the count of
-//! the attempt, and one commit. A name with a domain takes a few more.
+//! the attempt, and one commit.
 
 use async_trait::async_trait;
 use postern_core::engine::{
@@ -86,25 +86,18 @@ impl Radius {
         Ok(Err(Rejection::Refused(refusal)))
     }
 
-    /// Finds an account by its login name or address, or else by its login name within its directory's domain.
+    /// Finds an account by its login name or address, or by `DOMAIN\name`.
     async fn find_account(&self, login: &Login<'_>) -> Result<Option<(FoundAccount, Revision)>, InternalError> {
         let Login { user_name, now, .. } = *login;
-        if let Some(found) = self.repository.find_by_login(user_name, now).await? {
-            return Ok(Some(found));
+        if !user_name.contains('\\') {
+            return self.repository.find_by_login(user_name, now).await;
         }
+
         let Some(qualified) = QualifiedName::parse(user_name) else { return Ok(None) };
-
-        // A client may still know somebody by a former address, which must not become another person's name.
-        let former_owner = match user_name.parse::<EmailAddress>().ok() {
-            Some(address) => self.repository.address_owner(&mut self.backend.begin(), &address).await?,
-            None => None,
-        };
-
         let found = self.repository.find_by_login(qualified.name, now).await?;
-        Ok(found.filter(|(FoundAccount { id, user }, _)| {
+        Ok(found.filter(|(FoundAccount { user, .. }, _)| {
             let link = user.account.as_ref().and_then(|account| account.directory.as_ref());
             link.is_some_and(|link| qualified.is_in_domain_of(&link.entry.dn))
-                && former_owner.is_none_or(|owner| owner == *id)
         }))
     }
 
@@ -187,9 +180,7 @@ impl Radius {
 
 /// Returns whether a text may be shown to operators. People also type their passwords as a name.
 fn looks_like_name(text: &str) -> bool {
-    // A password such as `winter@2026` has the form of a name with a domain, so only `DOMAIN\name` counts.
-    let qualified = QualifiedName::parse(text).filter(|_| text.contains('\\'));
-    is_lower_case_name(text) || qualified.is_some_and(|it| is_lower_case_name(it.name))
+    is_lower_case_name(text) || QualifiedName::parse(text).is_some_and(|it| is_lower_case_name(it.name))
 }
 
 fn is_lower_case_name(text: &str) -> bool {

@@ -1,6 +1,6 @@
-//! Login names with a domain, as Windows and Kerberos clients send them.
+//! Login names with a domain, as Windows clients send them.
 
-/// A name such as `CORP\ada`, `corp.example.org\ada` or `ada@corp.example.org`.
+/// A name such as `CORP\ada` or `corp.example.org\ada`.
 pub(super) struct QualifiedName<'a> {
     pub name: &'a str,
     domain: &'a str,
@@ -9,10 +9,7 @@ pub(super) struct QualifiedName<'a> {
 impl<'a> QualifiedName<'a> {
     /// Returns `None` unless the text has exactly one domain.
     pub fn parse(text: &'a str) -> Option<Self> {
-        let (name, domain) = match text.split_once('\\') {
-            Some((domain, name)) => (name, domain),
-            None => text.split_once('@')?,
-        };
+        let (domain, name) = text.split_once('\\')?;
 
         let is_domain = !domain.is_empty() && domain.chars().all(|c| c.is_ascii_alphanumeric() || "-.".contains(c));
         (is_domain && !name.contains(['\\', '@'])).then_some(Self { name, domain })
@@ -38,7 +35,7 @@ mod tests {
 
     #[test]
     fn domain_is_that_of_the_components_above_the_entry() {
-        for text in [r"CORP\ada", r"corp.example.org\ada", "ada@CORP.example.org", "ada@corp"] {
+        for text in [r"CORP\ada", r"corp.example.org\ada"] {
             let name = QualifiedName::parse(text).expect(text);
             for (dn, expected) in [
                 (r"CN=Lovelace\, Ada,CN=Users,DC=corp,DC=example,DC=org", true),

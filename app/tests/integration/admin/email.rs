@@ -178,6 +178,17 @@ async fn code_requested_by_a_stranger_leaves_the_account_unchanged_and_adds_at_m
 }
 
 #[tokio::test]
+async fn test_email_goes_to_the_stored_spelling_of_an_address() {
+    let app = TestApp::open().await;
+    app.account(ADA).await;
+    let mailer = RecordingMailer::default();
+
+    app.portal.admin.email().send_test(&mailer, &address(&ADA.to_uppercase()), None).await.expect("accepted");
+
+    assert_eq!(mailer.emails.lock().expect("a lock")[0].to.to_string(), ADA);
+}
+
+#[tokio::test]
 async fn result_for_another_spelling_of_the_address_is_not_recorded() {
     let app = TestApp::open().await;
     app.account(ADA).await;

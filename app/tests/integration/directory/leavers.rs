@@ -5,6 +5,7 @@ use std::sync::Arc;
 use postern_admin::AccountRefusal;
 use postern_core::model::{Network, Refusal, Role};
 use postern_directory::{ChangeKind, EntryProblemKind};
+use postern_identity::users::LifecycleState;
 use postern_testing::MemoryStore;
 
 use super::{GROUPS, account, count_disabled, follow_ada_and_bob, groups_of, is_disabled, kinds, link, problems};
@@ -103,7 +104,7 @@ async fn api_keys_are_suspended_while_either_mark_is_set() {
     set_disabled(&app, &directory, "ada", true).await;
     assert!(!works().await);
     admin.accounts().disable(&ADA).await.done();
-    admin.accounts().enable(&ADA).await.done();
+    assert_eq!(admin.accounts().enable(&ADA).await.done(), LifecycleState::Disabled);
     assert!(!works().await);
     set_disabled(&app, &directory, "ada", false).await;
     assert!(works().await);

@@ -112,8 +112,8 @@ async fn link_is_void_after_its_invitation_ends_and_a_new_invitation_does_not_re
 
         match end {
             "set address" => admin.accounts().set_address(&BOB, &ada).await.done(),
-            "disable" => admin.accounts().enable(&ADA).await.done(),
-            "disable inviter" => admin.accounts().enable(&INVITER).await.done(),
+            "disable" => admin.accounts().enable(&ADA).await.map(drop).done(),
+            "disable inviter" => admin.accounts().enable(&INVITER).await.map(drop).done(),
             _ => {}
         }
         assert_void(&app, &token, &Refusal::LinkExpired, end).await;

@@ -90,7 +90,7 @@ async fn race_sign_in<F: Future<Output = bool> + Send + 'static>(change: impl Fn
     let mut successes = 0;
     let mut refusals = 0;
     for (sign_in_delay, change_delay) in
-        [0, 2, 5].map(|calls| (0, calls)).into_iter().chain((1..45).step_by(3).map(|calls| (calls, 0)))
+        [0, 2, 5].map(|calls| (0, calls)).into_iter().chain((1..54).step_by(3).map(|calls| (calls, 0)))
     {
         let app = TestApp::open().await;
         let (ada, phone) = with_totp(&app).await;

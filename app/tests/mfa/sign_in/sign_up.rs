@@ -1,5 +1,6 @@
 //! Account creation at first sign-in, and sign-up policies.
 
+use postern_core::factor::email_code::Purpose;
 use postern_core::model::{EventKind, Refusal};
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
 use postern_identity::backend::Settings;
@@ -28,6 +29,32 @@ async fn sign_in_email_address_is_case_insensitive() {
     assert_eq!(second_session.context.session.user, ada.context.session.user);
     let bob = app.visitor().await.sign_in(BOB).await;
     assert_ne!(bob.context.session.user, ada.context.session.user);
+}
+
+#[tokio::test]
+async fn code_goes_to_the_stored_spelling_and_the_typed_one_is_shown() {
+    const TYPED: &str = "ADA.BYRON@example.org";
+    let app = TestApp::open().await;
+    email_account(&app).await;
+    let visitor = app.visitor().await;
+
+    let receipt = visitor.request_sign_in(TYPED).await.done();
+
+    assert_eq!(visitor.email().await.to.to_string(), ADA);
+    let pending = app.portal.email_codes.pending(&visitor.context, Purpose::SignIn).await.done().expect("a code");
+    assert_eq!([receipt.to.to_string(), pending.to.to_string()], [TYPED; 2]);
+}
+
+#[tokio::test]
+async fn code_for_another_spelling_does_not_open_an_account_that_was_created_since() {
+    let app = TestApp::open().await;
+    let eve = app.visitor().await;
+    eve.request_sign_in(&ADA.to_uppercase()).await.done();
+    let code = eve.emailed_code().await;
+
+    email_account(&app).await;
+
+    assert_eq!(eve.submit_sign_in_code(&code).await.refusal(), Refusal::NoPendingCode);
 }
 
 #[tokio::test]

@@ -68,6 +68,7 @@ fn entry(attributes: &Attributes, settings: &LdapSettings, user_name: Option<Str
         id: attributes.id(&settings.id_attribute),
         dn: attributes.dn().to_owned(),
         user_name,
+        principal_name: None,
         display_name: attributes.display_name(),
         addresses: attributes.addresses(&settings.address_attribute),
         language: attributes.language(),

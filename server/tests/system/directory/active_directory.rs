@@ -43,6 +43,7 @@ async fn people_are_read_with_their_state_and_nested_groups() {
     let entries = read(samba.variables(), &[]).await.expect("entries, in spite of the referral");
     let [ada, bob, cy] = ["ada", "bob", "cy"].map(|name| find(&entries, name));
     assert_eq!((ada.display_name.as_deref(), &*ada.addresses[0]), (Some("Ada King"), "ada@example.org"));
+    assert_eq!([ada, bob].map(|entry| entry.principal_name.as_deref()), [Some("king@example.org"), None]);
     assert_eq!([ada, bob, cy].map(|entry| entry.is_disabled), [false, true, false]);
     assert_eq!([ada, cy].map(|entry| entry.expires_at), [None, Some(Timestamp::from_secs(1_800_000_000))]);
     assert_eq!([ada, bob, cy].map(groups), [vec!["engineering", "staff"], vec!["staff"], vec![]]);

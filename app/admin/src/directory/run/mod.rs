@@ -218,7 +218,7 @@ impl DirectoryRun {
 
         for change in std::mem::take(&mut plan.names) {
             let problem = self.service.as_directory.apply_login_name(&change).await?;
-            if problem.is_some() && change.name.is_none() {
+            if problem.is_some() && change.is_dropped {
                 failure = Some(Failure::AccessNotEnded);
             }
             match problem {

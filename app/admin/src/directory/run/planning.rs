@@ -24,7 +24,7 @@ impl DirectoryRun {
                 id,
                 address: row.addresses.first().cloned().unwrap_or_default(),
                 user_name: row.user_name.clone(),
-                login_name: row.login_name.clone(),
+                login_names: row.login_name.iter().chain(&row.principal_name).cloned().collect(),
                 display_name: row.display_name.clone(),
                 has_unverified_address: row.has_unverified_address,
                 has_role: row.has_role,

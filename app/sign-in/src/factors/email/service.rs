@@ -29,6 +29,7 @@ const LONG_DIGITS: u8 = 8;
 /// Details of a newly sent email code.
 #[derive(Clone, Debug)]
 pub struct SendReceipt {
+    /// The address as it was typed.
     pub to: EmailAddress,
     pub expires_at: Timestamp,
     pub resend_at: Timestamp,
@@ -54,7 +55,8 @@ impl EmailCodes {
     }
 
     /// Sends a code to an address and invalidates the earlier one. The result does not reveal whether the address has
-    /// an account, although a sign-in code is withheld from one that has none and cannot sign up.
+    /// an account, although an account is emailed at its own spelling of the address, and a sign-in code is withheld
+    /// from an address that has none and cannot sign up.
     ///
     /// # Errors
     /// Fails if the address is invalid, a rate limit is hit, or a signed-in user tries to verify another address.
@@ -79,13 +81,18 @@ impl EmailCodes {
             counted => counted.map(|()| false),
         }?;
 
+        let stored_spelling = self.users.repository().stored_spelling(&to, now).await?;
+        let is_known = stored_spelling.is_some() || self.is_listed_for_sign_up(&to);
+        let recipient = stored_spelling.clone().unwrap_or_else(|| to.clone());
+
         let (code, pending) = self.new_code(context, purpose, &to, now).await?;
+        let pending = PendingEmailCode { stored_spelling, ..pending };
         let handle = context.session.handle;
         let expires_at = pending.expires_at;
 
         let is_sign_up_restricted = self.backend.settings.sign_up != SignUp::Open;
         let must_be_known = is_for_known_addresses_only || (purpose == Purpose::SignIn && is_sign_up_restricted);
-        let is_withheld = must_be_known && !self.is_known_address(&to).await?;
+        let is_withheld = must_be_known && !is_known;
 
         // The code and its rate limits reach the disk with the next write.
         let mut tx = self.stage_code(context, purpose, &pending, now)?;
@@ -93,7 +100,7 @@ impl EmailCodes {
         tx.commit_once().await?;
 
         let envelope =
-            Envelope { to: to.clone(), created_at: now, ttl: now.until(expires_at), requested_by: Some(handle) };
+            Envelope { to: recipient, created_at: now, ttl: now.until(expires_at), requested_by: Some(handle) };
         let mut message = email::email_code(self.emails.sender(), envelope, form, code.expose());
         message.session_expires_at = Some(context.session.expires_at);
         if is_withheld {
@@ -119,7 +126,8 @@ impl EmailCodes {
 
         let expires_at = context.session.expires_at.min(now + limits::EMAIL_CODE_LIFETIME);
         let hash = Secret::new(self.code_hash(context.session.handle, purpose, code.expose()));
-        Ok((code, PendingEmailCode { address: to.clone(), hash, digits, sent_at: now, expires_at }))
+        let address = to.clone();
+        Ok((code, PendingEmailCode { address, stored_spelling: None, hash, digits, sent_at: now, expires_at }))
     }
 
     /// Returns a transaction that replaces the session's code and resets its attempt counter.
@@ -138,12 +146,9 @@ impl EmailCodes {
         Ok(tx)
     }
 
-    /// Makes the lookup in every case, so that the time taken reveals little.
-    async fn is_known_address(&self, address: &EmailAddress) -> Result<bool> {
-        let has_account = self.users.repository().find_by_address(address, self.backend.now()).await?.is_some();
+    fn is_listed_for_sign_up(&self, address: &EmailAddress) -> bool {
         let sign_up = &self.backend.settings.sign_up;
-        let is_listed = matches!(sign_up, SignUp::Listed(_)) && sign_up.allows(address);
-        Ok(has_account || is_listed)
+        matches!(sign_up, SignUp::Listed(_)) && sign_up.allows(address)
     }
 
     /// Sends a new code to the previous recipient. For [`Purpose::Prove`], falls back to the user's verified email
@@ -275,7 +280,7 @@ impl EmailCodes {
         if let Err(error) = tx.commit_once().await {
             tracing::warn!(%error, "failed to reset the failure count of an email address");
         }
-        Ok(pending.address)
+        Ok(pending.stored_spelling.unwrap_or(pending.address))
     }
 
     async fn record_verified_address(&self, context: &SessionContext, address: EmailAddress) -> Result<Passed> {

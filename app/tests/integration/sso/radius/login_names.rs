@@ -70,10 +70,10 @@ async fn name_may_have_the_domain_of_its_entry_and_no_other() {
     let refusals = ssh.app.portal.admin.applications().get(&ssh.id).await.done().refusals;
     assert_eq!(refusals[0].value.as_deref(), Some(r"OTHER\asmith"));
 
-    for name in ["asmith@example.org", r"\asmith", r"CORP\anna@example.org"] {
+    for name in ["asmith@corp.example.org", "asmith@corp", r"\asmith", r"CORP\anna@example.org"] {
         assert!(!passes(&ssh, name, &anna).await, "{name}");
     }
-    for name in [r"CORP\ASmith", "asmith@corp.example.org"] {
+    for name in [r"CORP\ASmith", r"corp.example.org\asmith"] {
         assert!(passes(&ssh, name, &anna).await, "{name}");
     }
 
@@ -82,17 +82,69 @@ async fn name_may_have_the_domain_of_its_entry_and_no_other() {
 }
 
 #[tokio::test]
-async fn present_or_former_address_of_another_account_is_no_name_with_a_domain() {
-    const NAME: &str = "asmith@example.org";
-    let (ssh, _, anna) = company().await;
+async fn entry_with_a_domain_in_its_user_name_takes_nobodys_login() {
+    const NAME: &str = r"EXAMPLE\asmith";
+    let (ssh, directory, anna) = company().await;
+    directory.add(adam_as(NAME));
+    ssh.app.sync_directory().await;
+    let adam = enrol(&ssh, ADAM).await;
+
+    assert!(!passes(&ssh, NAME, &adam).await);
     assert!(passes(&ssh, NAME, &anna).await);
+}
 
-    let other = ssh.app.visitor().await.sign_in(NAME).await;
-    assert!(!passes(&ssh, NAME, &anna).await);
+fn adam_with_principal_name(name: &str) -> Entry {
+    Entry { principal_name: Some(name.to_owned()), ..adam_as("u1017") }
+}
 
-    ssh.app.advance(STEP);
-    other.change_address(ADAM).await;
-    assert!(!passes(&ssh, NAME, &anna).await);
+#[tokio::test]
+async fn principal_name_is_a_login_name_until_the_entry_has_another() {
+    let (ssh, directory, _) = company().await;
+    directory.add(adam_with_principal_name("Adam.Okoro@corp.example.org"));
+    ssh.app.sync_directory().await;
+    let adam = enrol(&ssh, ADAM).await;
+    assert!(passes(&ssh, "adam.okoro@CORP.example.org", &adam).await);
+    assert!(!passes(&ssh, "adam.okoro", &adam).await);
+
+    directory.edit("adam", |entry| entry.principal_name = Some("okoro@corp".to_owned()));
+    let digest = ssh.app.sync_directory().await.digest.expect("a waiting name");
+    assert!(!passes(&ssh, "adam.okoro@corp.example.org", &adam).await);
+    assert!(!passes(&ssh, "okoro@corp", &adam).await);
+
+    ssh.app.run_directory(DirectoryRequest::Confirm(digest)).await;
+    assert!(passes(&ssh, "okoro@corp", &adam).await);
+    assert!(passes(&ssh, "u1017", &adam).await);
+}
+
+#[tokio::test]
+async fn present_or_former_address_of_another_account_is_no_free_principal_name() {
+    const NAME: &str = "okoro@example.org";
+    for is_former in [false, true] {
+        let (ssh, directory, _) = company().await;
+        let other = ssh.app.visitor().await.sign_in(NAME).await;
+        if is_former {
+            other.change_address("guest@example.org").await;
+        }
+
+        directory.add(adam_with_principal_name(NAME));
+        ssh.app.sync_directory().await;
+
+        assert!(!passes(&ssh, NAME, &enrol(&ssh, ADAM).await).await, "{is_former}");
+    }
+}
+
+#[tokio::test]
+async fn later_account_with_that_address_does_not_take_a_principal_name() {
+    const NAME: &str = "okoro@corp.example.org";
+    let (ssh, directory, _) = company().await;
+    directory.add(adam_with_principal_name(NAME));
+    ssh.app.sync_directory().await;
+    let adam = enrol(&ssh, ADAM).await;
+
+    let other = enrol(&ssh, NAME).await;
+
+    assert!(!passes(&ssh, NAME, &other).await);
+    assert!(passes(&ssh, NAME, &adam).await);
 }
 
 #[tokio::test]
@@ -139,6 +191,7 @@ async fn restore_keeps_login_names() {
     let (ssh, directory, anna) = company().await;
     let app = &ssh.app;
     directory.edit("asmith", |entry| entry.user_name = Some("ajones".to_owned()));
+    directory.edit("asmith", |entry| entry.principal_name = Some("jones@corp.example.org".to_owned()));
     app.confirm_directory().await;
 
     let store = Arc::new(MemoryStore::default());
@@ -147,7 +200,9 @@ async fn restore_keeps_login_names() {
     restored.portal.maintenance.rebuild_if_needed().await.expect("a store");
     restored.advance(STEP * 10);
 
-    assert!(passes(&ssh.via(&restored), "ajones", &anna).await);
+    for name in ["ajones", "jones@corp.example.org"] {
+        assert!(passes(&ssh.via(&restored), name, &anna).await, "{name}");
+    }
 }
 
 #[tokio::test]
