@@ -420,17 +420,8 @@ async fn open_services(
         blocking_pool: Arc::new(Workers::per_core()?),
         on_email_queued: Arc::new(move || email_queued.notify_one()),
     };
-    let settings = Settings {
-        is_demo: config.is_demo(),
-        is_store_shared: config.store().is_shared(),
-        origin: config.public_origin.as_str().to_owned(),
-        listen_address: config.address,
-        terminates_tls: config.tls.is_some(),
-        has_trusted_proxies: !config.trusted_proxies.is_empty(),
-        branding: config.branding.clone(),
-        expected_store: postern_store::read_marker(&config.data_dir)?,
-        ..config.settings.clone()
-    };
+    let expected_store = postern_store::read_marker(&config.data_dir)?;
+    let settings = Settings { expected_store, ..config.portal_settings() };
 
     match Services::open(adapters, keys, settings, factor_modules(config, platform).methods()).await {
         Ok(services) => {

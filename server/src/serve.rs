@@ -57,9 +57,6 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
              and check data_dir, its volume and redis.url, or restore a backup"
         );
     }
-    if let Some(warning) = config.gate.sharing_warning() {
-        tracing::warn!("{warning}");
-    }
     // The link itself is never logged, because more people can read a log than may administer the portal.
     if !config.is_demo() && matches!(app.services.setup.has_administrator().await, Ok(false)) {
         let program = operator_program();

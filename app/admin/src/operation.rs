@@ -119,7 +119,7 @@ impl Administration {
             OperationKind::GrantRole => self.accounts().grant_role(account, parse(value, "role")?, fingerprint).await?,
             OperationKind::RevokeRole => self.accounts().revoke_role(account).await?,
             OperationKind::Disable => self.accounts().disable(account).await?,
-            OperationKind::Enable => self.accounts().enable(account).await?,
+            OperationKind::Enable => self.accounts().enable(account).await.map(drop)?,
             OperationKind::Delete => self.accounts().delete(account).await?,
         }
         Ok(None)

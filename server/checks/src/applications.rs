@@ -13,6 +13,7 @@ pub fn judge(applications: impl IntoIterator<Item = (String, Vec<Warning>)>) -> 
     for (name, warnings) in applications {
         for warning in warnings {
             match concerned.iter_mut().find(|(known, _)| *known == warning) {
+                Some((_, names)) if names.contains(&name) => {}
                 Some((_, names)) => names.push(name.clone()),
                 None => concerned.push((warning, vec![name.clone()])),
             }
@@ -27,9 +28,11 @@ fn judge_warning(warning: &Warning, names: &[String]) -> Finding {
     let text = format!("{}: {description}", names.join(", "));
 
     match warning {
-        Warning::Host { .. } | Warning::OpenedPath { .. } | Warning::RadiusOff | Warning::RadiusClientTaken { .. } => {
-            Check::Applications.finding(Problem, text)
-        }
+        Warning::Host { .. }
+        | Warning::OpenedPath { .. }
+        | Warning::NoTrustedProxy
+        | Warning::RadiusOff
+        | Warning::RadiusClientTaken { .. } => Check::Applications.finding(Problem, text),
         Warning::Level3WithoutGroups => Check::Level3.finding(Advice, text),
         _ => Check::Applications.finding(Advice, text),
     }

@@ -1,44 +1,15 @@
-//! `postern check-config`. With `--connect`, also checks that the store, master key, mail server and certificate match
-//! the configuration. Changes nothing, and can run beside a running portal.
+//! Probes of the store and the mail server. They change nothing, and can run beside a running portal.
 
 use std::io;
 use std::path::Path;
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Context as _, Result};
 use postern_backup::StoreState;
 use postern_config::{Config, Mail};
 use postern_core::port::Clock as _;
-use postern_listener::Certificate;
-use postern_platform::telemetry::format_error_chain;
 use postern_platform::{SystemClock, SystemEntropy};
 
 use super::operator::{Connection, Request};
-use crate::output::outln;
-
-/// Prints the effective settings, the results of the checks if `connect` is set, and a verdict.
-pub(super) async fn run(config: &Config, connect: bool) -> Result<()> {
-    outln!("{}", config.effective());
-    if !connect {
-        outln!("The configuration is valid. Add --connect to test the store and the mail server.");
-        return Ok(());
-    }
-    let mut results = vec![("store", probe_store(config).await), ("mail", probe_mail(config).await)];
-    if let Some(files) = config.certificate_files() {
-        let host = config.public_origin.host();
-        let result = Certificate::read(files, host).map(|leaf| format!("valid for {host} until {}", leaf.not_after));
-        results.push(("certificate", result));
-    }
-    for (subject, result) in &results {
-        match result {
-            Ok(summary) => outln!("{subject}: {summary}"),
-            Err(error) => outln!("{subject}: FAILED: {}", format_error_chain(&**error)),
-        }
-    }
-    let failed: Vec<_> = results.iter().filter(|(_, result)| result.is_err()).map(|(subject, _)| *subject).collect();
-    ensure!(failed.is_empty(), "the configuration is valid, but these checks failed: {}", failed.join(", "));
-    outln!("\nThe configuration is valid, and all checks passed.");
-    Ok(())
-}
 
 /// Checks the store. Returns a summary.
 pub async fn probe_store(config: &Config) -> Result<String> {

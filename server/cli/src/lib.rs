@@ -5,6 +5,7 @@
 //! that it does not depend on the console, the vault or the demo.
 
 mod check;
+mod check_config;
 mod dev_cert;
 mod doctor;
 mod health;
@@ -284,7 +285,7 @@ async fn run_with_config(
 ) -> Result<()> {
     match command {
         Command::Serve | Command::Demo => portal.serve(config, sources, logger).await,
-        Command::CheckConfig { connect } => check::run(config, connect).await,
+        Command::CheckConfig { connect } => check_config::run(config, connect).await,
         Command::Doctor(args) => doctor::run(portal, config, args).await,
         Command::SendTestEmail { to, language } => {
             postern_mail::send_test_email(config, to.clone(), language, SystemClock.now(), &SystemEntropy).await?;

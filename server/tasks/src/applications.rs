@@ -46,19 +46,18 @@ pub async fn report_start(registry: &Registry, settings: &Settings) {
     log_mistakes(registry, settings);
 }
 
-/// Logs the settings that keep people out or let strangers in. `postern doctor` lists the other warnings too.
+/// Logs the warnings about the gate and the applications.
 pub fn log_mistakes(registry: &Registry, settings: &Settings) {
     let catalog = registry.last_known();
+    if let Some(warning) = catalog.gate().sharing_warning() {
+        tracing::warn!("{warning}");
+    }
+
     for application in catalog.applications() {
         for warning in catalog.warnings(application, settings) {
-            if matches!(
-                warning,
-                Warning::UnknownGroup { .. }
-                    | Warning::OpenedPath { .. }
-                    | Warning::Host { .. }
-                    | Warning::RadiusOff
-                    | Warning::RadiusClientTaken { .. }
-            ) {
+            let is_meant =
+                settings.is_demo && matches!(warning, Warning::AdmitsStrangers | Warning::Level3WithoutGroups);
+            if !is_meant {
                 tracing::warn!(application = application.name, problem = warning.describe(), "check this application");
             }
         }

@@ -12,6 +12,7 @@ import-skipped-has-account = Übersprungen, weil die Person ein Konto hat. Das K
 import-groups-given = Vergebene Gruppen: { $groups }
 import-groups-created = Neue Gruppen, die erstellt wurden: { $groups }
 import-groups-removed = Aus früheren Einladungen entfernte Gruppen: { $groups }
+import-external = Nicht in den Domains Ihrer Organisation. Prüfen Sie die Schreibweise: { $addresses }
 import-ignored-columns = Ignorierte Spalten: { $columns }
 import-more-entries = und { $count } weitere
 import-duplicate = Ein früherer Eintrag hat dieselbe Seriennummer oder denselben Seed.

@@ -12,6 +12,7 @@ import-skipped-has-account = Skipped, because the person has an account. The acc
 import-groups-given = Groups given: { $groups }
 import-groups-created = New groups, which were created: { $groups }
 import-groups-removed = Groups removed from earlier invitations: { $groups }
+import-external = Not at your organisation’s domains, so check the spelling: { $addresses }
 import-ignored-columns = Ignored columns: { $columns }
 import-more-entries = and { $count } more
 import-duplicate = An earlier entry has the same serial number or seed.

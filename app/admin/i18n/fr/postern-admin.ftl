@@ -12,6 +12,7 @@ import-skipped-has-account = Personne ignorée, car elle a un compte. Le compte 
 import-groups-given = Groupes attribués : { $groups }
 import-groups-created = Nouveaux groupes, qui ont été créés : { $groups }
 import-groups-removed = Groupes retirés d’invitations antérieures : { $groups }
+import-external = Hors des domaines de votre organisation. Vérifiez l’orthographe : { $addresses }
 import-ignored-columns = Colonnes ignorées : { $columns }
 import-more-entries = et { $count } de plus
 import-duplicate = Une entrée précédente a le même numéro de série ou la même clé secrète.

@@ -41,13 +41,13 @@ impl AccountService {
     }
 
     /// Lets a disabled account sign in again, and lifts the suspension of its API keys. Nothing else is revived. If
-    /// its entry in the directory is disabled or missing, it stays disabled.
+    /// its entry in the directory is disabled or missing, it stays disabled. Returns its state.
     ///
     /// # Errors
     ///
     /// `DisabledByDirectory`, `EndDatePassed`, `NotWithToken` for an account with a role, or an address that is taken.
     /// Also fails if the account is not found, or the operator could not grant what it has.
-    pub async fn enable(&self, account: AccountRef<'_>) -> Result<()> {
+    pub async fn enable(&self, account: AccountRef<'_>) -> Result<LifecycleState> {
         let id = self.targets.find_target(SupportAccounts, account).await?.id;
 
         let mut tx = self.backend.begin();
@@ -64,9 +64,11 @@ impl AccountService {
                 return Err(AccountRefusal::DisabledByDirectory.into());
             }
             self.resume_if_enabled(&mut tx, &edit).await?;
+
+            let state = LifecycleState::of(&edit.user);
             self.targets.save(&mut tx, edit, self.operator.event(Action::AccountEnabled).into()).await?;
             if tx.commit().await?.is_done() {
-                return Ok(());
+                return Ok(state);
             }
         }
     }
@@ -120,7 +122,7 @@ impl AccountService {
             self.operator.require(permission)?;
         }
         if edit.user.role().is_some() {
-            self.operator.require_person()?;
+            self.operator.require_assertion()?;
         }
         Ok(())
     }

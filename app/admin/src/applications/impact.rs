@@ -7,7 +7,7 @@ use postern_core::engine::InternalError;
 use postern_core::model::{Timestamp, UserId};
 use postern_core::rules::gate::{Method, Requirement, Rules, Target};
 use postern_core::rules::level::PASSKEY;
-use postern_identity::applications::{AccessVerdict, Application, Groups, Principal, ProxyConnection};
+use postern_identity::applications::{AccessVerdict, Application, Groups, PathAccess, Principal, ProxyConnection};
 use postern_identity::users::records::PersonRow;
 use postern_identity::users::{AccountStatus, LifecycleState};
 
@@ -113,7 +113,10 @@ impl ApplicationService {
         let keeps_start = before.upcoming_level == after.upcoming_level;
         let before = if keeps_start { before.with_upcoming_level() } else { before.clone() };
         let differences = differences(&before, &after.with_upcoming_level());
-        self.impact_of(&differences, &immediate, groups).await
+        let weaker_paths = weaker_paths(&before, &after.with_upcoming_level());
+
+        let impact = self.impact_of(&differences, &immediate, groups).await?;
+        Ok(Impact { weaker_paths, removed_redirect_uris: removed_redirect_uris(&before, after), ..impact })
     }
 
     /// Returns those whom a level 3 rule of a new application admits and who have no approved key, if there are any.
@@ -306,6 +309,23 @@ fn strictest(requirements: &[Requirement], principal: &Principal) -> (u8, Durati
 fn urls<'d>(differences: impl IntoIterator<Item = &'d Difference>) -> Vec<String> {
     let urls: BTreeSet<&String> = differences.into_iter().flat_map(|difference| &difference.urls).collect();
     urls.into_iter().cloned().collect()
+}
+
+fn removed_redirect_uris(before: &Application, after: &Application) -> Vec<String> {
+    let Some((before, after)) = before.openid().zip(after.openid()) else { return Vec::new() };
+    before.redirect_uris.iter().filter(|uri| !after.redirect_uris.contains(uri)).cloned().collect()
+}
+
+/// Returns the paths that a raised level does not reach, because they have a rule of their own.
+fn weaker_paths(before: &Application, after: &Application) -> Vec<String> {
+    let new_level = after.requirement.level;
+    let Some(proxy) = after.proxy().filter(|_| new_level > before.requirement.level) else { return Vec::new() };
+
+    let weaker = proxy.paths.iter().filter(|rule| match &rule.access {
+        PathAccess::Public => true,
+        PathAccess::Restricted { level, .. } => level.is_some_and(|level| level < new_level),
+    });
+    weaker.map(|rule| rule.path.to_string()).collect()
 }
 
 /// Returns the distinct ways in which requests are decided differently.

@@ -60,7 +60,6 @@ pub struct AdmittedPeople {
 pub struct ConnectionSettings {
     pub issuer: String,
     pub address: PortalAddress,
-    pub has_trusted_proxies: bool,
     pub remote_user: RemoteUser,
     pub radius: RadiusServer,
 }
@@ -219,7 +218,6 @@ impl ApplicationService {
         Ok(ConnectionSettings {
             issuer: self.provider.issuer().to_owned(),
             address: PortalAddress::of(&self.backend.settings),
-            has_trusted_proxies: self.backend.settings.has_trusted_proxies,
             remote_user: catalog.gate().remote_user,
             radius: RadiusServer::of(&self.backend.settings),
         })

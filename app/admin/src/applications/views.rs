@@ -158,6 +158,10 @@ pub struct Impact {
     pub accepts_weaker_proof: bool,
     /// The URLs that no longer need a sign-in.
     pub public_urls: Vec<String>,
+    /// If the level is raised: the paths whose own rules stay public, or keep a lower level.
+    pub weaker_paths: Vec<String>,
+    /// The redirect URIs that are removed. The tokens that were obtained through them end.
+    pub removed_redirect_uris: Vec<String>,
 }
 
 /// A list of people.

@@ -106,6 +106,7 @@ impl DiagnosisService {
         let circumstances = Circumstances { network: source.map(Network::from), mail_failure };
         let given = account.to_string().parse::<EmailAddress>().ok();
 
+        let mut applications_without_logout = Vec::new();
         let (address, Findings { methods, reasons }, applications) = match self.targets.find_account(account).await {
             Ok(found) => {
                 let address = address_of(&found.user)?.ok_or(RequestRefusal::NoAccount)?;
@@ -116,6 +117,7 @@ impl DiagnosisService {
                     findings.reasons.insert(0, Reason::AddressReserved);
                 }
                 let catalog = self.registry.refresh().await?;
+                applications_without_logout = self.provider.applications_without_logout(found.id, &found.user).await?;
                 (address, findings, catalog.verdicts(&self.targets.principal(&found, &catalog)?, self.backend.now()))
             }
             Err(AdminError::Refused(RequestRefusal::NoAccount)) => {
@@ -126,7 +128,8 @@ impl DiagnosisService {
             Err(error) => return Err(error),
         };
 
-        Ok(Diagnosis { address: (&address).into(), sign_in_methods: methods, reasons, applications })
+        let address = (&address).into();
+        Ok(Diagnosis { address, sign_in_methods: methods, reasons, applications, applications_without_logout })
     }
 
     async fn examine_sign_up(&self, address: &EmailAddress, circumstances: &Circumstances) -> Result<Findings> {

@@ -114,4 +114,7 @@ pub struct Diagnosis {
     /// The applications. Each has a `name`, a `url` or null, and an `access` with a `verdict`, such as `locked`.
     #[schema(value_type = Vec<Object>)]
     pub applications: Vec<ApplicationVerdict>,
+    /// The names of the applications that the person has signed in to, and that take no back-channel logout. Disabling
+    /// or deleting the account does not end their own sessions.
+    pub applications_without_logout: Vec<String>,
 }

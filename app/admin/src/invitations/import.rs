@@ -45,8 +45,6 @@ pub struct PlannedInvitation {
     pub is_new: bool,
     /// Whether the file gives the user name. One that Postern chooses can differ from that of the preview.
     pub has_chosen_user_name: bool,
-    /// Whether the organisation has configured its email domains, and the address is at none of them.
-    pub is_external: bool,
 }
 
 impl InvitationService {
@@ -108,8 +106,7 @@ impl InvitationService {
         for (invitee, Staged { invitation, earlier_groups, is_new, .. }) in trials {
             report.add(&invitation, &earlier_groups);
             let has_chosen_user_name = invitee.user_name.is_some();
-            let is_external = self.is_external(&invitee.address);
-            people.push(PlannedInvitation { invitation, is_new, has_chosen_user_name, is_external });
+            people.push(PlannedInvitation { invitation, is_new, has_chosen_user_name });
         }
         Ok(ImportPreview { people, report, digest })
     }
@@ -183,6 +180,9 @@ impl InvitationService {
         if existing.count() + new_groups.len() > MAX_GROUPS {
             return Err(GroupRefusal::TooMany.into());
         }
+
+        let external = trials.iter().filter(|(invitee, _)| self.is_external(&invitee.address));
+        report.external_addresses = external.map(|(_, it)| it.invitation.address.ascii_address.clone()).collect();
 
         let digest = import_digest(&trials, &existing);
         Ok(ImportPlan { trials, report, digest })

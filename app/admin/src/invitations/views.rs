@@ -82,6 +82,8 @@ pub struct InvitationReport {
     pub created_groups: Vec<String>,
     /// The columns of the file that were not read.
     pub ignored_columns: Vec<String>,
+    /// The invited addresses that are at none of the organisation's domains, if it has configured any.
+    pub external_addresses: Vec<String>,
 }
 
 impl InvitationReport {
@@ -100,6 +102,12 @@ impl InvitationReport {
         for group in earlier_groups.iter().filter(|group| !invitation.groups.contains(group)) {
             *self.removed_groups.entry(group.to_string()).or_default() += 1;
         }
+    }
+
+    /// Warns of the addresses that may be misspelt, if there are any, and names up to `max_listed` of them.
+    pub fn external_warning(&self, max_listed: usize) -> Option<String> {
+        let addresses = first_entries(self.external_addresses.iter().cloned(), max_listed);
+        (!addresses.is_empty()).then(|| t!("import-external", addresses = addresses.join(", ")))
     }
 
     /// Returns a summary in the current language: a line with the numbers, then the groups, the ignored columns and a
@@ -123,6 +131,7 @@ impl InvitationReport {
         }
 
         let mut lines = vec![numbers.join(" ")];
+        lines.extend(self.external_warning(max_listed));
         if !groups.is_empty() {
             lines.push(t!("import-groups-given", groups = list(groups)));
         }

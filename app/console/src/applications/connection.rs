@@ -197,10 +197,7 @@ pub fn proxy_tab(
     let side = view! { <Panel title=t!("console-app-connection") actions is_padded=true>{values}</Panel> }.into_any();
     let side = (side, groups, checklist(&settings.address)).into_any();
     let content = configuration(chosen, profile.application.settings.hosts.as_deref().unwrap_or_default(), files);
-    let untrusted = (!settings.has_trusted_proxies)
-        .then(|| view! { <Banner tone=Tone::Warning>{t!("console-app-no-trusted-proxies")}</Banner> });
     view! {
-        {untrusted}
         <Columns side>
             <Section title=t!("console-app-configuration")><Filters><Chips choices /></Filters>{content}</Section>
         </Columns>

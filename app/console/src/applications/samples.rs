@@ -124,7 +124,7 @@ fn tab_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     });
     add("application-proxy-not-ready", wiki(), Tab::Connection, &|frame, it| {
         let address = PortalAddress::Https { host: "mfa.example.org".into(), port: 443 };
-        let settings = ConnectionSettings { address, has_trusted_proxies: false, ..portal() };
+        let settings = ConnectionSettings { address, ..portal() };
         connection_tab(frame, it, &settings, Proxy::Traefik, groups(frame, it))
     });
 
@@ -144,7 +144,6 @@ fn portal() -> ConnectionSettings {
     ConnectionSettings {
         issuer: "https://mfa.example.org".into(),
         address: PortalAddress::Http(([127, 0, 0, 1], 3000).into()),
-        has_trusted_proxies: true,
         remote_user: RemoteUser::Id,
         radius: RadiusServer { host: "mfa.example.org".into(), port: 1812 },
     }

@@ -94,7 +94,7 @@ async fn change_people(
     let admin = authorize().await?;
     let pairs = form_urlencoded::parse(page.text().as_bytes());
     let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish();
-    match apply(&admin, action.text(), to.text(), &person).await {
+    match Box::pin(apply(&admin, action.text(), to.text(), &person)).await {
         Ok(report) => Ok(bulk_result::show(&report, &ListQuery::parse(&query), next.text())),
         // The page asks for the step-up, and keeps the selection and the group.
         Err(AdminError::Refused(refusal)) if refusal.is_step_up() && !query.is_empty() => {

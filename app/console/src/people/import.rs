@@ -143,18 +143,11 @@ pub fn preview_view(frame: Frame, preview: ImportPreview, hidden: Vec<(&'static 
         <ButtonForm once=true multipart=true action=Import::PATH hidden label />
     }
     .into_any();
-    let warning = external_addresses(&people);
+    let warning = report.external_warning(IMPORT_SUMMARY_LIMIT);
+    let warning = warning.map(|text| view! { <Banner tone=Tone::Warning>{text}</Banner> }.into_any());
     let table = planned_people(people);
     view! { <ConsolePage frame title parents lede actions>{warning}<Columns side=facts>{table}</Columns></ConsolePage> }
         .into_any()
-}
-
-fn external_addresses(people: &[PlannedInvitation]) -> Option<AnyView> {
-    let external: Vec<_> = people.iter().filter(|person| person.is_external).collect();
-    let addresses = external.iter().map(|person| person.invitation.address.ascii_address.clone());
-    let addresses = first_entries(addresses, IMPORT_SUMMARY_LIMIT).join(", ");
-    let text = t!("console-import-external", addresses = addresses);
-    (!external.is_empty()).then(|| view! { <Banner tone=Tone::Warning>{text}</Banner> }.into_any())
 }
 
 fn planned_people(people: Vec<PlannedInvitation>) -> AnyView {
@@ -183,7 +176,7 @@ fn planned_people(people: Vec<PlannedInvitation>) -> AnyView {
 }
 
 fn planned_person(person: PlannedInvitation, has_end_dates: bool) -> Vec<AnyView> {
-    let PlannedInvitation { invitation, is_new, has_chosen_user_name, .. } = person;
+    let PlannedInvitation { invitation, is_new, has_chosen_user_name } = person;
     let user_name = has_chosen_user_name.then(|| view! { " "<span class="hint">{invitation.user_name}</span> });
     let groups: Vec<String> = invitation.groups.into_iter().map(String::from).collect();
     let (text, tone) =

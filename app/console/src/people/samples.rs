@@ -182,8 +182,9 @@ fn preview() -> ImportPreview {
         removed_groups: [("staff".to_owned(), 1)].into(),
         created_groups: vec!["sales".to_owned()],
         ignored_columns: vec!["Office".to_owned()],
+        external_addresses: vec!["bruno@example.org".to_owned()],
     };
 
-    let people = vec![PlannedInvitation { invitation, is_new: false, has_chosen_user_name: true, is_external: true }];
+    let people = vec![PlannedInvitation { invitation, is_new: false, has_chosen_user_name: true }];
     ImportPreview { people, report, digest: String::new() }
 }

@@ -209,7 +209,7 @@ impl PersonAction {
             Self::EndSessions => admin.accounts().end_all_sessions(&id).await?,
             Self::RevokeRole => admin.accounts().revoke_role(&id).await?,
             Self::Disable => admin.accounts().disable(&id).await?,
-            Self::Enable => admin.accounts().enable(&id).await?,
+            Self::Enable => admin.accounts().enable(&id).await.map(drop)?,
             Self::ConfirmAddress => admin.accounts().set_address(&id, &parse(item, "address")?).await?,
             Self::Unlink => admin.directory().unlink(&id).await?,
             Self::Delete => admin.accounts().delete(&id).await?,

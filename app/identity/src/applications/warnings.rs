@@ -25,6 +25,10 @@ pub enum Warning {
     UnknownGroup {
         group: GroupName,
     },
+    /// A file admits a group that its `send_groups` omits. Up to 0.3.0, the group was sent all the same.
+    UnsentGroup {
+        group: GroupName,
+    },
     /// An earlier, wider rule admits somebody whom the rule for this path refuses.
     OpenedPath {
         path: String,
@@ -45,6 +49,8 @@ pub enum Warning {
         client: String,
         name: String,
     },
+    /// It is behind a proxy, and `trusted_proxies` is empty. That is no mistake in a demo, which only shows it.
+    NoTrustedProxy,
 }
 
 impl Warning {
@@ -56,8 +62,10 @@ impl Warning {
             Self::Level3WithoutGroups => t!("application-warning-level-3"),
             Self::AllowsHttp => t!("application-warning-http"),
             Self::UnknownGroup { group } => t!("application-warning-unknown-group", group = group.as_str()),
+            Self::UnsentGroup { group } => t!("application-warning-unsent-group", group = group.as_str()),
             Self::Host { host, problem } => format!("{} {}", problem.describe(host), t!("application-warning-host")),
             Self::OpenedPath { path } => t!("application-warning-opened-path", path = path),
+            Self::NoTrustedProxy => t!("application-warning-no-trusted-proxy"),
             Self::PreviousSecret => t!("application-warning-previous-secret"),
             Self::RadiusOff => t!("application-warning-radius-off"),
             Self::MessageAuthenticatorNotRequired => t!("application-warning-message-authenticator"),
@@ -79,6 +87,7 @@ impl Catalog {
         let admits_strangers = settings.sign_up == SignUp::Open && members.any(|it| *it == Member::Everyone);
         let has_weak_level_3 =
             settings.sign_up != SignUp::Closed && requirements.iter().any(Requirement::has_level_3_without_groups);
+        let lacks_proxy = application.proxy().is_some() && !settings.has_trusted_proxies && !settings.is_demo;
         let openid = application.openid();
 
         let mut warnings = Vec::new();
@@ -89,9 +98,13 @@ impl Catalog {
         warnings.extend(openid.and_then(|it| it.previous_secret).map(|_| Warning::PreviousSecret));
         let unknown = application.groups().into_iter().filter(|name| self.groups().find(name).is_none());
         warnings.extend(unknown.map(|group| Warning::UnknownGroup { group }));
+        if application.source != Source::Store {
+            warnings.extend(application.unsent_groups().into_iter().map(|group| Warning::UnsentGroup { group }));
+        }
         warnings.extend(self.opened_paths(application).into_iter().map(|path| Warning::OpenedPath { path }));
         let hosts = self.host_problems(application).into_iter();
         warnings.extend(hosts.map(|(host, problem)| Warning::Host { host, problem }));
+        warnings.extend(lacks_proxy.then_some(Warning::NoTrustedProxy));
         warnings.extend(self.radius_warnings(application, settings));
         warnings
     }

@@ -86,12 +86,15 @@ async fn repeated_address_or_user_name_is_quoted_with_its_first_line() {
 }
 
 #[tokio::test]
-async fn preview_marks_external_addresses_only_if_domains_are_configured() {
+async fn preview_and_import_name_external_addresses_only_if_domains_are_configured() {
     let file = "ada@example.org\nbob+work@example.org\neve@exmaple.org";
-    for (domains, expected) in [(&["example.org"][..], [false, false, true]), (&[], [false; 3])] {
+    for (domains, expected) in [(&["example.org"][..], &["eve@exmaple.org"][..]), (&[], &[])] {
         let app = portal_with_domains(domains).await;
         let preview = app.portal.admin.invitations().preview_import(file, &[], Language::English).await.done();
-        assert_eq!(preview.people.iter().map(|person| person.is_external).collect::<Vec<_>>(), expected);
+        assert_eq!(preview.report.external_addresses, expected);
+
+        let summary = import(&app, file).await.done().describe(usize::MAX);
+        assert_eq!(summary.contains("check the spelling: eve@exmaple.org"), !expected.is_empty(), "{summary}");
     }
 }
 

@@ -18,7 +18,6 @@ use postern_config::{CertificateFiles, Config};
 use postern_core::model::Timestamp;
 use postern_core::port::Clock as _;
 use postern_identity::applications::{Catalog, Source, Warning};
-use postern_identity::backend::Settings;
 use postern_listener::Certificate;
 use postern_platform::SystemClock;
 use rsntp::AsyncSntpClient;
@@ -51,18 +50,30 @@ pub(super) async fn run(portal: &dyn Portal, config: &Config, args: DoctorArgs) 
     if args.json {
         outln!("{}", json!(report));
     } else {
-        for Finding { check, severity, text } in report.findings() {
-            let label = match severity {
-                Good => "ok",
-                Advice => "ADVICE",
-                Problem => "PROBLEM",
-            };
-            outln!("{label:<8} {check}: {text}");
-        }
+        print(report.findings());
     }
 
     ensure!(report.findings().iter().all(|finding| finding.severity != Problem), "some checks failed");
     Ok(())
+}
+
+/// Prints a line for each finding.
+pub(super) fn print(findings: &[Finding]) {
+    for Finding { check, severity, text } in findings {
+        let label = match severity {
+            Good => "ok",
+            Advice => "ADVICE",
+            Problem => "PROBLEM",
+        };
+        outln!("{label:<8} {check}: {text}");
+    }
+}
+
+/// Returns the advice and the problems that the configuration alone shows.
+pub(super) fn review_configuration(config: &Config) -> CheckReport {
+    let mut findings = settings::check(config);
+    findings.extend(judge_applications(config, Vec::new()));
+    findings.into_iter().filter(|finding| finding.severity != Good).collect()
 }
 
 async fn diagnose(portal: &dyn Portal, config: &Config, args: &DoctorArgs) -> CheckReport {
@@ -70,7 +81,9 @@ async fn diagnose(portal: &dyn Portal, config: &Config, args: &DoctorArgs) -> Ch
     findings.push(judge_probe(Check::Mail, check::probe_mail(config).await));
     findings.extend(check_redis(config).await);
     findings.extend(settings::check(config));
-    findings.extend(check_applications(portal, config).await);
+    // A store that is empty or unavailable has nothing to add, and the store check reports it.
+    let known_applications = operator::applications(portal, config).await.unwrap_or_default();
+    findings.extend(judge_applications(config, known_applications));
     findings.extend(directory::check(portal, config).await);
     findings.extend(config.certificate_files().map(|files| check_certificate(files, config.public_origin.host())));
 
@@ -124,18 +137,19 @@ async fn check_redis(config: &Config) -> Vec<Finding> {
     Vec::new()
 }
 
-/// Checks the applications as the next start would find them.
-async fn check_applications(portal: &dyn Portal, config: &Config) -> Vec<Finding> {
-    let settings = Settings { origin: config.public_origin.as_str().to_owned(), ..config.settings.clone() };
+/// Checks the applications as the next start would find them: those that the portal has, and those of the files.
+fn judge_applications(config: &Config, known: Vec<ApplicationView>) -> Vec<Finding> {
+    let settings = config.portal_settings();
     let declared = Catalog::of_declarations(config.declarations(), &settings, SystemClock.now());
 
-    match operator::applications(portal, config).await {
-        Ok(views) => applications::judge(views.into_iter().map(|it| (it.name.clone(), warnings(it, &declared)))),
-        // A store that is empty or unavailable has nothing to add, and the store check reports it.
-        Err(_) => applications::judge(
-            declared.applications().map(|it| (it.name.clone(), declared.warnings(it, &config.settings))),
-        ),
-    }
+    let of_portal = known.into_iter().map(|view| (view.name.clone(), warnings(view, &declared)));
+    let of_files = declared.applications().map(|application| {
+        let mut warnings = declared.warnings(application, &settings);
+        // Only the store knows which groups exist.
+        warnings.retain(|warning| !matches!(warning, Warning::UnknownGroup { .. }));
+        (application.name.clone(), warnings)
+    });
+    applications::judge(of_portal.chain(of_files))
 }
 
 /// Adds the hosts that the next start would close. The portal knows nothing of files that it has refused to reload.

@@ -150,8 +150,8 @@ fn address(DisplayAddress { address, ascii_address }: &DisplayAddress) -> String
     }
 }
 
-/// Confirms that an account is disabled, and names the applications that could not be told, if they are known.
-pub fn account_disabled(applications_without_logout: Option<&[String]>) -> String {
+/// Confirms that an account's access has ended, and names the applications that could not be told, if they are known.
+pub fn access_ended(applications_without_logout: Option<&[String]>) -> String {
     let Some(names) = applications_without_logout else {
         return "Done.\nCould not list the applications without a back-channel logout URI: check the account's sessions there.\n".to_owned();
     };
@@ -619,6 +619,7 @@ mod tests {
                 address: display_address("ada@example.org"),
                 reasons: vec![reason],
                 applications: Vec::new(),
+                applications_without_logout: Vec::new(),
             };
             let output = diagnosis(&report);
             assert!(output.starts_with("ada@example.org: ") && output.contains(part), "{output}");
@@ -628,6 +629,7 @@ mod tests {
             sign_in_methods: Vec::new(),
             reasons: Vec::new(),
             applications: Vec::new(),
+            applications_without_logout: Vec::new(),
         };
         assert!(diagnosis(&no_reasons).contains("nothing prevents sign-in"));
     }

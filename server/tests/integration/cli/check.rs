@@ -24,6 +24,26 @@ async fn check_config_passes_on_fresh_install_and_creates_no_files() {
 }
 
 #[tokio::test]
+async fn rules_that_open_a_path_fail_check_config_and_doctor_before_they_are_loaded() {
+    let wide = "[[rule]]\nhosts = 'wiki.example.org'\nmethods = 'GET'\nallow = 'public'\n";
+    let narrow = "[[rule]]\nhosts = 'wiki.example.org'\npaths = '/admin'\nlevel = 3\nwho = 'group:admins'\n";
+    let file = tempfile::NamedTempFile::new().expect("a file");
+    fs::write(&file, [narrow, wide].concat()).expect("written");
+    let mut postern = super::stored_apps::portal().await;
+    postern.process.set("POSTERN_GATE_RULES_FILE", &file.path().to_string_lossy());
+    let postern = postern.running();
+
+    let (status, output) = postern.run(&["check-config"], &[], &[]);
+    assert!(status == 0 && !output.contains("applications: "), "unknown groups need the store: {output}");
+
+    fs::write(&file, [wide, narrow].concat()).expect("written");
+    for command in ["check-config", "doctor"] {
+        let (status, output) = postern.run(&[command], &[], &[]);
+        assert!(status == 1 && output.contains("PROBLEM  applications: wiki.example.org: An earlier rule"), "{output}");
+    }
+}
+
+#[tokio::test]
 async fn check_config_fails_if_data_dir_cannot_be_created() {
     let postern = Postern::without_store();
     let (status, output) = postern.run(CHECK, &[("POSTERN_DATA_DIR", "/etc/passwd/data")], &[]);

@@ -37,7 +37,7 @@ async fn doctor_passes_on_healthy_installation_and_fails_on_wrong_master_key() {
 async fn doctor_lists_what_strangers_can_do() {
     let postern = Postern::embedded().await;
     let output = |settings: &[(&str, &str)]| postern.run(&["doctor"], settings, &[]).1;
-    assert!(output(&[]).contains("ok       strangers: can create an account (sign_up), use the walkthrough"));
+    assert!(output(&[]).contains("ADVICE   strangers: can create an account (sign_up), use the walkthrough"));
     let closed = output(&[("POSTERN_SIGN_UP", "closed"), ("POSTERN_FEATURES_VAULT", "everyone")]);
     assert!(closed.contains("ADVICE   strangers: can create a vault (features.vault), read the demo"), "{closed}");
 }

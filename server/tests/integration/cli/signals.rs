@@ -97,6 +97,27 @@ async fn sighup_reloads_gate_rules_only_if_valid() {
 }
 
 #[tokio::test]
+async fn sighup_logs_a_shared_gate_cookie_and_an_application_that_admits_strangers() {
+    let file = tempfile::NamedTempFile::new().expect("a file");
+    let mut process = Process::start(&[
+        ("POSTERN_CONFIG", &file.path().to_string_lossy()),
+        ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),
+        ("POSTERN_MASTER_KEY", MASTER_KEY),
+        ("POSTERN_SMTP_URL", "smtp://127.0.0.1:1"),
+        ("POSTERN_MAIL_FROM", "mfa@example.org"),
+        ("POSTERN_SIGN_UP", "open"),
+    ]);
+
+    let keys = "client_id = 'wiki'\nname = 'Wiki'\npublic = true\nredirect_uris = 'https://wiki.example.org/'";
+    std::fs::write(&file, format!("gate.cookie_domains = 'example.org'\n[[apps]]\n{keys}")).expect("written");
+    send("-HUP", process.pid());
+
+    process.wait_for_line("every host in example.org receives a cookie");
+    process.wait_for_line("Everyone with an account is allowed");
+    process.stop();
+}
+
+#[tokio::test]
 async fn sighup_reloads_applications_only_if_valid() {
     let file = tempfile::NamedTempFile::new().expect("a file");
     let write = |client_id: &str| {

@@ -7,6 +7,8 @@ pub async fn portal() -> Postern {
     let mut postern = Postern::embedded().await.with_account().await;
     for (name, value) in [
         ("POSTERN_PUBLIC_ORIGIN", "https://door.example.org"),
+        ("POSTERN_TRUSTED_PROXIES", "127.0.0.1"),
+        ("POSTERN_SIGN_UP", "open"),
         ("POSTERN_SMTP_URL", "smtp://127.0.0.1:1"),
         ("POSTERN_MAIL_FROM", "mfa@example.org"),
     ] {

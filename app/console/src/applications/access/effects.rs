@@ -6,7 +6,7 @@ use postern_admin::{
     AccountSummary, Administration, AffectedPeople, AffectedPerson, ApplicationChange, ApplicationView, Impact, Result,
 };
 use postern_core::model::Timestamp;
-use postern_identity::applications::{PathRuleFields, Warning};
+use postern_identity::applications::Warning;
 use postern_identity::i18n;
 use postern_identity::users::LifecycleState;
 use postern_web::ui::prelude::*;
@@ -158,20 +158,16 @@ pub fn people(review: &Review, now: Timestamp) -> AnyView {
     (panels, notes.collect_view()).into_any()
 }
 
-fn notes(review: &Review) -> Vec<String> {
-    let after = &review.after;
-    let is_weaker = |rule: &&PathRuleFields| rule.public || rule.level.is_some_and(|level| level < after.level);
-    let rules = after.settings.paths.iter().flatten().filter(is_weaker);
-    let paths: Vec<&str> = rules.map(|rule| rule.path.as_str()).collect();
+fn notes(Review { impact, .. }: &Review) -> Vec<String> {
     let mut notes = Vec::new();
     // Otherwise, the readiness says so.
-    if review.impact.needs_stronger_proof && review.impact.need_factor.total == 0 {
-        notes.extend(uncounted(review.impact.invited));
+    if impact.needs_stronger_proof && impact.need_factor.total == 0 {
+        notes.extend(uncounted(impact.invited));
     }
-    if review.raises_level() && !paths.is_empty() {
-        notes.push(t!("console-access-weaker-paths", paths = paths.join(", ")));
+    if !impact.weaker_paths.is_empty() {
+        notes.push(t!("console-access-weaker-paths", paths = impact.weaker_paths.join(", ")));
     }
-    notes.extend(review.impact.needs_stronger_proof.then(|| t!("console-access-stronger-proof")));
+    notes.extend(impact.needs_stronger_proof.then(|| t!("console-access-stronger-proof")));
     notes
 }
 

@@ -47,7 +47,8 @@ pub fn samples(samples: &mut Samples, frame: &Frame) {
     });
     add("stricter", paths::REVIEW_ACCESS, &|frame| {
         let settings = ApplicationFields { level: Some(3), ..wiki.settings.clone() };
-        let impact = Impact { need_factor: affected(), needed_level: 3, ready: 31, ..Impact::default() };
+        let weaker_paths = vec!["/public".to_owned()];
+        let impact = Impact { need_factor: affected(), needed_level: 3, ready: 31, weaker_paths, ..Impact::default() };
         let after = ApplicationView { level: 3, settings, ..wiki.clone() };
         let draft = Draft { level: Some(3), ..Draft::of_application(&wiki) };
         let digest = String::new();

@@ -236,3 +236,32 @@ async fn removing_a_stricter_rule_is_reported_although_its_level_is_announced_fo
     assert_eq!(affected(&impact), ["", "", "bob carol"]);
     assert!(impact.accepts_weaker_proof);
 }
+
+#[tokio::test]
+async fn raised_level_names_the_paths_that_keep_a_weaker_rule() {
+    let app = portal().await;
+    let paths = json!([
+        { "path": "/assets", "public": true },
+        { "path": "/feed", "level": 1 },
+        { "path": "/admin", "level": 3 },
+        { "path": "/edit", "fresh": 600 },
+    ]);
+    add(&app, json!({ "paths": paths })).await.done();
+
+    for change in [json!({ "level": 3 }), json!({ "level": 3, "level_from": "2002-01-01" })] {
+        assert_eq!(preview(&app, change).await.weaker_paths, ["/assets", "/feed"]);
+    }
+    assert!(preview(&app, json!({ "description": "Notes" })).await.weaker_paths.is_empty());
+}
+
+#[tokio::test]
+async fn preview_names_the_redirect_uris_whose_tokens_end() {
+    let app = portal().await;
+    let applications = app.portal.admin.applications();
+    let uris = ["https://chat.example.org/old", "https://chat.example.org/new"];
+    applications.register(&fields(json!({ "name": "Chat", "redirect_uris": uris }))).await.done();
+
+    let change = applications.preview_change("Chat", &fields(json!({ "redirect_uris": uris[1..] }))).await.done();
+
+    assert_eq!(change.impact.removed_redirect_uris, uris[..1]);
+}

@@ -14,6 +14,14 @@ async fn warnings(app: &TestApp, application: &str) -> Vec<Warning> {
 }
 
 #[tokio::test]
+async fn application_behind_a_proxy_warns_while_no_proxy_is_trusted() {
+    let settings = Settings { sign_up: SignUp::Closed, has_trusted_proxies: false, ..Settings::default() };
+    let app = with_file(TestApp::with(settings).await, &[]);
+
+    assert_eq!(add(&app, json!({})).await.done().warnings, [Warning::NoTrustedProxy]);
+}
+
+#[tokio::test]
 async fn warnings_depend_on_who_is_admitted_and_who_can_sign_up() {
     let guests = json!([{ "path": "/guests", "who": ["everyone"] }]);
     for (sign_up, settings, expected) in [

@@ -210,15 +210,24 @@ async fn accounts(
         }
         Command::ReleaseAddress { former_address } => done(admin.accounts().release_address(&former_address).await?),
         Command::SetName { account, name } => done(admin.accounts().set_display_name(&account.name, &name).await?),
-        Command::SetEndDate { account, date } => set_end_date(admin, &account.name, &date).await?,
+        Command::SetEndDate { account, date } => {
+            let ends_at = parse_end_date_or_never(&date, admin.time_zone())?;
+            account_state(admin.accounts().set_end_date(&account.name, ends_at).await?, "run `postern accounts enable`")
+        }
         Command::Disable(account) => {
             admin.accounts().disable(&account.name).await?;
-            account_disabled(admin.diagnosis().applications_without_logout(&account.name).await)
+            access_ended(admin.diagnosis().applications_without_logout(&account.name).await)
         }
-        Command::Enable(account) => done(admin.accounts().enable(&account.name).await?),
+        Command::Enable(account) => {
+            account_state(admin.accounts().enable(&account.name).await?, "enable the person in the directory")
+        }
         Command::EndSessions(account) => done(admin.accounts().end_all_sessions(&account.name).await?),
         Command::SignOutDevice { account, id } => done(admin.accounts().sign_out_device(&account.name, id).await?),
-        Command::Delete(account) => done(admin.accounts().delete(&account.target.name).await?),
+        Command::Delete(account) => {
+            let lookup = admin.diagnosis().applications_without_logout(&account.target.name).await;
+            admin.accounts().delete(&account.target.name).await?;
+            access_ended(lookup)
+        }
         Command::Invite(args) => invite(admin, args).await?,
         Command::Group(GroupCommand::Add(member)) => {
             let is_created = admin.groups().add_member(&member.account.name, &member.group).await?;
@@ -248,14 +257,12 @@ async fn accounts(
     })
 }
 
-async fn set_end_date(admin: &Administration, account: &str, date: &str) -> postern_admin::Result<Output> {
-    let state = admin.accounts().set_end_date(&account, parse_end_date_or_never(date, admin.time_zone())?).await?;
-
-    if state == LifecycleState::Disabled {
-        let text = "Done. The account is still disabled: run `postern accounts enable` to let it sign in.\n";
-        return Ok(Output::new(&json!({ "done": true }), |_| text.to_owned()));
+/// Confirms a change, and names the `remedy` if the account is disabled all the same.
+fn account_state(state: LifecycleState, remedy: &str) -> Output {
+    if state != LifecycleState::Disabled {
+        return Output::done();
     }
-    Ok(Output::done())
+    Output { text: format!("Done. The account is still disabled: {remedy} to let it sign in.\n"), ..Output::done() }
 }
 
 async fn invite(admin: &Administration, args: InviteArgs) -> postern_admin::Result<Output> {
@@ -494,11 +501,11 @@ fn failed(message: &str) -> Reply {
     Reply::Failed(Failure(message.to_owned()))
 }
 
-/// Reports that an account is disabled, even if the lookup of its applications without a logout has failed.
-fn account_disabled(lookup: Result<Vec<String>, impl Debug>) -> Output {
+/// Reports that an account is disabled or deleted, even if the lookup of its applications without a logout has failed.
+fn access_ended(lookup: Result<Vec<String>, impl Debug>) -> Output {
     let names = best_effort("list_applications", lookup.map_err(|error| format!("{error:?}")));
     let json = json!({ "done": true, "applications_without_logout": names });
-    Output::new(&json, |_| text::account_disabled(names.as_deref()))
+    Output::new(&json, |_| text::access_ended(names.as_deref()))
 }
 
 #[cfg(test)]
@@ -507,7 +514,7 @@ mod tests {
 
     #[test]
     fn disabling_succeeds_with_a_warning_if_the_applications_cannot_be_listed() {
-        let output = account_disabled(Err("the store is unavailable"));
+        let output = access_ended(Err("the store is unavailable"));
 
         assert!(!output.has_failed);
         assert_eq!(output.json, json!({ "done": true, "applications_without_logout": null }));
