@@ -142,9 +142,14 @@ test("choose the groups that an application receives", { tag: "@slow" }, async (
   await admin.main.getByLabel("Sent as", { exact: true }).fill("reader");
   await admin.click(admin.button("Save"));
   await expect(ofEveryone).toHaveValue("reader");
+  await expect(ofStaff, "a group that gives access is not sent by itself").toHaveCount(0);
+
+  await admin.main.getByText("Add a group").click();
+  await admin.main.getByRole("combobox", { name: "Group" }).selectOption("staff");
+  await admin.click(admin.button("Save"));
   await expect(ofStaff).toHaveValue("staff");
 
-  await admin.main.getByRole("checkbox", { name: "Stop sending" }).check();
+  await admin.main.getByRole("checkbox", { name: "Stop sending All people" }).check();
   await ofStaff.fill("editor");
   await ofStaff.press("Enter");
   await expect(ofEveryone).toHaveCount(0);

@@ -102,6 +102,7 @@ async fn flood_of_wrong_secrets_is_rate_limited_in_bounded_memory() {
         ("POSTERN_SMTP_URL", &mail.url()),
         ("POSTERN_MAIL_FROM", "Postern <mfa@example.org>"),
         ("POSTERN_TRUSTED_PROXIES", "127.0.0.1/32"),
+        ("POSTERN_SIGN_UP", "open"),
     ]);
     let mut service = Service::register(&Browser::api_client(postern.address, &postern.origin()), &mail, ADA).await;
     let counts = Arc::new(StatusCounts::default());

@@ -38,6 +38,7 @@ impl Portal {
         let mut process = Process::new(&[
             ("POSTERN_MASTER_KEY", MASTER_KEY),
             ("POSTERN_PUBLIC_ORIGIN", ORIGIN),
+            ("POSTERN_SIGN_UP", "open"),
             ("POSTERN_TRUSTED_PROXIES", "127.0.0.1/32"),
             ("POSTERN_SMTP_URL", &mail.url()),
             ("POSTERN_MAIL_FROM", "Postern <mfa@example.org>"),
