@@ -9,8 +9,6 @@ duration-seconds-short = { $count } s
 ## Vault
 
 vault-title = Tresor
-vault-needs-account = Melden Sie sich an, um einen Tresor zu erstellen.
-    .text = Einen vorhandenen Tresor können Sie ohne Konto öffnen.
 vault-heading = Ihr Tresor
 vault-intro = Ihre Authenticator-Codes, in jedem Browser. Ihr Gerät verschlüsselt die Schlüssel, der Server kann sie nicht lesen.
 vault-unused = Dieses Portal löscht einen Tresor, den { $days } Tage lang niemand geöffnet hat. Mit jedem Öffnen beginnt die Frist neu.
@@ -27,6 +25,7 @@ vault-with-secret = Ihren Tresor öffnen
 vault-with-key = Mit Schlüssel öffnen
     .text = Verwenden Sie einen Passkey oder Sicherheitsschlüssel, den Sie im Menü des Tresors gewählt haben.
 vault-needs-place = einen sicheren Ort für den Geheimcode
+vault-needs-account = einen sicheren Ort für den Geheimcode und müssen angemeldet sein
 vault-needs-secret = Ihren Geheimcode
 vault-needs-key = Ihren Schlüssel und müssen angemeldet sein
 vault-secret-stays = Der Geheimcode bleibt in diesem Tab. Wer ihn hat, kann Ihren Tresor lesen.

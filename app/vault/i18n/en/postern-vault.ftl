@@ -9,8 +9,6 @@ duration-seconds-short = { $count } s
 ## Vault
 
 vault-title = Vault
-vault-needs-account = Sign in to create a vault.
-    .text = You can open an existing vault without an account.
 vault-heading = Your vault
 vault-intro = Your authenticator codes, in any browser. Their keys are encrypted on your device, so the server can’t read them.
 vault-unused = This portal deletes a vault that nobody has opened for { $days } days. Opening it resets that time.
@@ -27,6 +25,7 @@ vault-with-secret = Open your vault
 vault-with-key = Open it with a key
     .text = Use a passkey or security key that you chose in the vault’s menu.
 vault-needs-place = a safe place for the secret
+vault-needs-account = a safe place for the secret, and to be signed in
 vault-needs-secret = your vault secret
 vault-needs-key = your key, and to be signed in
 vault-secret-stays = The secret stays in this tab. Anyone who has it can read your vault.

@@ -9,8 +9,6 @@ duration-seconds-short = { $count } s
 ## Vault
 
 vault-title = Coffre
-vault-needs-account = Connectez-vous pour créer un coffre.
-    .text = Vous pouvez ouvrir un coffre existant sans compte.
 vault-heading = Votre coffre
 vault-intro = Vos codes d’authentification, dans tout navigateur. Leurs clés sont chiffrées sur votre appareil, et le serveur ne peut pas les lire.
 vault-unused = Ce portail supprime tout coffre qui n’a pas été ouvert depuis { $days } jours. Chaque ouverture relance ce délai.
@@ -27,6 +25,7 @@ vault-with-secret = Ouvrir votre coffre
 vault-with-key = L’ouvrir avec une clé
     .text = Utilisez une clé d’accès ou de sécurité que vous avez choisie dans le menu du coffre.
 vault-needs-place = un lieu sûr pour le code secret
+vault-needs-account = un lieu sûr pour le code secret et une session ouverte
 vault-needs-secret = votre code secret
 vault-needs-key = votre clé et une session ouverte
 vault-secret-stays = Le code secret reste dans cet onglet. Quiconque le possède peut lire votre coffre.

@@ -18,11 +18,7 @@ use super::service::Vaults;
 const SCRIPTS: &[&str] = &["copy.js", "save.js", "vault/page/main.js"];
 
 pub(super) async fn load_page() -> UiResult {
-    let (request, vaults) = context::<Vaults>()?;
-    let needs_account = vaults.backend.settings.features.vault.check(request.context.is_signed_in()).is_err();
-    let note = needs_account.then(|| view! { <Note note=NoteView::info(message!("vault-needs-account")) /> });
-
-    Ok(Reply::page(t!("vault-title"), SCRIPTS, (note, content(&site(), &vaults))))
+    Ok(Reply::page(t!("vault-title"), SCRIPTS, content(&site(), &expect_context())))
 }
 
 /// Renders the vault page without session data, for the service worker's offline cache.
@@ -78,11 +74,13 @@ fn WithoutScripts() -> impl IntoView {
 
 #[component]
 fn ClosedVault(unused_days: Option<u64>, availability: Availability) -> impl IntoView {
+    let needs =
+        if availability == Availability::Everyone { t!("vault-needs-place") } else { t!("vault-needs-account") };
     view! {
         <section data-stage="closed" hidden=true>
             <MessageArea />
             <div class="tasks">
-                <TaskCard icon=IconName::Plus words=message!("vault-create") needs=t!("vault-needs-place")>
+                <TaskCard icon=IconName::Plus words=message!("vault-create") needs>
                     <VaultButton press="make" label=t!("vault-create") />
                 </TaskCard>
                 <TaskCard icon=IconName::Lock words=message!("vault-with-secret") needs=t!("vault-needs-secret")>

@@ -103,11 +103,11 @@ async fn creating_a_vault_needs_an_account_and_using_it_does_not() {
 
     let page = ada.open("/vault").await;
     page.page(200, "Your vault");
-    assert!(!page.body.contains("don’t need an account") && !page.body.contains("Sign in to create"));
+    assert!(!page.body.contains("don’t need an account"));
 
     let without_account = app.browser().get("/vault").await;
     without_account.page(200, "Your vault");
-    assert!(without_account.body.contains("Sign in to create a vault"));
+    assert!(without_account.body.contains("for the secret, and to be signed in"));
 }
 
 #[tokio::test]
