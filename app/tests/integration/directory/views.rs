@@ -24,7 +24,7 @@ async fn apply(app: &TestApp, action: BulkAction, group: Option<&GroupName>) -> 
     let admin = &app.portal.admin;
     let bob: UserId = account(app, BOB).await.id.parse().expect("an id");
     let preview = admin.people().preview_bulk_action(action, group, Selection::People(vec![bob])).await.done();
-    let (_, skip) = admin.people().apply_bulk_action(action, group, &[bob]).await.done().remove(0);
+    let (_, skip) = Box::pin(admin.people().apply_bulk_action(action, group, &[bob])).await.done().remove(0);
     assert_eq!(preview.entries[0].skip, skip);
     skip
 }
