@@ -102,7 +102,7 @@ fn needed_strength(action: AccountAction, user: &User) -> FactorStrength {
         |id| user.suspended().find(|factor| factor.id == id).map(|factor| factor.provenance.authorized_by);
     let needed = match action {
         AccountAction::AddFactor | AccountAction::Manage => None,
-        AccountAction::RemoveFactor(id) => user.factor(id).map(strength).or_else(|| review_strength(id)),
+        AccountAction::RemoveFactor(id) => user.any_factor(id).map(strength).max(review_strength(id)),
         AccountAction::KeepFactor(id) => review_strength(id),
         AccountAction::ApproveKey => Some(FactorStrength::Key),
         AccountAction::ChangeAddress | AccountAction::ConfirmProposedAddress | AccountAction::Delete => Some(required),
@@ -291,15 +291,9 @@ pub fn approve_key(user: &mut User, id: FactorId, now: Timestamp) {
 }
 
 /// Returns what the account's required assurance level would be after removing factor `id`.
-///
-/// Removing a suspended key never lowers it. Otherwise a phisher who reads the mailbox could report the owner's first
-/// key, remove it with a code, and add a first key of their own.
 pub fn required_strength_without(user: &User, id: FactorId) -> FactorStrength {
     let required = required_strength(user);
-    let is_suspended_key = user.suspended().any(|factor| factor.id == id && strength(factor) == FactorStrength::Key);
-    let is_strongest = |factor: &FactorRecord| is_second_factor(factor) && strength(factor) == required;
-
-    if !is_suspended_key && user.any_factor(id).is_some_and(is_strongest) {
+    if user.any_factor(id).is_some_and(|factor| is_second_factor(factor) && strength(factor) == required) {
         highest_strength(user.all_factors().filter(|factor| factor.id != id))
     } else {
         required

@@ -247,6 +247,7 @@ async fn reported_passkey_is_suspended_until_owner_reinstates_it() {
     assert_eq!(eve.submit_passkey(&eve.passkey_assertion(&mut key, |_| {}).await).await.refusal(), Refusal::Suspended);
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     assert!(ada.passkeys().await.removed.is_empty(), "password managers must not delete it");
+    assert_eq!(app.portal.users.remove_factor(&ada.context, id).await.refusal(), Refusal::ApprovedKeyNeeded);
     assert_eq!(ada.remove(&factor::totp::KIND).await.refusal(), Refusal::LastUsableFactor);
     app.portal.accounts.keep_factor(&ada.context, id).await.done();
     assert_eq!(eve.sign_in_with_passkey(&mut key).await.level().await, 3);

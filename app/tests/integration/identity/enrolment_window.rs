@@ -253,15 +253,3 @@ async fn reported_key_that_is_kept_with_a_code_is_approved_only_within_the_windo
         assert_eq!(app.visitor().await.sign_in_with_passkey(&mut key).await.level().await, level);
     }
 }
-
-#[tokio::test]
-async fn code_removes_a_reported_first_key_but_does_not_approve_the_next() {
-    let (app, phone, _, id) = after_reporting_the_first_key().await;
-    app.advance(WINDOW / 2);
-
-    let browser = app.visitor().await.sign_in_with_totp(&phone).await;
-    app.portal.users.remove_factor(&browser.context, id).await.done();
-    browser.register(&mut Authenticator::new(2)).await;
-
-    assert_eq!(browser.level().await, 2);
-}
