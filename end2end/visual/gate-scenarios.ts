@@ -140,7 +140,12 @@ export async function applicationScenario(
   proxy.losesCookie = false;
   // The next attempt issues the cookie again.
   proxy.isEmpty = true;
-  await expectPage("calendar.postern.localhost/", "You are signed in", "gate-opening");
+  // The page starts to leave before it has loaded, so there is no load event.
+  const exchange = page.waitForResponse((response) => response.status() === 204 && response.request().isNavigationRequest());
+  await page.goto("https://calendar.postern.localhost/", { waitUntil: "commit" });
+  await exchange;
+  await expect(heading).toHaveText(t("You are signed in"));
+  await checkpoint("gate-opening");
   proxy.isEmpty = false;
   await page.getByRole("link", { name: t(/calendar/) }).click();
   await expect(heading).toHaveText("Hello ada@example.org");
