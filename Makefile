@@ -20,6 +20,8 @@ REDIS_COPIES := ::slow_redis::
 SYSTEM_RUNNER := $(shell cargo nextest --version >/dev/null 2>&1 && echo nextest run || echo test)
 SYSTEM_TESTS = cargo $(SYSTEM_RUNNER) --locked --workspace --no-fail-fast --test system -- $(SKIPPED:%=--skip %::)
 DEBUG_BINARY := POSTERN_BIN='$(TARGET)/debug/postern'
+# The fuzzer runs while the system tests wait for failovers and timeouts.
+FUZZ_LOG := $(TARGET)/fuzz.log
 # Samba needs root. OpenVPN also needs a tunnel device, which most containers lack.
 IS_ROOT := $(filter 0,$(shell id -u))
 SKIPPED := $(strip $(if $(IS_ROOT),,active_directory) $(if $(and $(IS_ROOT),$(wildcard /dev/net/tun)),,openvpn))
@@ -66,14 +68,15 @@ test-all: setup-test-slow test lint test-slow ## Runs test, lint and test-slow, 
 
 test-slow: setup-test-slow book build ## Tests proxies, failovers, crashes, other clients and accessibility; needs micromamba
 	$(call step,licences and sources,.tools/bin/cargo-deny --locked check licenses bans sources)
-	$(call step,documentation tests,$(CARGO_TEST) --doc)
 	$(call step,slow Rust tests,$(CARGO_TEST) --tests -- ::slow_ --skip $(REDIS_COPIES))
-	$(call step,system tests$(if $(SKIPPED), except those that need root or /dev/net/tun: $(SKIPPED)),$(SYSTEM_TESTS) --skip ::interop_)
-	$(call step,API fuzzing,$(DEBUG_BINARY) end2end/fuzz/run --seed 1 --max-examples 8)
+	$(call step,system tests and API fuzzing$(if $(SKIPPED), except tests that need root or /dev/net/tun: $(SKIPPED)),\
+	$(DEBUG_BINARY) nice end2end/fuzz/run --seed 1 --max-examples 8 >'$(FUZZ_LOG)' 2>&1 & fuzzer=$$!; \
+	trap 'wait; cat "$(FUZZ_LOG)"' EXIT; $(SYSTEM_TESTS) --skip ::interop_; wait $$fuzzer)
 	$(call step,slow browser tests,cd end2end; $(DEBUG_BINARY) npm run --silent test:slow)
 
 test-extended: setup-test-slow build ## Repeats tests on Redis and in German, and checks the rustdoc; needs micromamba
 	$(call step,documentation,RUSTDOCFLAGS=-Dwarnings cargo doc --locked --workspace --no-deps)
+	$(call step,documentation tests,$(CARGO_TEST) --doc)
 	$(call step,HTTP tests on Redis,$(CARGO_TEST) --tests -- $(REDIS_COPIES))
 	$(call step,accessibility in German,cd end2end; $(DEBUG_BINARY) npm run --silent test:german)
 

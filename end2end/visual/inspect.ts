@@ -2,7 +2,7 @@
 // screen.
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { type Page, expect } from "@playwright/test";
+import { type JSHandle, type Page, expect } from "@playwright/test";
 import { language } from "../pages/i18n.ts";
 
 export const WIDTHS = { phone: 390, desk: 1280 } as const;
@@ -11,8 +11,8 @@ const HEIGHT = 844;
 
 const CONTRAST = "color-contrast";
 
-/** The rules whose result depends on the theme or on the layout. */
-const VISUAL_RULES = [CONTRAST, "link-in-text-block", "scrollable-region-focusable"];
+/** The rules, besides contrast, whose result depends on the theme or on the layout. */
+const VISUAL_RULES = ["link-in-text-block", "scrollable-region-focusable"];
 
 /** Each language runs all rules at one width. Together they cover all rules and both themes at both widths. */
 const PASSES = {
@@ -40,8 +40,7 @@ export async function inspect(page: Page, state: string) {
     await page.setViewportSize({ width, height: HEIGHT });
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
     expect.soft(await overflow(page), `${state}: wider than ${width}`).toEqual([]);
-    const checksContrast = await hasNewTextStyle(page);
-    expect.soft(await axeViolations(page, checksContrast, runOnly), `${state}, ${width} px, ${colorScheme}`).toEqual([]);
+    expect.soft(await axeViolations(page, runOnly), `${state}, ${width} px, ${colorScheme}`).toEqual([]);
   }
   if (language() === "en") expect.soft(await overflowOfLongWords(page), `${state}: overflow with longer words`).toEqual([]);
 }
@@ -92,11 +91,11 @@ async function overflowOfLongWords(page: Page): Promise<string[]> {
 }
 
 /**
- * Returns whether the page has text in a colour, size and background that this worker has not checked yet. Contrast is
- * by far the slowest rule, and most pages repeat the styles of others.
+ * Returns the elements with a combination of text colour, size and background that this worker has not checked yet.
+ * Contrast is by far the slowest rule, and most pages repeat the styles of others.
  */
-async function hasNewTextStyle(page: Page): Promise<boolean> {
-  const styles = await page.evaluate(() => {
+async function elementsWithNewTextStyle(page: Page): Promise<JSHandle<Element[]>> {
+  const samples = await page.evaluateHandle((checked) => {
     const backdrop = (element: Element | null): string => {
       if (!element) return "";
       const { backgroundColor, backgroundImage, opacity } = getComputedStyle(element);
@@ -106,25 +105,30 @@ async function hasNewTextStyle(page: Page): Promise<boolean> {
     const hasText = (element: Element) =>
       element.matches("input, select, textarea") || [...element.childNodes].some((node) => node instanceof Text && node.data.trim());
 
-    return [...document.querySelectorAll("body *")].filter((element) => hasText(element) && element.checkVisibility()).map((element) => {
+    const samples = new Map<string, Element[]>();
+    for (const element of document.querySelectorAll("body *")) {
+      if (!hasText(element) || !element.checkVisibility()) continue;
       const { color, fontSize, fontWeight } = getComputedStyle(element);
-      return `${color} ${fontSize} ${fontWeight} on ${backdrop(element)}`;
-    });
-  });
+      const style = `${color} ${fontSize} ${fontWeight} on ${backdrop(element)}`;
+      if (!checked.includes(style)) samples.set(style, [...(samples.get(style) ?? []), element]);
+    }
+    return samples;
+  }, [...checkedTextStyles]);
 
-  const known = checkedTextStyles.size;
-  for (const style of styles) checkedTextStyles.add(style);
-  return checkedTextStyles.size > known;
+  for (const style of await samples.evaluate((samples) => [...samples.keys()])) checkedTextStyles.add(style);
+  return samples.evaluateHandle((samples) => [...samples.values()].flat());
 }
 
-function axeViolations(page: Page, checksContrast: boolean, runOnly?: string[]): Promise<string[]> {
-  const options = checksContrast
-    ? { runOnly }
-    : { runOnly: runOnly?.filter((rule) => rule !== CONTRAST), rules: { [CONTRAST]: { enabled: false } } };
+async function axeViolations(page: Page, runOnly?: string[]): Promise<string[]> {
+  const texts = await elementsWithNewTextStyle(page);
 
-  return page.evaluate(async (options) => {
+  return texts.evaluate(async (texts, { runOnly, contrast }) => {
     const axe = (window as unknown as { loadAxe(): typeof import("axe-core") }).loadAxe();
-    const { violations } = await axe.run(document, { resultTypes: ["violations"], selectors: false, ...options });
+    const options: import("axe-core").RunOptions = { resultTypes: ["violations"], selectors: false };
+
+    const { violations } = await axe.run(document, { ...options, runOnly, rules: { [contrast]: { enabled: false } } });
+    if (texts.length > 0) violations.push(...(await axe.run(texts, { ...options, runOnly: [contrast] })).violations);
+
     return violations.flatMap(({ id, help, nodes }) => nodes.map((node) => `${id}: ${help}: ${node.html} ${node.failureSummary}`));
-  }, options);
+  }, { runOnly, contrast: CONTRAST });
 }

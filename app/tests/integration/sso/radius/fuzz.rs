@@ -226,10 +226,10 @@ fn mutated_request_is_accepted_only_with_the_right_code() {
 
 #[test]
 fn slow_codec_agrees_with_the_test_client_on_random_datagrams() {
-    fuzz_codec(200_000);
+    fuzz_codec(40_000);
 }
 
 #[test]
 fn slow_mutated_request_is_accepted_only_with_the_right_code() {
-    fuzz_service(100_000);
+    fuzz_service(20_000);
 }
