@@ -239,7 +239,7 @@ impl Config {
             origin: self.public_origin.as_str().to_owned(),
             listen_address: self.address,
             terminates_tls: self.tls.is_some(),
-            has_trusted_proxies: !self.trusted_proxies.is_empty(),
+            lacks_trusted_proxy: self.trusted_proxies.is_empty(),
             branding: self.branding.clone(),
             ..self.settings.clone()
         }

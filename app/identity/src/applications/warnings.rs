@@ -87,7 +87,7 @@ impl Catalog {
         let admits_strangers = settings.sign_up == SignUp::Open && members.any(|it| *it == Member::Everyone);
         let has_weak_level_3 =
             settings.sign_up != SignUp::Closed && requirements.iter().any(Requirement::has_level_3_without_groups);
-        let lacks_proxy = application.proxy().is_some() && !settings.has_trusted_proxies && !settings.is_demo;
+        let lacks_proxy = application.proxy().is_some() && settings.lacks_trusted_proxy && !settings.is_demo;
         let openid = application.openid();
 
         let mut warnings = Vec::new();

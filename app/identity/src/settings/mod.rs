@@ -34,9 +34,8 @@ crate::settings! {
         pub listen_address: SocketAddr = computed(|_| SocketAddr::from(([127, 0, 0, 1], 3000))),
         /// Whether the server listens for HTTPS, without a reverse proxy in front of it.
         pub terminates_tls: bool = computed(|_| false),
-        /// Whether `trusted_proxies` has an entry. Without one, the gate answers nobody. Only the server knows this, so
-        /// the default causes no warning.
-        pub has_trusted_proxies: bool = computed(|_| true),
+        /// Whether `trusted_proxies` is empty, so that the gate answers nobody.
+        pub lacks_trusted_proxy: bool = computed(|_| false),
         /// Whether emails go to the demo outbox instead of a mail server.
         pub is_demo: bool = computed(|_| false),
         /// Whether the store is Redis, where a failover can leave an instance with an outdated primary.

@@ -15,7 +15,7 @@ async fn warnings(app: &TestApp, application: &str) -> Vec<Warning> {
 
 #[tokio::test]
 async fn application_behind_a_proxy_warns_while_no_proxy_is_trusted() {
-    let settings = Settings { sign_up: SignUp::Closed, has_trusted_proxies: false, ..Settings::default() };
+    let settings = Settings { sign_up: SignUp::Closed, lacks_trusted_proxy: true, ..Settings::default() };
     let app = with_file(TestApp::with(settings).await, &[]);
 
     assert_eq!(add(&app, json!({})).await.done().warnings, [Warning::NoTrustedProxy]);
