@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use postern_admin::{GroupFields, Reason};
-use postern_core::model::{FactorId, Language, Refusal, Role};
+use postern_core::model::{Language, Refusal, Role};
 use postern_identity::backend::Settings;
 use postern_identity::users::Invitee;
 use postern_testing::Authenticator;
@@ -228,23 +228,17 @@ async fn requiring_a_second_factor_gives_a_mailbox_no_way_to_level_3() {
     assert_eq!(reader.level().await, 2);
 }
 
-/// Returns a portal in which Ada needs a key for [`PAYROLL`], and has reported the first one, which a phisher has added.
-async fn after_reporting_the_first_key() -> (TestApp, Phone, Authenticator, FactorId) {
-    let app = TestApp::open().await;
-    let (phisher, phone) = with_totp(&app).await;
-    join(&app, "finance").await;
-    PAYROLL.store(&app, REDIRECT_URI).await;
-
-    let mut key = Authenticator::new(1);
-    let id = phisher.register(&mut key).await;
-    report_latest(&app).await;
-    (app, phone, key, id)
-}
-
 #[tokio::test]
 async fn reported_key_that_is_kept_with_a_code_is_approved_only_within_the_window() {
     for (delay, level) in [(WINDOW / 2, 3), (WINDOW, 2)] {
-        let (app, phone, mut key, id) = after_reporting_the_first_key().await;
+        let app = TestApp::open().await;
+        let (phisher, phone) = with_totp(&app).await;
+        join(&app, "finance").await;
+        PAYROLL.store(&app, REDIRECT_URI).await;
+
+        let mut key = Authenticator::new(1);
+        let id = phisher.register(&mut key).await;
+        report_latest(&app).await;
         app.advance(delay);
 
         let browser = app.visitor().await.sign_in_with_totp(&phone).await;
