@@ -39,7 +39,7 @@ pub(crate) struct EndDateChange {
 impl EndDateChange {
     /// Returns whether it gives access for longer.
     pub fn is_extension(self) -> bool {
-        self.old.is_some_and(|old| self.new.is_none_or(|new| old < new))
+        Timestamp::is_extension(self.old, self.new)
     }
 
     /// Refuses a date that has passed, so that a mistyped year disables nobody.

@@ -116,7 +116,7 @@ impl ApplicationService {
         let weaker_paths = weaker_paths(&before, &after.with_upcoming_level());
 
         let impact = self.impact_of(&differences, &immediate, groups).await?;
-        Ok(Impact { weaker_paths, removed_redirect_uris: removed_redirect_uris(&before, after), ..impact })
+        Ok(Impact { weaker_paths, removed_redirect_uris: after.redirect_uris_removed_since(&before), ..impact })
     }
 
     /// Returns those whom a level 3 rule of a new application admits and who have no approved key, if there are any.
@@ -309,11 +309,6 @@ fn strictest(requirements: &[Requirement], principal: &Principal) -> (u8, Durati
 fn urls<'d>(differences: impl IntoIterator<Item = &'d Difference>) -> Vec<String> {
     let urls: BTreeSet<&String> = differences.into_iter().flat_map(|difference| &difference.urls).collect();
     urls.into_iter().cloned().collect()
-}
-
-fn removed_redirect_uris(before: &Application, after: &Application) -> Vec<String> {
-    let Some((before, after)) = before.openid().zip(after.openid()) else { return Vec::new() };
-    before.redirect_uris.iter().filter(|uri| !after.redirect_uris.contains(uri)).cloned().collect()
 }
 
 /// Returns the paths that a raised level does not reach, because they have a rule of their own.

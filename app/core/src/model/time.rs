@@ -59,6 +59,11 @@ impl Timestamp {
         end.is_some_and(|end| end <= self)
     }
 
+    /// Returns whether a period gets longer when `new_end` replaces `old_end`. `None` stands for no end.
+    pub fn is_extension(old_end: Option<Self>, new_end: Option<Self>) -> bool {
+        old_end.is_some_and(|old| new_end.is_none_or(|new| old < new))
+    }
+
     /// Returns the duration between two times, in either order.
     pub const fn abs_diff(self, other: Self) -> Duration {
         Duration::from_millis(self.0.abs_diff(other.0))

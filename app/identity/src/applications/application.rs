@@ -210,7 +210,7 @@ impl Application {
     }
 
     /// Returns the redirect URIs that `earlier` has and these settings lack.
-    pub(super) fn redirect_uris_removed_since(&self, earlier: &Self) -> Vec<String> {
+    pub fn redirect_uris_removed_since(&self, earlier: &Self) -> Vec<String> {
         let Some((present, earlier)) = self.openid().zip(earlier.openid()) else { return Vec::new() };
         earlier.redirect_uris.iter().filter(|uri| !present.redirect_uris.contains(uri)).cloned().collect()
     }

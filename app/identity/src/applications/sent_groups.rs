@@ -66,7 +66,7 @@ impl SentGroups {
     pub const PLACEHOLDER: &str = "no-groups";
 
     /// How a list without entries is written, because an empty setting means that there is no list.
-    const EMPTY_LIST: &str = "*=";
+    pub const EMPTY_LIST: &str = "*=";
 
     /// Parses the setting `send_groups`, and drops repetitions.
     pub fn parse(texts: &[String]) -> Option<Self> {

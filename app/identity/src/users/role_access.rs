@@ -29,7 +29,7 @@ impl RoleAccess {
 
         if before.is_disabled && !self.is_disabled {
             Some(RoleGain::Enabled)
-        } else if before.ends_at.is_some_and(|old| self.ends_at.is_none_or(|new| old < new)) {
+        } else if Timestamp::is_extension(before.ends_at, self.ends_at) {
             Some(RoleGain::Extended)
         } else {
             self.keys.iter().any(|key| !before.keys.contains(key)).then_some(RoleGain::KeyConfirmed)

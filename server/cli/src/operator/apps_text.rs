@@ -6,7 +6,7 @@ use postern_admin::{
     AffectedPeople, AffectedPerson, ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView,
     ConnectionKind, GroupView, RefusalView,
 };
-use postern_identity::applications::{ApplicationFields, Source, Warning};
+use postern_identity::applications::{ApplicationFields, SentGroups, Source, Warning};
 
 use super::apps::{format_path_rule, format_seconds};
 use super::recipes;
@@ -88,7 +88,7 @@ fn sent_groups(settings: &ApplicationFields) -> String {
     }
     match settings.send_groups.as_deref().unwrap_or_default() {
         [] => "all".to_owned(),
-        [only] if only == "*=" => "an empty list".to_owned(),
+        [only] if only == SentGroups::EMPTY_LIST => "an empty list".to_owned(),
         entries => list(entries),
     }
 }
