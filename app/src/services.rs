@@ -86,10 +86,11 @@ impl Services {
         let backend = Arc::new(backend);
         let audit = AuditLog::new(backend.clone());
         if identity.is_new {
-            audit.begin().await.map_err(|error| StoreError(error.to_string()))?;
+            audit.begin().await.map_err(|error| StoreError::Unavailable(error.to_string()))?;
         }
-        let registry =
-            Registry::open(backend.clone(), audit.clone()).await.map_err(|error| StoreError(error.to_string()))?;
+        let registry = Registry::open(backend.clone(), audit.clone())
+            .await
+            .map_err(|error| StoreError::Unavailable(error.to_string()))?;
         let emails = EmailQueue::new(backend.clone(), on_email_queued);
         Ok(Self::new(backend, Arc::new(identity), audit, registry, emails, methods))
     }

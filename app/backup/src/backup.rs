@@ -14,7 +14,7 @@ use postern_identity::backend::portal_key;
 use postern_identity::users::tables::is_derived;
 
 use super::damage::{is_damaged, placeholders};
-use super::service::Maintenance;
+use super::service::{Maintenance, NotReady};
 use super::tables;
 use super::version::{OpenError, Stamp, State, is_unconverted, version_key, write_version};
 
@@ -73,9 +73,13 @@ impl Maintenance {
     pub async fn backup(&self) -> Result<(Option<u64>, impl Stream<Item = Result<Vec<StoredValue>>> + use<>)> {
         let now = self.backend.now();
         // Backing up a wiped store would rotate good backups out of retention.
-        self.check_identity().await.map_err(|error| StoreError(error.to_string()))?;
+        self.check_identity().await.map_err(|error| match error {
+            NotReady::Store(reason) => StoreError::Unavailable(reason),
+            error => StoreError::WrongState(error.to_string()),
+        })?;
         if self.was_store_emptied().await? {
-            return Err(StoreError("it was wiped, so backups are paused: restore it first".to_owned()).into());
+            let reason = "it was wiped, so backups are paused: restore it first";
+            return Err(StoreError::WrongState(reason.to_owned()).into());
         }
 
         let last_commit = self.backend.store.scan(Scope::Everything, now).await?.position();

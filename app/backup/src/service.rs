@@ -53,7 +53,7 @@ pub enum NotReady {
 
 impl From<StoreError> for NotReady {
     fn from(error: StoreError) -> Self {
-        Self::Store(error.0)
+        Self::Store(error.into_reason())
     }
 }
 

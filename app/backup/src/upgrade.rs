@@ -226,7 +226,7 @@ impl<'a> Upgrade<'a> {
 }
 
 fn changed_meanwhile() -> StoreError {
-    StoreError(
+    StoreError::WrongState(
         "it was changed during the upgrade: stop all other processes, and run `postern upgrade` again".to_owned(),
     )
 }

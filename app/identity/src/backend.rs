@@ -246,9 +246,10 @@ impl Backend {
     /// Fails if the store was restored in the last three minutes.
     pub fn check_restore_replay_window(&self, now: Timestamp) -> Result<(), InternalError> {
         match self.restored_at {
-            Some(at) if at <= now && now < at + CODE_REPLAY_WINDOW => {
-                Err(StoreError("it was just restored; verification is paused to prevent code replay".to_owned()).into())
-            }
+            Some(at) if at <= now && now < at + CODE_REPLAY_WINDOW => Err(StoreError::WrongState(
+                "it was just restored; verification is paused to prevent code replay".to_owned(),
+            )
+            .into()),
             _ => Ok(()),
         }
     }

@@ -87,7 +87,7 @@ impl MemoryStore {
     }
 
     fn check_space(&self) -> Result<()> {
-        if self.full.load(Ordering::SeqCst) { Err(StoreError("the disk is full".to_owned())) } else { Ok(()) }
+        if self.full.load(Ordering::SeqCst) { Err(StoreError::Full("the disk is full".to_owned())) } else { Ok(()) }
     }
 
     /// Makes [`Store::tally`] fail while `down` is set.
@@ -140,7 +140,7 @@ impl MemoryStore {
         let call = self.calls.fetch_add(1, Ordering::SeqCst);
         let last = self.last_call.load(Ordering::SeqCst);
         if self.down.load(Ordering::SeqCst) || (last > 0 && call >= last) {
-            return Err(StoreError("the store is down".to_owned()));
+            return Err(StoreError::Unavailable("the store is down".to_owned()));
         }
         Ok(self.lock())
     }
@@ -384,7 +384,7 @@ impl Store for MemoryStore {
 
     async fn tally(&self, tally: &Tally) -> Result<Option<u64>> {
         if self.tallies_down.load(Ordering::SeqCst) {
-            return Err(StoreError("sums are unavailable".to_owned()));
+            return Err(StoreError::Unavailable("sums are unavailable".to_owned()));
         }
         let mut rows = self.rows()?;
         let sum = rows.tallies.entry(tally.key.clone()).or_default();

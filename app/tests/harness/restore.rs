@@ -34,8 +34,8 @@ pub async fn restore_over(store: &dyn Store, backup: &Snapshot, now: Timestamp) 
     let exists = !store.is_empty_except(&[], now).await?;
     let plan = restorer.plan(backup.clone(), exists.then_some(store)).await;
     match plan.report.problems.first() {
-        Some(problem) => Err(StoreError(problem.clone())),
-        None if plan.report.has_diverged => Err(StoreError("the store has diverged".to_owned())),
+        Some(problem) => Err(StoreError::WrongState(problem.clone())),
+        None if plan.report.has_diverged => Err(StoreError::WrongState("the store has diverged".to_owned())),
         None => plan.write(store, |_, _| ()).await,
     }
 }

@@ -22,8 +22,8 @@ impl OpenError {
     }
 }
 
-pub(super) fn store_error(error: impl Display) -> StoreError {
-    StoreError(error.to_string())
+pub(super) fn unavailable(error: impl Display) -> StoreError {
+    StoreError::Unavailable(error.to_string())
 }
 
 pub(super) fn report_quarantined_job(job: impl Display) {

@@ -60,5 +60,7 @@ pub async fn check_no_instances(store: &dyn Store) -> Result<(), StoreError> {
         return Ok(());
     }
     let seconds = LEASE_TTL.as_secs();
-    Err(StoreError(format!("it is in use: stop the portal on all machines. If one was killed, wait {seconds} seconds")))
+    Err(StoreError::WrongState(format!(
+        "it is in use: stop the portal on all machines. If one was killed, wait {seconds} seconds"
+    )))
 }

@@ -7,7 +7,7 @@ use async_trait::async_trait;
 use postern_core::port::{Key, Reservation, ReservationId};
 use tokio::sync::{Mutex, oneshot};
 
-use super::error::{Result, store_error};
+use super::error::{Result, unavailable};
 
 /// The maximum lifetime of a reservation, and so the longest that a stalled or killed holder delays others.
 pub(super) const LEASE: Duration = Duration::from_secs(5);
@@ -32,7 +32,7 @@ pub(super) struct ReservationQueue {
 impl ReservationQueue {
     /// Waits for the caller's turn, and reserves `keys`.
     pub async fn reserve(&self, table: impl ReservationTable, keys: Vec<Key>) -> Result<Reservation> {
-        let id = ReservationId(getrandom::u64().map_err(store_error)?);
+        let id = ReservationId(getrandom::u64().map_err(unavailable)?);
         let turn = Arc::clone(&self.turn).lock_owned().await;
         let (reply, reservation) = oneshot::channel();
 
@@ -49,6 +49,6 @@ impl ReservationQueue {
             drop(turn);
         });
 
-        reservation.await.map_err(store_error)?
+        reservation.await.map_err(unavailable)?
     }
 }

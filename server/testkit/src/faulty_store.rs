@@ -46,7 +46,7 @@ impl FaultyStore {
     }
 
     async fn maybe_fail<T>(&self, call: impl Future<Output = Result<T>> + Send, corrupt: fn(T) -> T) -> Result<T> {
-        let error = || StoreError("the store is down".to_owned());
+        let error = || StoreError::Unavailable("the store is down".to_owned());
         match self.next_failure() {
             None => call.await,
             Some(FailureMode::Unavailable) => Err(error()),

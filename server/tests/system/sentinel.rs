@@ -270,7 +270,7 @@ async fn one_sentinel_under_two_names_is_not_a_majority() {
 
     redis.sentinels[1].stop();
     redis.sentinels[2].stop();
-    let is_refused = async || store.ping().await.is_err_and(|error| error.0.contains("1 of 3 sentinels"));
+    let is_refused = async || store.ping().await.is_err_and(|error| error.to_string().contains("1 of 3 sentinels"));
     until("the primary is given up", is_refused).await;
 
     redis.sentinels[1].start_again();

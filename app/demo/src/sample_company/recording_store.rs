@@ -118,7 +118,7 @@ impl StoreDecorator for RecordingStore {
             self.postpone_expiry(&mut commit);
             return self.backend.store.commit(commit, now).await;
         }
-        let events = self.rewrite(&mut commit).map_err(|error| StoreError(error.to_string()))?;
+        let events = self.rewrite(&mut commit).map_err(|error| StoreError::Corrupt(error.to_string()))?;
         let outcome = self.backend.store.commit(commit, now).await?;
         if outcome.is_done() {
             self.events().extend(events);

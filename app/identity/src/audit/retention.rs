@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use postern_core::engine::{InternalError, RecordKey, Transaction};
-use postern_core::port::{Expect, Order, StoreMemory};
+use postern_core::port::{Expect, Order, StoreError, StoreMemory};
 use serde::{Deserialize, Serialize};
 use strum::IntoEnumIterator as _;
 
@@ -228,7 +228,7 @@ impl AuditLog {
             match tx.commit().await {
                 // Either way, the next round reads what is left to drop.
                 Ok(outcome) => outcome.ignore_conflict(),
-                Err(InternalError::Store(_)) if limit.is_store_full && !keys.is_empty() => {
+                Err(InternalError::Store(StoreError::Full(_))) if limit.is_store_full && !keys.is_empty() => {
                     // A full Redis accepts only deletions. A later round writes the head, once there is room.
                     tracing::warn!(class = class.name(), events = count, "dropping audit events from a full store");
                     delete(&mut tx);

@@ -460,7 +460,7 @@ impl People {
     /// Fails while the rows are being rebuilt after a restore, and if the store is unavailable.
     pub async fn check_complete(&self) -> Result<(), InternalError> {
         match self.backend.store.load(&tables::rebuild_marker(), self.backend.now()).await? {
-            Some(_) => Err(StoreError("the list of people is being rebuilt".to_owned()).into()),
+            Some(_) => Err(StoreError::WrongState("the list of people is being rebuilt".to_owned()).into()),
             None => Ok(()),
         }
     }

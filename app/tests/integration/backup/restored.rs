@@ -247,7 +247,7 @@ async fn restore_is_rejected_if_store_is_older_than_backup() {
     let (app, first) = Box::pin(changed_after_backup()).await;
     let (standby, _) = restore(&app, &first, Arc::default()).await;
     let rejected = restore_over(&*standby.store, &backup(&app).await, app.now()).await;
-    assert_eq!(rejected.expect_err("a refusal").0, "the store has diverged");
+    assert_eq!(rejected.expect_err("a refusal").into_reason(), "the store has diverged");
 }
 
 #[tokio::test]
@@ -257,7 +257,7 @@ async fn restore_is_rejected_if_wiped_store_has_new_account() {
     app.portal.maintenance.check_identity().await.expect_err("the store was emptied");
     app.account(ADA).await;
     let rejected = restore_over(&*app.store, &backup, app.now()).await;
-    assert_eq!(rejected.expect_err("a refusal").0, "the store has diverged");
+    assert_eq!(rejected.expect_err("a refusal").into_reason(), "the store has diverged");
 }
 
 #[tokio::test]

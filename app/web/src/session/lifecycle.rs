@@ -428,7 +428,7 @@ impl CurrentSession {
 
 fn to_internal_error(error: impl Into<Error>) -> InternalError {
     match error.into() {
-        Error::Store(error) => StoreError(error.to_string()).into(),
+        Error::Store(error) => StoreError::Unavailable(error.to_string()).into(),
         // Discard serde's message, which could leak session data.
         Error::SerdeJson(_) => {
             InternalError::Unreadable { name: SESSION_KEY.to_owned(), reason: "invalid data".to_owned() }

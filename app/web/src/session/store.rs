@@ -167,8 +167,8 @@ impl SessionRecords for StoreRecords {
     }
 }
 
-fn backend_error(StoreError(reason): StoreError) -> Error {
-    Error::Backend(reason)
+fn backend_error(error: StoreError) -> Error {
+    Error::Backend(error.into_reason())
 }
 
 /// Returns the first 128 bits of the SHA-256 of a session id. Finding a preimage is as hard as guessing the id.

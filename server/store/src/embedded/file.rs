@@ -17,7 +17,7 @@ use redb::{Database, Durability, ReadTransaction, ReadableDatabase, StorageBacke
 use super::backend::Backend;
 use super::panics::catch_panic;
 use super::tables::{Error, LAST_COMMIT, Result, Tables, read_number};
-use crate::error::{IN_USE, store_error};
+use crate::error::{IN_USE, unavailable};
 
 /// On-disk schema version. Files with a different version are rejected.
 const LAYOUT_VERSION: u64 = 2;
@@ -296,7 +296,8 @@ fn close(handle: Option<Handle>) {
 pub(super) async fn blocking<T: Send + 'static>(
     run: impl FnOnce() -> Result<T> + Send + 'static,
 ) -> Result<T, StoreError> {
-    tokio::task::spawn_blocking(|| catch_panic(run)).await.map_err(store_error)?.map_err(store_error)
+    let result = tokio::task::spawn_blocking(|| catch_panic(run)).await.map_err(unavailable)?;
+    result.map_err(|error| StoreError::from(&error))
 }
 
 #[cfg(test)]

@@ -20,7 +20,7 @@ use async_trait::async_trait;
 use postern_core::model::Timestamp;
 use postern_core::port::{
     Commit, Count, Durability, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob,
-    PORTAL_SLOT, Reservation, Scan, Scope, Store, StoredValue, Tally, Window, WriteOutcome,
+    PORTAL_SLOT, Reservation, Scan, Scope, Store, StoreError, StoredValue, Tally, Window, WriteOutcome,
 };
 use postern_core::rules::settling::SettledTime;
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
@@ -35,7 +35,7 @@ use self::tables::{ENTRIES, LAST_COMMIT, LogRange, ROWS, ReadRows as _, RowValue
 pub use self::writer::ChangeLog;
 pub use self::writer::JoinOnDrop;
 use self::writer::Writer;
-use super::error::{IN_USE, OpenError, Result, report_quarantined_job, store_error};
+use super::error::{IN_USE, OpenError, Result, report_quarantined_job, unavailable};
 use super::reservations::ReservationQueue;
 
 const FILE_NAME: &str = "postern.redb";
@@ -169,10 +169,10 @@ impl EmbeddedStore {
 
     /// Checks without a sync that the disk accepts data. Free space does not show a quota or a read-only file system.
     pub(crate) async fn probe(&self) -> Result<()> {
-        let random = getrandom::u64().map_err(store_error)?;
+        let random = getrandom::u64().map_err(unavailable)?;
         let path = self.file.path.with_extension(format!("probe-{random:x}"));
         let written = blocking(move || Ok(write_scratch_file(&path))).await?;
-        written.map_err(|error| store_error(format!("the disk of the embedded store refuses writes: {error}")))
+        written.map_err(|error| StoreError::Full(format!("the disk of the embedded store refuses writes: {error}")))
     }
 
     /// Makes an immediate write that has no meaning.
@@ -215,7 +215,7 @@ impl EmbeddedStore {
     async fn get<T: RowValue>(&self, key: &Key, now: Timestamp) -> Result<Option<T>> {
         let get = move |transaction: &ReadTransaction, key: &Key| transaction.open_table(ROWS)?.live(key, now);
         if let Some(row) = self.file.try_read(|transaction| get(transaction, key)) {
-            return row.map_err(store_error);
+            return row.map_err(|error| StoreError::from(&error));
         }
         let key = key.clone();
         self.read(move |transaction| get(transaction, &key)).await
@@ -451,13 +451,13 @@ impl Store for EmbeddedStore {
     /// call this regularly in order to recover from a full disk.
     async fn ping(&self) -> Result<()> {
         if let Some(reason) = self.fatal_error() {
-            return Err(store_error(reason));
+            return Err(unavailable(reason));
         }
         let file = self.file.clone();
         if blocking(move || file.recover()).await? {
             self.sync().await?;
         }
-        free_space(&self.file.path).and_then(low_space_message).map_or(Ok(()), |reason| Err(store_error(reason)))
+        free_space(&self.file.path).and_then(low_space_message).map_or(Ok(()), |reason| Err(StoreError::Full(reason)))
     }
 }
 

@@ -5,7 +5,7 @@ use std::ops::{Bound, Range, RangeInclusive};
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use postern_core::model::Timestamp;
-use postern_core::port::{IndexRange, Key, Lane, LoadedRecord, LogEntry, MAX_POSTPONEMENT, Order};
+use postern_core::port::{IndexRange, Key, Lane, LoadedRecord, LogEntry, MAX_POSTPONEMENT, Order, StoreError};
 use postern_core::rules::throttle::ThrottleState;
 use redb::{ReadTransaction, ReadableTable, Table, TableDefinition, TableError, WriteTransaction};
 use serde::de::DeserializeOwned;
@@ -64,6 +64,17 @@ impl<E: Into<redb::Error>> From<E> for Error {
             | Redb::TableTypeMismatch { .. }
             | Redb::TypeDefinitionChanged { .. } => Self::Damaged,
             error => Self::Database(error),
+        }
+    }
+}
+
+impl From<&Error> for StoreError {
+    fn from(error: &Error) -> Self {
+        let reason = error.to_string();
+        match error {
+            Error::CorruptRow(_) | Error::Damaged => Self::Corrupt(reason),
+            Error::ReadOnly(_) => Self::Full(reason),
+            Error::Database(_) => Self::Unavailable(reason),
         }
     }
 }

@@ -4,11 +4,12 @@
 use std::sync::{Arc, OnceLock};
 use std::thread::JoinHandle;
 
+use postern_core::port::StoreError;
 use tokio::sync::{mpsc, oneshot};
 
 use super::file::DataFile;
 use super::tables::{self, Change, Error, LAST_COMMIT, Tables};
-use crate::error::{Result, store_error};
+use crate::error::{Result, unavailable};
 
 /// Maximum number of operations per group commit, to bound latency.
 const MAX_BATCH: usize = 256;
@@ -67,14 +68,14 @@ impl Writer {
                 // Nothing has to be rolled back, so the rest of the batch can be committed.
                 Err(error @ Error::CorruptRow(_)) if tables.writes == writes => {
                     tracing::error!(%error, "corrupt row in the embedded store");
-                    Err(store_error(error))
+                    Err(StoreError::from(&error))
                 }
                 result => Ok(result?),
             };
             let _ = result_sender.send(result);
             Ok(())
         });
-        let stopped = || store_error("the embedded store has stopped");
+        let stopped = || unavailable("the embedded store has stopped");
         self.queue.send((operation, commit_sender)).await.map_err(|_| stopped())?;
         committed.await.map_err(|_| stopped())??;
         result.await.map_err(|_| stopped())?
@@ -100,7 +101,7 @@ fn commit(file: &DataFile, log: &OnceLock<Box<dyn ChangeLog>>, batch: Vec<Reques
     });
     for caller in callers {
         // The caller may have stopped waiting.
-        let _ = caller.send(outcome.as_ref().copied().map_err(store_error));
+        let _ = caller.send(outcome.as_ref().copied().map_err(StoreError::from));
     }
     outcome
 }

@@ -42,7 +42,7 @@ pub(super) fn is_corruption(error: &Error) -> bool {
 }
 
 pub(super) fn corrupt(kind: &str) -> StoreError {
-    StoreError(format!("corrupt {kind} in Redis"))
+    StoreError::Corrupt(format!("corrupt {kind} in Redis"))
 }
 
 pub(super) fn bytes(parts: &[&[u8]]) -> Value {

@@ -88,7 +88,6 @@ pub(super) fn describe(error: &Error) -> String {
             _ if details.contains("NOREPLICAS") => {
                 "the Redis primary has fewer replicas than its min-replicas-to-write requires; check the replicas"
             }
-            _ if details.starts_with("FENCED") => FENCED,
             _ if !is_debug_text => details,
             Some(quoted) => quoted,
             None => "the connection to Redis failed",

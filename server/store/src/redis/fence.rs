@@ -51,7 +51,7 @@ impl RedisStore {
         let Some(fence) = self.fence.get() else { return Ok(()) };
 
         match codec::decode_record(self.get(&fence.name).await?, Timestamp::from_millis(0))? {
-            Some(record) if record.value != fence.value => Err(StoreError(FENCED.to_owned())),
+            Some(record) if record.value != fence.value => Err(StoreError::WrongState(FENCED.to_owned())),
             _ => Ok(()),
         }
     }

@@ -45,7 +45,7 @@ use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 
 use self::client::Client;
 use self::codec::{arg, time_arg};
-use self::errors::{describe, is_permanent};
+use self::errors::{FENCED, describe, is_permanent};
 use self::fence::Fence;
 use self::keys::{KeyNames, Kind};
 use self::node::NodeInfo;
@@ -59,7 +59,7 @@ use self::scan::RedisScan;
 pub use self::sessions::RedisSessions;
 pub use self::settings::RedisSettings;
 pub use self::tls::without_tls;
-use super::error::{OpenError, Result, report_quarantined_job, store_error};
+use super::error::{OpenError, Result, report_quarantined_job, unavailable};
 use super::reservations::ReservationQueue;
 
 /// Maximum number of expired jobs removed per lease script call, to avoid blocking Redis for long.
@@ -259,7 +259,12 @@ fn unusable(reason: impl std::fmt::Display) -> OpenError {
 
 #[expect(clippy::needless_pass_by_value, reason = "passed to `map_err`")]
 fn to_store_error(error: Error) -> StoreError {
-    if codec::is_corruption(&error) { codec::corrupt("value") } else { StoreError(describe(&error)) }
+    match error.details() {
+        _ if codec::is_corruption(&error) => codec::corrupt("value"),
+        details if details.starts_with("FENCED") => StoreError::WrongState(FENCED.to_owned()),
+        details if details.contains("OOM command") => StoreError::Full(describe(&error)),
+        _ => StoreError::Unavailable(describe(&error)),
+    }
 }
 
 fn span_millis(span: Duration) -> i64 {
@@ -502,14 +507,14 @@ impl Store for RedisStore {
     }
 
     async fn ping(&self) -> Result<()> {
-        self.nodes().await?.iter().try_for_each(NodeInfo::check).map_err(StoreError)
+        self.nodes().await?.iter().try_for_each(NodeInfo::check)
     }
 }
 
 fn random() -> Result<u64> {
-    getrandom::u64().map_err(store_error)
+    getrandom::u64().map_err(unavailable)
 }
 
 fn unexpected_reply() -> StoreError {
-    StoreError("unexpected Redis reply".to_owned())
+    StoreError::Unavailable("unexpected Redis reply".to_owned())
 }

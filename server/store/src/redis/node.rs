@@ -4,11 +4,12 @@ use std::sync::LazyLock;
 
 use fred::prelude::{ClientLike as _, Error, FredResult, Value};
 use fred::types::{ClusterHash, CustomCommand, InfoKind};
-use postern_core::port::StoreMemory;
+use postern_core::port::{StoreError, StoreMemory};
 use postern_platform::telemetry::RateLimit;
 
 use super::client::Client;
 use super::errors::failure;
+use crate::error::unavailable;
 
 /// The oldest supported version, which introduced `GETDEL`.
 const MIN_VERSION: [u64; 2] = [6, 2];
@@ -102,13 +103,13 @@ impl NodeInfo {
     }
 
     /// Returns an error if this node cannot serve requests now.
-    pub(super) fn check(&self) -> Result<(), String> {
+    pub(super) fn check(&self) -> Result<(), StoreError> {
         match self.get("role") {
             Some("master") | None => {}
-            Some(_) => return Err("Redis is a read-only replica".to_owned()),
+            Some(_) => return Err(unavailable("Redis is a read-only replica")),
         }
         if self.get("maxmemory_policy").is_some() {
-            self.check_policy().map_err(|reason| format!("Redis: {reason}"))?;
+            self.check_policy().map_err(|reason| unavailable(format!("Redis: {reason}")))?;
         }
         self.check_memory()
     }
@@ -143,10 +144,10 @@ impl NodeInfo {
     }
 
     /// Returns an error if the memory is full, and logs a warning if it is nearly full.
-    fn check_memory(&self) -> Result<(), String> {
+    fn check_memory(&self) -> Result<(), StoreError> {
         let Some(StoreMemory { used, max }) = self.memory() else { return Ok(()) };
         if used >= max {
-            return Err(format!("Redis is out of memory: {used} of {max} bytes used"));
+            return Err(StoreError::Full(format!("Redis is out of memory: {used} of {max} bytes used")));
         }
         if used / 100 * 100 >= max / 100 * MEMORY_WARNING_PERCENT && MEMORY_WARNINGS.permit().is_some() {
             tracing::warn!(used_bytes = used, max_bytes = max, "Redis is nearly out of memory");

@@ -11,8 +11,9 @@ use fred::types::{ClusterHash, CustomCommand};
 use postern_core::port::StoreError;
 
 use super::client::{Client, Pool};
-use super::errors::{describe, failure};
+use super::errors::failure;
 use super::keys::KeyNames;
+use super::to_store_error;
 
 /// How long Redis waits for its replicas. Less than the command timeout, so that the reply still arrives.
 const REPLICA_TIMEOUT_MILLIS: u32 = 1_000;
@@ -51,7 +52,7 @@ impl Reads {
     /// Fails if too few replicas acknowledge it, or a primary has been given up since.
     pub async fn confirm(self) -> Result<(), StoreError> {
         for barrier in self.0 {
-            Box::pin(barrier.replicate()).await.map_err(|error| StoreError(describe(&error)))?;
+            Box::pin(barrier.replicate()).await.map_err(to_store_error)?;
         }
         Ok(())
     }

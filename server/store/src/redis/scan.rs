@@ -12,7 +12,7 @@ use super::keys::{KeyNames, Kind};
 use super::router::Router;
 use super::shard::Shards;
 use super::{codec, to_store_error};
-use crate::error::{DamagedKeys, Result, store_error};
+use crate::error::{DamagedKeys, Result, unavailable};
 
 /// The `COUNT` hint for `SCAN`.
 const PAGE_SIZE: u32 = 500;
@@ -81,7 +81,7 @@ impl RedisScan {
 impl Scan for RedisScan {
     async fn next(&mut self) -> Result<Option<Vec<StoredValue>>> {
         if !Arc::ptr_eq(&self.router.shards(), &self.shards) {
-            return Err(store_error("hash slots changed their primary during the scan; try again"));
+            return Err(unavailable("hash slots changed their primary during the scan; try again"));
         }
         let Some(shard) = self.shards.get(self.finished_shards) else { return Ok(None) };
         let pool = shard.pool.get().map_err(to_store_error)?;

@@ -11,16 +11,16 @@ use data_encoding::BASE64_NOPAD;
 use fred::interfaces::KeysInterface as _;
 use fred::prelude::Client;
 use postern_core::model::Timestamp;
-use postern_core::port::{Clock, HashedSessionId, SessionRecords, StoreError, WriteOutcome};
+use postern_core::port::{Clock, HashedSessionId, SessionRecords, WriteOutcome};
 use time::OffsetDateTime;
 use tower_sessions::SessionStore;
 use tower_sessions::session::{Id, Record};
 use tower_sessions::session_store::{self, Error};
 use tower_sessions_redis_store::RedisStore as RedisSessionStore;
 
-use super::errors::{describe, failure};
-use super::{Ack, RedisStore};
-use crate::error::{Result, store_error};
+use super::errors::failure;
+use super::{Ack, RedisStore, to_store_error};
+use crate::error::{Result, unavailable};
 
 /// Extra TTL added to session keys to tolerate clock skew between instances.
 const TTL_MARGIN: Duration = Duration::from_mins(1);
@@ -53,7 +53,7 @@ impl RedisSessions {
                 result => Ok(result),
             }
         };
-        self.store.send(&key, ack, command).await.map_err(|error| StoreError(describe(&error)))?.map_err(store_error)
+        self.store.send(&key, ack, command).await.map_err(to_store_error)?.map_err(unavailable)
     }
 
     #[expect(clippy::disallowed_methods, reason = "Redis expires keys by the system clock, not by ours")]
@@ -104,6 +104,6 @@ impl SessionRecords for RedisSessions {
     async fn remove(&self, id: HashedSessionId) -> Result<bool> {
         let key = &Id(id.0).to_string();
         let deleted = self.store.send(key, Ack::Replicas, |client| async move { client.del::<i64, _>(key).await });
-        Ok(deleted.await.map_err(|error| StoreError(describe(&error)))? == 1)
+        Ok(deleted.await.map_err(to_store_error)? == 1)
     }
 }

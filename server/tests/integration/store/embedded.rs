@@ -9,7 +9,7 @@ use std::time::Duration;
 use postern_core::model::Timestamp;
 use postern_core::port::{
     Commit, Content, Expect, Key, Lane, LoadedRecord, LogEntry, NewJob, Operation, RecordChange, Revision, Scope,
-    Store, StoredValue, Window, Write, WriteOutcome,
+    Store, StoreError, StoredValue, Window, Write, WriteOutcome,
 };
 use postern_core::rules::throttle::Policy;
 use postern_store::EmbeddedStore;
@@ -301,8 +301,8 @@ async fn corrupt_row_fails_a_commit_whole_unless_it_is_replaced_without_a_condit
         let delete = RecordChange { key: Key::new("slot", "b"), expect, operation: Operation::Delete };
         Commit { records: vec![insert("new", None).into(), replace.into(), delete], ..Commit::default() }
     };
-    let error = store.commit(commit(Expect::Absent), NOW).await.expect_err("a corrupt row").to_string();
-    assert!(error.contains("corrupt"), "{error}");
+    let error = store.commit(commit(Expect::Absent), NOW).await.expect_err("a corrupt row");
+    assert!(matches!(error, StoreError::Corrupt(_)), "{error}");
     assert_eq!(store.load(&Key::new("slot", "new"), NOW).await.expect("the store responds"), None);
     assert!(store.commit(commit(Expect::Anything), NOW).await.expect("the store responds").is_done());
     let keys = ["new", "a", "b"].map(|name| Key::new("slot", name));

@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use postern_core::model::Timestamp;
 use postern_core::port::{
-    Commit, Expect, IndexRange, Key, Lane, LogEntry, NewJob, Operation, Order, RecordChange, Store, Tally, Window,
-    Write, WriteOutcome,
+    Commit, Expect, IndexRange, Key, Lane, LogEntry, NewJob, Operation, Order, RecordChange, Store, StoreError, Tally,
+    Window, Write, WriteOutcome,
 };
 use postern_core::rules::throttle::Policy;
 use postern_store::{RedisSettings, RedisStore};
@@ -122,8 +122,8 @@ async fn full_redis_refuses_a_commit_whole_unless_it_only_deletes() {
         Commit { entries: vec![entry], ..deletion.clone() },
         Commit { jobs: vec![job(1)], ..deletion.clone() },
     ] {
-        let error = store.commit(commit, NOW).await.expect_err("Redis is full").to_string();
-        assert!(error.contains("OOM"), "{error}");
+        let error = store.commit(commit, NOW).await.expect_err("Redis is full");
+        assert!(matches!(error, StoreError::Full(_)), "{error}");
         assert_eq!(key_names(&server), before);
     }
     assert!(store.commit(deletion, NOW).await.expect("a deletion needs no memory").is_done());

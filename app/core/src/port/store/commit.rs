@@ -154,7 +154,7 @@ impl Commit {
     /// # Errors
     /// Fails if the commit mixes [placements](Key::placement), names a record twice or exceeds [`MAX_COMMIT_SIZE`].
     pub fn validate(&self) -> Result<()> {
-        let invalid = |reason: &str| Err(StoreError(format!("invalid commit: {reason}")));
+        let invalid = |reason: &str| Err(StoreError::InvalidCommit(format!("invalid commit: {reason}")));
         if self.records.len() + self.resets.len() + self.entries.len() + self.jobs.len() > MAX_COMMIT_SIZE {
             return invalid("it is too large");
         }

@@ -124,7 +124,7 @@ impl port::StoreDecorator for FaultyStore {
         operation: &'static str,
         call: impl Future<Output = Result<T, StoreError>> + Send,
     ) -> Result<T, StoreError> {
-        if self.consume(operation) { Err(StoreError(operation.to_owned())) } else { call.await }
+        if self.consume(operation) { Err(StoreError::Unavailable(operation.to_owned())) } else { call.await }
     }
 
     async fn commit(&self, commit: Commit, now: Timestamp) -> Result<WriteOutcome, StoreError> {
