@@ -55,7 +55,7 @@ impl Cause {
 
     /// Returns the most urgent lane that has pauses.
     const fn first_paused_lane(self) -> Lane {
-        if self.pauses(Lane::Urgent).is_empty() { Lane::Bulk } else { Lane::Urgent }
+        if self.pauses(Lane::Urgent).is_empty() { Lane::Notification } else { Lane::Urgent }
     }
 
     /// Returns the successive pauses in seconds. The last one repeats.
@@ -146,7 +146,7 @@ impl MailHealth {
     /// Returns the minimum time from the last attempt to a probe, if there is an outage that a probe can end.
     pub(super) fn pause_before_probe(&self) -> Option<Duration> {
         let outage = self.lock().outage.filter(|outage| !outage.needs_delivery)?;
-        if outage.paused_at.is_some() { outage.pause(Lane::Bulk) } else { Some(Duration::ZERO) }
+        if outage.paused_at.is_some() { outage.pause(Lane::Notification) } else { Some(Duration::ZERO) }
     }
 
     pub(super) fn record_delivery(&self, now: Timestamp) {
@@ -217,8 +217,8 @@ mod tests {
     fn attempts_during_an_outage_are_bounded() {
         assert_eq!(attempts(DeliveryError::LoginRefused, Lane::Urgent, 10), 4);
         assert_eq!(attempts(DeliveryError::SenderRefused, Lane::Urgent, 60), 63);
-        assert_eq!(attempts(DeliveryError::SenderRefused, Lane::Mass, 60), 11);
-        assert_eq!(attempts(DeliveryError::Transient, Lane::Mass, 60), 66);
+        assert_eq!(attempts(DeliveryError::SenderRefused, Lane::Invitation, 60), 11);
+        assert_eq!(attempts(DeliveryError::Transient, Lane::Invitation, 60), 66);
     }
 
     #[test]
@@ -233,7 +233,7 @@ mod tests {
         assert!(health.is_up());
 
         refuse(&health, Some(2));
-        assert!(!health.is_up() && !health.allows_delivery(Lane::Mass, true, NOW));
+        assert!(!health.is_up() && !health.allows_delivery(Lane::Invitation, true, NOW));
         assert!(health.allows_delivery(Lane::Urgent, false, NOW));
     }
 

@@ -34,7 +34,7 @@ const MAX_DEFERRAL: Duration = Duration::from_hours(1);
 
 /// How long invitations and reminders wait after one was deferred, so that an import cannot run into a rate limit at
 /// full speed.
-const MASS_PAUSE: Duration = Duration::from_secs(1);
+const INVITATION_PAUSE: Duration = Duration::from_secs(1);
 
 /// Timing options for the mail queue worker.
 #[derive(Clone, Copy, Debug)]
@@ -83,7 +83,7 @@ impl QueueOptions {
     fn retry_after(&self, job: &LeasedJob) -> Duration {
         let max = match job.id.lane {
             Lane::Urgent => self.max_backoff,
-            Lane::Bulk | Lane::Mass | Lane::Logout | Lane::FollowUp => self.max_bulk_backoff,
+            Lane::Notification | Lane::Invitation | Lane::Logout | Lane::FollowUp => self.max_bulk_backoff,
         };
         let factor = 1_u32.checked_shl(job.lease_count.saturating_sub(1)).unwrap_or(u32::MAX);
         self.initial_backoff.saturating_mul(factor).min(max)
@@ -115,7 +115,7 @@ struct Deliveries {
     urgent: JoinSet<Feedback>,
     bulk: JoinSet<Feedback>,
     /// When an invitation or a reminder was last deferred.
-    mass_deferred_at: Option<Timestamp>,
+    invitation_deferred_at: Option<Timestamp>,
 }
 
 impl Deliveries {
@@ -216,7 +216,7 @@ impl Queue {
                         match feedback {
                             Feedback::Accepted if is_at_limit => limit.raise(self.clock.now()),
                             Feedback::Objected => limit.lower(self.clock.now()),
-                            Feedback::Deferred(Lane::Mass) => deliveries.mass_deferred_at = Some(self.clock.now()),
+                            Feedback::Deferred(Lane::Invitation) => deliveries.invitation_deferred_at = Some(self.clock.now()),
                             Feedback::Accepted | Feedback::Deferred(_) | Feedback::None => {}
                         }
                     }
@@ -254,17 +254,17 @@ impl Queue {
 
     /// Leases a notification, or else an invitation or a reminder.
     async fn lease_bulk(&self, deliveries: &Deliveries) -> Result<Option<LeasedJob>, StoreError> {
-        match self.lease(Lane::Bulk, deliveries).await? {
+        match self.lease(Lane::Notification, deliveries).await? {
             Some(job) => Ok(Some(job)),
-            None => self.lease(Lane::Mass, deliveries).await,
+            None => self.lease(Lane::Invitation, deliveries).await,
         }
     }
 
     /// Leases a due email, unless its lane has to wait.
     async fn lease(&self, lane: Lane, deliveries: &Deliveries) -> Result<Option<LeasedJob>, StoreError> {
         let now = self.clock.now();
-        let is_paused =
-            lane == Lane::Mass && deliveries.mass_deferred_at.is_some_and(|at| (at..at + MASS_PAUSE).contains(&now));
+        let is_paused = lane == Lane::Invitation
+            && deliveries.invitation_deferred_at.is_some_and(|at| (at..at + INVITATION_PAUSE).contains(&now));
         if is_paused || !self.health.allows_delivery(lane, deliveries.is_empty(), now) {
             return Ok(None);
         }
@@ -457,7 +457,7 @@ mod tests {
                 .as_secs()
         };
         assert_eq!([1, 2, 3, 4, 5, 40].map(|lease| backoff_secs(Lane::Urgent, lease)), [1, 2, 4, 8, 15, 15]);
-        assert_eq!([1, 5, 10, 11, 40].map(|lease| backoff_secs(Lane::Bulk, lease)), [1, 16, 512, 600, 600]);
+        assert_eq!([1, 5, 10, 11, 40].map(|lease| backoff_secs(Lane::Notification, lease)), [1, 16, 512, 600, 600]);
     }
 
     #[test]

@@ -139,7 +139,12 @@ async fn commit_whose_job_is_refused_during_a_migration_changes_nothing() {
     let store = RedisStore::connect(&url(&nodes)).await.expect("a connection");
     let key = Key::new(Key::identity_slot("ada"), "user");
     let commit = |value: u8| Commit {
-        jobs: vec![NewJob { lane: Lane::Bulk, value: vec![value], due: NOW, expires_at: NOW + Duration::from_mins(1) }],
+        jobs: vec![NewJob {
+            lane: Lane::Notification,
+            value: vec![value],
+            due: NOW,
+            expires_at: NOW + Duration::from_mins(1),
+        }],
         ..Commit::from(Write::new(key.clone(), Expect::Anything, vec![value], None))
     };
     assert!(store.commit(commit(1), NOW).await.expect("a commit").is_done());

@@ -112,7 +112,7 @@ impl EmailService {
 
     /// Counts an invitation or a reminder. Call it before the first commit, and not again after a conflict.
     pub(crate) async fn count_email_to(&self, to: &EmailAddress) -> Result<()> {
-        match self.emails.count_mass_email(to).await? {
+        match self.emails.count_invitation(to).await? {
             Count::Within(_) => Ok(()),
             Count::Over(until) => Err(EmailRefusal::TooManyEmails { until }.into()),
         }

@@ -153,7 +153,7 @@ impl InvitationService {
                 Ok(staged) if staged.is_repetition => report.already_invited += 1,
                 Ok(staged) => {
                     let planned = emails_per_mailbox.entry(address.without_subaddress()).or_default();
-                    if let Some(until) = self.emails.next_mass_email_at(address, *planned).await? {
+                    if let Some(until) = self.emails.next_invitation_at(address, *planned).await? {
                         problems.push(FileProblem::new(&place, EmailRefusal::TooManyEmails { until }.message()));
                     }
                     *planned += 1;

@@ -54,5 +54,5 @@ impl StoreDecorator for OfflineStore {
 }
 
 const fn is_email(job: &NewJob) -> bool {
-    matches!(job.lane, Lane::Urgent | Lane::Bulk | Lane::Mass)
+    matches!(job.lane, Lane::Urgent | Lane::Notification | Lane::Invitation)
 }

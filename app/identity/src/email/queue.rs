@@ -48,7 +48,7 @@ const LIMIT_PER_ADDRESS: Window = Window::new(20, HOUR);
 const KNOWN_ADDRESSES_PER_NETWORK: Window = Window::new(1_000, HOUR);
 
 /// Limit on the invitations and reminders to one mailbox.
-const MASS_EMAILS_PER_MAILBOX: Window = Window::new(10, Duration::from_hours(24));
+const INVITATIONS_PER_MAILBOX: Window = Window::new(10, Duration::from_hours(24));
 
 /// A rate limit's kind, counter key and window.
 pub(crate) type Limit = (SendLimit, Key, Window);
@@ -80,19 +80,19 @@ impl EmailQueue {
         tx.commit_once().await
     }
 
-    /// Queues an invitation or a reminder with a change to identity data. See also [`Self::count_mass_email`].
+    /// Queues an invitation or a reminder with a change to identity data. See also [`Self::count_invitation`].
     ///
     /// # Errors
     /// Fails if the email exceeds its size limit.
     pub fn stage(&self, tx: &mut Transaction<'_>, email: Email) -> Result<(), InternalError> {
         let expires_at = email.expires_at;
-        self.stage_job(tx, Lane::Mass, &EmailJob::Email(email), expires_at)
+        self.stage_job(tx, Lane::Invitation, &EmailJob::Email(email), expires_at)
     }
 
     /// Like [`Self::stage`], for an email that must not wait behind invitations.
     pub(crate) fn stage_alert(&self, tx: &mut Transaction<'_>, email: Email) -> Result<(), InternalError> {
         let expires_at = email.expires_at;
-        self.stage_job(tx, Lane::Bulk, &EmailJob::Email(email), expires_at)
+        self.stage_job(tx, Lane::Notification, &EmailJob::Email(email), expires_at)
     }
 
     /// Queues a notification with the change that it describes.
@@ -109,12 +109,12 @@ impl EmailQueue {
             return Ok(());
         }
         let expires_at = notification.email.expires_at;
-        self.stage_job(tx, Lane::Bulk, &EmailJob::Notification(notification), expires_at)
+        self.stage_job(tx, Lane::Notification, &EmailJob::Notification(notification), expires_at)
     }
 
     async fn show_in_demo(&self, notification: Notification) -> Result<(), InternalError> {
         match self.send_now_or_add_to_digest(notification).await? {
-            Some(email) => self.enqueue(Lane::Bulk, &email).await,
+            Some(email) => self.enqueue(Lane::Notification, &email).await,
             None => Ok(()),
         }
     }
@@ -174,7 +174,7 @@ impl EmailQueue {
         now: Timestamp,
     ) -> Result<(), InternalError> {
         let notice = EmailJob::RestoreNotice { account, as_of, restored_at: now };
-        let job = self.job(Lane::Bulk, &notice, now, now + NOTIFICATION_LIFETIME)?;
+        let job = self.job(Lane::Notification, &notice, now, now + NOTIFICATION_LIFETIME)?;
         Ok(self.backend.store.enqueue(job, now).await?)
     }
 
@@ -226,7 +226,7 @@ impl EmailQueue {
             let stored = tx.get(&key).await?;
             if stored.is_none() {
                 let job = EmailJob::Digest { to: to.clone(), period_end };
-                tx.enqueue(self.job(Lane::Bulk, &job, period_end, expires_at)?);
+                tx.enqueue(self.job(Lane::Notification, &job, period_end, expires_at)?);
             }
             let mut digest = stored.unwrap_or_else(|| Digest::new(to.clone(), created_at));
             digest.add(notification, created_at);
@@ -337,13 +337,13 @@ impl EmailQueue {
     }
 
     /// Returns the global rate limit against which the emails of a lane count when they are delivered. Urgent emails
-    /// count at request time instead. Mass emails get half of it, because an import could otherwise use up everybody's
+    /// count at request time instead. Invitations get half of it, because an import could otherwise use up everybody's
     /// codes.
     fn delivery_limit(&self, lane: Lane) -> Option<(Key, Window)> {
         let (key, window) = self.global_limit()?;
         match lane {
-            Lane::Bulk => Some((key, window)),
-            Lane::Mass => Some((key, Window { limit: window.limit.div_ceil(2), ..window })),
+            Lane::Notification => Some((key, window)),
+            Lane::Invitation => Some((key, Window { limit: window.limit.div_ceil(2), ..window })),
             Lane::Urgent | Lane::Logout | Lane::FollowUp => None,
         }
     }
@@ -352,33 +352,35 @@ impl EmailQueue {
     ///
     /// # Errors
     /// Fails if the store is unavailable.
-    pub async fn count_mass_email(&self, to: &EmailAddress) -> Result<Count, InternalError> {
-        let key = tables::mass_emails(&self.backend.lookup, to);
-        Ok(self.backend.store.count(&key, &MASS_EMAILS_PER_MAILBOX, self.backend.now()).await?)
+    pub async fn count_invitation(&self, to: &EmailAddress) -> Result<Count, InternalError> {
+        let key = tables::invitation_sends(&self.backend.lookup, to);
+        Ok(self.backend.store.count(&key, &INVITATIONS_PER_MAILBOX, self.backend.now()).await?)
     }
 
     /// Returns when a mailbox can get an invitation or a reminder beyond `planned` others, or `None` if it can now.
     ///
     /// # Errors
     /// Fails if the store is unavailable.
-    pub async fn next_mass_email_at(
+    pub async fn next_invitation_at(
         &self,
         to: &EmailAddress,
         planned: u32,
     ) -> Result<Option<Timestamp>, InternalError> {
-        let key = tables::mass_emails(&self.backend.lookup, to);
-        let window = Window { limit: MASS_EMAILS_PER_MAILBOX.limit.saturating_sub(planned), ..MASS_EMAILS_PER_MAILBOX };
+        let key = tables::invitation_sends(&self.backend.lookup, to);
+        let window = Window { limit: INVITATIONS_PER_MAILBOX.limit.saturating_sub(planned), ..INVITATIONS_PER_MAILBOX };
         Ok(self.backend.store.full_until(&key, &window, self.backend.now()).await?)
     }
 
     /// Returns when the global rate limit next allows the delivery of an email of this lane, or `None` if it does now.
-    /// Only mass emails wait. Strangers can use the limit up, and must not be able to hold back a notification.
+    /// Only invitations wait. Strangers can use the limit up, and must not be able to hold back a notification.
     ///
     /// # Errors
     ///
     /// Fails if the store is unavailable.
     pub async fn next_delivery_at(&self, lane: Lane) -> Result<Option<Timestamp>, InternalError> {
-        let Some((key, window)) = self.delivery_limit(lane).filter(|_| lane == Lane::Mass) else { return Ok(None) };
+        let Some((key, window)) = self.delivery_limit(lane).filter(|_| lane == Lane::Invitation) else {
+            return Ok(None);
+        };
         Ok(self.backend.store.full_until(&key, &window, self.backend.now()).await?)
     }
 

@@ -71,7 +71,7 @@ pub(super) fn sends_from_device(lookup: &LookupKey, to: &EmailAddress, device: D
 }
 
 /// The window of the invitations and reminders to a mailbox.
-pub(super) fn mass_emails(lookup: &LookupKey, to: &EmailAddress) -> Key {
+pub(super) fn invitation_sends(lookup: &LookupKey, to: &EmailAddress) -> Key {
     Key::new(lookup.name("address", &to.without_subaddress()), "mass-emails")
 }
 

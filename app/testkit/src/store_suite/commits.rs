@@ -80,14 +80,14 @@ async fn assert_refused(store: &SharedStore, change: RecordChange, outcome: Opti
         records: vec![put(key("new"), Expect::Absent, b"new"), delete(key("old"), Expect::Anything), change.clone()],
         resets: vec![key("counter")],
         entries: vec![entry(key("log"), 1)],
-        jobs: vec![job(Lane::Bulk, 1)],
+        jobs: vec![job(Lane::Notification, 1)],
         ..Commit::default()
     };
     assert_eq!(store.commit(commit, NOW).await.ok(), outcome, "{change:?}");
     assert_eq!(store.load(&change.key, NOW).await.expect("store call"), before, "{change:?}");
     assert!(load(store, "new").await.is_none() && load(store, "old").await.is_some(), "{change:?}");
     assert_ne!(failures(store, "counter").await, 0, "{change:?}");
-    assert!(entries(store, "log").await.is_empty() && jobs(store, Lane::Bulk).await.is_empty(), "{change:?}");
+    assert!(entries(store, "log").await.is_empty() && jobs(store, Lane::Notification).await.is_empty(), "{change:?}");
 }
 
 pub async fn commit_puts_checks_and_deletes_records_of_several_slots(store: SharedStore) {
@@ -165,23 +165,24 @@ pub async fn commit_resets_counters_appends_entries_and_queues_jobs(store: Share
         records: vec![put(key("a"), Expect::Absent, b"one")],
         resets: vec![key("a"), key("b")],
         entries: vec![entry(key("a"), 1), entry(key("b"), 2), entry(key("a"), 3)],
-        jobs: vec![job(Lane::Bulk, 1), job(Lane::FollowUp, 2), job(Lane::Bulk, 3)],
+        jobs: vec![job(Lane::Notification, 1), job(Lane::FollowUp, 2), job(Lane::Notification, 3)],
         ..Commit::default()
     };
     commit_ok(&store, commit).await;
     assert_eq!([failures(&store, "a").await, failures(&store, "b").await, failures(&store, "c").await], [0, 0, 1]);
     assert_eq!(entries(&store, "a").await, [3, 1]);
     assert_eq!(entries(&store, "b").await, [2]);
-    assert_eq!(jobs(&store, Lane::Bulk).await, [1, 3]);
+    assert_eq!(jobs(&store, Lane::Notification).await, [1, 3]);
     assert_eq!(jobs(&store, Lane::FollowUp).await, [2]);
 }
 
 pub async fn commit_needs_no_records(store: SharedStore) {
     commit_ok(&store, Commit::default()).await;
-    let commit = Commit { entries: vec![entry(key("a"), 1)], jobs: vec![job(Lane::Bulk, 2)], ..Commit::default() };
+    let commit =
+        Commit { entries: vec![entry(key("a"), 1)], jobs: vec![job(Lane::Notification, 2)], ..Commit::default() };
     commit_ok(&store, commit).await;
     assert_eq!(entries(&store, "a").await, [1]);
-    assert_eq!(jobs(&store, Lane::Bulk).await, [2]);
+    assert_eq!(jobs(&store, Lane::Notification).await, [2]);
 }
 
 pub async fn commit_that_mixes_placements_is_refused(store: SharedStore) {
@@ -193,7 +194,7 @@ pub async fn commit_that_mixes_placements_is_refused(store: SharedStore) {
         two_slots,
         Commit { resets: vec![key("a")], ..valid.clone() },
         Commit { entries: vec![entry(key("a"), 1)], ..valid.clone() },
-        Commit { jobs: vec![job(Lane::Bulk, 1)], ..valid.clone() },
+        Commit { jobs: vec![job(Lane::Notification, 1)], ..valid.clone() },
     ] {
         store.commit(commit, NOW).await.expect_err("an invalid commit");
     }
@@ -226,7 +227,7 @@ pub async fn one_of_fifty_concurrent_commits_logs_its_entry_and_queues_its_job(s
         let store = store.clone();
         let commit = Commit {
             entries: vec![entry(key("log"), task_id)],
-            jobs: vec![job(Lane::Bulk, task_id)],
+            jobs: vec![job(Lane::Notification, task_id)],
             ..commit_of([put(key("a"), Expect::Absent, &[task_id])])
         };
         async move { store.commit(commit, NOW).await.expect("store call") }
@@ -235,7 +236,7 @@ pub async fn one_of_fifty_concurrent_commits_logs_its_entry_and_queues_its_job(s
     assert_eq!(outcomes.iter().filter(|outcome| **outcome != WriteOutcome::Conflict).count(), 1);
     let winner = load(&store, "a").await.expect("a record").value;
     assert_eq!(entries(&store, "log").await, winner);
-    assert_eq!(jobs(&store, Lane::Bulk).await, winner);
+    assert_eq!(jobs(&store, Lane::Notification).await, winner);
 }
 
 /// Moves `amount` between two records of one byte, which must add up to 200 whenever they are read.

@@ -123,20 +123,24 @@ pub async fn expired_jobs_do_not_hide_a_live_one(store: SharedStore) {
 
 pub async fn queue_priorities_are_independent(store: SharedStore) {
     for value in [1, 2] {
-        enqueue_in(&store, Lane::Bulk, value, NOW).await;
+        enqueue_in(&store, Lane::Notification, value, NOW).await;
     }
     assert_eq!(lease(&store, NOW).await, None, "nothing is in the other lane");
     enqueue(&store, 3, NOW + MILLISECOND).await;
     let urgent = expect_lease(&store, NOW + MILLISECOND).await;
-    assert_eq!((urgent.value[0], urgent.id.lane), (3, Lane::Urgent), "older bulk jobs are ignored");
+    assert_eq!((urgent.value[0], urgent.id.lane), (3, Lane::Urgent), "older notifications are ignored");
     assert_eq!(lease(&store, NOW + MILLISECOND).await, None);
-    let bulk = lease_from(&store, Lane::Bulk, NOW + MILLISECOND).await.expect("a job");
-    assert_eq!((bulk.value[0], bulk.id.lane), (1, Lane::Bulk));
-    store.finish(bulk.id).await.expect("store call");
+    let notification = lease_from(&store, Lane::Notification, NOW + MILLISECOND).await.expect("a job");
+    assert_eq!((notification.value[0], notification.id.lane), (1, Lane::Notification));
+    store.finish(notification.id).await.expect("store call");
     store.postpone(urgent.id, NOW + MILLISECOND).await.expect("store call");
     assert_eq!(expect_lease(&store, NOW + MILLISECOND).await.id, urgent.id);
-    assert_eq!(lease_from(&store, Lane::Bulk, NOW + MILLISECOND).await.expect("a job").value[0], 2);
-    assert_eq!(lease_from(&store, Lane::Bulk, NOW + MINUTE).await.expect("a job").value[0], 2, "its lease ran out");
+    assert_eq!(lease_from(&store, Lane::Notification, NOW + MILLISECOND).await.expect("a job").value[0], 2);
+    assert_eq!(
+        lease_from(&store, Lane::Notification, NOW + MINUTE).await.expect("a job").value[0],
+        2,
+        "its lease ran out"
+    );
 }
 
 pub async fn job_is_leased_only_from_its_own_lane(store: SharedStore) {
@@ -155,9 +159,9 @@ pub async fn job_is_leased_only_from_its_own_lane(store: SharedStore) {
 
 pub async fn job_is_not_leased_before_due_time(store: SharedStore) {
     let due = NOW + MINUTE;
-    store.enqueue(job(Lane::Bulk, vec![1], NOW + MINUTE * 60, due), NOW).await.expect("store call");
-    assert_eq!(lease_from(&store, Lane::Bulk, due - MILLISECOND).await, None);
-    let job = lease_from(&store, Lane::Bulk, due).await.expect("a job");
+    store.enqueue(job(Lane::Notification, vec![1], NOW + MINUTE * 60, due), NOW).await.expect("store call");
+    assert_eq!(lease_from(&store, Lane::Notification, due - MILLISECOND).await, None);
+    let job = lease_from(&store, Lane::Notification, due).await.expect("a job");
     assert_eq!((job.value[0], job.lease_count), (1, 1));
 }
 
@@ -166,7 +170,7 @@ pub async fn job_delayed_beyond_maximum_is_due_immediately(store: SharedStore) {
     for value in 1..=3 {
         store.enqueue(job(Lane::Urgent, vec![value], ahead + MINUTE * 60, NOW), NOW).await.expect("store call");
     }
-    store.enqueue(job(Lane::Bulk, vec![4], ahead + MINUTE * 60, ahead), ahead).await.expect("store call");
+    store.enqueue(job(Lane::Notification, vec![4], ahead + MINUTE * 60, ahead), ahead).await.expect("store call");
     let leased_ahead = expect_lease(&store, ahead).await;
     let postponed = expect_lease(&store, ahead).await;
     store.postpone(postponed.id, ahead + MINUTE).await.expect("store call");
@@ -178,7 +182,7 @@ pub async fn job_delayed_beyond_maximum_is_due_immediately(store: SharedStore) {
     for id in due {
         store.finish(id).await.expect("store call");
     }
-    assert_eq!(lease_from(&store, Lane::Bulk, NOW).await.expect("a job").value, [4]);
+    assert_eq!(lease_from(&store, Lane::Notification, NOW).await.expect("a job").value, [4]);
     assert_eq!(expect_lease(&store, NOW + MAX_POSTPONEMENT).await.id, at_limit.id);
 }
 

@@ -10,7 +10,7 @@ use super::{MILLISECOND, MINUTE, NOW, POLICY, SharedStore, WINDOW, key, value, w
 const KEY_FRAGMENTS: [&str; 14] = ["", ":", "{", "}", "}:", ":{", "}:r:", "%", "%7D", "\0", "a", "r", "a:b", "\u{e9}"];
 
 fn job(value: &[u8], now: Timestamp) -> NewJob {
-    NewJob { lane: Lane::Bulk, value: value.to_vec(), due: now, expires_at: now + MINUTE }
+    NewJob { lane: Lane::Notification, value: value.to_vec(), due: now, expires_at: now + MINUTE }
 }
 
 pub async fn similar_keys_do_not_collide(store: SharedStore) {
@@ -64,7 +64,7 @@ async fn assert_unchanged(store: &SharedStore, bytes: &[u8]) {
     store.append(entry, NOW).await.expect("store call");
     assert!(store.recent(&shared_key, 1, NOW).await.expect("store call") == [bytes], "recent");
     store.enqueue(job(bytes, NOW), NOW).await.expect("store call");
-    let job = store.lease(Lane::Bulk, NOW + MINUTE, NOW).await.expect("store call").expect("a job");
+    let job = store.lease(Lane::Notification, NOW + MINUTE, NOW).await.expect("store call").expect("a job");
     assert!(job.value == bytes, "lease");
     store.finish(job.id).await.expect("store call");
 }
@@ -108,7 +108,7 @@ pub async fn times_from_1970_to_beyond_32_bits_work(store: SharedStore) {
         let over = store.count(&time_key, &WINDOW, now + MILLISECOND).await.expect("store call");
         assert_eq!(over, Count::Over(now + WINDOW.span));
         store.enqueue(job(&[1], now), now).await.expect("store call");
-        let job = store.lease(Lane::Bulk, now + MILLISECOND, now).await.expect("store call").expect("a job");
+        let job = store.lease(Lane::Notification, now + MILLISECOND, now).await.expect("store call").expect("a job");
         assert_eq!(job.expires_at, now + MINUTE);
         store.finish(job.id).await.expect("store call");
     }

@@ -573,7 +573,7 @@ mod tests {
 
     #[test]
     fn lanes_keep_the_numbers_under_which_jobs_are_stored() {
-        let lanes = [Lane::Urgent, Lane::Bulk, Lane::Logout, Lane::FollowUp, Lane::Mass];
+        let lanes = [Lane::Urgent, Lane::Notification, Lane::Logout, Lane::FollowUp, Lane::Invitation];
         assert_eq!(lanes.map(|lane| lane as u8), [0, 1, 2, 3, 4]);
     }
 

@@ -114,10 +114,10 @@ impl KeyNames {
     pub(super) fn schedule(&self, lane: Lane) -> String {
         match lane {
             Lane::Urgent => self.queue("due"),
-            Lane::Bulk => self.queue("due-bulk"),
+            Lane::Notification => self.queue("due-bulk"),
             Lane::Logout => self.queue("due-logout"),
             Lane::FollowUp => self.queue("due-follow-up"),
-            Lane::Mass => self.queue("due-mass"),
+            Lane::Invitation => self.queue("due-mass"),
         }
     }
 }

@@ -62,9 +62,9 @@ async fn notification_overtakes_queued_invitations() {
     let store = Arc::new(MemoryStore::default());
     let clock = Arc::new(ManualClock::default());
     for _ in 0..20 {
-        enqueue_in(&*store, Lane::Mass, &email_with_subject("invitation", &clock), &clock).await;
+        enqueue_in(&*store, Lane::Invitation, &email_with_subject("invitation", &clock), &clock).await;
     }
-    enqueue_in(&*store, Lane::Bulk, &email_with_subject("news", &clock), &clock).await;
+    enqueue_in(&*store, Lane::Notification, &email_with_subject("news", &clock), &clock).await;
     let mailer = BlockingMailer::new();
     let worker = Worker::start(&store, mailer.clone(), &clock);
     mailer.wait_for_started(3).await;
@@ -78,7 +78,7 @@ async fn urgent_email_overtakes_queued_bulk_email() {
     let store = Arc::new(MemoryStore::default());
     let clock = Arc::new(ManualClock::default());
     for _ in 0..4_800 {
-        enqueue_in(&*store, Lane::Bulk, &email_with_subject("news", &clock), &clock).await;
+        enqueue_in(&*store, Lane::Notification, &email_with_subject("news", &clock), &clock).await;
     }
     let mailer = BlockingMailer::new();
     let worker = Worker::start(&store, mailer.clone(), &clock);
@@ -120,7 +120,7 @@ async fn code_gets_past_stalled_deliveries() {
 
 #[tokio::test]
 async fn parallel_deliveries_double_while_emails_are_waiting() {
-    for (lane, rounds) in [(Lane::Urgent, [4, 8, 16, 32, 32]), (Lane::Bulk, [3, 5, 9, 15, 24])] {
+    for (lane, rounds) in [(Lane::Urgent, [4, 8, 16, 32, 32]), (Lane::Notification, [3, 5, 9, 15, 24])] {
         let store = Arc::new(MemoryStore::default());
         let clock = Arc::new(ManualClock::default());
         for _ in 0..200 {

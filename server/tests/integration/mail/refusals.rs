@@ -37,7 +37,7 @@ async fn invitations_beyond_a_quota_arrive_the_next_day() {
         let reply = (550, "5.4.5 Daily user sending limit exceeded");
         server.set_behavior(SmtpBehavior::Refuses { to: "@", at, reply });
         for n in 0..20 {
-            enqueue_in(&*store, Lane::Mass, &email_to(&format!("{n}@example.org")), &clock).await;
+            enqueue_in(&*store, Lane::Invitation, &email_to(&format!("{n}@example.org")), &clock).await;
         }
 
         let worker = Worker::start(&store, transport(&server), &clock);

@@ -54,7 +54,7 @@ async fn write_one_of_each(store: &EmbeddedStore) {
         store.append(entry, NOW).await.expect("the store responds");
     }
     store
-        .enqueue(NewJob { lane: Lane::Bulk, value: vec![1], due: NOW, expires_at: NOW + MINUTE }, NOW)
+        .enqueue(NewJob { lane: Lane::Notification, value: vec![1], due: NOW, expires_at: NOW + MINUTE }, NOW)
         .await
         .expect("the store responds");
 }
@@ -75,7 +75,7 @@ async fn acknowledged_writes_survive_reopening() {
     assert_eq!(store.throttle_state(&Key::new("slot", "name"), NOW).await.expect("the store responds").failures, 1);
     assert_eq!(store.recent(&Key::new("slot", "name"), 9, NOW).await.expect("the store responds"), [[2], [1]]);
     assert_eq!(
-        store.lease(Lane::Bulk, NOW + MINUTE, NOW).await.expect("the store responds").expect("a job").value,
+        store.lease(Lane::Notification, NOW + MINUTE, NOW).await.expect("the store responds").expect("a job").value,
         [1]
     );
 }
@@ -177,7 +177,7 @@ async fn sweep_removes_only_expired_values() {
     assert_eq!(store.sweep(NOW + MINUTE).await.expect("the store responds"), 5);
     assert_eq!(store.sweep(NOW + MINUTE).await.expect("the store responds"), 0);
     assert_eq!(
-        store.lease(Lane::Bulk, NOW + MINUTE, NOW).await.expect("the store responds"),
+        store.lease(Lane::Notification, NOW + MINUTE, NOW).await.expect("the store responds"),
         None,
         "the queue forgot it, too"
     );

@@ -79,7 +79,7 @@ async fn commit_with_a_damaged_index_or_schedule_writes_nothing() {
     let server = RedisServer::start();
     let store = RedisStore::connect(&server.url()).await.expect("a connection");
     let records = [insert(listed("a")), insert(listed("b")), delete(listed("c"))];
-    let commit = Commit { jobs: vec![NewJob { lane: Lane::Bulk, ..job(1) }, job(2)], ..commit_of(records) };
+    let commit = Commit { jobs: vec![NewJob { lane: Lane::Notification, ..job(1) }, job(2)], ..commit_of(records) };
     for name in ["postern:{identity}/b:i:list", "postern:{identity}/c:i:list", "postern:{identity}:queue:due"] {
         assert_eq!(server.cli(&["set", name, "no sorted set"]), "OK");
         let error = store.commit(commit.clone(), NOW).await.expect_err("a damaged key").to_string();

@@ -15,14 +15,14 @@ pub const MAX_POSTPONEMENT: Duration = Duration::from_hours(2);
 pub enum Lane {
     /// Emails that somebody waits for, such as a verification code.
     Urgent,
-    /// Notifications.
-    Bulk,
+    /// Notifications about an account, and alerts.
+    Notification,
     /// Back-channel logouts of OpenID Connect.
     Logout,
     /// What a change to an account means for other records, where that is too much for the change's own commit.
     FollowUp,
     /// Invitations and reminders, of which an operator can queue thousands at once.
-    Mass,
+    Invitation,
 }
 
 /// A job to be queued.

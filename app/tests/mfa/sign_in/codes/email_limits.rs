@@ -133,14 +133,18 @@ async fn network_and_global_email_limits_are_configurable() {
     assert_eq!(emails_from(&app, network(1), to, 5).await, 3);
     let rejected = app.visitor_from(network(1)).await.request_code("other@example.org").await.refusal();
     assert_eq!(limit_of(rejected), SendLimit::Network);
-    assert_eq!(app.portal.emails.next_delivery_at(Lane::Bulk).await.expect("a store"), None);
+    assert_eq!(app.portal.emails.next_delivery_at(Lane::Notification).await.expect("a store"), None);
     assert_eq!(emails_from(&app, network(2), |n| format!("second{n}@example.org"), 3).await, 3);
     // Bulk emails count towards the global limit when sent.
-    app.portal.emails.count_delivery(Lane::Bulk).await.expect("a store");
+    app.portal.emails.count_delivery(Lane::Notification).await.expect("a store");
     assert_eq!(emails_from(&app, network(3), |n| format!("third{n}@example.org"), 3).await, 1);
     let rejected = app.visitor_from(network(4)).await.request_code("other@example.org").await.refusal();
     assert_eq!(rejected, Refusal::TooManySends { until: app.now() + HOUR, limit: SendLimit::Portal });
-    assert_eq!(app.portal.emails.next_delivery_at(Lane::Bulk).await.expect("a store"), None, "notifications go on");
+    assert_eq!(
+        app.portal.emails.next_delivery_at(Lane::Notification).await.expect("a store"),
+        None,
+        "notifications go on"
+    );
     app.advance(HOUR);
     app.visitor_from(network(4)).await.request_code("other@example.org").await.done();
 }
@@ -154,18 +158,18 @@ async fn import_over_the_global_limit_leaves_half_for_codes_and_notifications() 
     let now = app.now();
     // Deliveries that were in progress when the half was reached do not use the other half.
     for _ in 0..4 {
-        let job = app.store.lease(Lane::Mass, now + HOUR, now).await.expect("a store").expect("an invitation");
+        let job = app.store.lease(Lane::Invitation, now + HOUR, now).await.expect("a store").expect("an invitation");
         emails.count_delivery(job.id.lane).await.expect("a store");
     }
-    assert_eq!(emails.next_delivery_at(Lane::Mass).await.expect("a store"), Some(now + HOUR));
-    assert_eq!(emails.next_delivery_at(Lane::Bulk).await.expect("a store"), None);
+    assert_eq!(emails.next_delivery_at(Lane::Invitation).await.expect("a store"), Some(now + HOUR));
+    assert_eq!(emails.next_delivery_at(Lane::Notification).await.expect("a store"), None);
     assert_eq!(emails_from(&app, network(1), |n| format!("reader{n}@example.org"), 4).await, 2);
 }
 
 #[tokio::test]
 async fn invitations_wait_while_codes_have_used_half_of_the_global_limit() {
     let app = TestApp::with(Settings { emails_per_hour: Some(4), ..Settings::default() }).await;
-    let next_invitation_at = async || app.portal.emails.next_delivery_at(Lane::Mass).await.expect("a store");
+    let next_invitation_at = async || app.portal.emails.next_delivery_at(Lane::Invitation).await.expect("a store");
     app.visitor().await.request_code(ADA).await.done();
     assert_eq!(next_invitation_at().await, None);
     app.visitor().await.request_code("bob@example.org").await.done();
