@@ -98,7 +98,7 @@ fn with_demo(routes: Routes, services: &Services) -> Routes {
     let Services { sample_company, admin, users, oidc, notes, demo, .. } = services;
     let company = sample_company::routes(sample_company.clone(), admin, users.clone(), oidc.clone(), notes.clone());
     let routes = sample_company::guard_walkthrough(routes, sample_company.clone());
-    demo.attach(routes.merge(company), admin)
+    demo.attach(Routes::from_iter([routes, company]), admin)
 }
 
 /// Returns all routes behind the edge service.

@@ -39,7 +39,7 @@ translations!();
 /// Returns the account pages and `/api/v1/session`. The security page asks `gate` whether to offer app passwords.
 pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, radius: Radius) -> Routes {
     let users = &accounts.users;
-    Routes::new()
+    let security = Routes::new()
         .merge_guarded(pages::security::routes())
         .merge_guarded(pages::activity::routes())
         .merge_guarded(pages::profile::routes())
@@ -48,7 +48,9 @@ pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, r
         .merge(pages::rename_factor::routes())
         .merge(pages::role_key::routes())
         .provide(gate)
-        .provide(SecurityKeys::new(users.clone()))
+        .provide(SecurityKeys::new(users.clone()));
+    let account = Routes::new()
+        .merge(security)
         .merge(pages::save_session::routes())
         .merge(pages::remove_factor::routes())
         .merge(pages::end_sessions::routes())
@@ -58,7 +60,7 @@ pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, r
         .merge_guarded(pages::home::routes())
         .merge_guarded(pages::connect::routes(radius))
         .merge(pages::add_factor::routes())
-        .provide(accounts.clone())
-        .merge(pages::report::routes(reports, notes))
-        .api(api::routes().with_state(users.clone()))
+        .provide(accounts.clone());
+
+    Routes::from_iter([account, pages::report::routes(reports, notes)]).api(api::routes().with_state(users.clone()))
 }

@@ -221,13 +221,15 @@ fn unsupported(contact: &str) -> AnyView {
 pub fn verification_routes<F: postern_web::ui::ServerForm>(
     factors: &FactorCatalog,
     min_strength: FactorStrength,
+    policy: SessionPolicy,
     page: Page,
 ) -> Routes {
     let routes = factors.iter().filter(|factor| factor.strength() >= min_strength).map(|factor| {
-        let mut routes = Routes::new().form_at::<F>(factor.kind(), page, &[]);
+        let mut routes = Routes::new().form_at_with::<F>(policy, factor.kind(), page);
         if factor.sender().is_some() {
             let scope = action::<F>(factor.kind());
-            routes = routes.form_at::<SendChallenge>(scope.trim_start_matches("/forms/"), page, &[]).provide(page);
+            routes =
+                routes.form_at_with::<SendChallenge>(policy, scope.trim_start_matches("/forms/"), page).provide(page);
         }
         routes.provide(factor.kind())
     });

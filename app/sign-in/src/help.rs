@@ -6,7 +6,7 @@ use postern_web::ui::prelude::*;
 use crate::paths;
 
 pub fn routes() -> Routes {
-    Routes::new().public_page(paths::HELP, load_page).sign_in_steps()
+    Routes::new().sign_in_step(SessionPolicy::Anonymous, paths::HELP, load_page)
 }
 
 async fn load_page() -> UiResult {

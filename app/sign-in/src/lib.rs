@@ -49,15 +49,14 @@ translations!();
 
 pub fn routes(sign_in: SignIn, keys: SecurityKeys, factors: &FactorCatalog) -> Routes {
     let with_keys = page::routes(factors, &sign_in.users).provide(keys.clone());
-    Routes::from_iter([
+    let with_service = Routes::from_iter([
         with_keys,
         access_code::routes(),
         enter_code::routes(),
         step_up::routes(factors, &sign_in.users),
         recovery_link::routes(),
     ])
-    .provide(sign_in)
-    .merge(session::routes())
-    .merge(help::routes())
-    .merge(api::routes(keys))
+    .provide(sign_in);
+
+    Routes::from_iter([with_service, session::routes(), help::routes(), api::routes(keys)])
 }

@@ -35,15 +35,13 @@ pub(super) const REMOVED_PASSKEY: &str = "removed-passkey";
 pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(kind), key_options: KEY_OPTIONS };
 
 pub fn routes(factors: &FactorCatalog, users: &Users) -> Routes {
-    let routes = verification_routes::<VerifyFactor>(factors, FactorStrength::Code, PAGE)
-        .page_with(SessionPolicy::StartOrTransient, PAGE, load_page)
-        .sign_in_steps()
-        .form::<SendCode>(PAGE, &[field!(SendCode.address)])
-        .form::<VerifyCode>(PAGE, &[])
-        .form::<ResendCode>(PAGE, &[])
-        .form::<Cancel>(PAGE, &[])
-        .without_expiry()
-        .merge(Routes::new().form::<VerifyPasskey>(PAGE, &[]).without_session_limit());
+    let routes = verification_routes::<VerifyFactor>(factors, FactorStrength::Code, SessionPolicy::Start, PAGE)
+        .sign_in_step(SessionPolicy::StartOrTransient, PAGE, load_page)
+        .form_without_expiry::<SendCode>(PAGE, &[field!(SendCode.address)])
+        .form_without_expiry::<VerifyCode>(PAGE, &[])
+        .form_without_expiry::<ResendCode>(PAGE, &[])
+        .form_without_expiry::<Cancel>(PAGE, &[])
+        .form_without_session_limit::<VerifyPasskey>(PAGE, &[]);
     if !users.backend().settings.is_demo {
         return routes;
     }

@@ -12,9 +12,8 @@ use crate::paths;
 pub fn routes() -> Routes {
     Routes::new()
         .page(paths::RECOVER, load_page)
-        .form::<Recover>(paths::RECOVER, &[])
-        .form::<RecoverByCode>(paths::RECOVER, &[field!(RecoverByCode.address)])
-        .without_expiry()
+        .form_without_expiry::<Recover>(paths::RECOVER, &[])
+        .form_without_expiry::<RecoverByCode>(paths::RECOVER, &[field!(RecoverByCode.address)])
 }
 
 async fn load_page() -> UiResult {

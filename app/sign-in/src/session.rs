@@ -8,11 +8,9 @@ use crate::paths;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page_with(SessionPolicy::StartOrTransient, Page::SIGN_OUT, load_sign_out_page)
-        .sign_in_steps()
+        .sign_in_step(SessionPolicy::StartOrTransient, Page::SIGN_OUT, load_sign_out_page)
         .public_page(paths::SESSION_ENDED, || async { Ok(ErrorPage::Ended.reply(StatusCode::OK, &site(), "/")) })
-        .form::<SignOut>(Page::SIGN_IN, &[])
-        .without_session_limit()
+        .form_without_session_limit::<SignOut>(Page::SIGN_IN, &[])
         .form_with::<BeginSession>(SessionPolicy::Optional)
         .form::<EndSession>(paths::SESSION_ENDED, &[])
 }

@@ -23,9 +23,8 @@ pub const FLOW: Flow = Flow {
 };
 
 pub fn routes(factors: &FactorCatalog, users: &Users) -> Routes {
-    let routes = verification_routes::<VerifyFactor>(factors, FactorStrength::Mail, PAGE)
-        .account_page(PAGE, load_page)
-        .sign_in_steps();
+    let routes = verification_routes::<VerifyFactor>(factors, FactorStrength::Mail, SessionPolicy::Required, PAGE)
+        .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page);
     if !users.backend().settings.is_demo {
         return routes;
     }

@@ -21,12 +21,8 @@ const TAG: Tag = Tag {
 };
 
 pub fn routes() -> ApiRouter<Vaults> {
-    ApiRouter::tagged(TAG)
-        .problems(problems::ALL)
-        .merge(routes!(status))
-        .merge(routes!(status_with_slash))
-        .merge(routes!(list, add, replace, remove))
-        .with_large_bodies()
+    let routes = routes!(status).merge(routes!(status_with_slash)).merge(routes!(list, add, replace, remove));
+    ApiRouter::tagged(TAG).problems(problems::ALL).merge_with_large_bodies(routes)
 }
 
 #[derive(IntoParams)]

@@ -44,6 +44,6 @@ translations!();
 /// Returns the pages. `worker_script` is `public/vault-worker.js`. The server mounts [`api::routes`] separately.
 pub fn routes(vaults: Vaults, worker_script: &'static str) -> Routes {
     // Anybody may open the page, because a vault that exists works without an account. The API restricts new ones.
-    let page = Routes::new().page(Page::VAULT, page::load_page).compressed().provide(vaults.clone());
+    let page = Routes::new().compressed_page(Page::VAULT, page::load_page).provide(vaults.clone());
     offline::routes(vaults, worker_script).merge(page)
 }

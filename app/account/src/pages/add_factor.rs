@@ -23,8 +23,7 @@ const PAGES: [Page; 5] =
 pub fn routes() -> Routes {
     let routes = PAGES.map(|page| {
         Routes::new()
-            .account_page(page, load_page)
-            .sign_in_steps()
+            .sign_in_step(SessionPolicy::StartWithoutCookie, page, load_page)
             .form_at::<CreatePasskey>(form_scope(page), page, &[])
             .with_summary(async |_: CreatePasskey| Ok(ActionSummary::add_factor(t!("passkey-create"))))
             .provide(page)

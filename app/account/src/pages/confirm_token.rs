@@ -15,8 +15,7 @@ const PAGE: Page = paths::CONFIRM_TOKEN;
 /// Returns the page on which people confirm their hardware tokens.
 pub fn routes(tokens: HardwareTokens) -> Routes {
     Routes::new()
-        .account_page(PAGE, load_page)
-        .sign_in_steps()
+        .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
         .form::<Confirm>(PAGE, &[field!(Confirm.serial)])
         .with_summary(summarize)
         .provide(tokens)

@@ -17,7 +17,10 @@ use crate::suggestion::Suggestion;
 const PAGE: Page = Page::ACCOUNT;
 
 pub fn routes() -> GuardedRoutes {
-    Routes::new().account_page(PAGE, load_page).sign_in_steps().form::<DismissSuggestion>(PAGE, &[]).require_enrolment()
+    Routes::new()
+        .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
+        .form::<DismissSuggestion>(PAGE, &[])
+        .require_enrolment()
 }
 
 /// The view model of the page.

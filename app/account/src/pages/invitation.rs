@@ -20,8 +20,7 @@ const MAX_APPLICATIONS: usize = 8;
 pub fn routes(accounts: Accounts, sign_in: SignIn) -> Routes {
     Routes::new()
         .page(PAGE, load_page)
-        .form::<AcceptInvitation>(PAGE, &[])
-        .without_expiry()
+        .form_without_expiry::<AcceptInvitation>(PAGE, &[])
         .provide(accounts)
         .provide(sign_in)
 }

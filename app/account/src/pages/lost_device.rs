@@ -19,7 +19,7 @@ use crate::service::Accounts;
 const PAGE: Page = Page::LOST_DEVICE;
 
 pub fn routes() -> GuardedRoutes {
-    Routes::new().account_page(PAGE, load_page).sign_in_steps().require_enrolment()
+    Routes::new().sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page).require_enrolment()
 }
 
 /// The view model of the page.

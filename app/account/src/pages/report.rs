@@ -20,9 +20,8 @@ const RESULT_SESSION_KEY: &str = "/not-me/report";
 pub fn routes(reports: Reports, notes: Notes) -> Routes {
     Routes::new()
         .page_with(SessionPolicy::StartOrTransient, PAGE, load_page)
-        .form::<RestoreAddress>(PAGE, &[])
-        .without_expiry()
-        .merge(Routes::new().form::<Report>(PAGE, &[]).without_session_limit())
+        .form_without_expiry::<RestoreAddress>(PAGE, &[])
+        .form_without_session_limit::<Report>(PAGE, &[])
         .provide(reports)
         .provide(notes)
 }

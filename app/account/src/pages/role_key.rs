@@ -12,8 +12,7 @@ const PAGE: Page = Page::ROLE_KEY;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .account_page(PAGE, load_page)
-        .sign_in_steps()
+        .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
         .form::<VerifyKey>(PAGE, &[field!(VerifyKey.id)])
         .form::<ConfirmKey>(PAGE, &[field!(ConfirmKey.id)])
 }

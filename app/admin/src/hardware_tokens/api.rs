@@ -13,7 +13,7 @@ use crate::api::{Cursor, INVENTORY_TAG};
 use crate::problems::{FileImport, TokenRoute};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
-    routes!(list_tokens).merge(routes!(import_tokens).with_large_bodies()).merge(routes!(unassign_token))
+    routes!(list_tokens).merge_with_large_bodies(routes!(import_tokens)).merge(routes!(unassign_token))
 }
 
 /// A page of hardware tokens.

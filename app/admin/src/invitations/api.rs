@@ -16,7 +16,7 @@ use crate::problems::{FileImport, TokenRoute};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
     routes!(list_invitations, invite)
-        .merge(routes!(import_invitations).with_large_bodies())
+        .merge_with_large_bodies(routes!(import_invitations))
         .merge(routes!(revoke_invitation))
 }
 

@@ -29,11 +29,8 @@ impl Demo {
 
     /// Adds the demo pages to `features`, and makes their code forms show the matching email or code.
     pub fn attach(&self, features: Routes, admin: &Administration) -> Routes {
-        features
-            .before_pages(load_panels)
-            .merge(outbox::routes().provide(Authorizer::new(admin)))
-            .merge(authenticator::routes())
-            .merge(install::routes())
+        let outbox = outbox::routes().provide(Authorizer::new(admin));
+        Routes::from_iter([features.before_pages(load_panels), outbox, authenticator::routes(), install::routes()])
             .provide(self.outbox.clone())
             .provide(self.authenticator.clone())
     }

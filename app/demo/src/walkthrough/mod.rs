@@ -28,7 +28,8 @@ pub fn routes(users: Users, availability: Availability, is_home: bool, store: St
     }
 
     let results = results::routes().provide(EmailCodes::new(users)).provide(store);
-    front.merge_guarded(overview::routes().merge(results).restrict(availability, Page::WALKTHROUGH))
+    let walkthrough = overview::routes().merge(results).restrict(availability, Page::WALKTHROUGH);
+    Routes::new().merge(front).merge_guarded(walkthrough)
 }
 
 #[cfg(debug_assertions)]

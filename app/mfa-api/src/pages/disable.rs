@@ -28,8 +28,9 @@ const SELECTED_CLIENT: &str = "/clients/disable/which";
 const FORM_SCOPE: &str = "clients/disable";
 
 pub fn routes() -> Routes {
-    code_forms(FORM_SCOPE, PAGE, CodeForm::DisableApiKey)
+    Routes::new()
         .page(PAGE, load_page)
+        .merge(code_forms(FORM_SCOPE, PAGE, CodeForm::DisableApiKey))
         .form::<Disable>(PAGE, &[field!(Disable.client)])
         .with_summary(summarize_disable)
         .form::<SendCode>(PAGE, &[field!(SendCode.client)])

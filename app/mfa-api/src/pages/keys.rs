@@ -24,8 +24,9 @@ const PAGE: Page = Page::CLIENTS;
 const FORM_SCOPE: &str = "clients";
 
 pub fn routes() -> GuardedRoutes {
-    email::forms(FORM_SCOPE, PAGE, CodeForm::ApiKeys)
+    Routes::new()
         .page(PAGE, load_page)
+        .merge(email::forms(FORM_SCOPE, PAGE, CodeForm::ApiKeys))
         .form::<RequestKey>(PAGE, &[])
         .require_enrolment()
 }

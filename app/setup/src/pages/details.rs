@@ -16,7 +16,7 @@ const ADDRESS: &str = field!(SaveDetails.address);
 const USER_NAME: &str = field!(SaveDetails.username);
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, load_page).form::<SaveDetails>(PAGE, &[NAME, ADDRESS, USER_NAME])
+    Routes::new().page(PAGE, load_page).form_without_expiry::<SaveDetails>(PAGE, &[NAME, ADDRESS, USER_NAME])
 }
 
 async fn load_page() -> UiResult {

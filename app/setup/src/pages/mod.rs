@@ -17,7 +17,7 @@ use super::service::{Setup, USER_NAME_SETTING};
 
 /// Returns the pages and forms. They start a session if theirs has ended, because the link alone authorises them.
 pub fn routes(setup: Setup, process: Arc<dyn Process>) -> Routes {
-    details::routes().merge(passkey::routes(setup.clone())).without_expiry().provide(setup).provide(process)
+    details::routes().merge(passkey::routes(setup.clone())).provide(setup).provide(process)
 }
 
 struct SetupWording;

@@ -106,14 +106,13 @@ impl<S: Clone + Send + Sync + 'static> ApiRouter<S> {
         self.map(|router| router.route(path, handler))
     }
 
-    /// Lets the routes that were added so far transfer a file or a whole vault, within the server's memory quotas.
-    pub fn with_large_bodies(mut self) -> Self {
-        self.large_body_paths.clone_from(&self.paths);
-        self
+    /// Adds routes that may transfer a file or a whole vault, within the server's memory quotas.
+    pub fn merge_with_large_bodies(self, other: Self) -> Self {
+        self.merge(Self { large_body_paths: other.paths.clone(), ..other })
     }
 
-    /// Returns the path templates of the routes [with large bodies](Self::with_large_bodies). The server needs them,
-    /// because it reads a body before any route runs.
+    /// Returns the path templates of the routes [with large bodies](Self::merge_with_large_bodies). The server needs
+    /// them, because it reads a body before any route runs.
     pub fn large_body_paths(&self) -> &[String] {
         &self.large_body_paths
     }
@@ -168,9 +167,9 @@ mod tests {
     #[test]
     fn only_marked_routes_take_large_bodies_after_merging_and_nesting() {
         let route = |path: &str| ApiRouter::<()>::new().route(path, MethodRouter::new());
-        let marked = route("/import").merge(route("/files/{id}")).with_large_bodies();
+        let marked = route("/import").merge(route("/files/{id}"));
 
-        let routes = route("/before").merge(marked).merge(route("/after")).with_prefix("/api");
+        let routes = route("/before").merge_with_large_bodies(marked).merge(route("/after")).with_prefix("/api");
 
         assert_eq!(routes.large_body_paths(), ["/api/import", "/api/files/{id}"]);
     }

@@ -53,7 +53,7 @@ pub(super) struct Endpoint<H> {
     pub after_sign_in: Option<Page>,
     /// Whether an account that still has to enrol a required factor is sent to do that.
     pub requires_enrolment: bool,
-    /// Each function provides one value as Leptos context.
+    /// Each function provides one value as Leptos context, and replaces an earlier one of its type.
     pub providers: Vec<Arc<dyn Fn() + Send + Sync>>,
     pub before: Vec<Hook>,
     pub handler: H,
@@ -68,6 +68,12 @@ pub(super) struct PageHandler {
     pub is_sign_in_step: bool,
 }
 
+impl PageHandler {
+    pub fn new<F: Future<Output = UiResult> + Send + 'static>(load: fn() -> F) -> Self {
+        Self { load: Box::new(move || load().boxed()), is_compressed: false, is_sign_in_step: false }
+    }
+}
+
 pub(super) struct FormHandler {
     /// The type of the server function.
     pub function: TypeId,
@@ -78,7 +84,6 @@ pub(super) struct FormHandler {
     pub echoed: Vec<&'static str>,
     /// If set, the body may be large, and `multipart/form-data`.
     pub file: Option<FileKind>,
-    pub accepts_expired_token: bool,
     pub summarize: Option<Summarizer>,
 }
 
@@ -86,6 +91,18 @@ pub(super) struct FormHandler {
 type Summarizer = Box<dyn Fn(&[u8]) -> Option<BoxFuture<'static, UiResult<ActionSummary>>> + Send + Sync>;
 
 impl<H> Endpoint<H> {
+    pub fn new(path: String, policy: SessionPolicy, handler: H) -> Self {
+        Self {
+            path,
+            policy,
+            after_sign_in: None,
+            requires_enrolment: false,
+            providers: Vec::new(),
+            before: Vec::new(),
+            handler,
+        }
+    }
+
     pub fn restrict(&mut self, policy: SessionPolicy, after_sign_in: Page) {
         self.policy = policy;
         self.after_sign_in = Some(after_sign_in);
@@ -248,8 +265,7 @@ impl Endpoint<FormHandler> {
             Ok(response)
         };
 
-        let response =
-            submit_once(&site, &parts, &body, self.policy, self.handler.accepts_expired_token, run.boxed()).await;
+        let response = submit_once(&site, &parts, &body, self.policy, run.boxed()).await;
         response.unwrap_or_else(|error| error_reply(&error, &site, path::target(&parts.uri)).into_response())
     }
 

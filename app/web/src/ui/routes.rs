@@ -31,14 +31,21 @@ pub trait ServerForm:
 
 impl<F: ServerFn<Protocol = HtmlForm, Output = Reply, Error = UiError> + DeserializeOwned + 'static> ServerForm for F {}
 
-/// Pages, forms and API routes.
+/// A group of pages, forms and API routes.
+///
+/// What concerns a single route is stated where that route is added. What concerns the group, such as a service that
+/// it [provides](Self::provide), applies to all its pages and forms, whether they are added before or after.
 #[derive(Default)]
 #[must_use]
 pub struct Routes {
     pages: Vec<Endpoint<PageHandler>>,
     forms: Vec<Endpoint<FormHandler>>,
     router: ApiRouter<Site>,
+    layers: Vec<Layer>,
 }
+
+/// Changes the pages and forms of a group, once no more can be added to it.
+type Layer = Box<dyn FnOnce(&mut Routes) + Send>;
 
 /// Pages and forms behind a guard. API routes and plain routes check access in their handlers.
 ///
@@ -86,21 +93,32 @@ impl Routes {
     }
 
     /// Adds a page with any session policy.
-    pub fn page_with<F>(mut self, policy: SessionPolicy, path: impl Display, load: fn() -> F) -> Self
+    pub fn page_with<F>(self, policy: SessionPolicy, path: impl Display, load: fn() -> F) -> Self
     where
         F: Future<Output = UiResult> + Send + 'static,
     {
-        let handler =
-            PageHandler { load: Box::new(move || load().boxed()), is_compressed: false, is_sign_in_step: false };
-        self.pages.push(Endpoint {
-            path: path.to_string(),
-            policy,
-            after_sign_in: None,
-            requires_enrolment: false,
-            providers: Vec::new(),
-            before: Vec::new(),
-            handler,
-        });
+        self.add_page(policy, path.to_string(), PageHandler::new(load))
+    }
+
+    /// Like [`page`](Self::page), for a page that is compressed. It must contain no secret, not even a submission
+    /// token: pages reflect part of their URL, so the compressed length would reveal it (BREACH).
+    pub fn compressed_page<F: Future<Output = UiResult> + Send + 'static>(self, page: Page, load: fn() -> F) -> Self {
+        let handler = PageHandler { is_compressed: true, ..PageHandler::new(load) };
+        self.add_page(SessionPolicy::Start, page.to_string(), handler)
+    }
+
+    /// Adds a page that is a step of a sign-in, step-up or enrolment. On the way to an application it
+    /// [keeps its opener](super::KeepOpener). Other pages never do, because anybody can get such a return address.
+    pub fn sign_in_step<F>(self, policy: SessionPolicy, path: impl Display, load: fn() -> F) -> Self
+    where
+        F: Future<Output = UiResult> + Send + 'static,
+    {
+        let handler = PageHandler { is_sign_in_step: true, ..PageHandler::new(load) };
+        self.add_page(policy, path.to_string(), handler)
+    }
+
+    fn add_page(mut self, policy: SessionPolicy, path: String, handler: PageHandler) -> Self {
+        self.pages.push(Endpoint::new(path, policy, handler));
         self
     }
 
@@ -110,9 +128,27 @@ impl Routes {
         self.add_form::<F>(SessionPolicy::Required, F::PATH.to_owned(), Some(page), echoed)
     }
 
+    /// Like [`form`](Self::form), for a form that works however long its page was open: it starts a session if its own
+    /// has ended, and accepts an expired submission token. It must need nothing from the session and be harmless if
+    /// repeated.
+    pub fn form_without_expiry<F: ServerForm>(self, page: Page, echoed: &[&'static str]) -> Self {
+        self.add_form::<F>(SessionPolicy::Start, F::PATH.to_owned(), Some(page), echoed)
+    }
+
+    /// Like [`form_without_expiry`](Self::form_without_expiry), and the form also works if the network may start no
+    /// more sessions, because no neighbour may stop a revocation or a passkey.
+    pub fn form_without_session_limit<F: ServerForm>(self, page: Page, echoed: &[&'static str]) -> Self {
+        self.add_form::<F>(SessionPolicy::StartOrTransient, F::PATH.to_owned(), Some(page), echoed)
+    }
+
     /// Like [`form`](Self::form), for a form that several pages share: `scope` replaces the parameter in its path.
     pub fn form_at<F: ServerForm>(self, scope: impl Display, page: Page, echoed: &[&'static str]) -> Self {
         self.add_form::<F>(SessionPolicy::Required, action::<F>(scope), Some(page), echoed)
+    }
+
+    /// Like [`form_at`](Self::form_at), with any session policy and no echoed fields.
+    pub fn form_at_with<F: ServerForm>(self, policy: SessionPolicy, scope: impl Display, page: Page) -> Self {
+        self.add_form::<F>(policy, action::<F>(scope), Some(page), &[])
     }
 
     /// Like [`form`](Self::form), for a form with a text file: its body may be large. Render it with `multipart=true`.
@@ -173,18 +209,9 @@ impl Routes {
             page,
             echoed: echoed.to_vec(),
             file: None,
-            accepts_expired_token: false,
             summarize: None,
         };
-        self.forms.push(Endpoint {
-            path,
-            policy,
-            after_sign_in: None,
-            requires_enrolment: false,
-            providers: Vec::new(),
-            before: Vec::new(),
-            handler,
-        });
+        self.forms.push(Endpoint::new(path, policy, handler));
         self
     }
 
@@ -199,7 +226,10 @@ impl Routes {
         Self { router: self.router.route(path, handler), ..self }
     }
 
-    pub fn merge(mut self, other: Self) -> Self {
+    /// Adds another group to this one. What `other` provides stays with its own routes. To put groups side by side,
+    /// collect them with [`from_iter`](Self::from_iter).
+    pub fn merge(mut self, mut other: Self) -> Self {
+        other.apply_layers();
         self.pages.extend(other.pages);
         self.forms.extend(other.forms);
         self.api(other.router)
@@ -210,14 +240,17 @@ impl Routes {
         self.merge(other.0)
     }
 
-    /// Provides a value as Leptos context to the pages and forms that were added so far.
-    pub fn provide<T: Clone + Send + Sync + 'static>(mut self, value: T) -> Self {
+    /// Provides a value as Leptos context to all pages and forms of this group. A merged group's own value of the same
+    /// type takes precedence.
+    pub fn provide<T: Clone + Send + Sync + 'static>(self, value: T) -> Self {
         let provider: Arc<dyn Fn() + Send + Sync> = Arc::new(move || provide_context(value.clone()));
-        let page_providers = self.pages.iter_mut().map(|page| &mut page.providers);
-        for providers in page_providers.chain(self.forms.iter_mut().map(|form| &mut form.providers)) {
-            providers.push(Arc::clone(&provider));
-        }
-        self
+        self.layer(move |routes| {
+            let pages = routes.pages.iter_mut().map(|page| &mut page.providers);
+            let forms = routes.forms.iter_mut().map(|form| &mut form.providers);
+            for providers in pages.chain(forms) {
+                providers.insert(0, Arc::clone(&provider));
+            }
+        })
     }
 
     /// Unless a feature is available to everyone, makes all pages and forms need an account. Others are sent to sign in,
@@ -246,68 +279,43 @@ impl Routes {
         GuardedRoutes(self)
     }
 
-    /// Makes the forms that were added so far work however long their page was open: they start a session if theirs has
-    /// ended, and accept an expired submission token. They must need nothing from the session and be harmless if
-    /// repeated.
-    pub fn without_expiry(mut self) -> Self {
-        for form in &mut self.forms {
-            form.policy = SessionPolicy::Start;
-            form.handler.accepts_expired_token = true;
-        }
-        self
+    /// Runs `hook` before the loader of each page of this group, to provide context that has to be loaded.
+    pub fn before_pages<F: Future<Output = UiResult<()>> + Send + 'static>(self, hook: fn() -> F) -> Self {
+        self.layer(move |routes| {
+            for page in &mut routes.pages {
+                page.before.push(Arc::new(move || hook().map(|result| result.map(|()| None)).boxed()));
+            }
+        })
     }
 
-    /// Like [`without_expiry`](Self::without_expiry), and the forms also work if the network may start no more
-    /// sessions, because no neighbour may stop a revocation or a passkey.
-    pub fn without_session_limit(self) -> Self {
-        let mut routes = self.without_expiry();
-        for form in &mut routes.forms {
-            form.policy = SessionPolicy::StartOrTransient;
-        }
-        routes
-    }
-
-    /// Runs `hook` before the loader of each page that was added so far, to provide context that has to be loaded.
-    pub fn before_pages<F: Future<Output = UiResult<()>> + Send + 'static>(mut self, hook: fn() -> F) -> Self {
-        for page in &mut self.pages {
-            page.before.push(Arc::new(move || hook().map(|result| result.map(|()| None)).boxed()));
-        }
-        self
-    }
-
-    /// Lets `hook` reply in place of the loaders and forms of `pages`, which must have been added.
-    pub fn intercept<F>(mut self, pages: &[Page], hook: fn() -> F) -> Self
+    /// Lets `hook` reply in place of this group's loaders and forms of `pages`.
+    pub fn intercept<F>(self, pages: &'static [Page], hook: fn() -> F) -> Self
     where
         F: Future<Output = UiResult<Option<Reply>>> + Send + 'static,
     {
-        let loaders = self.pages.iter_mut().filter(|it| pages.iter().any(|page| page.path() == it.path));
-        let forms = self.forms.iter_mut().filter(|it| it.handler.page.is_some_and(|page| pages.contains(&page)));
-        for hooks in loaders.map(|it| &mut it.before).chain(forms.map(|it| &mut it.before)) {
-            hooks.push(Arc::new(move || hook().boxed()));
-        }
+        self.layer(move |routes| {
+            let loaders = routes.pages.iter_mut().filter(|it| pages.iter().any(|page| page.path() == it.path));
+            let forms = routes.forms.iter_mut().filter(|it| it.handler.page.is_some_and(|page| pages.contains(&page)));
+            for hooks in loaders.map(|it| &mut it.before).chain(forms.map(|it| &mut it.before)) {
+                hooks.push(Arc::new(move || hook().boxed()));
+            }
+        })
+    }
+
+    fn layer(mut self, layer: impl FnOnce(&mut Self) + Send + 'static) -> Self {
+        self.layers.push(Box::new(layer));
         self
     }
 
-    /// Compresses the pages that were added so far. They must contain no secret, not even a submission token: pages
-    /// reflect part of their URL, so the compressed length would reveal it (BREACH).
-    pub fn compressed(mut self) -> Self {
-        for page in &mut self.pages {
-            page.handler.is_compressed = true;
+    fn apply_layers(&mut self) {
+        for layer in std::mem::take(&mut self.layers) {
+            layer(self);
         }
-        self
-    }
-
-    /// Marks the pages that were added so far as steps of a sign-in, step-up or enrolment. On the way to an application
-    /// they [keep their opener](super::KeepOpener). Other pages never do, because anybody can get such a
-    /// return address.
-    pub fn sign_in_steps(mut self) -> Self {
-        for page in &mut self.pages {
-            page.handler.is_sign_in_step = true;
-        }
-        self
     }
 
     pub fn into_router(mut self) -> ApiRouter<Site> {
+        self.apply_layers();
+
         let page_paths: BTreeSet<String> = self.pages.iter().map(|page| page.path.clone()).collect();
         for page in std::mem::take(&mut self.pages) {
             self = self.route(&page.path.clone(), page.into_route());
@@ -316,7 +324,8 @@ impl Routes {
             let has_page = page_paths.contains(&form.path);
             let path = form.path.clone();
             self = if form.handler.file.is_some() {
-                self.api(ApiRouter::new().route(&path, form.into_route(has_page)).with_large_bodies())
+                let upload = ApiRouter::new().route(&path, form.into_route(has_page));
+                self.api(ApiRouter::new().merge_with_large_bodies(upload))
             } else {
                 self.route(&path, form.into_route(has_page))
             };
@@ -328,5 +337,46 @@ impl Routes {
 impl FromIterator<Self> for Routes {
     fn from_iter<I: IntoIterator<Item = Self>>(routes: I) -> Self {
         routes.into_iter().fold(Self::new(), Self::merge)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use leptos::prelude::{Owner, use_context};
+
+    use super::{Page, Reply, Routes};
+
+    fn page(path: &str) -> Routes {
+        Routes::new().public_page(path, || async { Ok(Reply::redirect(Page::SIGN_IN)) })
+    }
+
+    /// Returns the number that each page finds in its context.
+    fn provided(mut routes: Routes) -> Vec<Option<u8>> {
+        routes.apply_layers();
+
+        let numbers = routes.pages.iter().map(|page| {
+            Owner::default().with(|| {
+                for provide in &page.providers {
+                    provide();
+                }
+                use_context::<u8>()
+            })
+        });
+        numbers.collect()
+    }
+
+    #[test]
+    fn value_is_provided_to_routes_before_and_after_it() {
+        let routes = page("/before").provide(1_u8).merge(page("/after"));
+
+        assert_eq!(provided(routes), [Some(1), Some(1)]);
+    }
+
+    #[test]
+    fn value_of_a_merged_group_stays_with_it_and_takes_precedence() {
+        let group = || Routes::from_iter([page("/inner").provide(1_u8), page("/other")]);
+
+        assert_eq!(provided(group()), [Some(1), None]);
+        assert_eq!(provided(group().provide(2_u8)), [Some(1), Some(2)]);
     }
 }

@@ -34,7 +34,6 @@ pub(super) async fn submit_once(
     request: &Parts,
     body: &[u8],
     policy: SessionPolicy,
-    accepts_expired_token: bool,
     run: BoxFuture<'_, Result<Response>>,
 ) -> Result<Response> {
     let session = LazySession::extract(request)?;
@@ -47,7 +46,8 @@ pub(super) async fn submit_once(
     let network = request.extensions.get().copied().map(Submitter::Network);
     let submitter = match SubmissionToken::from_form(body) {
         None => None,
-        Some(token) if !accepts_expired_token && token.is_too_old(site.now()) => {
+        // A form that starts its own session works however long its page was open.
+        Some(token) if !policy.starts_session() && token.is_too_old(site.now()) => {
             return Ok(conflict(ErrorPage::PageTooOld));
         }
         Some(_) if policy.starts_session() => CurrentSession::extract(request).await?.submitter().await?.or(network),

@@ -24,9 +24,8 @@ pub enum Loss {
 pub fn routes() -> Routes {
     Routes::new()
         .page(paths::SAMPLE_EMPLOYEE, load_confirmation)
-        .form::<SignInAsEmployee>(COMPANY_PAGE, &[])
-        .form::<OpenConsole>(COMPANY_PAGE, &[])
-        .without_expiry()
+        .form_without_expiry::<SignInAsEmployee>(COMPANY_PAGE, &[])
+        .form_without_expiry::<OpenConsole>(COMPANY_PAGE, &[])
 }
 
 /// Makes the session the demo's administrator. It keeps its walkthrough or its account.

@@ -8,7 +8,7 @@ use crate::sample_company::company::EMPLOYEE;
 const STEPS: [Page; 4] = [Page::EMAIL_CODE, Page::TOTP, Page::HOTP, Page::SECURITY_KEYS];
 
 pub fn routes() -> Routes {
-    Routes::new().form::<Leave>(Page::OVERVIEW, &[]).without_expiry()
+    Routes::new().form_without_expiry::<Leave>(Page::OVERVIEW, &[])
 }
 
 /// Makes the walkthrough's steps among `features` ask the employee to sign out first.

@@ -10,8 +10,7 @@ use crate::sample_company::SampleCompany;
 pub fn routes() -> Routes {
     Routes::new()
         .page(Page::SAMPLE_RESET, || async { Ok(Reply::page(t!("sample-company-reset"), &[], view())) })
-        .form::<ResetCompany>(PAGE, &[])
-        .without_expiry()
+        .form_without_expiry::<ResetCompany>(PAGE, &[])
 }
 
 #[server(prefix = "/forms", endpoint = "sample-company/reset", protocol = HtmlForm)]

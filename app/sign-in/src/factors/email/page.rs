@@ -21,7 +21,7 @@ const SCRIPTS: &[&str] = &["countdown.js", "submit-code.js"];
 const SCOPE: &str = "email-code";
 
 pub(super) fn routes() -> Routes {
-    forms(SCOPE, PAGE, CodeForm::ConfirmAddress).page(PAGE, load_page)
+    Routes::new().page(PAGE, load_page).merge(forms(SCOPE, PAGE, CodeForm::ConfirmAddress))
 }
 
 async fn load_page() -> UiResult {

@@ -69,6 +69,6 @@ impl FactorModule for HotpModule {
     fn routes(&self, users: &Users) -> Routes {
         let api = api::routes().with_state(HotpService::new(users.clone()));
         let walkthrough = oath::page::routes::<Setting>(page::forms(), users);
-        walkthrough.merge(oath::add::routes::<Setting>(users)).merge(resync::routes(users)).api(api)
+        Routes::from_iter([walkthrough, oath::add::routes::<Setting>(users), resync::routes(users)]).api(api)
     }
 }

@@ -15,8 +15,7 @@ const PAGE: Page = Page::RESYNC_TOKEN;
 
 pub(super) fn routes(users: &Users) -> Routes {
     Routes::new()
-        .account_page(PAGE, load_page)
-        .sign_in_steps()
+        .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
         .form::<ResyncToken>(PAGE, &[])
         .provide(FormScope { kind: KIND, page: Page::SECURITY, users: users.clone() })
         .provide(HotpService::new(users.clone()))

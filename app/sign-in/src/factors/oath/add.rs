@@ -16,8 +16,7 @@ use crate::factors::code_hint::code_hint;
 
 pub fn routes<S: OathPage>(users: &Users) -> Routes {
     Routes::new()
-        .account_page(S::ADD_PAGE, load_page::<S>)
-        .sign_in_steps()
+        .sign_in_step(SessionPolicy::StartWithoutCookie, S::ADD_PAGE, load_page::<S>)
         .form_at::<Check>(scope(&S::KIND), S::ADD_PAGE, &[])
         .form_at::<BeginAdding>(scope(&S::KIND), S::ADD_PAGE, &[])
         .with_summary(async |_: BeginAdding| Ok(ActionSummary::add_factor(t!("oath-show"))))

@@ -51,17 +51,16 @@ pub struct FormScope {
 
 /// Adds the page route and the shared form routes to the factor-specific `forms`.
 pub fn routes<S: OathPage>(forms: Routes, users: &Users) -> Routes {
-    forms
-        .page_with(SessionPolicy::StartWithoutCookie, S::PAGE, load_page::<S>)
-        .sign_in_steps()
+    let page = forms
+        .sign_in_step(SessionPolicy::StartWithoutCookie, S::PAGE, load_page::<S>)
         .form_at::<Check>(S::KIND, S::PAGE, &[])
         .form_at::<StartOver>(S::KIND, S::PAGE, &[])
         .form_at::<Rename>(S::KIND, S::PAGE, &[field!(Rename.name)])
         .with_summary(summarize_rename)
         .form_at::<Remove>(S::KIND, S::PAGE, &[])
         .provide(FormScope { kind: S::KIND, page: S::PAGE, users: users.clone() })
-        .provide(OathService::<S>::new(users.clone()))
-        .merge(attacks::routes(S::KIND, S::PAGE, users.backend().settings.is_demo))
+        .provide(OathService::<S>::new(users.clone()));
+    Routes::from_iter([page, attacks::routes(S::KIND, S::PAGE, users.backend().settings.is_demo)])
 }
 
 /// View state shared by the TOTP and HOTP pages.

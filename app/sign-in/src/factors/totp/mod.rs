@@ -72,6 +72,6 @@ impl FactorModule for TotpModule {
     fn routes(&self, users: &Users) -> Routes {
         let api = api::routes().with_state(TotpService::new(users.clone()));
         let walkthrough = oath::page::routes::<Setting>(page::forms(), users).provide(page::Skew(self.0.skew));
-        walkthrough.merge(oath::add::routes::<Setting>(users)).api(api)
+        Routes::from_iter([walkthrough, oath::add::routes::<Setting>(users)]).api(api)
     }
 }

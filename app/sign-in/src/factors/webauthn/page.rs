@@ -23,8 +23,7 @@ const SCRIPTS: &[&str] = &["countdown.js", "security-key.js", PASSKEYS_SCRIPT];
 
 pub(super) fn routes(users: &Users) -> Routes {
     let routes = Routes::new()
-        .page_with(SessionPolicy::StartWithoutCookie, PAGE, load_page)
-        .sign_in_steps()
+        .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
         .form::<Register>(PAGE, &[field!(Register.name)])
         .with_summary(async |_: Register| Ok(ActionSummary::add_factor(t!("webauthn-label-set-up"))))
         .form::<Authenticate>(PAGE, &[])
