@@ -93,12 +93,12 @@ fn is_fresh(user: &User, context: &SessionContext, id: FactorId, now: Timestamp)
 
 /// Checks that the email address and all selected factors were verified in the last 10 minutes. Returns the address.
 fn check_fresh(context: &SessionContext, user: &User, selected: &[FactorId], now: Timestamp) -> Result<EmailAddress> {
-    let address = address_of(user)?.ok_or(Refusal::NotRecentlyVerified)?;
+    let address = address_of(user)?.ok_or(Refusal::NotConfirmed)?;
     let email = user.find_by_kind(&email_code::KIND).map(|record| record.id);
     let is_enrolled = |id: &FactorId| user.factor(*id).is_some_and(is_claimable);
     let is_verified = |id: &FactorId| is_enrolled(id) && is_fresh(user, context, *id, now);
     let all_fresh = email.iter().chain(selected).all(is_verified);
-    if all_fresh { Ok(address) } else { Err(Refusal::NotRecentlyVerified.into()) }
+    if all_fresh { Ok(address) } else { Err(Refusal::NotConfirmed.into()) }
 }
 
 /// Converts an anonymous user's record into a signed-in account, dropping unselected factors.

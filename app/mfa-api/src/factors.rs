@@ -148,7 +148,7 @@ impl Caller {
     ///
     /// # Errors
     ///
-    /// `TooManyKeys` or `TooManyChallenges` for this user.
+    /// `TooManyCredentials` or `TooManyChallenges` for this user.
     pub async fn begin_registration(
         &self,
         params: &CeremonyParams,
@@ -171,7 +171,7 @@ impl Caller {
             _ => existing?,
         };
         if keys.len() >= limits::MAX_KEYS {
-            return Err(Refusal::TooManyKeys.into());
+            return Err(Refusal::TooManyCredentials.into());
         }
 
         let CeremonyParams { rp, name, display_name, resident_key, user_verification } = params.clone();
@@ -194,7 +194,7 @@ impl Caller {
     ///
     /// # Errors
     ///
-    /// `BadRegistration`, `TooManyKeys`, or `AlreadyEnrolled` if any user of the client has the key.
+    /// `BadRegistration`, `TooManyCredentials`, or `AlreadyEnrolled` if any user of the client has the key.
     pub async fn finish_registration(
         &self,
         rp: &RelyingParty,
@@ -424,7 +424,7 @@ impl Caller {
                 return Err(Refusal::AlreadyEnrolled.into());
             }
             if keys.len() >= limits::MAX_KEYS {
-                return Err(Refusal::TooManyKeys.into());
+                return Err(Refusal::TooManyCredentials.into());
             }
             user_record.factors.push(factor.clone());
             Ok(keys.is_empty())

@@ -153,7 +153,7 @@ fn second_steps(samples: &mut Samples) {
         ("token-throttled", &token, throttled()),
         ("recovery", &recovery, None),
         ("recovery-missing", &recovery, Some(Refusal::Missing)),
-        ("recovery-malformed", &recovery, Some(Refusal::NotARecoveryCode)),
+        ("recovery-malformed", &recovery, Some(Refusal::NotACode)),
         ("recovery-wrong", &recovery, WRONG_CODE),
         ("recovery-used", &recovery, used(None)),
         ("recovery-throttled", &recovery, throttled()),

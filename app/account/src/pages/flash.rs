@@ -2,8 +2,9 @@
 
 use postern_core::engine::UseCaseError;
 use postern_core::model::{FactorId, Refusal, Timestamp};
-use postern_identity::i18n::Message;
+use postern_identity::i18n::{Message, time};
 use postern_web::ui::ReturnAddress;
+use postern_web::ui::path::NEW_RECOVERY_CODES;
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
@@ -76,7 +77,12 @@ pub(super) fn starting_page() -> Page {
 /// Converts a flash message into the banner shown on an account page.
 pub(super) fn flash_note(flash: &FlashMessage, codes_left: usize, now: Timestamp) -> Option<NoteView> {
     if let Some(refusal) = flash.refusal() {
-        return Some(describe(refusal, now, &DefaultWording));
+        return Some(match refusal {
+            Refusal::TooManyChanges { until } if flash.is_from(NEW_RECOVERY_CODES) => {
+                NoteView::wait(message!("account-too-many-renewals", duration = time::duration(now.secs_until(*until))))
+            }
+            _ => describe(refusal, now, &DefaultWording),
+        });
     }
     Some(NoteView::done(match flash.outcome() {
         Some(Outcome::AccountCreated) => message!("account-account-created"),

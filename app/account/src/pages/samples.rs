@@ -11,6 +11,7 @@ use postern_sign_in::factors::built_in;
 use postern_sign_in::factors::email::EmailCode;
 use postern_sign_in::factors::webauthn::PasskeyDetails;
 use postern_sso::oidc::Device;
+use postern_web::ui::path::NEW_RECOVERY_CODES;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
@@ -213,6 +214,8 @@ fn security(samples: &mut Samples) {
     with_role.methods[0].is_confirmed_for_role = Some(true);
     with_role.methods[1].is_confirmed_for_role = Some(false);
     let added = FlashMessage::from(Outcome::FactorAdded).with("name", "iCloud Keychain");
+    let mut too_many_renewals = FlashMessage::from(Refusal::TooManyChanges { until: ago(-1800) });
+    too_many_renewals.form = Some(NEW_RECOVERY_CODES.to_owned());
 
     for (name, security) in [
         ("usual", usual()),
@@ -230,7 +233,7 @@ fn security(samples: &mut Samples) {
         ("removed", after(AccountOutcome::FactorRemoved("The old phone".to_owned()))),
         ("last-needed", usual_account(Refusal::SecondFactorNeeded)),
         ("codes-renewed", usual_account(Outcome::CodesRenewed)),
-        ("too-many-renewals", usual_account(Refusal::TooManyRenewals { until: ago(-1800) })),
+        ("too-many-renewals", usual_account(too_many_renewals)),
     ] {
         samples.add(format!("security-{name}"), Page::SECURITY, || view! { <SecurityPage security now=at() /> });
     }
@@ -372,7 +375,7 @@ fn save_session(samples: &mut Samples) {
         ("none-made-alone", &all[..], Some(Refusal::SignUpClosed), None),
         ("address-stale", &[factor(0, email_code::KIND, ADDRESS, Some(2000))][..], None, None),
         ("no-address", &all[1..], None, None),
-        ("factor-stale", &all[..], Some(Refusal::NotRecentlyVerified), None),
+        ("factor-stale", &all[..], Some(Refusal::NotConfirmed), None),
     ] {
         let factors = factors.to_vec();
         let flash = refusal.map(FlashMessage::from).unwrap_or_default();

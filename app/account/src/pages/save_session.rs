@@ -35,7 +35,7 @@ async fn load_page() -> UiResult {
 async fn create_account(#[server(default)] keep: Vec<String>) -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let selected: Result<Vec<FactorId>, _> = keep.iter().map(|id| id.parse()).collect();
-    let selected = selected.map_err(|_| Refusal::NotRecentlyVerified)?;
+    let selected = selected.map_err(|_| Refusal::NotConfirmed)?;
     request.session.sign_in(accounts.create_from_session(&request.context, &selected).await?).await?;
     Ok(Reply::done(Outcome::AccountCreated, Page::ACCOUNT))
 }
@@ -55,7 +55,7 @@ pub(super) fn SaveSessionPage(
         let next = next.map(|(label, page)| view! { <ButtonLink label href=page.path() /> });
         view! { <Note note /><div class="actions">{next}{back}</div> }.into_any()
     } else {
-        let is_stale = flash.refusal() == Some(&Refusal::NotRecentlyVerified);
+        let is_stale = flash.refusal() == Some(&Refusal::NotConfirmed);
         view! {
             {is_stale.then(|| view! { <Note note=NoteView::wait(message!("save-account-factor-stale")) /> })}
             <Card>

@@ -4,14 +4,17 @@ use serde::{Deserialize, Serialize};
 
 use super::{AddressError, FactorId, FactorKind, KeyResponseError, Timestamp};
 
-/// The reason a request was rejected.
+/// The reason a request was rejected, in terms that features share.
+///
+/// A reason that only one feature has belongs in that feature's own enum. If only the message differs, the feature
+/// raises a shared reason, and its page chooses the wording.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Refusal {
     /// There is no session, or it has ended.
     NoSession,
     /// A required field is empty.
     Missing,
-    /// The input is not a well-formed one-time code. Not counted as an attempt.
+    /// The input is not a well-formed one-time code or recovery code. Not counted as an attempt.
     NotACode,
     /// The input is not a supported email address.
     NotAnAddress(AddressError),
@@ -70,18 +73,11 @@ pub enum Refusal {
         /// The security key's factor id.
         factor: FactorId,
     },
-    /// The user has the maximum number of security keys.
-    TooManyKeys,
-    /// The account has the maximum number of app passwords.
-    TooManyAppPasswords,
+    /// The user has the maximum number of credentials of this kind.
+    TooManyCredentials,
     /// Too many WebAuthn or U2F challenges were requested.
     TooManyChallenges {
         /// When another challenge can be requested.
-        until: Timestamp,
-    },
-    /// Recovery codes were renewed too often.
-    TooManyRenewals {
-        /// When the recovery codes can be regenerated.
         until: Timestamp,
     },
     /// The account or its session has repeated an action too often.
@@ -135,11 +131,7 @@ pub enum Refusal {
         /// When the address becomes free.
         until: Timestamp,
     },
-    /// A factor being carried over to a new account was not verified recently.
-    NotRecentlyVerified,
-    /// The input is not a well-formed recovery code. Not counted as an attempt.
-    NotARecoveryCode,
-    /// The confirmation text does not match.
+    /// The change needs a confirmation, such as a typed text or a recent verification, which is wrong or has expired.
     NotConfirmed,
     /// The per-network rate limit on new sessions was exceeded.
     TooManySessions {
@@ -188,9 +180,9 @@ impl Refusal {
             }
             Self::BadRegistration(_) | Self::BadAssertion(_) => "key-refused",
             Self::Cloned { .. } => "key-cloned",
-            Self::TooManyKeys => "too-many-keys",
+            Self::TooManyCredentials => "too-many-keys",
             Self::TooManyChallenges { .. } => "too-many-challenges",
-            Self::TooManyRenewals { .. } | Self::TooManyChanges { .. } => "too-many-requests",
+            Self::TooManyChanges { .. } => "too-many-requests",
             Self::StepUp { .. } => "step-up",
             Self::SecondFactorNeeded | Self::LastUsableFactor | Self::EnrolmentWindowClosed => "second-factor-needed",
             Self::ApprovedKeyNeeded => "approved-key-needed",
@@ -209,10 +201,7 @@ impl Refusal {
             | Self::AddressReplaced { .. }
             | Self::AddressReserved
             | Self::AddressNotReserved
-            | Self::NotRecentlyVerified
-            | Self::NotARecoveryCode
-            | Self::NotConfirmed
-            | Self::TooManyAppPasswords => "not-possible",
+            | Self::NotConfirmed => "not-possible",
             Self::TooManySessions { .. } => "too-many-sessions",
         }
     }
@@ -223,7 +212,6 @@ impl Refusal {
             self,
             Self::Missing
                 | Self::NotACode
-                | Self::NotARecoveryCode
                 | Self::NotAnAddress(_)
                 | Self::BadSetting(_)
                 | Self::Wrong { .. }

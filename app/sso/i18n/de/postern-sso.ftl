@@ -55,6 +55,8 @@ app-password-choose-applications = Wählen Sie die Anwendungen aus.
     .text = Das Programm kann 1 bis 10 Anwendungen öffnen.
 app-password-choose-duration = Wählen Sie aus, wie lange es gültig ist.
     .text = Es gibt vier Möglichkeiten.
+app-password-too-many = Sie können kein weiteres App-Passwort erstellen.
+    .text = Sie haben 20. Entfernen Sie eines, das Sie nicht mehr verwenden.
 
 ## Gate
 

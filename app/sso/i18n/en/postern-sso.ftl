@@ -55,6 +55,8 @@ app-password-choose-applications = Choose the applications.
     .text = Select between 1 and 10 that the program can open.
 app-password-choose-duration = Choose how long it is valid.
     .text = Select one of the four durations.
+app-password-too-many = You can’t create another app password.
+    .text = You have 20. Remove one that you no longer use.
 
 ## Gate
 

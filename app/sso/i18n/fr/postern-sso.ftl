@@ -55,6 +55,8 @@ app-password-choose-applications = Choisissez les applications.
     .text = Sélectionnez 1 à 10 applications que le programme pourra ouvrir.
 app-password-choose-duration = Choisissez la durée de validité.
     .text = Sélectionnez l’une des quatre durées.
+app-password-too-many = Vous ne pouvez pas créer d’autre mot de passe d’application.
+    .text = Vous en avez déjà 20. Supprimez-en un que vous n’utilisez plus.
 
 ## Gate
 

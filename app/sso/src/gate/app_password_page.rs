@@ -207,6 +207,10 @@ impl Wording for AppPasswordWording {
             _ => message!("refusal-bad-name"),
         }
     }
+
+    fn too_many_credentials(&self) -> Message {
+        message!("app-password-too-many")
+    }
 }
 
 #[cfg(debug_assertions)]
@@ -223,7 +227,7 @@ pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
         ("bad-name", &hosts, bad("name")),
         ("no-hosts", &hosts, bad("host")),
         ("no-duration", &hosts, bad("lifetime")),
-        ("too-many", &hosts, refused(Refusal::TooManyAppPasswords)),
+        ("too-many", &hosts, refused(Refusal::TooManyCredentials)),
         ("nothing-to-open", &[], None),
     ] {
         let page = || view! { <NewAppPasswordPage hosts=hosts.to_vec() has_protected=flash.is_some() flash now /> };

@@ -110,7 +110,7 @@ impl Gate {
     ///
     /// # Errors
     ///
-    /// `BadSetting` for an invalid name or host list, `TooManyAppPasswords`, or `StepUp`.
+    /// `BadSetting` for an invalid name or host list, `TooManyCredentials`, or `StepUp`.
     pub async fn create_app_password(
         &self,
         context: &SessionContext,
@@ -145,7 +145,7 @@ impl Gate {
                     passwords.retain(|password| password.is_live(time.earliest) || password.is_live(time.latest));
                 }
                 if passwords.len() >= limits::MAX_APP_PASSWORDS {
-                    return Err(Refusal::TooManyAppPasswords.into());
+                    return Err(Refusal::TooManyCredentials.into());
                 }
                 let mut password = AppPassword::new(&value, name.clone(), effects.now);
                 password.levels.clone_from(&levels);

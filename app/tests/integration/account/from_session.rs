@@ -82,10 +82,10 @@ async fn selected_factors_must_be_verified_within_ten_minutes() {
     let (visitor, phone, id) = enrolled_visitor(&app).await;
     // Enrolment advanced the clock 30 seconds past the email verification.
     app.advance_to_just_before(STEP_UP_WINDOW);
-    assert_eq!(create_account(&visitor, &[]).await.refusal(), Refusal::NotRecentlyVerified);
+    assert_eq!(create_account(&visitor, &[]).await.refusal(), Refusal::NotConfirmed);
     visitor.verify_address(ADA).await;
     app.advance(MINUTE);
-    assert_eq!(create_account(&visitor, &[id]).await.refusal(), Refusal::NotRecentlyVerified);
+    assert_eq!(create_account(&visitor, &[id]).await.refusal(), Refusal::NotConfirmed);
     let state = app.portal.users.load_session_state(&visitor.context).await.done();
     let freshness: Vec<_> =
         postern_account::ClaimableFactor::list(&state).into_iter().map(|claimed| claimed.is_fresh).collect();
@@ -100,14 +100,14 @@ async fn unverified_factor_cannot_be_selected() {
     let (visitor, _, _) = enrolled_visitor(&app).await;
     visitor.start_hotp().await;
     let unconfirmed = visitor.factor(&token::KIND).await.expect("a token");
-    assert_eq!(create_account(&visitor, &[unconfirmed]).await.refusal(), Refusal::NotRecentlyVerified);
-    assert_eq!(create_account(&visitor, &[FactorId::from([9; 16])]).await.refusal(), Refusal::NotRecentlyVerified);
+    assert_eq!(create_account(&visitor, &[unconfirmed]).await.refusal(), Refusal::NotConfirmed);
+    assert_eq!(create_account(&visitor, &[FactorId::from([9; 16])]).await.refusal(), Refusal::NotConfirmed);
     // Registering a security key does not count as verifying it.
     let key = visitor.register(&mut postern_testing::Authenticator::new(1)).await;
-    assert_eq!(create_account(&visitor, &[key]).await.refusal(), Refusal::NotRecentlyVerified);
+    assert_eq!(create_account(&visitor, &[key]).await.refusal(), Refusal::NotConfirmed);
     let unverified = app.visitor().await;
     unverified.enrol_totp().await;
-    assert_eq!(create_account(&unverified, &[]).await.refusal(), Refusal::NotRecentlyVerified);
+    assert_eq!(create_account(&unverified, &[]).await.refusal(), Refusal::NotConfirmed);
 }
 
 #[tokio::test]
@@ -194,7 +194,7 @@ async fn account_creation_racing_with_address_verification_indexes_correct_addre
             assert_eq!(returning.context.session.user, ada.context.session.user, "after {delay} calls");
         } else {
             verification.done();
-            assert_eq!(claimed.refusal(), Refusal::NotRecentlyVerified);
+            assert_eq!(claimed.refusal(), Refusal::NotConfirmed);
         }
     }
 }

@@ -234,7 +234,7 @@ async fn account_is_limited_to_20_unexpired_app_passwords() {
     for _ in 1..20 {
         ada.create_password(&["wiki.example.org"]).await;
     }
-    assert_eq!(ada.try_create_password(CALENDAR, &["wiki.example.org"]).await.refusal(), Refusal::TooManyAppPasswords);
+    assert_eq!(ada.try_create_password(CALENDAR, &["wiki.example.org"]).await.refusal(), Refusal::TooManyCredentials);
     app.advance_to_just_before(DAY);
     assert!(send(&app, WIKI, &first).await.is_ok());
     app.advance(MINUTE);

@@ -237,6 +237,6 @@ async fn slow_eleventh_recovery_code_regeneration_per_hour_is_rejected_before_ha
     let queue = Arc::new(BusyQueue::new(WorkError::QueueFull));
     let busy = with_queue(&app, queue.clone()).await;
     let refusal = busy.recovery_codes.generate(&ada.context).await.refusal();
-    assert_eq!(refusal, Refusal::TooManyRenewals { until: app.now() + HOUR });
+    assert_eq!(refusal, Refusal::TooManyChanges { until: app.now() + HOUR });
     assert_eq!(queue.refused(), 0);
 }

@@ -191,8 +191,6 @@ walkthrough-skip = Diesen Schritt überspringen
 save-account-exists = Für diese E-Mail-Adresse gibt es schon ein Konto.
     .text = Melden Sie sich dort an und richten Sie Ihre Faktoren dann neu ein.
 save-account-sign-up-closed = Neue Konten gibt es nur auf Einladung.
-save-account-factor-stale = Einen dieser Faktoren haben Sie vor mehr als 10 Minuten bestätigt.
-    .text = Bestätigen Sie ihn erneut, oder legen Sie das Konto ohne ihn an.
 
 ## Email code
 
@@ -275,8 +273,6 @@ account-factor-gone = Diese Methode gibt es nicht mehr.
     .text = Sie wurde entfernt, oder ihre Einrichtung ist abgelaufen. Prüfen Sie die Methoden in Ihrem Konto.
 account-codes-not-replaced = Ihre neuen Wiederherstellungscodes wurden nicht aktiviert.
     .text = Sie haben seitdem neuere abgerufen, oder es ist mehr als eine Stunde vergangen. Ihre bisherigen Codes gelten weiterhin.
-account-too-many-renewals = Sie haben zu oft neue Wiederherstellungscodes abgerufen.
-    .text = Ihre jetzigen Codes gelten weiterhin. Versuchen Sie es in { $duration } noch einmal.
 
 ## Activity
 
@@ -324,11 +320,6 @@ activity-application-unlocked = Entsperrt: { $name }
 activity-app-password-created = App-Passwort erstellt
 activity-app-password-removed = App-Passwort entfernt
 activity-admin-token-created = Token für die Verwaltungs-API erstellt
-
-## App password
-
-app-password-too-many = Sie können kein weiteres App-Passwort erstellen.
-    .text = Sie haben 20. Entfernen Sie eines, das Sie nicht mehr verwenden.
 
 ## “This wasn’t me” reports
 

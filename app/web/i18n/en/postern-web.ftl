@@ -191,8 +191,6 @@ walkthrough-skip = Skip this step
 save-account-exists = An account with this email address already exists.
     .text = Sign in to it, then set up your factors again there.
 save-account-sign-up-closed = New accounts are by invitation only.
-save-account-factor-stale = You confirmed one of these factors more than 10 minutes ago.
-    .text = Confirm it again, or create the account without it.
 
 ## Email code
 
@@ -275,8 +273,6 @@ account-factor-gone = This method no longer exists.
     .text = It was removed, or its setup has expired. Check the methods in your account.
 account-codes-not-replaced = Your new recovery codes were not activated.
     .text = You requested newer ones since, or more than an hour has passed. Your previous codes still work.
-account-too-many-renewals = You have requested new recovery codes too often.
-    .text = Your current codes still work. Try again in { $duration }.
 
 ## Activity
 
@@ -324,11 +320,6 @@ activity-application-unlocked = Unlocked: { $name }
 activity-app-password-created = App password created
 activity-app-password-removed = App password removed
 activity-admin-token-created = Admin API token created
-
-## App password
-
-app-password-too-many = You can’t create another app password.
-    .text = You have 20. Remove one that you no longer use.
 
 ## “This wasn’t me” reports
 

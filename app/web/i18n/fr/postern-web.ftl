@@ -191,8 +191,6 @@ walkthrough-skip = Passer cette étape
 save-account-exists = Un compte existe déjà avec cette adresse e-mail.
     .text = Connectez-vous à ce compte, puis configurez-y à nouveau vos facteurs.
 save-account-sign-up-closed = La création de compte se fait uniquement sur invitation.
-save-account-factor-stale = Vous avez confirmé l’un de ces facteurs il y a plus de 10 minutes.
-    .text = Confirmez-le à nouveau ou créez le compte sans ce facteur.
 
 ## Email code
 
@@ -275,8 +273,6 @@ account-factor-gone = Cette méthode n’existe plus.
     .text = Elle a été supprimée ou sa configuration a expiré. Vérifiez les méthodes de votre compte.
 account-codes-not-replaced = Vos nouveaux codes de récupération n’ont pas été activés.
     .text = Vous en avez demandé d’autres entre-temps, ou plus d’une heure s’est écoulée. Vos codes précédents restent valables.
-account-too-many-renewals = Vous avez demandé de nouveaux codes de récupération trop souvent.
-    .text = Vos codes actuels restent valables. Réessayez dans { $duration }.
 
 ## Activity
 
@@ -324,11 +320,6 @@ activity-application-unlocked = Déblocage : { $name }
 activity-app-password-created = Mot de passe d’application créé
 activity-app-password-removed = Mot de passe d’application supprimé
 activity-admin-token-created = Jeton d’API d’administration créé
-
-## App password
-
-app-password-too-many = Vous ne pouvez pas créer d’autre mot de passe d’application.
-    .text = Vous en avez déjà 20. Supprimez-en un que vous n’utilisez plus.
 
 ## “This wasn’t me” reports
 

@@ -307,12 +307,12 @@ impl ToProblem for Refusal {
             Self::Cloned { .. } => {
                 new(kind::KEY_CLONED, "The key's signature counter did not increase. The key may have been cloned.")
             }
-            Self::TooManyKeys => new(kind::TOO_MANY_KEYS, "Too many security keys. Remove one to register another."),
+            // App passwords have a limit too, but no JSON route creates one.
+            Self::TooManyCredentials => {
+                new(kind::TOO_MANY_KEYS, "Too many security keys. Remove one to register another.")
+            }
             Self::TooManyChallenges { until } => {
                 wait(kind::TOO_MANY_CHALLENGES, until, "Too many challenges were requested.")
-            }
-            Self::TooManyRenewals { until } => {
-                wait(kind::TOO_MANY_REQUESTS, until, "Recovery codes were replaced too often.")
             }
             Self::TooManyChanges { until } => {
                 wait(kind::TOO_MANY_REQUESTS, until, "The action was repeated too often.")
@@ -349,10 +349,7 @@ impl ToProblem for Refusal {
             | Self::AddressReplaced { .. }
             | Self::AddressReserved
             | Self::AddressNotReserved
-            | Self::NotRecentlyVerified
-            | Self::NotARecoveryCode
-            | Self::NotConfirmed
-            | Self::TooManyAppPasswords => kind::NOT_POSSIBLE.into(),
+            | Self::NotConfirmed => kind::NOT_POSSIBLE.into(),
         }
     }
 }

@@ -20,7 +20,7 @@ use super::site::Site;
 use crate::session::{ActiveSession, CurrentSession, browser};
 
 /// The key of the session's flash message.
-const FLASH_KEY: &str = "flash";
+const FLASH_KEY: &str = "flash-message";
 
 const FLASH_TTL: Duration = Duration::from_mins(2);
 

@@ -64,6 +64,11 @@ pub trait Wording {
         message!("refusal-unknown-key")
     }
 
+    /// Message for a credential that would exceed the limit for its kind.
+    fn too_many_credentials(&self) -> Message {
+        message!("refusal-too-many-keys")
+    }
+
     /// Message for an email address that belongs to another account.
     fn address_taken(&self) -> Message {
         message!("save-account-exists")
@@ -100,7 +105,7 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
     match refusal {
         Refusal::NoSession => NoteView::wait(message!("refusal-session-ended")),
         Refusal::Missing => NoteView::refused(wording.missing()),
-        Refusal::NotACode | Refusal::NotARecoveryCode => NoteView::refused(wording.malformed()),
+        Refusal::NotACode => NoteView::refused(wording.malformed()),
         Refusal::NotAnAddress(error) => NoteView::refused(match error {
             AddressError::Malformed => message!("email-code-not-an-address"),
             AddressError::NonAsciiLocalPart => message!("email-code-not-ascii"),
@@ -121,17 +126,12 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
             NoteView::refused(key_error_message(*error, wording))
         }
         Refusal::Cloned { factor } => NoteView::refused(wording.cloned(*factor)),
-        Refusal::TooManyKeys => NoteView::refused(message!("refusal-too-many-keys")),
-        Refusal::TooManyAppPasswords => NoteView::refused(message!("app-password-too-many")),
+        Refusal::TooManyCredentials => NoteView::refused(wording.too_many_credentials()),
         Refusal::TooManyChallenges { until } => NoteView::wait(CountdownMessage {
             title: t!("refusal-too-many-challenges"),
             text: countdown!("refusal-try-in"),
             secs: secs(until),
         }),
-        Refusal::TooManyRenewals { until } => NoteView::wait(Message::new(
-            t!("account-too-many-renewals"),
-            t!("account-too-many-renewals", "text", duration = time::duration(secs(until))),
-        )),
         Refusal::TooManyChanges { until } => NoteView::wait(Message::new(
             t!("refusal-too-many-changes"),
             t!("refusal-too-many-changes", "text", duration = time::duration(secs(until))),
@@ -159,7 +159,6 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
             t!("sign-in-address-replaced"),
             t!("sign-in-address-replaced", "text", time = time::day_and_time(*until)),
         )),
-        Refusal::NotRecentlyVerified => NoteView::wait(message!("save-account-factor-stale")),
         Refusal::NotConfirmed => NoteView::refused(wording.not_confirmed()),
         Refusal::TooManySessions { until } => NoteView::wait(Message::new(
             t!("refusal-too-many-sessions"),

@@ -54,7 +54,7 @@ impl FactorWrapper for RecoveryModule {
 #[async_trait]
 impl FactorMethod for RecoveryModule {
     async fn verify_answer(&self, users: &Users, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
-        let code: RecoveryCode = answer.parse().map_err(|_| Refusal::NotARecoveryCode)?;
+        let code: RecoveryCode = answer.parse().map_err(|_| Refusal::NotACode)?;
         RecoveryCodeService::new(users.clone()).verify(request, &code).await
     }
 }

@@ -149,7 +149,7 @@ impl RecoveryCodeService {
         let key = tables::recovery_renewals(context.session.user);
         match self.users.backend().store.count(&key, &REGENERATION_RATE_LIMIT, now).await? {
             Count::Within(_) => Ok(()),
-            Count::Over(until) => Err(Refusal::TooManyRenewals { until }.into()),
+            Count::Over(until) => Err(Refusal::TooManyChanges { until }.into()),
         }
     }
 

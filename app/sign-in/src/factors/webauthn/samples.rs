@@ -57,7 +57,7 @@ fn account_pages(samples: &mut Samples) {
         ("throttled", 1, 1, FlashMessage::default()),
         ("rename", 2, 1, invalid_name().with("key", id(2).to_string())),
         ("name", 2, 1, invalid_name()),
-        ("full", 20, 20, Refusal::TooManyKeys.into()),
+        ("full", 20, 20, Refusal::TooManyCredentials.into()),
     ] {
         let mut cards = factor_cards(Passed(at()), if name == "two" { Next } else { Passed(at()) }, Closed);
         cards[3].state = if used > 0 { Passed(at()) } else { Next };

@@ -97,7 +97,7 @@ impl SecurityKeys {
         // Registering again would overwrite a suspended passkey on its authenticator, so those are excluded too.
         let keys = all_credentials(state.user())?;
         if keys.len() >= limits::max_keys(context.is_signed_in()) {
-            return Err(Refusal::TooManyKeys.into());
+            return Err(Refusal::TooManyCredentials.into());
         }
         let user_name = state.address()?.map_or_else(|| "visitor".to_owned(), |address| address.to_string());
         let entity = UserEntity {
@@ -493,7 +493,7 @@ fn check_new_key(user: &User, new: &State, name: Option<&str>) -> Result<String>
         return Err(Refusal::AlreadyEnrolled.into());
     }
     if keys.len() >= limits::max_keys(user.account.is_some()) {
-        return Err(Refusal::TooManyKeys.into());
+        return Err(Refusal::TooManyCredentials.into());
     }
     Ok(name.map_or_else(|| default_name(&keys, new), str::to_owned))
 }

@@ -375,7 +375,7 @@ async fn visitor_is_limited_to_ten_keys_with_numbered_names() {
     }
     assert_eq!(visitor.keys().await.last().map(|key| key.record.name.clone()).as_deref(), Some("Security key 10"));
     let one_more = visitor.app.portal.security_keys.begin_registration(&visitor.context, None).await;
-    assert!(matches!(one_more, Err(postern_core::engine::UseCaseError::Refused(Refusal::TooManyKeys))));
+    assert!(matches!(one_more, Err(postern_core::engine::UseCaseError::Refused(Refusal::TooManyCredentials))));
 }
 
 #[tokio::test]
