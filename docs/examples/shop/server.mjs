@@ -7,7 +7,7 @@ import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
 
 const { MFA_URL = "http://localhost:3000", MFA_API_KEY, MFA_API_SECRET, MFA_DEMO_TOKEN, PORT = "4000" } = process.env;
-if (!MFA_API_KEY || !MFA_API_SECRET) throw new Error("Set MFA_API_KEY and MFA_API_SECRET: see `postern clients create`");
+if (!MFA_API_KEY || !MFA_API_SECRET) throw new Error("Set MFA_API_KEY and MFA_API_SECRET: see `postern api-keys create`");
 
 const CREDENTIALS = { "x-mfa-apikey": MFA_API_KEY, "x-mfa-apisecret": MFA_API_SECRET };
 // Only a shared demo needs this.

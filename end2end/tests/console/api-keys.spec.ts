@@ -7,7 +7,7 @@ test.use({ ...COMPANY, settings: { ...COMPANY.settings, POSTERN_FEATURES_CLIENTS
 
 test("suspend an API key, hand it over and resume it", { tag: "@slow" }, async ({ adminConsole: admin, company }) => {
   await company.joinWithApp(BRUNO);
-  const prefix = company.portal.clients("create", BRUNO.address).key?.slice(0, 8);
+  const prefix = company.portal.apiKeys("create", BRUNO.address).key?.slice(0, 8);
 
   await admin.task(async () => {
     await admin.click(admin.section("API keys"));

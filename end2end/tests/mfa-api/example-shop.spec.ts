@@ -1,4 +1,4 @@
-// The example application in docs/examples/shop, with an API key from `postern clients create`.
+// The example application in docs/examples/shop, with an API key from `postern api-keys create`.
 import { resolve } from "node:path";
 import { TotpApp } from "../../fixtures/authenticator.ts";
 import { Program, freePort } from "../../fixtures/process.ts";
@@ -8,7 +8,7 @@ import { type Page, test as base, expect } from "../../fixtures/test.ts";
 // The shop gets its own browser context, because the monitor checks every response for the portal's headers.
 const test = base.extend<{ shop: Page }>({
   shop: async ({ portal, browser }, use, { config }) => {
-    const { key = "", secret = "" } = portal.clients("create", "ops@shop.example");
+    const { key = "", secret = "" } = portal.apiKeys("create", "ops@shop.example");
     const settings = { MFA_URL: portal.origin, MFA_API_KEY: key, MFA_API_SECRET: secret, PORT: String(await freePort()) };
     const script = resolve(config.rootDir, "../../docs/examples/shop/server.mjs");
     const server = await Program.start(process.execPath, [script], settings, /The shop is at/);

@@ -48,7 +48,7 @@ test("sending a request from the reference shows its response", async ({ visitor
 });
 
 test("the quick start's commands lead to a verified code as they are printed", { tag: "@slow" }, async ({ portal, page }) => {
-  const { key, secret } = portal.clients("create", "ops@shop.example");
+  const { key, secret } = portal.apiKeys("create", "ops@shop.example");
   await page.goto("/api/docs");
 
   const commands = await page.locator("#variables, #enrol, #verify").allTextContents();

@@ -66,7 +66,7 @@ export const groupsScenarios: Record<string, ConsoleScenario> = {
   async "groups: API keys"(admin, checkpoint) {
     await admin.go("/api-keys");
     await checkpoint("console-api-keys-empty");
-    for (const owner of ["ada@example.org", "operations@shop.example"]) admin.company.portal.clients("create", owner);
+    for (const owner of ["ada@example.org", "operations@shop.example"]) admin.company.portal.apiKeys("create", owner);
     await admin.go("/people/person/confirm?id=ada&action=disable");
     await checkpoint("console-api-key-leaver");
     await admin.follow("/api-keys/hand-over");

@@ -41,8 +41,8 @@ use doctor::DoctorArgs;
 use init::InitArgs;
 pub use operator::listen_for_commands;
 use operator::{
-    AccountsArgs, AppsArgs, AuditArgs, ClientsArgs, DirectoryArgs, GateArgs, GroupsArgs, InvitationsArgs, Request,
-    TokensArgs,
+    AccountsArgs, ApiKeysArgs, AppsArgs, AuditArgs, DirectoryArgs, GateArgs, GroupsArgs, HardwareTokensArgs,
+    InvitationsArgs, Request,
 };
 pub use portal::{OperatorServices, Portal};
 use quorum::QuorumArgs;
@@ -131,8 +131,8 @@ enum Command {
     #[command(after_help = examples(&["directory sync --dry-run"]))]
     Directory(DirectoryArgs),
     /// Imports and assigns hardware tokens
-    #[command(after_help = examples(&["tokens import delivery.pskc"]))]
-    Tokens(TokensArgs),
+    #[command(alias = "tokens", after_help = examples(&["hardware-tokens import delivery.pskc"]))]
+    HardwareTokens(HardwareTokensArgs),
     /// Manages applications and who may open them
     #[command(after_help = examples(&["apps add Wiki --redirect-uri https://wiki.example.org/callback"]))]
     Apps(AppsArgs),
@@ -142,9 +142,9 @@ enum Command {
     /// Explains the decisions of the gate
     #[command(after_help = examples(&["gate check ada https://wiki.example.org/"]))]
     Gate(GateArgs),
-    /// Manages API keys, and imports or exports their users
-    #[command(after_help = examples(&["clients create ops@shop.example"]))]
-    Clients(ClientsArgs),
+    /// Manages MFA API keys, and imports or exports their users
+    #[command(alias = "clients", after_help = examples(&["api-keys create ops@shop.example"]))]
+    ApiKeys(ApiKeysArgs),
     /// Shares a TOTP secret among several custodians
     #[command(after_help = examples(&["quorum deal --shares 5 --threshold 3"]))]
     Quorum(QuorumArgs),
@@ -297,13 +297,15 @@ async fn run_with_config(
         Command::Invitations(args) => {
             operator::run(portal, config, Request::Invitations(args.command), args.json).await
         }
-        Command::Tokens(args) => operator::run(portal, config, Request::Tokens(args.command), args.json).await,
+        Command::HardwareTokens(args) => {
+            operator::run(portal, config, Request::HardwareTokens(args.command), args.json).await
+        }
         Command::Groups(args) => operator::run(portal, config, Request::Groups(args.command), args.json).await,
         Command::Directory(args) => operator::directory::run(portal, config, args.command, args.json).await,
         Command::Apps(args) => operator::run(portal, config, Request::Apps(args.command), args.json).await,
         Command::Audit(args) => operator::run(portal, config, Request::Audit(args.command), args.json).await,
         Command::Gate(args) => operator::run(portal, config, Request::Gate(args.command), args.json).await,
-        Command::Clients(args) => operator::clients(portal, config, args).await,
+        Command::ApiKeys(args) => operator::api_keys(portal, config, args).await,
         Command::Backup { target, moves } => operator::backup(portal, config, &target, moves).await,
         Command::Restore(args) => restore::restore(portal, config, args).await,
         Command::Upgrade { json } => upgrade::run(portal, config, json).await,
@@ -426,7 +428,7 @@ mod tests {
             "accounts sign-out-device ID ID",
             "accounts role grant ID auditor",
             "audit export --account ID",
-            "tokens assign 987654321 ID",
+            "hardware-tokens assign 987654321 ID",
             "quorum join ID",
             "quorum drill answer ID",
         ];
@@ -437,6 +439,17 @@ mod tests {
                 let command = format!("{:?}", invocation.command);
                 assert!(command.contains(id) && command.contains("json: true"), "{line}: {command}");
             }
+        }
+    }
+
+    #[test]
+    fn renamed_command_works_under_its_former_name_which_the_help_omits() {
+        let command = |name| format!("{:?}", parse(["postern", name, "list"]).expect("a command").command);
+        let help = definition().render_help().to_string();
+
+        for (former, current) in [("tokens", "hardware-tokens"), ("clients", "api-keys")] {
+            assert_eq!(command(former), command(current));
+            assert!(!help.contains(&format!("  {former} ")), "{help}");
         }
     }
 

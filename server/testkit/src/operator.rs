@@ -180,12 +180,12 @@ impl Postern {
         self.try_run(&[&["accounts"], args].concat())
     }
 
-    /// Like [`accounts`](Self::accounts), for `postern clients …`.
+    /// Like [`accounts`](Self::accounts), for `postern api-keys …`.
     ///
     /// # Errors
     /// Returns standard error if the command fails.
-    pub fn clients(&self, args: &[&str]) -> Result<String, String> {
-        self.try_run(&[&["clients"], args].concat())
+    pub fn api_keys(&self, args: &[&str]) -> Result<String, String> {
+        self.try_run(&[&["api-keys"], args].concat())
     }
 
     fn try_run(&self, args: &[&str]) -> Result<String, String> {
@@ -203,8 +203,8 @@ impl Postern {
         serde_json::from_str(&printed).expect("JSON")
     }
 
-    pub fn clients_json(&self, args: &[&str]) -> serde_json::Value {
-        let printed = self.clients(&[args, &["--json"]].concat()).expect("it succeeds");
+    pub fn api_keys_json(&self, args: &[&str]) -> serde_json::Value {
+        let printed = self.api_keys(&[args, &["--json"]].concat()).expect("it succeeds");
         serde_json::from_str(&printed).expect("JSON")
     }
 

@@ -222,7 +222,7 @@ impl Portal {
     }
 
     async fn assign_token(&self, browser: &mut Browser, address: &str, serial: &str, [code, next]: [String; 2]) {
-        self.run(&["tokens", "assign", serial, address]);
+        self.run(&["hardware-tokens", "assign", serial, address]);
         let page = browser.open("/account/hardware-token").await;
         let codes = [("code", code.as_str()), ("next_code", next.as_str())];
         let confirmed = browser.post(&page, "/forms/account/hardware-token", &codes).await;
@@ -294,7 +294,7 @@ async fn generate(folder: &Path) {
     let mut portal = Portal::new(MASTER_KEY, CREATED_AT).await;
     portal.process.start_again();
     fs::write(portal.process.data_dir().join("tokens.csv"), TOKENS_CSV).expect("a writable directory");
-    portal.run(&["tokens", "import", "tokens.csv"]);
+    portal.run(&["hardware-tokens", "import", "tokens.csv"]);
     let added = portal.run(&["apps", "add", "Wiki", "--redirect-uri", REDIRECT_URI, "--level", "1", "--json"]);
     let application = serde_json::from_slice(&added).expect("credentials");
     let radius_secret = Some(text(&portal.run_json(&["apps", "add", "SSH", "--radius-client", "127.0.0.1"])["secret"]));

@@ -1,5 +1,5 @@
-//! Commands for operators: `setup-link`, `accounts`, `invitations`, `tokens`, `apps`, `groups`, `directory`, `audit`,
-//! `gate`, `clients`, `backup` and `rotate-keys`.
+//! Commands for operators: `setup-link`, `accounts`, `invitations`, `hardware-tokens`, `apps`, `groups`, `directory`,
+//! `audit`, `gate`, `api-keys`, `backup` and `rotate-keys`.
 //!
 //! Only one process can open the embedded store, so `client` sends a request through the `socket` of the running
 //! portal. If there is none, it opens the store itself. A new command is a variant in `protocol` and an arm in
@@ -35,26 +35,26 @@ pub use self::backup::backup;
 pub(super) use self::client::Connection;
 pub use self::protocol::Request;
 use self::protocol::{
-    AccountsCommand, AuditCommand, ClientsCommand, Confirmed, DirectoryCommand, DirectorySummary, Failure, GateCommand,
-    InvitationsCommand, Output, Reply, TokensCommand,
+    AccountsCommand, ApiKeysCommand, AuditCommand, Confirmed, DirectoryCommand, DirectorySummary, Failure, GateCommand,
+    HardwareTokensCommand, InvitationsCommand, Output, Reply,
 };
 pub use self::recipes::print_recipes;
 pub(crate) use self::socket::is_world_writable;
 pub use self::socket::listen_for_commands;
-use self::transfer::{ClientCredentials, ImportArgs};
+use self::transfer::{ApiKeyCredentials, ImportArgs};
 use super::{examples, progress};
 use crate::output::outln;
 use crate::portal::Portal;
 
 pub type AccountsArgs = OperatorArgs<AccountsCommand>;
 pub type InvitationsArgs = OperatorArgs<InvitationsCommand>;
-pub type TokensArgs = OperatorArgs<TokensCommand>;
+pub type HardwareTokensArgs = OperatorArgs<HardwareTokensCommand>;
 pub type AppsArgs = OperatorArgs<AppsCommand>;
 pub type GroupsArgs = OperatorArgs<GroupsCommand>;
 pub type DirectoryArgs = OperatorArgs<DirectoryCommand>;
 pub type AuditArgs = OperatorArgs<AuditCommand>;
 pub type GateArgs = OperatorArgs<GateCommand>;
-pub type ClientsArgs = OperatorArgs<ClientsSubcommand>;
+pub type ApiKeysArgs = OperatorArgs<ApiKeysSubcommand>;
 
 #[derive(Debug, Args)]
 #[command(arg_required_else_help = false)]
@@ -67,29 +67,29 @@ pub struct OperatorArgs<C: Subcommand> {
 }
 
 #[derive(Debug, Subcommand)]
-pub enum ClientsSubcommand {
+pub enum ApiKeysSubcommand {
     #[command(flatten)]
-    Request(ClientsCommand),
+    Request(ApiKeysCommand),
     /// Imports users and their factors from serverless-mfa-api or Postern
-    #[command(after_help = examples(&["clients import --api-key $KEY --secret-file secret users.jsonl"]))]
+    #[command(after_help = examples(&["api-keys import --api-key $KEY --secret-file secret users.jsonl"]))]
     Import(ImportArgs),
     /// Prints an API key's users and their secrets as JSON Lines
-    #[command(after_help = examples(&["clients export --api-key $KEY --secret-file secret"]))]
-    Export(ClientCredentials),
+    #[command(after_help = examples(&["api-keys export --api-key $KEY --secret-file secret"]))]
+    Export(ApiKeyCredentials),
 }
 
-/// Runs `postern clients …`.
+/// Runs `postern api-keys …`.
 ///
 /// # Errors
 ///
 /// Fails as [`run`] does, or if an input file is unreadable or belongs to another API key.
-pub async fn clients(portal: &dyn Portal, config: &Config, args: ClientsArgs) -> Result<()> {
+pub async fn api_keys(portal: &dyn Portal, config: &Config, args: ApiKeysArgs) -> Result<()> {
     match args.command {
-        ClientsSubcommand::Request(command) => run(portal, config, Request::Clients(command), args.json).await,
-        ClientsSubcommand::Import(files) => {
+        ApiKeysSubcommand::Request(command) => run(portal, config, Request::ApiKeys(command), args.json).await,
+        ApiKeysSubcommand::Import(files) => {
             transfer::import(portal, config, files).await.map(|report| report.print(args.json))
         }
-        ClientsSubcommand::Export(credentials) => transfer::export(portal, config, credentials).await,
+        ApiKeysSubcommand::Export(credentials) => transfer::export(portal, config, credentials).await,
     }
 }
 
@@ -173,7 +173,7 @@ fn confirm(request: &Request, terminal: Option<impl BufRead>) -> Result<()> {
     let (effect, account) = match request {
         Request::Accounts(AccountsCommand::ResetFactors(args)) if !args.yes => ("remove all second factors", args),
         Request::Accounts(AccountsCommand::Delete(args)) if !args.yes => ("permanently delete the account", args),
-        Request::Clients(ClientsCommand::Delete(Confirmed { target, yes: false })) => {
+        Request::ApiKeys(ApiKeysCommand::Delete(Confirmed { target, yes: false })) => {
             let matches = |input: &str| input.parse::<ApiKey>().is_ok_and(|key| key == target.key);
             return prompt("permanently delete the key, with all records of its users", "key", &matches);
         }
@@ -195,8 +195,8 @@ mod tests {
     fn parse(line: &str) -> Result<(Request, bool), clap::Error> {
         Ok(match crate::parse(format!("postern {line} --address 127.0.0.1:0").split_whitespace())?.command {
             Command::Accounts(args) => (Request::Accounts(args.command), args.json),
-            Command::Clients(OperatorArgs { command: ClientsSubcommand::Request(command), json }) => {
-                (Request::Clients(command), json)
+            Command::ApiKeys(OperatorArgs { command: ApiKeysSubcommand::Request(command), json }) => {
+                (Request::ApiKeys(command), json)
             }
             other => panic!("{other:?}"),
         })
@@ -235,11 +235,11 @@ mod tests {
             ("accounts group add", "ada@example.org Staff", json!({ "account": ADA, "group": "Staff" })),
             ("accounts group remove", "ada@example.org staff", json!({ "account": ADA, "group": "staff" })),
             ("accounts group list", "", json!(null)),
-            ("clients create", ADA, json!({ "owner": ADA })),
-            ("clients list", "", json!(null)),
-            ("clients disable", &KEY.to_uppercase(), json!(KEY)),
-            ("clients resume", KEY, json!(KEY)),
-            ("clients delete", KEY, json!(KEY)),
+            ("api-keys create", ADA, json!({ "owner": ADA })),
+            ("api-keys list", "", json!(null)),
+            ("api-keys disable", &KEY.to_uppercase(), json!(KEY)),
+            ("api-keys resume", KEY, json!(KEY)),
+            ("api-keys delete", KEY, json!(KEY)),
         ] {
             let line = text::json_line(&parse(&format!("{name} {args}")).expect(name).0);
             let request: Request = serde_json::from_str(&line).expect(name);
@@ -250,19 +250,19 @@ mod tests {
 
     #[test]
     fn json_flag_is_global_and_yes_flag_is_limited_to_irreversible_commands() {
-        for family in ["accounts", "clients"] {
+        for family in ["accounts", "api-keys"] {
             for (args, as_json) in [("--json list", true), ("list --json", true), ("list", false)] {
                 assert_eq!(parse(&format!("{family} {args}")).expect("a command").1, as_json);
             }
         }
         for line in
-            ["accounts delete a@b.example", "accounts reset-factors a@b.example", &format!("clients delete {KEY}")]
+            ["accounts delete a@b.example", "accounts reset-factors a@b.example", &format!("api-keys delete {KEY}")]
         {
             assert!(!is_confirmed(line, None) && is_confirmed(&format!("{line} --yes"), None), "{line}");
         }
         let unblock = "accounts unblock a@b.example";
         let end_sessions = "accounts end-sessions a@b.example";
-        for line in ["accounts list", "clients list", unblock, end_sessions, &format!("clients disable {KEY}")] {
+        for line in ["accounts list", "api-keys list", unblock, end_sessions, &format!("api-keys disable {KEY}")] {
             assert!(is_confirmed(line, None) && parse(&format!("{line} --yes")).is_err(), "{line}");
         }
     }
@@ -270,11 +270,11 @@ mod tests {
     #[test]
     fn delete_confirmation_requires_full_email_address_or_api_key() {
         let account = "accounts delete Ada@example.org";
-        let client = &format!("clients delete {KEY}");
+        let api_key = &format!("api-keys delete {KEY}");
         assert!(is_confirmed(account, Some("ada@EXAMPLE.org\n")));
-        assert!(is_confirmed(client, Some(&format!("{}\n", KEY.to_uppercase()))));
+        assert!(is_confirmed(api_key, Some(&format!("{}\n", KEY.to_uppercase()))));
         for input in ["", "\n", "y\n", "yes\n", "bob@example.org\n", &KEY[..8], &"ac".repeat(20)] {
-            assert!(!is_confirmed(account, Some(input)) && !is_confirmed(client, Some(input)), "{input:?}");
+            assert!(!is_confirmed(account, Some(input)) && !is_confirmed(api_key, Some(input)), "{input:?}");
         }
     }
 
@@ -286,7 +286,7 @@ mod tests {
             ("accounts", json!({ "command": "delete" })),
             ("accounts", json!({ "command": "delete", "args": [ADA] })),
             ("accounts", json!({ "command": "delete", "args": ADA, "yes": true })),
-            ("clients", json!({ "command": "delete", "args": "abab" })),
+            ("api-keys", json!({ "command": "delete", "args": "abab" })),
         ] {
             assert!(serde_json::from_value::<Request>(json!({ "command": command, "args": args })).is_err(), "{args}");
         }
@@ -306,14 +306,14 @@ mod tests {
             "accounts group add ada@example.org a,b",
             "accounts why a@b.example --from x",
             "accounts invite a@b.example --language xx",
-            "clients",
-            "clients drop",
-            "clients disable",
-            "clients delete 3f9a12c4",
-            "clients disable a@b.example",
-            "clients import --api-key 3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2 --secret-file s",
-            "clients import --api-key 3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2 file",
-            "clients export --api-key 3f9a --secret-file s",
+            "api-keys",
+            "api-keys drop",
+            "api-keys disable",
+            "api-keys delete 3f9a12c4",
+            "api-keys disable a@b.example",
+            "api-keys import --api-key 3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2 --secret-file s",
+            "api-keys import --api-key 3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2 file",
+            "api-keys export --api-key 3f9a --secret-file s",
         ] {
             let error = parse(line).expect_err(line);
             assert_eq!(error.exit_code(), 2, "{line}");

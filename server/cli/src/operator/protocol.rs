@@ -21,13 +21,13 @@ pub enum Request {
     SetupLink,
     Accounts(AccountsCommand),
     Invitations(InvitationsCommand),
-    Tokens(TokensCommand),
+    HardwareTokens(HardwareTokensCommand),
     Apps(AppsCommand),
     Groups(GroupsCommand),
     Directory(DirectoryCommand),
     Audit(AuditCommand),
     Gate(GateCommand),
-    Clients(ClientsCommand),
+    ApiKeys(ApiKeysCommand),
     /// Imports users for an API client, creating the client if necessary.
     Import {
         key: ApiKey,
@@ -248,9 +248,9 @@ pub struct InvitedAddress {
 
 #[derive(Debug, Subcommand, Serialize, Deserialize)]
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
-pub enum TokensCommand {
+pub enum HardwareTokensCommand {
     /// Imports the seeds of hardware tokens
-    #[command(after_help = examples(&["tokens import delivery.pskc --password-file password.txt"]))]
+    #[command(after_help = examples(&["hardware-tokens import delivery.pskc --password-file password.txt"]))]
     Import {
         /// A PSKC (RFC 6030) or CSV file
         #[arg(value_parser = read_text)]
@@ -260,10 +260,10 @@ pub enum TokensCommand {
         password: Option<Secret<String>>,
     },
     /// Lists all hardware tokens
-    #[command(after_help = examples(&["tokens list"]))]
+    #[command(after_help = examples(&["hardware-tokens list"]))]
     List,
     /// Assigns a token to an account, whose owner confirms it with two codes
-    #[command(after_help = examples(&["tokens assign 987654321 ada@example.org"]))]
+    #[command(after_help = examples(&["hardware-tokens assign 987654321 ada@example.org"]))]
     Assign {
         /// The token's serial number
         serial: String,
@@ -271,7 +271,7 @@ pub enum TokensCommand {
         account: Account,
     },
     /// Takes a token away from its user
-    #[command(after_help = examples(&["tokens unassign 987654321"]))]
+    #[command(after_help = examples(&["hardware-tokens unassign 987654321"]))]
     Unassign {
         /// The token's serial number
         serial: String,
@@ -397,27 +397,27 @@ pub struct Membership {
 
 #[derive(Debug, Subcommand, Serialize, Deserialize)]
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
-pub enum ClientsCommand {
+pub enum ApiKeysCommand {
     /// Creates an active API key and prints it with its secret
-    #[command(after_help = examples(&["clients create ops@shop.example --json"]))]
+    #[command(after_help = examples(&["api-keys create ops@shop.example --json"]))]
     Create {
         /// The owner's email address. No email is sent
         #[arg(value_name = "ADDRESS")]
         owner: EmailAddress,
     },
     /// Lists all API keys
-    #[command(after_help = examples(&["clients list"]))]
+    #[command(after_help = examples(&["api-keys list"]))]
     List,
     // Needs no confirmation: it has to be fast if a secret leaked, and keeps all records.
     /// Disables an API key, but keeps its users
-    #[command(after_help = examples(&["clients disable $KEY"]))]
-    Disable(Client),
+    #[command(after_help = examples(&["api-keys disable $KEY"]))]
+    Disable(ApiKeyArg),
     /// Resumes a suspended API key
-    #[command(after_help = examples(&["clients resume $KEY"]))]
-    Resume(Client),
+    #[command(after_help = examples(&["api-keys resume $KEY"]))]
+    Resume(ApiKeyArg),
     /// Permanently deletes an API key and all its users
-    #[command(after_help = examples(&["clients delete $KEY"]))]
-    Delete(Confirmed<Client>),
+    #[command(after_help = examples(&["api-keys delete $KEY"]))]
+    Delete(Confirmed<ApiKeyArg>),
 }
 
 #[derive(Debug, Args, Serialize, Deserialize)]
@@ -430,7 +430,7 @@ pub struct Account {
 
 #[derive(Debug, Args, Serialize, Deserialize)]
 #[serde(transparent)]
-pub struct Client {
+pub struct ApiKeyArg {
     /// The API key, 40 hex digits or a UUID
     #[arg(value_name = "KEY")]
     pub key: ApiKey,
@@ -452,8 +452,8 @@ impl Request {
     /// Returns the command without its arguments, such as `accounts group add`.
     pub(super) fn name(&self) -> String {
         let request = match self {
-            Self::Import { .. } => return "clients import".to_owned(),
-            Self::Export { .. } => return "clients export".to_owned(),
+            Self::Import { .. } => return "api-keys import".to_owned(),
+            Self::Export { .. } => return "api-keys export".to_owned(),
             _ => json!(self),
         };
         let levels = std::iter::successors(Some(&request), |level| level.get("args"));
@@ -467,11 +467,11 @@ impl Request {
             self,
             Self::Accounts(List { .. } | Show(_) | Why { .. } | Group(GroupCommand::List))
                 | Self::Invitations(InvitationsCommand::List)
-                | Self::Tokens(TokensCommand::List)
+                | Self::HardwareTokens(HardwareTokensCommand::List)
                 | Self::Apps(AppsCommand::List | AppsCommand::Show(_) | AppsCommand::Access { .. })
                 | Self::Groups(GroupsCommand::List)
                 | Self::Directory(DirectoryCommand::Status)
-                | Self::Clients(ClientsCommand::List)
+                | Self::ApiKeys(ApiKeysCommand::List)
                 | Self::Audit(_)
                 | Self::Gate(_)
                 | Self::CheckConfig { .. }
@@ -498,7 +498,9 @@ impl Request {
             Self::Accounts(_)
             | Self::Invitations(InvitationsCommand::Resend(_))
             | Self::Directory(DirectoryCommand::Sync { dry_run: false, .. } | DirectoryCommand::Link { .. })
-            | Self::Tokens(TokensCommand::Assign { .. } | TokensCommand::Unassign { .. }) => true,
+            | Self::HardwareTokens(HardwareTokensCommand::Assign { .. } | HardwareTokensCommand::Unassign { .. }) => {
+                true
+            }
             _ => false,
         }
     }

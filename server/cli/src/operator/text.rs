@@ -52,7 +52,7 @@ pub fn invitations(invitations: &[Invitation]) -> String {
     table(["ADDRESS", "NAME", "GROUPS", "VALID UNTIL"], invitations.iter().map(row))
 }
 
-pub fn tokens(tokens: &[HardwareTokenView]) -> String {
+pub fn hardware_tokens(tokens: &[HardwareTokenView]) -> String {
     let row = |token: &HardwareTokenView| {
         let confirmed = if token.confirmed { "yes" } else { "no" };
         [&token.serial, &token.kind, token.user.as_deref().unwrap_or("none"), confirmed].map(str::to_owned)
@@ -191,7 +191,7 @@ pub fn groups(groups: &BTreeMap<GroupName, BTreeSet<String>>) -> String {
     table(["GROUP", "ACCOUNT"], rows)
 }
 
-pub fn clients(clients: &[ClientSummary]) -> String {
+pub fn api_keys(clients: &[ClientSummary]) -> String {
     let row = |client: &ClientSummary| {
         [
             client.key.clone(),
@@ -510,7 +510,7 @@ mod tests {
     }
 
     #[test]
-    fn clients_are_formatted_as_table() {
+    fn api_keys_are_formatted_as_table() {
         let client = ClientSummary {
             key: "ab".repeat(20),
             address: display_address("ada@example.org"),
@@ -523,7 +523,7 @@ mod tests {
             failures: 3,
         };
         assert_eq!(
-            clients(&[client]),
+            api_keys(&[client]),
             "KEY                                       ADDRESS          STATE    ACTIVATED  LAST USED  TOTP  KEYS  REFUSED\n\
              abababababababababababababababababababab  ada@example.org  waiting  never      never      0     12    3\n"
         );

@@ -1,4 +1,4 @@
-//! `postern clients import` and `export`. Imports read Postern exports, `aws dynamodb scan` output and DynamoDB S3
+//! `postern api-keys import` and `export`. Imports read Postern exports, `aws dynamodb scan` output and DynamoDB S3
 //! exports.
 
 use std::fs::File;
@@ -28,7 +28,7 @@ const TARGET_BATCH_BYTES: usize = 256 << 10;
 
 /// An API key and the file with its secret.
 #[derive(Debug, Args)]
-pub struct ClientCredentials {
+pub struct ApiKeyCredentials {
     /// The API key
     #[arg(long, value_name = "KEY")]
     pub api_key: ApiKey,
@@ -37,7 +37,7 @@ pub struct ClientCredentials {
     secret_file: PathBuf,
 }
 
-impl ClientCredentials {
+impl ApiKeyCredentials {
     fn read_secret(&self) -> Result<Secret<String>> {
         let path = self.secret_file.display();
         let text = Secret::new(std::fs::read_to_string(&self.secret_file).map_err(|error| anyhow!("{path}: {error}"))?);
@@ -48,23 +48,23 @@ impl ClientCredentials {
 }
 
 #[derive(Debug, Args)]
-#[command(override_usage = "postern clients import [OPTIONS] --api-key <KEY>\n       --secret-file <FILE> <FILE>...")]
+#[command(override_usage = "postern api-keys import [OPTIONS] --api-key <KEY>\n       --secret-file <FILE> <FILE>...")]
 pub struct ImportArgs {
     #[command(flatten)]
-    credentials: ClientCredentials,
+    credentials: ApiKeyCredentials,
     /// The RP ID of security keys (x-mfa-RPID), which serverless-mfa-api does not store
     #[arg(long, value_name = "DOMAIN")]
     rp_id: Option<String>,
     /// Validates the files without importing anything
     #[arg(long)]
     dry_run: bool,
-    /// DynamoDB table exports or `postern clients export` output, optionally gzipped
+    /// DynamoDB table exports or `postern api-keys export` output, optionally gzipped
     #[arg(value_name = "FILE", required = true)]
     files: Vec<PathBuf>,
 }
 
 /// Prints an API client and its users as JSON Lines. The output is incomplete if the command fails.
-pub(super) async fn export(portal: &dyn Portal, config: &Config, credentials: ClientCredentials) -> Result<()> {
+pub(super) async fn export(portal: &dyn Portal, config: &Config, credentials: ApiKeyCredentials) -> Result<()> {
     let print = |reply| match reply {
         Reply::Chunk(lines) => Ok(io::stdout().write_all(lines.as_bytes())?),
         _ => Ok(()),
@@ -179,7 +179,7 @@ impl ImportData {
         Ok(())
     }
 
-    /// Parses and adds a line of `postern clients export` output.
+    /// Parses and adds a line of `postern api-keys export` output.
     fn add_line(&mut self, mut line: Value, key: &ApiKey, record: &str) -> Result<()> {
         if let Some(client) = line.get_mut("client").map(Value::take) {
             let client: PortableClient = serde_json::from_value(client)

@@ -285,7 +285,7 @@ fn print_report(report: &RestoreReport, as_of: Timestamp, vaults_as_of: Timestam
          - Removed applications, their replaced secrets, and OpenID Connect signing keys that were rotated are in use \
          again.\n\
          Repeat these changes before you start the portal, so that people who have left get no access and no email.\n\
-         `postern accounts list`, `postern clients list` and `postern apps list` show the current state.",
+         `postern accounts list`, `postern api-keys list` and `postern apps list` show the current state.",
         report.accounts_from_backup.len()
     );
     if !report.used_newer_store {

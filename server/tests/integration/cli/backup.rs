@@ -96,15 +96,15 @@ async fn restore_preserves_later_revocations_unless_discard_newer_is_set() {
             assert!(status == 0 && output.contains("No revocation in that store was undone"), "{output}");
         };
         postern.accounts(&["reset-factors", ADA, "--yes"]).expect("the command succeeds");
-        postern.clients(&["disable", &key]).expect("the command succeeds");
+        postern.api_keys(&["disable", &key]).expect("the command succeeds");
         replace();
         assert_eq!(postern.json(&["list"])[0]["factors"], json!([]));
         assert!(!postern.accepts_credentials(&key, &secret).await);
 
         postern.accounts(&["delete", ADA, "--yes"]).expect("the command succeeds");
-        postern.clients(&["delete", &key, "--yes"]).expect("the command succeeds");
+        postern.api_keys(&["delete", &key, "--yes"]).expect("the command succeeds");
         replace();
-        assert_eq!((postern.json(&["list"]), postern.clients_json(&["list"])), (json!([]), json!([])));
+        assert_eq!((postern.json(&["list"]), postern.api_keys_json(&["list"])), (json!([]), json!([])));
 
         let (status, output) = restore(&postern, &file, &["--replace", "--discard-newer"]);
         assert!(status == 0 && output.contains("may have come back"), "{output}");

@@ -112,7 +112,7 @@ async fn check_config_reports_store_status_even_if_smtp_is_unreachable() {
 async fn commands_do_not_generate_a_master_key_for_an_existing_store() {
     let postern = Postern::embedded().await;
     let before = postern.files();
-    for args in [&["accounts", "list"][..], &["clients", "list"], &["serve"]] {
+    for args in [&["accounts", "list"][..], &["api-keys", "list"], &["serve"]] {
         let (status, output) = postern.run(args, &[], &["POSTERN_MASTER_KEY"]);
         assert_eq!(status, 1, "{output}");
         assert!(

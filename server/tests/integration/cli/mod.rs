@@ -1,12 +1,12 @@
 //! The commands of the real binary, on both stores, with and without a running portal.
 
 mod accounts;
+mod api_keys;
 mod apps;
 mod audit;
 mod backup;
 mod backup_directory;
 mod check;
-mod clients;
 mod custodians;
 mod demo_store;
 mod disk;

@@ -48,9 +48,9 @@ async fn exercise(mut postern: Postern, is_running: bool) {
     expect("gate check ada wiki.example.org --json", 1, "level-too-low");
 
     let keys = file("keys.csv", "TK0001,3132333435363738393031323334353637383930");
-    expect(&format!("tokens import {keys}"), 0, "Imported: 1.");
-    expect("tokens assign TK0001 ada", 0, "Done.");
-    expect("tokens list", 0, "TK0001  hotp  ada      no");
+    expect(&format!("hardware-tokens import {keys}"), 0, "Imported: 1.");
+    expect("hardware-tokens assign TK0001 ada", 0, "Done.");
+    expect("hardware-tokens list", 0, "TK0001  hotp  ada      no");
 
     expect("accounts disable ada", 0, "Done.");
     expect("accounts list --status disabled", 0, ADA);

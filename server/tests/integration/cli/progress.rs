@@ -8,12 +8,12 @@ async fn long_running_commands_show_progress_only_on_a_terminal() {
     let (postern, key, secret) = Postern::embedded().await.with_account().await.with_client().await;
     let dir = postern.process.data_dir();
     std::fs::write(dir.join("secret"), secret).expect("a file");
-    let export = postern.clients(&["export", "--api-key", &key, "--secret-file", "secret"]).expect("an export");
+    let export = postern.api_keys(&["export", "--api-key", &key, "--secret-file", "secret"]).expect("an export");
     std::fs::write(dir.join("users"), export).expect("a file");
     for (args, label, result) in [
         (&["backup", "."][..], "Backing up", " values"),
         (&["restore", "--replace", "."], "Restoring", "Restored."),
-        (&["clients", "import", "--api-key", &key, "--secret-file", "secret", "users"], "Importing", "Imported:"),
+        (&["api-keys", "import", "--api-key", &key, "--secret-file", "secret", "users"], "Importing", "Imported:"),
         (&["rotate-keys"], "Re-encrypting", "Re-encrypted"),
     ] {
         let (status, piped) = postern.run(args, &[], &[]);

@@ -97,7 +97,7 @@ fn slow_curl_examples_of_api_reference_are_well_formed_requests() {
     assert_eq!(examples.len(), overview.select(&select(".index li")).count());
     assert!(examples.len() > 50);
 
-    let created = process.command(&["clients", "create", "ops@shop.example", "--json"]).output().expect("the binary");
+    let created = process.command(&["api-keys", "create", "ops@shop.example", "--json"]).output().expect("the binary");
     let created: serde_json::Value = serde_json::from_slice(&created.stdout).expect("JSON");
     let key = &created["key"];
     let secret = &created["secret"];

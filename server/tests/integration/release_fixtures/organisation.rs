@@ -75,7 +75,7 @@ impl Organisation {
         assert_eq!(show(portal, "married")["user_name"], "maiden");
         assert_eq!(show(portal, "email-code")["unconfirmed_tokens"], json!(["TK3"]));
         assert!(list(&show(portal, "locked")["activity"]).iter().any(|event| event["what"] == "WrongAnswers"));
-        let tokens = portal.run_json(&["tokens", "list"]);
+        let tokens = portal.run_json(&["hardware-tokens", "list"]);
         let confirmed: Vec<_> = list(&tokens).iter().map(|token| token["confirmed"] == true).collect();
         assert_eq!(confirmed, [true, true, false, false]);
 

@@ -52,9 +52,9 @@ impl Tables {
         self.dir.path().join(name).to_string_lossy().into_owned()
     }
 
-    /// Returns a `postern clients import` command for all tables.
+    /// Returns a `postern api-keys import` command for all tables.
     fn import(&self, postern: &Process) -> Command {
-        let mut command = postern.command(&["clients", "import", "--json", "--rp-id", "shop.example"]);
+        let mut command = postern.command(&["api-keys", "import", "--json", "--rp-id", "shop.example"]);
         command.args(["--api-key", self.key, "--secret-file", &self.path("secret")]);
         command.args(["u2f.json", "totp.json.gz", "api-key.json"].map(|table| self.path(table)));
         command
@@ -236,12 +236,13 @@ fn idp_id_broker_requests_work_for_imported_and_new_users() {
     // The users can be exported and imported into another portal.
     let secret = tables.path("secret");
     let credential_args = ["--api-key", OTHER_KEY, "--secret-file", &secret];
-    let exported = postern.command(&["clients", "export"]).args(credential_args).output().expect("the binary is built");
+    let exported =
+        postern.command(&["api-keys", "export"]).args(credential_args).output().expect("the binary is built");
     std::fs::write(tables.path("users.jsonl"), exported.stdout).expect("a file");
     let other = Process::start(&[]);
     let import =
         |command: &mut Command| run_json(command.args(credential_args).args(["--json", &tables.path("users.jsonl")]));
-    let summary = import(&mut other.command(&["clients", "import"]));
+    let summary = import(&mut other.command(&["api-keys", "import"]));
     assert_eq!(
         (&summary["totp"], &summary["webauthn"], &summary["unread"]),
         (&json!(1), &json!(3), &json!([])),

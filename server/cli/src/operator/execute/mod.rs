@@ -30,8 +30,8 @@ use tokio::sync::mpsc::Sender;
 
 use super::apps::{AppsCommand, GroupsCommand};
 use super::protocol::{
-    AccountsCommand, AuditCommand, ClientsCommand, Failure, GateCommand, GroupCommand, InvitationsCommand, InviteArgs,
-    Output, Reply, Request, RoleCommand, TokensCommand,
+    AccountsCommand, ApiKeysCommand, AuditCommand, Failure, GateCommand, GroupCommand, HardwareTokensCommand,
+    InvitationsCommand, InviteArgs, Output, Reply, Request, RoleCommand,
 };
 use super::{apps_text, recipes, text};
 use crate::portal::OperatorServices;
@@ -92,27 +92,27 @@ async fn dispatch(
             accounts(admin, command, process.and_then(Process::mail_failure), replies).await?
         }
         Request::Invitations(command) => invitations(admin, command).await?,
-        Request::Tokens(command) => tokens(admin, command).await?,
+        Request::HardwareTokens(command) => hardware_tokens(admin, command).await?,
         Request::Apps(command) => Box::pin(apps(services, admin, command, replies)).await?,
         Request::Groups(command) => groups(admin, command).await?,
         Request::Directory(command) => Box::pin(directory::execute(services, admin, command, replies)).await?,
         Request::DirectorySummary => directory::summarize(admin).await?,
         Request::Audit(command) => audit(admin, command, replies).await?,
         Request::Gate(command) => gate(admin, command).await?,
-        Request::Clients(ClientsCommand::Create { owner }) => {
+        Request::ApiKeys(ApiKeysCommand::Create { owner }) => {
             let (key, secret) = clients.create_for_operator(&owner, admin.operator().actor()).await?;
             let secret = secret.to_text();
             Output::new(&json!({ "key": key, "secret": secret }), |_| text::credentials(&key, &secret))
         }
-        Request::Clients(ClientsCommand::List) => Output::new(clients.list().await?.as_slice(), text::clients),
-        Request::Clients(ClientsCommand::Disable(client)) => {
+        Request::ApiKeys(ApiKeysCommand::List) => Output::new(clients.list().await?.as_slice(), text::api_keys),
+        Request::ApiKeys(ApiKeysCommand::Disable(client)) => {
             done(clients.disable_for_operator(&client.key.to_string(), admin.operator().actor()).await?)
         }
-        Request::Clients(ClientsCommand::Resume(client)) => {
+        Request::ApiKeys(ApiKeysCommand::Resume(client)) => {
             let keys = admin.api_keys();
             done(keys.resume(&keys.handle(&client.key)).await?)
         }
-        Request::Clients(ClientsCommand::Delete(client)) => {
+        Request::ApiKeys(ApiKeysCommand::Delete(client)) => {
             done(clients.delete_for_operator(&client.target.key.to_string(), admin.operator().actor()).await?)
         }
         Request::Import { key, secret, client, users, dry_run } => {
@@ -375,23 +375,23 @@ async fn invitations(admin: &Administration, command: InvitationsCommand) -> pos
     })
 }
 
-async fn tokens(admin: &Administration, command: TokensCommand) -> postern_admin::Result<Output> {
+async fn hardware_tokens(admin: &Administration, command: HardwareTokensCommand) -> postern_admin::Result<Output> {
     let done = |()| Output::done();
     Ok(match command {
-        TokensCommand::Import { file, password } => {
+        HardwareTokensCommand::Import { file, password } => {
             let password = password.as_ref().map_or("", |password| password.expose().trim_end_matches(['\r', '\n']));
             let report = admin.hardware_tokens().import(file, Secret::new(password.to_owned())).await?;
             Output::new(&report, |report| text::lines(report.describe(usize::MAX).lines()))
         }
-        TokensCommand::List => {
+        HardwareTokensCommand::List => {
             let all =
                 pages(|cursor| async move { Ok(admin.hardware_tokens().list(cursor).await?) }).try_concat().await?;
-            Output::new(all.as_slice(), text::tokens)
+            Output::new(all.as_slice(), text::hardware_tokens)
         }
-        TokensCommand::Assign { serial, account } => {
+        HardwareTokensCommand::Assign { serial, account } => {
             done(admin.hardware_tokens().assign(&serial, Some(&account.name)).await?)
         }
-        TokensCommand::Unassign { serial } => done(admin.hardware_tokens().assign(&serial, None).await?),
+        HardwareTokensCommand::Unassign { serial } => done(admin.hardware_tokens().assign(&serial, None).await?),
     })
 }
 
