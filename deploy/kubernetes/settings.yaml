@@ -14,7 +14,7 @@ data:
   POSTERN_FEATURES_WALKTHROUGH: "off"
   POSTERN_FEATURES_VAULT: "accounts"
   POSTERN_FEATURES_QUORUM: "accounts"
-  POSTERN_FEATURES_CLIENTS: "accounts"
+  POSTERN_FEATURES_MFA_API: "accounts"
   # An emptyDir is world-writable, so Postern creates a private directory in it.
   POSTERN_DATA_DIR: /data/postern
   # The addresses of the ingress controller's pods.

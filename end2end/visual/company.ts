@@ -55,7 +55,7 @@ export const COMPANY = {
     POSTERN_FEATURES_WALKTHROUGH: "off",
     POSTERN_FEATURES_VAULT: "off",
     POSTERN_FEATURES_QUORUM: "off",
-    POSTERN_FEATURES_CLIENTS: "off",
+    POSTERN_FEATURES_MFA_API: "off",
   },
 } as const;
 

@@ -100,7 +100,7 @@ impl App {
             config.make_data_dir()?;
         }
         let certificate =
-            CertificateResolver::load(config.certificate_files(), config.public_origin.host(), &config.client_hosts)?;
+            CertificateResolver::load(config.certificate_files(), config.public_origin.host(), &config.internal_hosts)?;
         let mut store = config.store().open_with_retry().await?;
         if config.metrics_address.is_some() {
             metrics::install(platform.clock.now());
@@ -194,7 +194,7 @@ impl App {
         let services = &self.services;
         let vaults = Vaults::new(services.backend.clone())
             .with_max_bytes(config.vault_max_bytes)
-            .with_unused_ttl(config.unused_vault_ttl);
+            .with_unused_ttl(config.vault_delete_unused_after);
         self.tasks.add_graceful(|shutdown| sweep_vaults(vaults.clone(), shutdown));
 
         let streams = Streams::new(self.listener.caps.per_network);

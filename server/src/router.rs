@@ -75,7 +75,7 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
         postern_admin::routes(&services.admin, Arc::clone(&dependencies.process)),
         postern_console::routes(&services.admin, Arc::clone(&dependencies.process)),
         postern_setup::routes(services.setup.clone(), Arc::clone(&dependencies.process)),
-        unless_off(features.clients, postern_mfa_api::routes(clients, services.email_codes.clone())),
+        unless_off(features.mfa_api, postern_mfa_api::routes(clients, services.email_codes.clone())),
         unless_off(
             features.vault,
             postern_vault::routes(dependencies.vaults.clone(), postern_assets::text("vault-worker.js")),

@@ -366,9 +366,9 @@ impl Upkeep {
         Ok(())
     }
 
-    /// Deletes the accounts that nobody has used for `unused_days`, except those that are invited, are disabled, have a
-    /// role or an end date, or follow the directory. Time before the first call with that setting does not count, so that
-    /// switching it on deletes nobody at once. A failure for one account is only logged.
+    /// Deletes the accounts that nobody has used for `accounts.delete_unused_after`, except those that are invited, are
+    /// disabled, have a role or an end date, or follow the directory. Time before the first call with that setting does
+    /// not count, so that switching it on deletes nobody at once. A failure for one account is only logged.
     ///
     /// # Errors
     /// Fails if the store is unavailable.
@@ -376,7 +376,7 @@ impl Upkeep {
         let key = tables::deleting_unused_since();
         let TimeBounds { now, earliest, latest } = self.backend.time_bounds();
         let began = self.backend.records.load(&key, now).await?.map(|(began, _)| began);
-        let since = match (self.backend.settings.unused_account_ttl, began) {
+        let since = match (self.backend.settings.delete_unused_after, began) {
             (Some(period), Some(began)) if began + period <= earliest => earliest - period,
             (Some(_), _) if began.is_none_or(|began| began > latest) => {
                 return self.backend.records.put(&key, &latest, None, now).await;

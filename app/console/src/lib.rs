@@ -108,7 +108,7 @@ impl Frame {
         };
         let totals = admin.overview().totals().await?;
         let has_directory = admin.directory().settings().is_some();
-        let has_mfa_api = site().features().clients != Availability::Off;
+        let has_mfa_api = site().features().mfa_api != Availability::Off;
 
         Ok(Self {
             page,

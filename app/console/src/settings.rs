@@ -150,7 +150,7 @@ fn accounts(settings: &Settings) -> Vec<Row> {
         SignUp::Listed(entries) => t!("console-settings-accounts", "listed", list = allow_list(entries)),
     };
     let domains = if settings.domains.is_empty() { not_set() } else { allow_list(&settings.domains) };
-    let unused = settings.unused_account_ttl.map_or_else(|| t!("console-never"), time::period);
+    let unused = settings.delete_unused_after.map_or_else(|| t!("console-never"), time::period);
     vec![
         ("sign_up", t!("console-settings-accounts", "sign-up"), sign_up),
         ("accounts.domains", t!("console-settings-accounts", "domains"), domains),
@@ -160,13 +160,13 @@ fn accounts(settings: &Settings) -> Vec<Row> {
             yes_or_no(settings.allow_address_change),
         ),
         ("accounts.allow_deletion", t!("console-settings-accounts", "deletion"), yes_or_no(settings.allow_deletion)),
-        ("unused_days", t!("console-settings-accounts", "unused"), unused),
+        ("accounts.delete_unused_after", t!("console-settings-accounts", "unused"), unused),
     ]
 }
 
 fn sign_in(settings: &Settings) -> Vec<Row> {
     let timeouts = settings.session_timeouts;
-    let trust = settings.browser_trust.map_or_else(|| t!("console-settings-features", "off"), time::period);
+    let trust = settings.trust_browser_for.map_or_else(|| t!("console-settings-features", "off"), time::period);
     vec![
         (
             "require_second_factor",
@@ -175,7 +175,7 @@ fn sign_in(settings: &Settings) -> Vec<Row> {
         ),
         ("session.idle_timeout", t!("console-settings-sign-in", "idle"), time::period(timeouts.idle)),
         ("session.max_lifetime", t!("console-settings-sign-in", "lifetime"), time::period(timeouts.max_lifetime)),
-        ("trusted_browser_days", t!("console-settings-sign-in", "trust"), trust),
+        ("session.trust_browser_for", t!("console-settings-sign-in", "trust"), trust),
     ]
 }
 
@@ -188,7 +188,11 @@ fn history(settings: &Settings) -> Vec<Row> {
         bytes => t!("console-settings-history", "bytes", count = i18n::number(bytes)),
     };
     vec![
-        ("activity_days", t!("console-settings-history", "activity"), time::period(settings.activity_retention)),
+        (
+            "accounts.activity_retention",
+            t!("console-settings-history", "activity"),
+            time::period(settings.activity_retention),
+        ),
         ("audit.retention", t!("console-audit-log"), time::period(settings.audit_retention)),
         ("audit.max_bytes", t!("console-settings-history", "audit-size"), size),
     ]
@@ -204,7 +208,7 @@ fn features(Settings { features, .. }: &Settings) -> Vec<Row> {
         ("features.walkthrough", t!("console-settings-features", "walkthrough"), who(features.walkthrough)),
         ("features.vault", t!("console-settings-features", "vault"), who(features.vault)),
         ("features.quorum", t!("console-settings-features", "quorum"), who(features.quorum)),
-        ("features.clients", t!("console-settings-features", "clients"), who(features.clients)),
+        ("features.mfa_api", t!("console-settings-features", "mfa-api"), who(features.mfa_api)),
     ]
 }
 

@@ -13,7 +13,7 @@ use crate::users::{ApiKeys, Suspension, UserEdit, Users, address_of};
 pub enum DeletionReason {
     /// Its owner or an operator has asked for it. The address stays reserved as usual, unless the owner releases it.
     Requested { releases_address: bool },
-    /// Nobody has used it for `unused_days`. The services that have its API keys may well be in use.
+    /// Nobody has used it for `accounts.delete_unused_after`. The services that have its API keys may well be in use.
     Unused,
 }
 

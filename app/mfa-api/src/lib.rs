@@ -44,6 +44,6 @@ use postern_web::ui::Routes;
 translations!();
 
 pub fn routes(clients: Clients, email_codes: EmailCodes) -> Routes {
-    let pages = pages::routes(clients.backend.settings.features.clients).provide(clients.clone()).provide(email_codes);
+    let pages = pages::routes(clients.backend.settings.features.mfa_api).provide(clients.clone()).provide(email_codes);
     pages.api(api::routes().with_state(clients))
 }

@@ -443,7 +443,7 @@ impl SignIn {
 
     /// Returns the trusted-browser duration in days, or `None` if the feature is disabled.
     pub(super) fn browser_trust_days(&self) -> Option<u64> {
-        self.backend.settings.browser_trust.map(|ttl| ttl.as_secs() / (24 * 60 * 60))
+        self.backend.settings.trust_browser_for.map(|ttl| ttl.as_secs() / (24 * 60 * 60))
     }
 
     /// Returns whether anybody can create an account by signing in.

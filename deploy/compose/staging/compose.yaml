@@ -33,7 +33,7 @@ x-postern: &postern
     POSTERN_FEATURES_WALKTHROUGH: "off"
     POSTERN_FEATURES_VAULT: "accounts"
     POSTERN_FEATURES_QUORUM: "accounts"
-    POSTERN_FEATURES_CLIENTS: "accounts"
+    POSTERN_FEATURES_MFA_API: "accounts"
   secrets: [master-key, redis-url, smtp-url]
   networks: [proxy, store]
   depends_on:

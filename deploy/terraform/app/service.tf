@@ -25,7 +25,7 @@ locals {
     POSTERN_FEATURES_WALKTHROUGH  = "off"
     POSTERN_FEATURES_VAULT        = "accounts"
     POSTERN_FEATURES_QUORUM       = "accounts"
-    POSTERN_FEATURES_CLIENTS      = "accounts"
+    POSTERN_FEATURES_MFA_API      = "accounts"
   }, var.settings)
 
   secrets = {

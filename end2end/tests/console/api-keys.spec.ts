@@ -3,7 +3,7 @@ import { expect } from "@playwright/test";
 import { BRUNO, COMPANY } from "../../visual/company.ts";
 import { test } from "../../visual/console.ts";
 
-test.use({ ...COMPANY, settings: { ...COMPANY.settings, POSTERN_FEATURES_CLIENTS: "accounts" }, javaScriptEnabled: false });
+test.use({ ...COMPANY, settings: { ...COMPANY.settings, POSTERN_FEATURES_MFA_API: "accounts" }, javaScriptEnabled: false });
 
 test("suspend an API key, hand it over and resume it", { tag: "@slow" }, async ({ adminConsole: admin, company }) => {
   await company.joinWithApp(BRUNO);

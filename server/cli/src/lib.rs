@@ -29,7 +29,7 @@ use std::process::ExitCode;
 use anyhow::{Result, anyhow};
 use clap::{Arg, CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 use clap_complete::Shell;
-use postern_config::{Config, ConfigSources, DEFAULT_FILE, FILE_VARIABLE, SETTINGS, Secrecy, Setting};
+use postern_config::{Config, ConfigSources, DEFAULT_FILE, FILE_VARIABLE, FORMER_SETTINGS, SETTINGS, Secrecy, Setting};
 use postern_core::model::{EmailAddress, Language, UserId};
 use postern_core::port::Clock as _;
 use postern_platform::telemetry::{Logger, format_error_chain};
@@ -264,6 +264,9 @@ fn run(portal: &dyn Portal, Invocation { command, mut sources }: Invocation) -> 
                 postern_platform::telemetry::log_panics();
             }
             postern_store::install_panic_hook();
+            for warning in Config::warnings(&sources) {
+                tracing::warn!("{warning}");
+            }
             for path in config.exposed_secret_files() {
                 tracing::warn!(path = %path.display(), "secret file is accessible to other users; chmod 600 it");
             }
@@ -330,11 +333,14 @@ async fn run_with_config(
 pub fn parse(args: impl IntoIterator<Item = impl Into<OsString>>) -> Result<Invocation, clap::Error> {
     let args: Vec<OsString> = args.into_iter().map(Into::into).collect();
     let needs_hyphen_values = args.iter().filter_map(|arg| arg.to_str()).any(is_id_with_leading_hyphen);
-    let definition = if needs_hyphen_values { definition() } else { forbid_hyphen_values(definition()) };
+    // The former flags are not part of `definition`, because completions offer hidden flags too.
+    let definition = definition().args(FORMER_SETTINGS.iter().filter_map(flag).map(|flag| flag.hide(true)));
+    let definition = if needs_hyphen_values { definition } else { forbid_hyphen_values(definition) };
 
     let matches = definition.try_get_matches_from(args)?;
     let CommandLine { config, command } = CommandLine::from_arg_matches(&matches)?;
-    let names = SETTINGS.iter().filter(|setting| setting.flag().is_some()).map(|setting| setting.name.as_str());
+    let settings = SETTINGS.iter().chain(FORMER_SETTINGS.iter());
+    let names = settings.filter(|setting| setting.flag().is_some()).map(|setting| setting.name.as_str());
     let flags = names.filter_map(|name| Some((name, matches.get_one::<String>(name)?.clone()))).collect();
     Ok(Invocation { command: command.unwrap_or(Command::Serve), sources: ConfigSources::from_process(config, flags) })
 }

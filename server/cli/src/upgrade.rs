@@ -26,7 +26,7 @@ const STRICTER_RULES: &str = "Some of what was allowed no longer is: read \"What
 const CLOSED_BY_DEFAULT: &str = "Sign-up is now closed, because sign_up is not set. Existing accounts keep working, \
     but asking a quorum for a code now needs one. \
     To open the portal as before, set sign_up = \"open\". That also restores the defaults of features.walkthrough, \
-    features.vault, features.quorum, features.clients, accounts.allow_address_change and accounts.allow_deletion.";
+    features.vault, features.quorum, features.mfa_api, accounts.allow_address_change and accounts.allow_deletion.";
 
 /// A finished upgrade.
 pub struct UpgradeReport {

@@ -2,7 +2,7 @@
 //!
 //! To add a setting, add a field to [`Config`] or to one of its sections, or to [`Settings`] if a use case or a page reads
 //! it. The environment variable, the flag, `--help` and the table in `docs/reference/configuration.md` are derived
-//! from that declaration.
+//! from that declaration. To rename one, also add its former name to `renamed.rs`.
 //!
 //! May use the crates whose settings it fills in: `postern-identity`, `postern-directory`, `postern-store` and
 //! `postern-platform`.
@@ -19,6 +19,7 @@ mod master_keys;
 mod origin;
 mod parse;
 mod redis;
+mod renamed;
 mod sources;
 mod table;
 mod tls;
@@ -54,7 +55,8 @@ pub use mail::{Mail, SmtpEncryption, SmtpServer, SmtpSettings, is_loopback_host}
 pub use master_keys::{MasterKeyError, MasterKeys, new_master_key, parse as parse_master_keys};
 pub use origin::PublicOrigin;
 pub use parse::log_filter;
-use parse::{days, duration, integer, one_of, zero_disables};
+use parse::{NEVER, days_or_never, duration, integer, one_of};
+pub use renamed::FORMER_SETTINGS;
 pub use sources::{ConfigSources, DEFAULT_FILE, FILE_VARIABLE};
 pub use tls::{AcmeSettings, CertificateFiles, CertificateSource, TlsSettings};
 
@@ -111,15 +113,16 @@ settings! {
         pub settings: Settings = Settings::section(),
         /// Additional host names, such as `postern`, on any port. They serve only `/api/v1/mfa`, `/api/v1/vault`,
         /// `/api/v1/quorum` and the endpoints of OpenID Connect that programs call.
-        pub client_hosts: Vec<String> = list("clients.hosts", parse::host_name),
+        pub internal_hosts: Vec<String> = list("internal_hosts", parse::host_name),
         /// Value of `x-api-key` that is required to request and activate API keys: at least 16 characters. If unset,
         /// anyone can request one.
         pub gateway_key: Option<Secret<String>> =
-            optional("clients.gateway_key", parse::header_secret).confidential(Secrecy::Secret),
+            optional("mfa_api.gateway_key", parse::header_secret).confidential(Secrecy::Secret),
         /// Storage quota of all vaults together, in bytes: up to 1 TiB. 0 rejects new entries.
         pub vault_max_bytes: u64 = setting("vault.max_bytes", "536870912", integer(0..=1 << 40)),
-        /// Time after which an unused vault is deleted: up to 3650d, or 0 for never. 400d suits a public portal.
-        pub unused_vault_ttl: Option<Duration> = setting("vault.unused_days", "0d", zero_disables(days(0..=3650))),
+        /// Time after which an unused vault is deleted: 1d to 3650d, or `never`. 400d suits a public portal.
+        pub vault_delete_unused_after: Option<Duration> =
+            setting("vault.delete_unused_after", NEVER, days_or_never(3650)),
         pub gate: GateSettings = gate::section(),
         /// The `[[apps]]` tables, which are not settings. [`Self::load`] reads them.
         pub apps: ConfiguredApps = computed(|_| ConfiguredApps::default()),
@@ -299,6 +302,11 @@ impl Config {
     /// Merges the sources without parsing the values.
     pub fn raw_values(sources: &ConfigSources) -> RawValues {
         sources::merge(sources, &SETTINGS).0.values
+    }
+
+    /// Returns a warning for each setting that the sources give under a former name.
+    pub fn warnings(sources: &ConfigSources) -> Vec<String> {
+        sources::merge(sources, &SETTINGS).0.warnings
     }
 
     /// Returns which store is configured.

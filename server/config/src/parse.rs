@@ -10,7 +10,7 @@ use postern_platform::tls_client::Trust;
 use postern_core::model::Secret;
 use postern_core::seal::PasswordHash;
 pub(super) use postern_identity::settings::parse::{
-    days, duration, from_str, integer, line, name, one_of, zero_disables,
+    NEVER, days_or_never, duration, from_str, integer, line, name, one_of,
 };
 use postern_identity::settings::{ParseResult, expected};
 

@@ -8,6 +8,8 @@ use postern_identity::settings::{ParseResult, Reader, Secrecy, Setting, Source, 
 use toml::de::{DeTable, DeValue};
 
 use super::files::{TomlFile, decimal, read_secret};
+use super::parse::NEVER;
+use super::renamed::{self, FORMER_SETTINGS};
 use super::{apps, demo, origin};
 
 /// Default configuration file, relative to the working directory.
@@ -89,10 +91,12 @@ pub(super) fn merge(sources: &ConfigSources, settings: &'static [Setting]) -> (R
         merger.add_variable(name, value);
     }
     for (name, value) in &sources.flags {
-        if let Some(setting) = settings.iter().find(|setting| setting.name == *name) {
+        if let Some(setting) = merger.find(|setting| setting.name == *name) {
             merger.set(setting, value, Source::Flag(setting.flag().unwrap_or_default()));
         }
     }
+    renamed::move_to_current_names(&mut merger.reader);
+
     if sources.demo_token.is_some() {
         merger.reader.is_demo_command = true;
         demo::reset_ignored_settings(&mut merger.reader, settings);
@@ -124,6 +128,11 @@ struct Merger {
 }
 
 impl Merger {
+    /// Finds a setting under its current or its former name.
+    fn find(&self, matches: impl Fn(&Setting) -> bool) -> Option<&'static Setting> {
+        self.settings.iter().chain(FORMER_SETTINGS.iter()).find(|&setting| matches(setting))
+    }
+
     /// Overrides a value. An empty variable or flag counts as unset, because shells and Compose produce one from an
     /// undefined variable. An empty secret, or an empty scalar in the file, is probably an unfilled placeholder.
     fn set(&mut self, setting: &'static Setting, text: &str, source: Source) {
@@ -139,7 +148,7 @@ impl Merger {
 
     fn add_variable(&mut self, name: &str, value: &str) {
         let source = Source::Variable(name.to_owned());
-        match self.settings.iter().find(|setting| setting.variable() == name) {
+        match self.find(|setting| setting.variable() == name) {
             Some(setting) => self.set(setting, value, source),
             None if name == FILE_VARIABLE => {}
             None if is_service_link(name, value) => self.reader.ignored_variables.push(name.to_owned()),
@@ -155,8 +164,8 @@ impl Merger {
             let name = format!("{prefix}{}", key.get_ref());
             let source = file.source(key.span().start);
             let section = format!("{name}.");
-            let is_section = self.settings.iter().any(|setting| setting.name.starts_with(&section));
-            match (self.settings.iter().find(|setting| setting.name == name), value.get_ref()) {
+            let is_section = self.find(|setting| setting.name.starts_with(&section)).is_some();
+            match (self.find(|setting| setting.name == name), value.get_ref()) {
                 (Some(setting), value) => match toml_to_text(setting, value) {
                     Ok(text) => self.set(setting, &text, source),
                     Err(message) => self.reader.errors.add(&name, &source, message),
@@ -242,7 +251,8 @@ fn is_service_link(name: &str, value: &str) -> bool {
 /// the default is a number or a duration, and booleans if it is a boolean.
 fn toml_to_text(setting: &Setting, value: &DeValue<'_>) -> ParseResult<String> {
     let default = setting.default.unwrap_or_default();
-    let is_number = default.parse::<u64>().is_ok() || humantime::parse_duration(default).is_ok();
+    let is_duration = default == NEVER || humantime::parse_duration(default).is_ok();
+    let is_number = is_duration || default.parse::<u64>().is_ok();
     let is_boolean = setting.is_boolean || default.parse::<bool>().is_ok();
 
     let expected = match value {

@@ -16,7 +16,7 @@ use crate::health;
 /// Maximum length of the request path and query (RFC 9110 §4.1).
 const MAX_TARGET_BYTES: usize = 8_000;
 const MAX_LOGGED_HOST_BYTES: usize = 100;
-/// The APIs that are also served under `clients.hosts`, besides [`oidc::path::API`].
+/// The APIs that are also served under `internal_hosts`, besides [`oidc::path::API`].
 const SERVICE_APIS: [&str; 3] = ["/api/v1/mfa", "/api/v1/vault", "/api/v1/quorum"];
 const FETCH_SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
 
@@ -33,7 +33,7 @@ impl Guard {
     pub fn new(config: &Config) -> Self {
         Self {
             origin: config.public_origin.clone(),
-            internal_hosts: config.client_hosts.clone(),
+            internal_hosts: config.internal_hosts.clone(),
             allows_any_host: config.shared_demo.is_some(),
             log_limit: RateLimit::default(),
         }
@@ -69,7 +69,7 @@ impl Guard {
             || (is_called_by_programs(path) && self.is_internal_host(host))
     }
 
-    /// Compares `host[:port]` with `clients.hosts`, ignoring case, a trailing dot and the port.
+    /// Compares `host[:port]` with `internal_hosts`, ignoring case, a trailing dot and the port.
     fn is_internal_host(&self, host: &str) -> bool {
         let name = without_trailing_dot(split_port(host).0);
         let is_listed =

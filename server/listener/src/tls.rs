@@ -86,7 +86,7 @@ fn read_file(path: &Path, name: &str) -> Result<Vec<u8>> {
 #[derive(Debug)]
 pub struct CertificateResolver {
     pub(super) host: String,
-    client_hosts: Vec<String>,
+    internal_hosts: Vec<String>,
     /// The PEM files to reload; `None` when using ACME.
     files: Option<CertificateFiles>,
     current: RwLock<Option<Certificate>>,
@@ -96,11 +96,11 @@ impl CertificateResolver {
     /// # Errors
     ///
     /// Fails if [`Certificate::read`] rejects the files.
-    pub fn load(files: Option<&CertificateFiles>, host: &str, client_hosts: &[String]) -> Result<Arc<Self>> {
+    pub fn load(files: Option<&CertificateFiles>, host: &str, internal_hosts: &[String]) -> Result<Arc<Self>> {
         let current = RwLock::new(files.map(|files| Certificate::read(files, host)).transpose()?);
         Ok(Arc::new(Self {
             host: host.to_owned(),
-            client_hosts: client_hosts.to_vec(),
+            internal_hosts: internal_hosts.to_vec(),
             files: files.cloned(),
             current,
         }))
@@ -154,7 +154,7 @@ impl CertificateResolver {
 impl ResolvesServerCert for CertificateResolver {
     /// Clients without SNI, such as health checks by IP address, get the certificate too.
     fn resolve(&self, hello: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
-        let mut hosts = std::iter::once(&self.host).chain(&self.client_hosts);
+        let mut hosts = std::iter::once(&self.host).chain(&self.internal_hosts);
         let is_known = hello.server_name().is_none_or(|name| hosts.any(|host| host.eq_ignore_ascii_case(name)));
         self.current().filter(|_| is_known).map(|certificate| certificate.key)
     }

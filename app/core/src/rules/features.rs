@@ -37,5 +37,5 @@ pub struct Features {
     /// Quorum.
     pub quorum: Availability,
     /// The MFA API for other services.
-    pub clients: Availability,
+    pub mfa_api: Availability,
 }

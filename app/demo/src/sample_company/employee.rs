@@ -81,7 +81,7 @@ impl SampleCompany {
         let user = self.load_user(employee.id).await?;
         let trusted = simulation.use_cases.users.trusted_browsers(&user, self.backend.now());
         let is_trusted = trusted.iter().any(|trusted| browser.devices.contains(&trusted.device));
-        if is_trusted || self.backend.settings.browser_trust.is_none() {
+        if is_trusted || self.backend.settings.trust_browser_for.is_none() {
             return Ok(browser);
         }
         let earlier = SessionContext::new(simulation.new_session(), context.network, browser.clone());

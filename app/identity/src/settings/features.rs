@@ -17,13 +17,13 @@ settings! {
         /// Who can create a quorum. Values and default as for `features.walkthrough`.
         quorum: Availability = availability("features.quorum"),
         /// Who can request an API key for the MFA API. Values and default as for `features.walkthrough`.
-        clients: Availability = availability("features.clients"),
+        mfa_api: Availability = availability("features.mfa_api"),
     }
 }
 
 pub(super) fn section() -> Field<Features> {
-    FeaturesSection::section().validate(|FeaturesSection { walkthrough, vault, quorum, clients }, _| {
-        Some(Features { walkthrough, vault, quorum, clients })
+    FeaturesSection::section().validate(|FeaturesSection { walkthrough, vault, quorum, mfa_api }, _| {
+        Some(Features { walkthrough, vault, quorum, mfa_api })
     })
 }
 

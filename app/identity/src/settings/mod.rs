@@ -21,7 +21,7 @@ pub use schema::{Field, RawValues, Reader, Secrecy, Setting, VARIABLE_PREFIX, co
 pub use session::max_lifetime as max_session_lifetime;
 
 use crate::branding::Branding;
-use parse::{days, integer, zero_disables};
+use parse::{NEVER, days, days_or_never, integer, zero_disables};
 
 crate::settings! {
     /// The settings of a portal. The doc comment of a setting is its help text. The server derives the `computed` fields
@@ -64,16 +64,16 @@ crate::settings! {
         /// Whether an account must add a second factor before it can do anything else.
         pub require_second_factor: bool = setting("require_second_factor", "false", parse::from_str("true or false")),
         pub session_timeouts: SessionTimeouts = session::section(),
-        /// How long a trusted browser can sign in with only an email code: up to 90d, or 0 to disable.
-        pub browser_trust: Option<Duration> = setting("trusted_browser_days", "30d", zero_disables(days(0..=90))),
+        /// How long a trusted browser can sign in with only an email code: 1d to 90d. `never` trusts no browser.
+        pub trust_browser_for: Option<Duration> = setting("session.trust_browser_for", "30d", days_or_never(90)),
         /// Retention period of account activity: 1d to 3650d.
-        pub activity_retention: Duration = setting("activity_days", "90d", days(1..=3650)),
+        pub activity_retention: Duration = setting("accounts.activity_retention", "90d", days(1..=3650)),
+        /// Time after which an unused account is deleted: 1d to 3650d, or `never`.
+        pub delete_unused_after: Option<Duration> = setting("accounts.delete_unused_after", NEVER, days_or_never(3650)),
         /// Retention period of the audit log: 1d to 3650d.
         pub audit_retention: Duration = setting("audit.retention", "400d", days(1..=3650)),
         /// Size of the audit log at which its oldest events are dropped, in bytes: 64 KiB to 1 TiB.
         pub audit_max_bytes: u64 = setting("audit.max_bytes", "268435456", integer(1 << 16..=1 << 40)),
-        /// Time after which an unused account is deleted: up to 3650d, or 0 for never.
-        pub unused_account_ttl: Option<Duration> = setting("unused_days", "0d", zero_disables(days(0..=3650))),
         /// Rate limit for emails per network and hour: 1 to 10000. An IPv6 /48 gets ten times that.
         pub emails_per_network: u32 = setting("limits.emails_per_network", "20", integer(1..=10_000)),
         /// Global rate limit for emails per hour: up to 1000000, or 0 for no limit. It never stops notifications,

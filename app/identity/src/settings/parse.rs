@@ -11,6 +11,9 @@ use postern_core::rules::sign_up::{AllowListEntry, SignUp};
 use super::error::{ParseResult, expected};
 use super::schema::split_list;
 
+/// The value that switches a duration off.
+pub const NEVER: &str = "never";
+
 /// Parses with [`FromStr`]. `description` describes a valid value.
 pub fn from_str<T: FromStr>(description: &'static str) -> impl Fn(&str) -> ParseResult<T> {
     move |text| text.parse().map_err(|_| expected(description, text))
@@ -48,6 +51,15 @@ pub fn days(range: RangeInclusive<u32>) -> impl Fn(&str) -> ParseResult<Duration
         let duration = parse(text)?;
         let is_whole_days = duration.as_nanos().is_multiple_of(Duration::from_hours(24).as_nanos());
         if is_whole_days { Ok(duration) } else { Err(expected("a whole number of days", text)) }
+    }
+}
+
+/// Parses a whole number of days up to `max`. [`NEVER`] and zero give `None`.
+pub fn days_or_never(max: u32) -> impl Fn(&str) -> ParseResult<Option<Duration>> {
+    let parse = zero_disables(days(0..=max));
+    move |text| match text {
+        NEVER => Ok(None),
+        _ => parse(text).map_err(|_| expected(format!("a whole number of days from 1d to {max}d, or {NEVER}"), text)),
     }
 }
 

@@ -54,7 +54,7 @@ pub enum Secrecy {
 }
 
 /// Metadata for a configuration setting.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct Setting {
     /// The dotted path in the configuration file.
     pub name: String,
@@ -191,6 +191,8 @@ pub type RawValues = BTreeMap<&'static str, (Secret<String>, Source)>;
 pub struct Reader {
     pub values: RawValues,
     pub errors: ConfigErrors,
+    /// What works, but should be written differently.
+    pub warnings: Vec<String>,
     /// Service discovery variables that happen to have our prefix.
     pub ignored_variables: Vec<String>,
     /// Whether the settings are those of `postern demo`.

@@ -452,7 +452,7 @@ impl Users {
         account.last_sign_in = now;
         account.was_offered_passkey |= new_session.offers_passkey;
         account.trusted_browsers.renew(&signed_in_context.browser.devices, device.id, device.handle, now);
-        if let Some(ttl) = self.backend.settings.browser_trust.filter(|_| new_session.trusts_browser) {
+        if let Some(ttl) = self.backend.settings.trust_browser_for.filter(|_| new_session.trusts_browser) {
             account.trusted_browsers.add(TrustedBrowser {
                 session: new_session.entry.handle,
                 device: device.id,
@@ -544,7 +544,7 @@ impl Users {
     }
 
     pub fn trusted_browsers<'h>(&self, user: &'h User, now: Timestamp) -> Vec<&'h TrustedBrowser> {
-        let Some((account, ttl)) = user.account.as_ref().zip(self.backend.settings.browser_trust) else {
+        let Some((account, ttl)) = user.account.as_ref().zip(self.backend.settings.trust_browser_for) else {
             return Vec::new();
         };
         account.trusted_browsers.live(ttl, now).collect()

@@ -131,7 +131,8 @@ pub fn second_factor_required_since() -> RecordKey<Timestamp> {
     RecordKey::new(Key::identity_slot("accounts"), "second-factor-required", KIB)
 }
 
-/// Since when `unused_days` has been set. A restore begins that period again, because it loses when accounts were used.
+/// Since when `accounts.delete_unused_after` has been set. A restore begins that period again, because it loses when
+/// accounts were used.
 pub fn deleting_unused_since() -> RecordKey<Timestamp> {
     RecordKey::new(Key::identity_slot(DERIVED), "unused-began", KIB)
 }

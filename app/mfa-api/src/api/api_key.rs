@@ -104,7 +104,7 @@ async fn request_key(
         let created_at = client.requested_at.rfc3339();
         return Ok(Json(MadeApiKey { email, api_key_value, created_at }).into_response());
     }
-    creator.check_owner(clients.backend.settings.features.clients, &email).await?;
+    creator.check_owner(clients.backend.settings.features.mfa_api, &email).await?;
     clients.request_key(network, &email, None).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }

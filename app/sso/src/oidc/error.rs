@@ -66,7 +66,7 @@ impl OAuthError {
 
     /// Returns the 421 response for a request with an unknown `Host`. `origin` is the public origin.
     pub fn wrong_host(origin: &str) -> Response {
-        let description = format!("this host name is unknown: use {origin}, or add the name to clients.hosts");
+        let description = format!("this host name is unknown: use {origin}, or add the name to internal_hosts");
         (StatusCode::MISDIRECTED_REQUEST, ErrorCode::InvalidRequest.because(description)).into_response()
     }
 

@@ -11,7 +11,7 @@ use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 const MONTH: Duration = Duration::from_hours(30 * 24);
 
 fn monthly_expiry() -> Settings {
-    Settings { unused_account_ttl: Some(MONTH), ..Settings::default() }
+    Settings { delete_unused_after: Some(MONTH), ..Settings::default() }
 }
 
 /// Starts a portal, which looks for unused accounts at once.

@@ -143,7 +143,7 @@ async fn clock_that_is_ahead_disables_nobody() {
 #[tokio::test]
 async fn owner_cannot_shed_the_date_by_signing_up_again() {
     let month = HOUR * 24 * 30;
-    let app = TestApp::with(Settings { unused_account_ttl: Some(month), ..Settings::default() }).await;
+    let app = TestApp::with(Settings { delete_unused_after: Some(month), ..Settings::default() }).await;
     let portal = &app.portal;
     let ada = email_account(&app).await;
     set_end_date(&app, app.now() + DECADE).await;

@@ -339,7 +339,7 @@ async fn administrator_whose_factors_were_just_reset_cannot_do_the_same_to_the_o
 
 #[tokio::test]
 async fn revoked_invitee_is_not_deleted_as_unused_and_so_cannot_sign_up() {
-    let app = TestApp::with(Settings { unused_account_ttl: Some(HOUR * 24), ..Settings::default() }).await;
+    let app = TestApp::with(Settings { delete_unused_after: Some(HOUR * 24), ..Settings::default() }).await;
     app.portal.admin.invitations().invite(staff(GRACE)).await.done();
     app.portal.admin.invitations().revoke(&GRACE.parse().expect("an address")).await.done();
     for _ in 0..2 {

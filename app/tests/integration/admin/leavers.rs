@@ -70,7 +70,7 @@ async fn api_keys_of_a_disabled_account_are_suspended_until_it_is_enabled() {
 
 #[tokio::test]
 async fn disabled_account_never_expires_and_blocks_its_former_address() {
-    let app = TestApp::with(Settings { unused_account_ttl: Some(HOUR * 24 * 30), ..Settings::default() }).await;
+    let app = TestApp::with(Settings { delete_unused_after: Some(HOUR * 24 * 30), ..Settings::default() }).await;
     email_account(&app).await.change_address(BOB).await;
     app.portal.admin.accounts().disable(&ADA).await.done();
     app.advance(HOUR * 24 * 500);

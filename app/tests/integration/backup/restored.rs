@@ -226,7 +226,7 @@ async fn damaged_and_lost_accounts_are_taken_from_the_backup_and_reported() {
 #[tokio::test]
 async fn used_invitation_and_expired_account_are_not_restored() {
     let month = Duration::from_hours(30 * 24);
-    let app = TestApp::with(Settings { unused_account_ttl: Some(month), ..Settings::default() }).await;
+    let app = TestApp::with(Settings { delete_unused_after: Some(month), ..Settings::default() }).await;
     let ada = app.account(ADA).await;
     app.portal.admin.invitations().invite(Invitee::new(address(BOB), Language::English)).await.expect("an invitation");
     let backup = backup(&app).await;

@@ -125,7 +125,7 @@ async fn unlinked_account_keeps_its_groups_and_stays_disabled_until_an_operator_
 #[tokio::test]
 async fn account_does_not_expire_when_it_is_unused() {
     let month = HOUR * 24 * 30;
-    let app = TestApp::with(Settings { unused_account_ttl: Some(month), ..Settings::default() }).await;
+    let app = TestApp::with(Settings { delete_unused_after: Some(month), ..Settings::default() }).await;
     let upkeep = &app.portal.upkeep;
     upkeep.delete_unused_accounts().await.expect("a store");
     email_account(&app).await;

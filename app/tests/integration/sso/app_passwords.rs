@@ -312,7 +312,7 @@ async fn rate_limit_applies_only_to_wrong_app_passwords() {
 #[tokio::test]
 async fn app_password_use_prevents_account_expiry() {
     let month = DAY * 30;
-    let app = TestApp::with(Settings { unused_account_ttl: Some(month), ..Settings::default() }).await;
+    let app = TestApp::with(Settings { delete_unused_after: Some(month), ..Settings::default() }).await;
     let ada = email_account(&app).await;
     let password = ada.create_password(&["wiki.example.org"]).await;
     for _ in 0..4 {

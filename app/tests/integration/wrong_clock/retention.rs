@@ -23,7 +23,7 @@ async fn delete_by_age(app: &TestApp) {
 
 /// Returns a portal that has been deleting unused accounts and vaults for a month.
 async fn portal() -> TestApp {
-    let app = TestApp::with(Settings { unused_account_ttl: Some(MONTH), ..Settings::default() }).await;
+    let app = TestApp::with(Settings { delete_unused_after: Some(MONTH), ..Settings::default() }).await;
     let app = app.with_vaults(|vaults| vaults.with_unused_ttl(Some(MONTH)));
     delete_by_age(&app).await;
     app.advance(MONTH);

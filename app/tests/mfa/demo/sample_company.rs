@@ -249,7 +249,7 @@ async fn slow_own_records_keep_their_names_and_survive_a_reset_with_the_sample_g
 
 #[tokio::test]
 async fn employee_signs_in_without_browser_trust_and_reaches_level_3_after_a_month() {
-    let app = TestApp::with(Settings { browser_trust: None, require_second_factor: true, ..demo_settings() }).await;
+    let app = TestApp::with(Settings { trust_browser_for: None, require_second_factor: true, ..demo_settings() }).await;
     let company = &app.portal.sample_company;
     let employee = company.employee().await.expect("an employee");
     app.advance(31 * DAY);

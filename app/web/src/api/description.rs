@@ -37,7 +37,7 @@ const API_SECRET_DESCRIPTION: &str =
 
 const GATEWAY_KEY_DESCRIPTION: &str = "\
 The key of the gateway through which API keys are requested. Needed only if the operator has configured one \
-(`clients.gateway_key`).";
+(`mfa_api.gateway_key`).";
 
 /// Builder for the OpenAPI document.
 pub struct Description {

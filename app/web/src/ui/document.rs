@@ -191,7 +191,7 @@ pub fn tools(features: Features, walkthrough: Page, is_signed_in: bool) -> Vec<L
         (features.walkthrough, t!("layout-walkthrough"), walkthrough),
         (features.vault, t!("layout-vault"), Page::VAULT),
         (features.quorum, t!("layout-quorum"), Page::QUORUM),
-        (features.clients, t!("layout-api-keys"), Page::CLIENTS),
+        (features.mfa_api, t!("layout-api-keys"), Page::CLIENTS),
     ];
     let usable = tools.into_iter().filter(|(availability, ..)| availability.check(is_signed_in).is_ok());
     usable.map(|(_, label, page)| Link { label, path: page.path() }).collect()

@@ -43,7 +43,7 @@ fn check_public_access(config: &Config) -> Finding {
         (is_public(features.walkthrough), "use the walkthrough (features.walkthrough)"),
         (is_public(features.vault), "create a vault (features.vault)"),
         (is_public(features.quorum), "create a quorum (features.quorum)"),
-        (is_public(features.clients) && config.gateway_key.is_none(), "request an API key (features.clients)"),
+        (is_public(features.mfa_api) && config.gateway_key.is_none(), "request an API key (features.mfa_api)"),
         (config.is_demo(), "read the demo's emails and enter its admin console (smtp.url is not set)"),
     ];
     let abilities: Vec<_> =

@@ -31,6 +31,9 @@ impl Draft {
         // Errors read `name (source): message`. Those about a default are about a setting that is still missing.
         errors.0.retain(|error| !error.contains(&format!(" ({}): ", Source::Default)));
         ensure!(errors.0.is_empty(), errors);
+        for warning in Config::warnings(&sources) {
+            eprintln!("postern: warning: {warning}");
+        }
 
         let values = Config::raw_values(&sources);
         let mut draft = Self::default();

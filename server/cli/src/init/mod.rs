@@ -37,7 +37,7 @@ const CLOSED_DEFAULTS: [(&str, &str); 6] = [
     ("features.walkthrough", "off"),
     ("features.vault", "accounts"),
     ("features.quorum", "accounts"),
-    ("features.clients", "accounts"),
+    ("features.mfa_api", "accounts"),
 ];
 
 /// The exit status that shells report after `SIGINT`.

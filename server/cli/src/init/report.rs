@@ -3,7 +3,7 @@
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
 
-use postern_config::{Config, ConfigSources, SETTINGS, Secrecy, Setting};
+use postern_config::{Config, ConfigSources, FORMER_SETTINGS, SETTINGS, Secrecy, Setting};
 use postern_listener::bind;
 use serde::Serialize;
 use tokio::net::lookup_host;
@@ -94,7 +94,8 @@ pub(super) async fn warnings(config: &Config, layout: &Layout, sources: &ConfigS
         let dir = backup.dir.display();
         warnings.push(format!("give {dir} to the user postern, and add ReadWritePaths={dir} to the service"));
     }
-    for variable in SETTINGS.iter().filter(|setting| setting.secrecy != Secrecy::Public).map(Setting::variable) {
+    let settings = SETTINGS.iter().chain(FORMER_SETTINGS.iter());
+    for variable in settings.filter(|setting| setting.secrecy != Secrecy::Public).map(Setting::variable) {
         if sources.variables.iter().any(|(name, value)| *name == variable && !value.trim().is_empty()) {
             warnings.push(format!("{variable} is now in a file; unset it, because Postern refuses to have both"));
         }

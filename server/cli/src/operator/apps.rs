@@ -4,6 +4,7 @@ use clap::{ArgGroup, Args, Subcommand};
 use postern_core::model::GroupName;
 use postern_core::rules::gate::Member;
 use postern_identity::applications::{ApplicationFields, PathRuleFields};
+use postern_identity::settings::parse::NEVER;
 use serde::{Deserialize, Serialize};
 
 use crate::examples;
@@ -106,7 +107,7 @@ pub struct AppSettings {
     /// The minimum level: 1, 2 (at first) or 3
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=3))]
     level: Option<u8>,
-    /// The maximum age of the last proof, such as 10m
+    /// The maximum age of the last proof, such as 10m, or never
     #[arg(long, value_name = "DURATION", value_parser = parse_optional_seconds)]
     fresh: Option<u64>,
     /// Sends only these groups (repeatable)
@@ -201,9 +202,9 @@ fn parse_seconds(text: &str) -> Result<u64, String> {
     secs.ok_or_else(|| "expected a duration such as 10m or 90d".to_owned())
 }
 
-/// An empty text gives 0, which removes the setting.
+/// `never` and an empty text give 0, which removes the setting.
 fn parse_optional_seconds(text: &str) -> Result<u64, String> {
-    if text.is_empty() { Ok(0) } else { parse_seconds(text) }
+    if text.is_empty() || text == NEVER { Ok(0) } else { parse_seconds(text) }
 }
 
 fn parse_path_rule(text: &str) -> Result<PathRuleFields, String> {
@@ -295,6 +296,11 @@ mod tests {
         {
             assert_eq!(format_path_rule(&parse_path_rule(text).expect(text)), text);
         }
+    }
+
+    #[test]
+    fn never_removes_a_duration() {
+        assert_eq!(parse_optional_seconds("never"), Ok(0));
     }
 
     #[test]

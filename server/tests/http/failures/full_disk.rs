@@ -18,7 +18,7 @@ const WIKI: &str = "https://wiki.example.org/";
 #[tokio::test(flavor = "multi_thread")]
 async fn full_disk_fails_only_changes_and_only_until_there_is_space() {
     testkit::own_process!();
-    let settings = [("POSTERN_VAULT_UNUSED_DAYS", "400d")];
+    let settings = [("POSTERN_VAULT_DELETE_UNUSED_AFTER", "400d")];
     let (app, _rules) = open(Backend::Embedded, &settings).await;
     let mut vault = VaultClient::new(&app, HASH);
     let entries = json!([{ "enc_secret": BLOB }]);

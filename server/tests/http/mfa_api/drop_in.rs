@@ -23,7 +23,7 @@ async fn send_wrong_code(service: &mut Service, user: &str, phone: &Phone, now: 
 
 #[tokio::test(flavor = "multi_thread")]
 async fn internal_hosts_serve_client_api_but_not_pages() {
-    let app = TestApp::with(Backend::Embedded, &[("POSTERN_CLIENTS_HOSTS", "mfa-api, 10.0.0.5")]).await;
+    let app = TestApp::with(Backend::Embedded, &[("POSTERN_INTERNAL_HOSTS", "mfa-api, 10.0.0.5")]).await;
     let status = async |method: &str, path: &str, host: &str| {
         let request =
             format!("{method} {path} HTTP/1.1\r\nHost: {host}\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
@@ -118,7 +118,7 @@ async fn secret_of_a_key_that_was_handed_over_gets_no_key_of_the_new_owner() {
 #[tokio::test(flavor = "multi_thread")]
 async fn activation_requires_gateway_key_if_configured() {
     let gateway = "0123456789abcdef";
-    let app = TestApp::with(Backend::Embedded, &[("POSTERN_CLIENTS_GATEWAY_KEY", gateway)]).await;
+    let app = TestApp::with(Backend::Embedded, &[("POSTERN_MFA_API_GATEWAY_KEY", gateway)]).await;
     let mut service = Service::without_key(&app.api_client());
     service.activate(ADA).await.problem(403, "gateway");
     let gateway_header = [("x-api-key", gateway.to_owned())];

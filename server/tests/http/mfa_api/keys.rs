@@ -62,7 +62,7 @@ on_each_store! {
     }
 
     async fn api_key_request_requires_gateway_key_if_configured(backend: Backend) {
-        let app = TestApp::with(backend, &[("POSTERN_CLIENTS_GATEWAY_KEY", "hunter2hunter2hunter2")]).await;
+        let app = TestApp::with(backend, &[("POSTERN_MFA_API_GATEWAY_KEY", "hunter2hunter2hunter2")]).await;
         let mut service = Service::without_key(&app.api_client());
         let body = json!({ "email": ADA });
         for wrong in [None, Some(""), Some("hunter2hunter2hunter3"), Some("hunter2"), Some("\u{e9}")] {

@@ -116,7 +116,7 @@ pub fn contains_text(store: &[u8], text: &str) -> bool {
 
 on_each_store! {
     async fn api_key_request_form_is_disabled_if_gateway_key_is_configured(backend: Backend) {
-        let app = TestApp::with(backend, &[("POSTERN_CLIENTS_GATEWAY_KEY", "hunter2hunter2hunter2"), ("POSTERN_SUPPORT_CONTACT", "it@example.org")]).await;
+        let app = TestApp::with(backend, &[("POSTERN_MFA_API_GATEWAY_KEY", "hunter2hunter2hunter2"), ("POSTERN_SUPPORT_CONTACT", "it@example.org")]).await;
         let mut browser = verified_visitor(&app, ADA).await;
         let page = browser.open("/clients").await;
         assert!(page.text().contains("You can’t request keys on this page. Ask it@example.org for one. It will be sent to you by email.") && !page.has_form(forms::REQUEST_KEY), "{}", page.text());

@@ -44,7 +44,7 @@ fn every_secret_loads_from_a_file_and_conflicts_with_an_inline_value() {
         ("POSTERN_MASTER_KEY", KEY),
         ("POSTERN_SMTP_URL", "smtps://ada:hunter2@mail.example.org"),
         ("POSTERN_REDIS_URL", "redis://:hunter2@redis.example.org"),
-        ("POSTERN_CLIENTS_GATEWAY_KEY", "hunter2hunter2hunter2"),
+        ("POSTERN_MFA_API_GATEWAY_KEY", "hunter2hunter2hunter2"),
         ("POSTERN_ADMIN_PASSWORD_HASH", HASH),
         ("POSTERN_LDAP_BIND_PASSWORD", "hunter2"),
     ];
@@ -148,15 +148,15 @@ fn configuration_that_only_names_a_secret_file_is_not_reported() {
 #[test]
 fn empty_and_short_secrets_are_rejected() {
     for name in
-        ["POSTERN_CLIENTS_GATEWAY_KEY", "POSTERN_MASTER_KEY", "POSTERN_MASTER_KEY_FILE", "POSTERN_ADMIN_PASSWORD_HASH"]
+        ["POSTERN_MFA_API_GATEWAY_KEY", "POSTERN_MASTER_KEY", "POSTERN_MASTER_KEY_FILE", "POSTERN_ADMIN_PASSWORD_HASH"]
     {
         for empty in ["", " ", "\t\n"] {
             let message = load_error(&[(name, empty)]);
             assert!(message.contains("is empty") && message.contains(name), "{message}");
         }
     }
-    let key = |text| load(&[("POSTERN_CLIENTS_GATEWAY_KEY", text)]);
-    assert!(load_error(&[("POSTERN_CLIENTS_GATEWAY_KEY", " fifteen-letters ")]).contains("at least 16"));
+    let key = |text| load(&[("POSTERN_MFA_API_GATEWAY_KEY", text)]);
+    assert!(load_error(&[("POSTERN_MFA_API_GATEWAY_KEY", " fifteen-letters ")]).contains("at least 16"));
     assert!(key("sixteen-letters-").is_ok());
     // SMTP passwords have no minimum length, as the provider chooses them.
     load(&[("POSTERN_SMTP_URL", "smtps://ada:x@mail.example.org"), ("POSTERN_MAIL_FROM", "mfa@example.org")])
@@ -179,7 +179,7 @@ fn email_rate_limits_accept_only_integers_in_range() {
 fn non_utf8_value_is_rejected_without_being_printed() {
     use std::os::unix::ffi::OsStrExt as _;
     let bytes = std::ffi::OsStr::from_bytes(b"Wall\xff\xfe");
-    for name in ["POSTERN_PORTAL_NAME", "POSTERN_CLIENTS_GATEWAY_KEY"] {
+    for name in ["POSTERN_PORTAL_NAME", "POSTERN_MFA_API_GATEWAY_KEY"] {
         let mut command = Command::new(env!("CARGO_BIN_EXE_postern"));
         let output = command.arg("check-config").env_clear().env(name, bytes).output().expect("the program runs");
         let message = String::from_utf8_lossy(&output.stderr).into_owned();

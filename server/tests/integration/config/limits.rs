@@ -21,14 +21,15 @@ fn vault_max_bytes_accepts_only_integers_in_range() {
 #[test]
 fn durations_accept_units_and_bare_numbers_within_their_range() {
     for (drain, activity) in [("90", "14"), ("'1m 30s'", "'2weeks'"), ("'90s'", "'336h'")] {
-        let config = load_file(&format!("drain = {drain}\nactivity_days = {activity}"), variables(&[])).expect(drain);
+        let config = load_file(&format!("drain = {drain}\naccounts.activity_retention = {activity}"), variables(&[]))
+            .expect(drain);
         assert_eq!((config.drain.as_secs(), config.settings.activity_retention.as_secs()), (90, 14 * 86_400));
     }
     for text in ["601", "11m", "-1", "99999999999", "soon"] {
         assert!(load_error(&[("POSTERN_DRAIN", text)]).contains("expected a duration from 0s to 600s"), "{text}");
     }
     // Six minutes, where six months were probably meant.
-    assert!(load_error(&[("POSTERN_UNUSED_DAYS", "6m")]).contains("expected a whole number of days"));
+    assert!(load_error(&[("POSTERN_ACCOUNTS_DELETE_UNUSED_AFTER", "6m")]).contains("expected a whole number of days"));
 }
 
 #[test]
@@ -43,10 +44,24 @@ fn quorum_max_shares_accepts_2_to_255() {
 
 #[test]
 fn unused_vaults_expire_only_if_configured() {
-    let load_ttl = |text| load(&[("POSTERN_VAULT_UNUSED_DAYS", text)]).map(|config| config.unused_vault_ttl);
-    assert_eq!(load(&[]).expect("a valid configuration").unused_vault_ttl, None);
+    let load_ttl =
+        |text| load(&[("POSTERN_VAULT_DELETE_UNUSED_AFTER", text)]).map(|config| config.vault_delete_unused_after);
+    assert_eq!(load(&[]).expect("a valid configuration").vault_delete_unused_after, None);
     assert_eq!(load_ttl("400").expect("400"), Some(std::time::Duration::from_hours(400 * 24)));
-    assert!(load_error(&[("POSTERN_VAULT_UNUSED_DAYS", "soon")]).contains("expected a duration"));
+    assert!(load_error(&[("POSTERN_VAULT_DELETE_UNUSED_AFTER", "soon")]).contains("from 1d to 3650d, or never"));
+}
+
+#[test]
+fn never_and_zero_switch_a_duration_off() {
+    for value in ["'never'", "0"] {
+        let names = ["session.trust_browser_for", "accounts.delete_unused_after", "vault.delete_unused_after"];
+        let text = names.map(|name| format!("{name} = {value}")).join("\n");
+        let config = load_file(&text, variables(&[])).expect(value);
+
+        assert_eq!(config.settings.trust_browser_for, None);
+        assert_eq!(config.settings.delete_unused_after, None);
+        assert_eq!(config.vault_delete_unused_after, None);
+    }
 }
 
 #[test]

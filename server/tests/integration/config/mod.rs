@@ -7,6 +7,7 @@ mod gate;
 mod ldap;
 mod limits;
 mod password;
+mod renamed;
 mod unit;
 
 use std::path::PathBuf;
@@ -140,7 +141,7 @@ fn toml_integers_parse_in_every_radix() {
 fn config_file_rejects_empty_values_wrong_types_and_wildcards() {
     for (text, expected) in [
         ("require_second_factor = ''", "is empty"),
-        ("clients.gateway_key_file = ''", "is empty"),
+        ("mfa_api.gateway_key_file = ''", "is empty"),
         ("require_second_factor = []", "type array"),
         ("portal.name = true", "type boolean"),
         ("data_dir = 0x10", "type integer"),
@@ -256,7 +257,7 @@ fn secrets_are_redacted_from_output_and_errors() {
         ("POSTERN_SMTP_URL", "smtps://ada:hunter2@mail.example.org"),
         ("POSTERN_REDIS_URL", "redis://:hunter2@redis.example.org"),
         ("POSTERN_MAIL_FROM", "mfa@example.org"),
-        ("POSTERN_CLIENTS_GATEWAY_KEY", "hunter2hunter2hunter2"),
+        ("POSTERN_MFA_API_GATEWAY_KEY", "hunter2hunter2hunter2"),
         ("POSTERN_ADMIN_USER", "root"),
         ("POSTERN_ADMIN_PASSWORD_HASH", HASH),
     ];
@@ -268,7 +269,7 @@ fn secrets_are_redacted_from_output_and_errors() {
         ("POSTERN_MASTER_KEY", "hunter2hunter2"),
         ("POSTERN_SMTP_URL", "smtp://ada:hunter2@mail.example.org"),
         ("POSTERN_REDIS_URL", "hunter2://localhost"),
-        ("POSTERN_CLIENTS_GATEWAY_KEY", "hunter2 hunter2 hunter2"),
+        ("POSTERN_MFA_API_GATEWAY_KEY", "hunter2 hunter2 hunter2"),
         ("POSTERN_ADMIN_PASSWORD_HASH", "hunter2"),
     ] {
         let message = load_errors(&variables(&[(name, value)])).join("\n");

@@ -21,7 +21,7 @@ async fn portal_with_certificate_serves_tls_and_redirects_http() {
         ("POSTERN_TLS_CERTIFICATE_FILE", "certificate.pem"),
         ("POSTERN_TLS_KEY_FILE", "key.pem"),
         ("POSTERN_TLS_REDIRECT_ADDRESS", &redirect),
-        ("POSTERN_CLIENTS_HOSTS", "postern.localhost"),
+        ("POSTERN_INTERNAL_HOSTS", "postern.localhost"),
     ]);
     let [authority, certificate] = ["ca.pem", "certificate.pem"].map(|name| process.data_dir().join(name));
     let dev_cert = process.command(&["dev-cert", "."]).output().expect("the command finishes");

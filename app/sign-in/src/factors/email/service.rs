@@ -317,7 +317,7 @@ impl EmailCodes {
             CodeForm::SignIn | CodeForm::ChangeAddress => return Ok(()),
             _ if context.is_signed_in() => {}
             CodeForm::ConfirmAddress | CodeForm::StepUp => return Ok(features.walkthrough.check(false)?),
-            CodeForm::ApiKeys | CodeForm::DisableApiKey => return Ok(features.clients.check(false)?),
+            CodeForm::ApiKeys | CodeForm::DisableApiKey => return Ok(features.mfa_api.check(false)?),
         }
         let (user, _) = self.users.load(context, now).await?.ok_or(Refusal::NoSession)?;
         if has_address(&user, to)? { Ok(()) } else { Err(Refusal::AddressOfAccount.into()) }

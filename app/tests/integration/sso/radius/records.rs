@@ -42,7 +42,7 @@ async fn login_gives_no_session_and_no_proof() {
 
 #[tokio::test]
 async fn only_a_right_code_keeps_an_account_from_expiring() {
-    let app = TestApp::with(Settings { unused_account_ttl: Some(DAY * 30), ..Settings::default() }).await;
+    let app = TestApp::with(Settings { delete_unused_after: Some(DAY * 30), ..Settings::default() }).await;
     app.portal.upkeep.delete_unused_accounts().await.expect("a store");
     let ssh = Client::ssh(&app).await;
     let (_, phone) = with_totp(&app).await;

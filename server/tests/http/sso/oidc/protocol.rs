@@ -265,7 +265,7 @@ async fn only_endpoints_for_programs_allow_other_origins() {
 
 #[tokio::test]
 async fn internal_host_serves_endpoints_for_programs_with_public_issuer() {
-    let hosts = ("POSTERN_CLIENTS_HOSTS", "postern, stack_postern_1, postern.auth.svc, 172.18.0.2, [fd00::2]");
+    let hosts = ("POSTERN_INTERNAL_HOSTS", "postern, stack_postern_1, postern.auth.svc, 172.18.0.2, [fd00::2]");
     let app = TestApp::with(Backend::Embedded, &[hosts]).await;
     let public = Client::register(&app, settings("Wiki")).await;
     let mut browser = signed_in(&app, ADA).await;
@@ -290,7 +290,7 @@ async fn internal_host_serves_endpoints_for_programs_with_public_issuer() {
     }
     let unknown = via("other:3000").redeem("code", &[]).await;
     assert_error(&unknown, 421, "invalid_request");
-    assert!(unknown.body.contains(&app.origin) && unknown.body.contains("clients.hosts"), "{}", unknown.body);
+    assert!(unknown.body.contains(&app.origin) && unknown.body.contains("internal_hosts"), "{}", unknown.body);
 }
 
 #[tokio::test]

@@ -82,7 +82,7 @@ async fn other_flags_and_variables_are_kept_with_absolute_paths() {
     installation.write("url", &smtp.url());
     installation.flags.remove("--smtp-url");
     installation.process.set("POSTERN_SESSION_IDLE_TIMEOUT", "8h");
-    installation.process.set("POSTERN_CLIENTS_GATEWAY_KEY", "sixteen-letters-");
+    installation.process.set("POSTERN_MFA_API_GATEWAY_KEY", "sixteen-letters-");
     let report = installation.init(&[
         ("--smtp-url-file", "url"),
         ("--smtp-ca-file", "ca.pem"),
@@ -99,7 +99,7 @@ async fn other_flags_and_variables_are_kept_with_absolute_paths() {
     assert!(matches!(config.settings.sign_up, SignUp::Listed(_)));
     assert_eq!(config.gateway_key.expect("a key").expose(), "sixteen-letters-");
     assert!(!installation.read("postern.toml").contains("sixteen"));
-    assert!(has_warning(&report, "POSTERN_CLIENTS_GATEWAY_KEY is now in a file"), "{report}");
+    assert!(has_warning(&report, "POSTERN_MFA_API_GATEWAY_KEY is now in a file"), "{report}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
