@@ -27,11 +27,12 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use anyhow::{Result, anyhow};
-use clap::{Arg, CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
+use clap::{Arg, Args, CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 use clap_complete::Shell;
 use postern_config::{Config, ConfigSources, DEFAULT_FILE, FILE_VARIABLE, FORMER_SETTINGS, SETTINGS, Secrecy, Setting};
 use postern_core::model::{EmailAddress, Language, UserId};
 use postern_core::port::Clock as _;
+use postern_identity::settings::parse::from_str;
 use postern_platform::telemetry::{Logger, format_error_chain};
 use postern_platform::{SystemClock, SystemEntropy, process};
 
@@ -66,7 +67,7 @@ const DEMO_FLAGS: [(&str, &str); 3] = [
     name = "postern",
     version = VERSION,
     about = "A self-hosted portal for multi-factor authentication.",
-    after_help = examples(&["serve --address 127.0.0.1:8080"])
+    after_help = examples(&["serve --port 8080"])
         + "\n\nEvery command accepts the settings that `postern serve --help` lists."
 )]
 struct CommandLine {
@@ -77,17 +78,27 @@ struct CommandLine {
         help = format!("Config file [env: {FILE_VARIABLE}] [default: {DEFAULT_FILE}]")
     )]
     config: Option<PathBuf>,
+    // For the default command.
+    #[arg(long, hide = true, value_parser = parse_port)]
+    port: Option<u16>,
     #[command(subcommand)]
     command: Option<Command>,
+}
+
+#[derive(Debug, Default, Args)]
+struct ServeArgs {
+    /// Port to listen on, instead of that of the address
+    #[arg(long, value_parser = parse_port)]
+    port: Option<u16>,
 }
 
 #[derive(Debug, Subcommand)]
 enum Command {
     /// Runs the portal (the default command)
-    Serve,
+    Serve(ServeArgs),
     /// Runs the demo, behind a secret link if other machines can reach it
     #[command(after_help = examples(&["demo --address 0.0.0.0:3000", "demo --public-origin https://tunnel.example.org"]))]
-    Demo,
+    Demo(ServeArgs),
     /// Creates the configuration and the master key
     #[command(after_help = init::after_help())]
     Init(InitArgs),
@@ -223,7 +234,7 @@ pub fn main(portal: &dyn Portal) -> ExitCode {
 }
 
 fn run(portal: &dyn Portal, Invocation { command, mut sources }: Invocation) -> Result<()> {
-    if matches!(command, Command::Demo) {
+    if matches!(command, Command::Demo(_)) {
         sources.demo_token = Some(startup::new_demo_token(&SystemEntropy));
     }
 
@@ -245,7 +256,7 @@ fn run(portal: &dyn Portal, Invocation { command, mut sources }: Invocation) -> 
             output::print(String::from_utf8(script)?);
         }
         command => {
-            let serves = matches!(command, Command::Serve | Command::Demo);
+            let serves = matches!(command, Command::Serve(_) | Command::Demo(_));
             if !serves {
                 service::warn_if_settings_are_unused(&sources);
             }
@@ -287,7 +298,7 @@ async fn run_with_config(
     logger: Logger,
 ) -> Result<()> {
     match command {
-        Command::Serve | Command::Demo => portal.serve(config, sources, logger).await,
+        Command::Serve(_) | Command::Demo(_) => portal.serve(config, sources, logger).await,
         Command::CheckConfig { connect } => check_config::run(config, connect).await,
         Command::Doctor(args) => doctor::run(portal, config, args).await,
         Command::SendTestEmail { to, language } => {
@@ -338,11 +349,21 @@ pub fn parse(args: impl IntoIterator<Item = impl Into<OsString>>) -> Result<Invo
     let definition = if needs_hyphen_values { definition } else { forbid_hyphen_values(definition) };
 
     let matches = definition.try_get_matches_from(args)?;
-    let CommandLine { config, command } = CommandLine::from_arg_matches(&matches)?;
+    let CommandLine { config, port, command } = CommandLine::from_arg_matches(&matches)?;
+    let command = command.unwrap_or_else(|| Command::Serve(ServeArgs::default()));
+    let port = match &command {
+        Command::Serve(args) | Command::Demo(args) => args.port.or(port),
+        _ => port,
+    };
+
     let settings = SETTINGS.iter().chain(FORMER_SETTINGS.iter());
     let names = settings.filter(|setting| setting.flag().is_some()).map(|setting| setting.name.as_str());
     let flags = names.filter_map(|name| Some((name, matches.get_one::<String>(name)?.clone()))).collect();
-    Ok(Invocation { command: command.unwrap_or(Command::Serve), sources: ConfigSources::from_process(config, flags) })
+    Ok(Invocation { command, sources: ConfigSources { port, ..ConfigSources::from_process(config, flags) } })
+}
+
+fn parse_port(text: &str) -> Result<u16, String> {
+    from_str("a port such as 8080")(text)
 }
 
 /// The ids of accounts, factors, devices, quorum sessions and drills share one format, and one in 64 starts with `-`.

@@ -67,7 +67,7 @@ settings! {
     /// The validated configuration. `Debug` redacts secrets.
     #[derive(Clone, Debug)]
     pub struct Config {
-        /// IP address and port to listen on.
+        /// IP address and port to listen on. Like the other listen addresses, it also takes `localhost:PORT`.
         pub address: SocketAddr = setting("address", "127.0.0.1:3000", parse::socket_address),
         /// Origin that browsers use: scheme, host and port. Must be https unless the host is localhost. Security keys
         /// are bound to its host.

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::net::SocketAddr;
 
-use postern_identity::settings::{Reader, expected};
+use postern_identity::settings::{Reader, expected, parse};
 use url::{Host, Url};
 
 /// The longest name in the DNS (RFC 1035 §2.3.4).
@@ -16,7 +16,7 @@ pub(super) fn public_origin(reader: &Reader) -> Option<PublicOrigin> {
 
 /// Returns the listen address for validating other settings, or `None` if it is invalid.
 pub(super) fn listen_address(reader: &Reader) -> Option<SocketAddr> {
-    reader.text("address")?.parse().ok()
+    parse::socket_address(reader.text("address")?).ok()
 }
 
 /// An origin as `scheme://host[:port]`, without the port where it is the scheme's default.

@@ -1,6 +1,6 @@
 //! Parsers for the values of the server's own settings, besides the general ones. Input is already trimmed.
 
-use std::net::{IpAddr, SocketAddr};
+use std::net::IpAddr;
 use std::path::PathBuf;
 
 use ipnet::IpNet;
@@ -10,7 +10,7 @@ use postern_platform::tls_client::Trust;
 use postern_core::model::Secret;
 use postern_core::seal::PasswordHash;
 pub(super) use postern_identity::settings::parse::{
-    NEVER, days_or_never, duration, from_str, integer, line, name, one_of,
+    NEVER, days_or_never, duration, from_str, integer, line, name, one_of, socket_address,
 };
 use postern_identity::settings::{ParseResult, expected};
 
@@ -18,10 +18,6 @@ pub(super) const NO_SYSTEM_ROOTS: &str =
     "cannot load the system's CA certificates for TLS; install the package ca-certificates or set SSL_CERT_FILE";
 
 const MIN_SECRET_LEN: usize = 16;
-
-pub(super) fn socket_address(text: &str) -> ParseResult<SocketAddr> {
-    from_str("an IP address and port such as 127.0.0.1:3000 or [::]:3000")(text)
-}
 
 pub(super) fn file(text: &str) -> ParseResult<PathBuf> {
     Some(PathBuf::from(text)).filter(|path| path.is_file()).ok_or_else(|| expected("an existing file", text))

@@ -27,6 +27,8 @@ pub struct ConfigSources {
     pub non_utf8_variables: Vec<String>,
     /// Settings that were given as flags, by name.
     pub flags: Vec<(&'static str, String)>,
+    /// The value of `--port`, which replaces the port of `address`.
+    pub port: Option<u16>,
     /// Set for `postern demo`: the token that it requires if other machines can reach it.
     pub demo_token: Option<Secret<String>>,
 }
@@ -43,7 +45,7 @@ impl ConfigSources {
                 Err(_) => non_utf8_variables.push(name),
             }
         }
-        Self { file, variables, non_utf8_variables, flags, demo_token: None }
+        Self { file, variables, non_utf8_variables, flags, ..Self::default() }
     }
 
     /// Returns the configuration file path: `--config`, then `POSTERN_CONFIG`, then `postern.toml` if it exists.
@@ -96,6 +98,10 @@ pub(super) fn merge(sources: &ConfigSources, settings: &'static [Setting]) -> (R
         }
     }
     renamed::move_to_current_names(&mut merger.reader);
+    if let Some((mut address, port)) = origin::listen_address(&merger.reader).zip(sources.port) {
+        address.set_port(port);
+        merger.reader.values.insert("address", (address.to_string().into(), Source::Flag("port".into())));
+    }
 
     if sources.demo_token.is_some() {
         merger.reader.is_demo_command = true;

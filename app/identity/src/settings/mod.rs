@@ -81,8 +81,7 @@ crate::settings! {
         pub emails_per_hour: Option<u32> =
             setting("limits.emails_per_hour", "10000", zero_disables(integer(0..=1_000_000))),
         /// IP address and UDP port for RADIUS, such as `0.0.0.0:1812`. If unset, RADIUS is disabled.
-        pub radius_address: Option<SocketAddr> =
-            optional("radius.address", parse::from_str("an IP address and port such as 0.0.0.0:1812 or [::]:1812")),
+        pub radius_address: Option<SocketAddr> = optional("radius.address", parse::socket_address),
     }
 }
 

@@ -1,6 +1,7 @@
 //! Parsers for setting values. Input is already trimmed.
 
 use std::fmt::Display;
+use std::net::SocketAddr;
 use std::ops::RangeInclusive;
 use std::str::FromStr;
 use std::time::Duration;
@@ -15,7 +16,7 @@ use super::schema::split_list;
 pub const NEVER: &str = "never";
 
 /// Parses with [`FromStr`]. `description` describes a valid value.
-pub fn from_str<T: FromStr>(description: &'static str) -> impl Fn(&str) -> ParseResult<T> {
+pub fn from_str<T: FromStr>(description: &'static str) -> impl Fn(&str) -> ParseResult<T> + Clone {
     move |text| text.parse().map_err(|_| expected(description, text))
 }
 
@@ -68,6 +69,19 @@ pub fn zero_disables<T: Default + PartialEq>(
     parse: impl Fn(&str) -> ParseResult<T>,
 ) -> impl Fn(&str) -> ParseResult<Option<T>> {
     move |text| Ok(Some(parse(text)?).filter(|value| *value != T::default()))
+}
+
+/// Parses an address to listen on. `localhost` means 127.0.0.1. Other names are not resolved, so that the DNS cannot
+/// decide who reaches the portal.
+///
+/// # Errors
+/// Fails unless the text is an IP address or `localhost`, with a port.
+pub fn socket_address(text: &str) -> ParseResult<SocketAddr> {
+    let address = match text.split_once(':') {
+        Some((host, port)) if host.eq_ignore_ascii_case("localhost") => format!("127.0.0.1:{port}").parse(),
+        _ => text.parse(),
+    };
+    address.map_err(|_| expected("an IP address and port such as 0.0.0.0:8080, [::]:8080 or localhost:8080", text))
 }
 
 /// Parses one line of text, which may be empty.

@@ -2,10 +2,11 @@
 
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 
-use anyhow::{Context as _, Result, bail, ensure};
+use anyhow::{Context as _, Error, Result, bail, ensure};
 use clap::ValueEnum;
 use postern_config::{CertificateFiles, PublicOrigin};
 use postern_core::port::Clock as _;
+use postern_identity::settings::parse::socket_address;
 use postern_listener::Certificate;
 use postern_platform::SystemClock;
 use serde::Serialize;
@@ -130,7 +131,7 @@ fn configure_proxy(draft: &mut Draft, origin: &PublicOrigin) -> Result<()> {
     } else {
         draft.set_default("address", &direct_address(origin).to_string());
     }
-    let address: SocketAddr = draft.get("address").unwrap_or_default().parse()?;
+    let address = socket_address(draft.get("address").unwrap_or_default()).map_err(Error::msg)?;
     if origin.is_https() && !address.ip().is_loopback() && prompt::is_interactive() {
         draft.ask("trusted_proxies", "IP address or CIDR range of the reverse proxy", None)?;
     }

@@ -10,6 +10,7 @@ mod password;
 mod renamed;
 mod unit;
 
+use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::process::{Command, Output};
 use std::sync::atomic::{AtomicU8, AtomicU32, Ordering};
@@ -172,6 +173,35 @@ fn default_origin_uses_the_listen_port() {
         origin(&[("POSTERN_ADDRESS", "127.0.0.1:4000"), ("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000")]),
         "http://localhost:3000"
     );
+}
+
+#[test]
+fn every_listen_address_accepts_localhost() {
+    let config = load(&[
+        ("POSTERN_ADDRESS", "localhost:8080"),
+        ("POSTERN_METRICS_ADDRESS", "localhost:9464"),
+        ("POSTERN_RADIUS_ADDRESS", "LOCALHOST:1812"),
+    ])
+    .expect("a demo on this machine");
+    let loopback = |port: u16| SocketAddr::from(([127, 0, 0, 1], port));
+
+    assert_eq!(config.address, loopback(8080));
+    assert_eq!(config.public_origin.as_str(), "http://localhost:8080");
+    assert_eq!(config.metrics_address, Some(loopback(9464)));
+    assert_eq!(config.settings.radius_address, Some(loopback(1812)));
+    assert!(load_error(&[("POSTERN_ADDRESS", "localhost.example.org:8080")]).contains("or localhost:8080"));
+}
+
+#[test]
+fn port_flag_replaces_the_port_of_the_address() {
+    for line in ["postern --port 8080", "postern serve --port 8080", "postern demo --port 8080"] {
+        let port = postern_cli::parse(line.split(' ')).expect(line).sources.port;
+        let config = Config::load(&ConfigSources { port, ..variables(&[("POSTERN_ADDRESS", "[::1]:4000")]) });
+        let config = config.expect(line);
+
+        assert_eq!(config.address.to_string(), "[::1]:8080", "{line}");
+        assert_eq!(config.public_origin.as_str(), "http://localhost:8080", "{line}");
+    }
 }
 
 #[test]
