@@ -1,4 +1,5 @@
-//! The command line. A new command is a variant of `Command`; settings get their flags from [`SETTINGS`].
+//! The command line. A new command is a variant of `Command`, and has a place in the list in `help`. Settings get their
+//! flags from [`SETTINGS`].
 //!
 //! May use the adapters in `server/`, and the services of `postern-admin`, `postern-backup`, `postern-mfa-api`,
 //! `postern-quorum`, `postern-setup` and the crates below them. It reaches the assembled portal through [`Portal`], so
@@ -9,6 +10,7 @@ mod check_config;
 mod dev_cert;
 mod doctor;
 mod health;
+mod help;
 mod init;
 mod operator;
 mod output;
@@ -96,7 +98,7 @@ struct ServeArgs {
 enum Command {
     /// Runs the portal (the default command)
     Serve(ServeArgs),
-    /// Runs the demo, behind a secret link if other machines can reach it
+    /// Runs the demo, behind a secret link if others can reach it
     #[command(after_help = examples(&["demo --address 0.0.0.0:3000", "demo --public-origin https://tunnel.example.org"]))]
     Demo(ServeArgs),
     /// Creates the configuration and the master key
@@ -397,7 +399,7 @@ fn definition() -> clap::Command {
         .global(true)
         .help(format!("Config file [env: {FILE_VARIABLE}]"));
 
-    CommandLine::command()
+    help::group_commands(CommandLine::command())
         .args(flags().map(|flag| flag.hide(true)))
         .mut_subcommand("serve", |serve| serve.args(flags()).after_help(after_help))
         .mut_subcommand("demo", |demo| demo.arg(demo_config).args(demo_flags))
@@ -489,6 +491,16 @@ mod tests {
         ] {
             let error = parse(format!("postern {line}").split(' ')).err().expect("a usage error").to_string();
             assert!(error.contains(expected), "{line}: {error}");
+        }
+    }
+
+    #[test]
+    fn help_lists_every_command_once_below_a_task() {
+        let help = definition().render_help().to_string();
+
+        assert!(help.contains("\nManage people:\n  accounts ") && help.contains("--config <FILE>"), "{help}");
+        for command in definition().get_subcommands() {
+            assert_eq!(help.matches(&format!("\n  {} ", command.get_name())).count(), 1, "{command}: {help}");
         }
     }
 
