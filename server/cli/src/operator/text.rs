@@ -12,7 +12,6 @@ use postern_core::model::{ApiKey, DisplayAddress, GroupName, Role, Secret, SendL
 use postern_directory::{LinkStatus, LinkView};
 use postern_identity::applications::{AccessVerdict, ApplicationVerdict};
 use postern_identity::audit::Verification;
-use postern_identity::users::AccountStatus;
 use postern_mfa_api::ClientSummary;
 use postern_setup::IssuedSetupLink;
 use postern_sso::oidc::DeviceView;
@@ -170,14 +169,12 @@ pub fn accounts(accounts: &[AccountSummary]) -> String {
             account.sessions.to_string(),
             account.app_passwords.to_string(),
             account.user_name.clone(),
-            match account.status {
-                AccountStatus::Active => account.role.map_or("-", Role::name),
-                status => status.name(),
-            }
-            .to_owned(),
+            account.status.name().to_owned(),
+            account.role.map_or("-", Role::name).to_owned(),
         ]
     };
-    let heading = ["ADDRESS", "CREATED", "LAST USED", "FACTORS", "SESSIONS", "APP PASSWORDS", "USER NAME", "STATUS"];
+    let heading =
+        ["ADDRESS", "CREATED", "LAST USED", "FACTORS", "SESSIONS", "APP PASSWORDS", "USER NAME", "STATUS", "ROLE"];
     table(heading, accounts.iter().map(row))
 }
 
@@ -467,7 +464,7 @@ format!("access ended at {at}. Run `postern accounts set-end-date`, then `poster
 #[cfg(test)]
 mod tests {
     use postern_core::model::EmailAddress;
-    use postern_identity::users::LifecycleState;
+    use postern_identity::users::{AccountStatus, LifecycleState};
 
     use super::*;
 
@@ -503,9 +500,9 @@ mod tests {
         let accounts = vec![summary("ada@example.org", &["totp", "recovery"]), summary("bob@example.org", &[])];
         assert_eq!(
             super::accounts(&accounts),
-            "ADDRESS          CREATED               LAST USED             FACTORS         SESSIONS  APP PASSWORDS  USER NAME  STATUS\n\
-             ada@example.org  2027-01-15T08:00:00Z  2027-01-16T08:00:00Z  totp, recovery  2         1              ada        auditor\n\
-             bob@example.org  2027-01-15T08:00:00Z  2027-01-16T08:00:00Z  none            2         1              bob        disabled\n"
+            "ADDRESS          CREATED               LAST USED             FACTORS         SESSIONS  APP PASSWORDS  USER NAME  STATUS    ROLE\n\
+             ada@example.org  2027-01-15T08:00:00Z  2027-01-16T08:00:00Z  totp, recovery  2         1              ada        active    auditor\n\
+             bob@example.org  2027-01-15T08:00:00Z  2027-01-16T08:00:00Z  none            2         1              bob        disabled  auditor\n"
         );
     }
 
