@@ -495,6 +495,22 @@ mod tests {
     }
 
     #[test]
+    fn error_for_a_wrong_argument_shows_a_right_one() {
+        for line in [
+            "serve --port x",
+            "accounts why ada --from x",
+            "accounts remove-factor ada x",
+            "api-keys disable x",
+            "apps update Wiki --fresh 60",
+            "quorum ask --ttl 1h",
+            "send-test-email ada@example.org --language x",
+        ] {
+            let error = parse(format!("postern {line}").split(' ')).err().expect("a usage error").to_string();
+            assert!(error.contains("such as"), "{line}: {error}");
+        }
+    }
+
+    #[test]
     fn help_lists_every_command_once_below_a_task() {
         let help = definition().render_help().to_string();
 

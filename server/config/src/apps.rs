@@ -63,12 +63,12 @@ impl ConfiguredApps {
                 ("backchannel_logout_uri", _) => fields.backchannel_logout_uri = values.scalar(key, value, text),
                 ("url", _) => fields.url = values.scalar(key, value, text),
                 ("level", _) => fields.level = values.scalar(key, value, parse::integer(1..=3)),
-                ("fresh", _) => fields.fresh = values.scalar(key, value, seconds),
+                ("fresh", _) => fields.fresh = values.scalar(key, value, parse::seconds),
                 ("who", _) => fields.who = Some(values.list(key, value, text)),
                 ("send_groups", _) => fields.send_groups = Some(values.list(key, value, text)),
                 ("algorithm", _) => fields.algorithm = values.scalar(key, value, text),
                 ("scopes", _) => fields.scopes = Some(values.list(key, value, text)),
-                ("refresh_lifetime", _) => fields.refresh_lifetime = values.scalar(key, value, seconds),
+                ("refresh_lifetime", _) => fields.refresh_lifetime = values.scalar(key, value, parse::seconds),
                 ("radius_clients", _) => fields.radius_clients = Some(values.list(key, value, text)),
                 ("radius_groups", _) => fields.radius_groups = values.scalar(key, value, text),
                 ("client_id", _) => client_id = values.scalar(key, value, parse_client_id),
@@ -141,14 +141,9 @@ fn text(text: &str) -> ParseResult<String> {
     }
 }
 
-fn seconds(text: &str) -> ParseResult<u64> {
-    let secs = humantime::parse_duration(text).ok().map(|duration| duration.as_secs()).filter(|secs| *secs > 0);
-    secs.ok_or_else(|| expected("a duration such as 10m or 90d", text))
-}
-
 fn parse_client_id(text: &str) -> ParseResult<String> {
     let id = Application::is_client_id(text).then(|| text.to_owned());
-    id.ok_or_else(|| expected("up to 64 letters, digits, dots, dashes and underscores", text))
+    id.ok_or_else(|| expected("up to 64 letters, digits, dots, dashes and underscores, such as wiki", text))
 }
 
 fn parse_secret(text: &str) -> ParseResult<Secret<String>> {

@@ -51,7 +51,7 @@ fn parse_retention(text: &str) -> ParseResult<Retention> {
     let weeks = parts.next().map_or(Ok(0), parse::integer(0..=520))?;
     let months = parts.next().map_or(Ok(0), parse::integer(0..=120))?;
     if parts.next().is_some() {
-        return Err(expected("at most three numbers (newest, weekly, monthly)", text));
+        return Err(expected("at most three numbers (newest, weekly, monthly), such as 14,8,12", text));
     }
     Ok(Retention { newest, weeks, months })
 }

@@ -48,7 +48,9 @@ fn validate_cookie_scope(GateSettings { rules, cookie_domains, .. }: &GateSettin
         reader.error("public_origin", "must be https for the gate's cookie; for development, see `postern dev-cert`");
     }
     for domain in cookie_domains.iter().filter(|domain| !domain.contains('.')) {
-        reader.error("gate.cookie_domains", format!("{domain:?} is a top-level domain; browsers reject its cookies"));
+        let message =
+            format!("{domain:?} is a top-level domain, whose cookies browsers reject; use one such as example.org");
+        reader.error("gate.cookie_domains", message);
     }
 }
 
@@ -188,7 +190,7 @@ fn path(text: &str) -> ParseResult<PathPrefix> {
 }
 
 fn method(text: &str) -> ParseResult<Method> {
-    Method::parse(text).map_err(|_| expected("an HTTP method in upper case", text))
+    Method::parse(text).map_err(|_| expected("an HTTP method in upper case, such as GET", text))
 }
 
 fn member(text: &str) -> ParseResult<Member> {
@@ -198,8 +200,5 @@ fn member(text: &str) -> ParseResult<Member> {
 /// Parses a rule's `fresh` value, the maximum authentication age. The upper bound is the session lifetime.
 fn max_age(session_lifetime: Option<Duration>) -> impl Fn(&str) -> ParseResult<Duration> {
     let range = Duration::from_secs(30)..=session_lifetime.unwrap_or(Duration::MAX);
-    move |text| {
-        let age = humantime::parse_duration(text).ok().filter(|age| range.contains(age));
-        age.ok_or_else(|| expected("a duration from 30s to session.max_lifetime", text))
-    }
+    parse::duration_with_unit(range, "from 30s to session.max_lifetime")
 }

@@ -254,7 +254,7 @@ fn parse_filter(text: &str) -> ParseResult<String> {
 fn parse_attribute(text: &str) -> ParseResult<String> {
     let is_name = text.starts_with(|first: char| first.is_ascii_alphabetic())
         && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
-    if is_name { Ok(text.to_owned()) } else { Err(expected("the name of one attribute", text)) }
+    if is_name { Ok(text.to_owned()) } else { Err(expected("the name of one attribute, such as mail", text)) }
 }
 
 /// Parses an inline table of TOML.

@@ -37,7 +37,7 @@ impl PublicOrigin {
     pub fn parse(text: &str) -> Result<Self, String> {
         let origin = Self::parse_any(text)?;
         if !matches!(Host::parse(&origin.host), Ok(Host::Domain(_))) {
-            return Err(expected("a host name or localhost, as WebAuthn requires", text));
+            return Err(invalid("a host name or localhost (WebAuthn requires one)", text));
         }
         if !origin.is_https && !origin.is_loopback() {
             return Err(expected(format!("https://{}, as WebAuthn requires", origin.host), text));
@@ -52,22 +52,22 @@ impl PublicOrigin {
     /// Returns a message for the operator unless `text` is an http or https origin.
     pub fn parse_any(text: &str) -> Result<Self, String> {
         let url = Url::parse(text.trim()).ok().filter(|url| matches!(url.scheme(), "http" | "https"));
-        let url = url.ok_or_else(|| expected("a URL such as https://mfa.example.org", text))?;
+        let url = url.ok_or_else(|| invalid("a URL", text))?;
         let ascii = url.origin().ascii_serialization();
         if url.path() != "/" {
-            return Err(expected("an origin without a path, because Postern needs a host of its own", text));
+            return Err(invalid("an origin without a path (Postern needs a host of its own)", text));
         }
         if url.as_str().strip_suffix('/') != Some(&ascii) {
-            return Err(expected("only scheme, host and port", text));
+            return Err(invalid("only scheme, host and port", text));
         }
         let host = url.host_str().unwrap_or_default();
         if host.ends_with('.') {
-            return Err(expected("a host name without a trailing dot", text));
+            return Err(invalid("a host name without a trailing dot", text));
         }
         // A URL allows more, such as `$(` and `;`, which must not get into a command that a page suggests.
         let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte);
         if url.domain().is_some_and(|name| name.len() > MAX_HOST_BYTES || !name.bytes().all(is_allowed)) {
-            return Err(expected("a valid host name", text));
+            return Err(invalid("a valid host name", text));
         }
 
         let port = url.port_or_known_default().unwrap_or_default();
@@ -106,6 +106,11 @@ impl PublicOrigin {
     pub fn is_loopback(&self) -> bool {
         self.host == "localhost" || self.host.ends_with(".localhost")
     }
+}
+
+/// Formats the error for an invalid origin.
+fn invalid(description: &str, text: &str) -> String {
+    expected(format!("{description}, such as https://mfa.example.org"), text)
 }
 
 impl fmt::Display for PublicOrigin {

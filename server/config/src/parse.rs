@@ -10,7 +10,7 @@ use postern_platform::tls_client::Trust;
 use postern_core::model::Secret;
 use postern_core::seal::PasswordHash;
 pub(super) use postern_identity::settings::parse::{
-    NEVER, days_or_never, duration, from_str, integer, line, name, one_of, socket_address,
+    NEVER, days_or_never, duration, duration_with_unit, from_str, integer, line, name, one_of, seconds, socket_address,
 };
 use postern_identity::settings::{ParseResult, expected};
 
@@ -45,22 +45,29 @@ pub(super) fn has_system_roots() -> bool {
 pub(super) fn proxy_network(text: &str) -> ParseResult<IpNet> {
     let address = text.parse::<IpAddr>().map(|address| IpNet::from(address.to_canonical()));
     match address.or_else(|_| text.parse::<IpNet>()) {
-        Ok(network) if network.prefix_len() == 0 => Err(format!("{text:?} would let any client spoof its address")),
+        Ok(network) if network.prefix_len() == 0 => {
+            Err(format!("{text:?} would let any client spoof its address; list only your proxies, such as 10.0.0.0/24"))
+        }
         Ok(network) => Ok(network.trunc()),
-        Err(_) => Err(expected("an IP address or a CIDR range", text)),
+        Err(_) => Err(expected("an IP address or a CIDR range such as 10.0.0.0/24", text)),
     }
 }
 
 pub(super) fn host_name(text: &str) -> ParseResult<String> {
     let name = text.to_ascii_lowercase();
     let is_host = url::Url::parse(&format!("http://{name}/")).is_ok_and(|url| url.host_str() == Some(&name));
-    if is_host && !name.contains('*') { Ok(name) } else { Err(expected("a host name without scheme or port", text)) }
+    if is_host && !name.contains('*') {
+        Ok(name)
+    } else {
+        Err(expected("a host name such as example.org, without scheme or port", text))
+    }
 }
 
 /// Parses a secret that is sent in a request header.
 pub(super) fn header_secret(text: &str) -> ParseResult<Secret<String>> {
     if text.len() < MIN_SECRET_LEN || !text.bytes().all(|byte| byte.is_ascii_graphic()) {
-        return Err(format!("expected at least {MIN_SECRET_LEN} ASCII characters without spaces"));
+        let example = "such as from `openssl rand -hex 32`";
+        return Err(format!("expected at least {MIN_SECRET_LEN} ASCII characters without spaces, {example}"));
     }
     Ok(Secret::new(text.to_owned()))
 }
@@ -93,7 +100,8 @@ pub fn log_filter(text: &str) -> Result<String, String> {
     };
     let parts: Vec<_> = filter.split(',').map(str::trim).collect();
     if !parts.iter().all(is_valid) {
-        return Err(expected(format!("a log level ({}) or a list of target=level", levels.join(", ")), text));
+        let levels = levels.join(", ");
+        return Err(expected(format!("a log level ({levels}) or a list such as warn,postern=debug"), text));
     }
     Ok(parts.join(","))
 }

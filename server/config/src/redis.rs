@@ -63,7 +63,7 @@ pub(super) fn parse_url(text: &str) -> ParseResult<Secret<String>> {
 fn parse_prefix(text: &str) -> ParseResult<String> {
     let has_valid_chars = text.bytes().all(|byte| byte.is_ascii_graphic() && !b"{}".contains(&byte));
     if !has_valid_chars || text.len() > 64 || !text.ends_with(':') {
-        return Err(expected("up to 64 ASCII characters without braces, ending in a colon", text));
+        return Err(expected("up to 64 ASCII characters without braces, ending in a colon, such as postern:", text));
     }
     Ok(text.to_owned())
 }

@@ -278,9 +278,10 @@ fn toml_to_text(setting: &Setting, value: &DeValue<'_>) -> ParseResult<String> {
         _ if is_number => "an integer or a string",
         _ if is_boolean => "true or false",
         _ if setting.is_list => "a string or an array of strings",
-        _ => "a string",
+        _ => "a string in quotes",
     };
-    Err(format!("expected {expected}, got type {}", value.type_str()))
+    let example = setting.default.map(|default| format!("; the default is {default:?}")).unwrap_or_default();
+    Err(format!("expected {expected}, got type {}{example}", value.type_str()))
 }
 
 /// Formats a table of strings on one line.

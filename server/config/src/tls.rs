@@ -18,7 +18,7 @@ settings! {
         /// PEM file with the certificate's private key.
         key: Option<PathBuf> = optional("tls.key_file", parse::from_str("a path")),
         /// Contact email address of the ACME account. Enables automatic certificates.
-        contact: Option<EmailAddress> = optional("tls.acme.contact", parse::from_str("an email address")),
+        contact: Option<EmailAddress> = optional("tls.acme.contact", parse::from_str("an email address such as it@example.org")),
         /// ACME directory URL.
         directory: String =
             setting("tls.acme.directory", "https://acme-v02.api.letsencrypt.org/directory", parse::line),

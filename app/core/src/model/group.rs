@@ -33,7 +33,7 @@ pub struct GroupName(String);
 
 /// Error returned when parsing a [`GroupName`] fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a group name must have 1 to 32 letters, digits, dots, dashes or underscores")]
+#[error("a group name must have 1 to 32 letters, digits, dots, dashes or underscores, such as staff")]
 pub struct InvalidGroup;
 
 impl GroupName {

@@ -63,7 +63,7 @@ const MAX_RANGES: usize = 32;
 
 /// Error returned for a language tag that is not supported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("unsupported language")]
+#[error("expected a supported language such as en or de")]
 pub struct UnknownLanguage;
 
 /// Parses a language tag; only its primary subtag is significant.

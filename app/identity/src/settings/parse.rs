@@ -45,13 +45,33 @@ pub fn duration(range: RangeInclusive<u32>, unit: &'static str) -> impl Fn(&str)
     }
 }
 
+/// Parses a duration for which a bare number would be ambiguous. `bounds` describes `range`.
+pub fn duration_with_unit(
+    range: RangeInclusive<Duration>,
+    bounds: &'static str,
+) -> impl Fn(&str) -> ParseResult<Duration> {
+    move |text| {
+        let duration = humantime::parse_duration(text).ok().filter(|duration| range.contains(duration));
+        duration.ok_or_else(|| expected(format!("a duration with a unit, such as 10m or 8h, {bounds}"), text))
+    }
+}
+
+/// Parses a duration of an application, in seconds.
+///
+/// # Errors
+/// Fails if it has no unit, or is shorter than a second.
+pub fn seconds(text: &str) -> ParseResult<u64> {
+    let duration = duration_with_unit(Duration::from_secs(1)..=Duration::MAX, "of at least 1s")(text)?;
+    Ok(duration.as_secs())
+}
+
 /// Parses a duration that must be a whole number of days.
 pub fn days(range: RangeInclusive<u32>) -> impl Fn(&str) -> ParseResult<Duration> {
     let parse = duration(range, "d");
     move |text| {
         let duration = parse(text)?;
         let is_whole_days = duration.as_nanos().is_multiple_of(Duration::from_hours(24).as_nanos());
-        if is_whole_days { Ok(duration) } else { Err(expected("a whole number of days", text)) }
+        if is_whole_days { Ok(duration) } else { Err(expected("a whole number of days, such as 90d", text)) }
     }
 }
 
@@ -108,7 +128,9 @@ pub(super) fn sign_up(text: &str) -> ParseResult<SignUp> {
     let entry = |item: &str| {
         // A single word is more likely a misspelt keyword than a domain.
         let entry = AllowListEntry::parse(item).ok().filter(|_| item.contains('.'));
-        entry.ok_or_else(|| expected("open, closed, or a list of email addresses and domains", item))
+        entry.ok_or_else(|| {
+            expected("open, closed, or a list of email addresses and domains, such as example.org", item)
+        })
     };
     match text {
         "open" => Ok(SignUp::Open),

@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use postern_core::rules::session_timeouts::SessionTimeouts;
 
-use super::error::{ParseResult, expected};
+use super::error::ParseResult;
+use super::parse::duration_with_unit;
 use super::schema::{Field, Reader, setting};
 use crate::settings;
 
@@ -41,6 +42,5 @@ pub fn max_lifetime(reader: &Reader) -> Option<Duration> {
 /// session being recorded only once a minute.
 fn timeout(text: &str) -> ParseResult<Duration> {
     let range = Duration::from_mins(5)..=Duration::from_hours(30 * 24);
-    let timeout = humantime::parse_duration(text).ok().filter(|timeout| range.contains(timeout));
-    timeout.ok_or_else(|| expected("a duration from 5m to 30d", text))
+    duration_with_unit(range, "from 5m to 30d")(text)
 }

@@ -42,12 +42,14 @@ pub(super) async fn configure(draft: &mut Draft, domain: &str) -> Result<()> {
 
 /// Converts `host` or `host:port` to an SMTP URL, with TLS unless the server is this machine. A URL is kept as it is.
 fn server_url(text: &str) -> Result<Url> {
-    let parse = |url: &str| Url::parse(url).ok().filter(Url::has_host).context("expected host or host:port");
+    const EXPECTED: &str = "expected host or host:port, such as mail.example.org:587";
+
+    let parse = |url: &str| Url::parse(url).ok().filter(Url::has_host).context(EXPECTED);
     if text.contains("://") {
         return parse(text);
     }
     let plain = parse(&format!("smtp://{text}"))?;
-    ensure!(plain.username().is_empty() && plain.path().is_empty(), "expected host or host:port");
+    ensure!(plain.username().is_empty() && plain.path().is_empty(), EXPECTED);
     if plain.port() == Some(SUBMISSIONS_PORT) {
         parse(&format!("smtps://{text}"))
     } else if is_loopback_host(plain.host_str().unwrap_or_default().trim_matches(['[', ']'])) {

@@ -4,7 +4,7 @@ use clap::{ArgGroup, Args, Subcommand};
 use postern_core::model::GroupName;
 use postern_core::rules::gate::Member;
 use postern_identity::applications::{ApplicationFields, PathRuleFields};
-use postern_identity::settings::parse::NEVER;
+use postern_identity::settings::parse::{self, NEVER};
 use serde::{Deserialize, Serialize};
 
 use crate::examples;
@@ -105,7 +105,7 @@ pub struct AppSettings {
     #[arg(long)]
     who: Vec<String>,
     /// The minimum level: 1, 2 (at first) or 3
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=3))]
+    #[arg(long, value_name = "N", value_parser = parse_level)]
     level: Option<u8>,
     /// The maximum age of the last proof, such as 10m, or never
     #[arg(long, value_name = "DURATION", value_parser = parse_optional_seconds)]
@@ -140,7 +140,7 @@ pub struct AppSettings {
     #[arg(long = "scope", value_name = "SCOPE", help_heading = "OpenID Connect")]
     scopes: Vec<String>,
     /// From a token's last use; 30d at first
-    #[arg(long, value_name = "DURATION", value_parser = parse_seconds, help_heading = "OpenID Connect")]
+    #[arg(long, value_name = "DURATION", value_parser = parse::seconds, help_heading = "OpenID Connect")]
     refresh_lifetime: Option<u64>,
     /// For ID tokens: RS256 (at first) or ES256
     #[arg(long, value_name = "NAME", help_heading = "OpenID Connect")]
@@ -197,14 +197,13 @@ fn given<T: Default + PartialEq>(values: Vec<T>) -> Option<Vec<T>> {
     (!values.is_empty()).then(|| values.into_iter().filter(|value| *value != T::default()).collect())
 }
 
-fn parse_seconds(text: &str) -> Result<u64, String> {
-    let secs = humantime::parse_duration(text).ok().map(|duration| duration.as_secs()).filter(|secs| *secs > 0);
-    secs.ok_or_else(|| "expected a duration such as 10m or 90d".to_owned())
+fn parse_level(text: &str) -> Result<u8, String> {
+    parse::integer(1..=3)(text)
 }
 
 /// `never` and an empty text give 0, which removes the setting.
 fn parse_optional_seconds(text: &str) -> Result<u64, String> {
-    if text.is_empty() || text == NEVER { Ok(0) } else { parse_seconds(text) }
+    if text.is_empty() || text == NEVER { Ok(0) } else { parse::seconds(text) }
 }
 
 fn parse_path_rule(text: &str) -> Result<PathRuleFields, String> {
@@ -218,8 +217,8 @@ fn parse_path_rule(text: &str) -> Result<PathRuleFields, String> {
             Some(("methods", value)) if !value.is_empty() => rule.methods.extend(list(value)),
             Some(("level", _)) if rule.level.is_some() => return Err("level= is given twice".to_owned()),
             Some(("fresh", _)) if rule.fresh.is_some() => return Err("fresh= is given twice".to_owned()),
-            Some(("level", value)) => rule.level = Some(value.parse().map_err(|_| "expected level=1, 2 or 3")?),
-            Some(("fresh", value)) => rule.fresh = Some(parse_seconds(value)?),
+            Some(("level", value)) => rule.level = Some(parse_level(value)?),
+            Some(("fresh", value)) => rule.fresh = Some(parse::seconds(value)?),
             _ => return Err(format!("expected public, who=, level=, fresh= or methods= instead of {word:?}")),
         }
     }

@@ -6,6 +6,7 @@ use clap::{Args, Subcommand};
 use postern_admin::{AccountSummary, DirectoryRequest, RunResult};
 use postern_core::model::{ApiKey, DeviceHandle, EmailAddress, FactorId, GroupName, Language, Role, Secret};
 use postern_directory::Progress;
+use postern_identity::settings::parse::from_str;
 use postern_mfa_api::{PortableClient, PortableUser};
 use postern_web::ui::decode_text;
 use serde::{Deserialize, Serialize};
@@ -88,7 +89,7 @@ pub enum AccountsCommand {
         #[command(flatten)]
         account: Account,
         /// The user's IP address, to check the rate limits of its network
-        #[arg(long, value_name = "IP")]
+        #[arg(long, value_name = "IP", value_parser = from_str::<IpAddr>("an IP address such as 192.0.2.7"))]
         from: Option<IpAddr>,
     },
     /// Clears failed attempts, and unlocks factors and RADIUS applications
@@ -117,7 +118,7 @@ pub enum AccountsCommand {
         #[command(flatten)]
         account: Account,
         /// The factor's id, from `accounts show`
-        #[arg(allow_hyphen_values = true)]
+        #[arg(allow_hyphen_values = true, value_parser = from_str::<FactorId>(LISTED_ID))]
         id: FactorId,
     },
     /// Changes an account's email address and ends its sessions
@@ -166,7 +167,7 @@ pub enum AccountsCommand {
         #[command(flatten)]
         account: Account,
         /// The device's id, from `accounts show`
-        #[arg(allow_hyphen_values = true)]
+        #[arg(allow_hyphen_values = true, value_parser = from_str::<DeviceHandle>(LISTED_ID))]
         id: DeviceHandle,
     },
     /// Deletes an account permanently
@@ -367,6 +368,13 @@ pub enum GateCommand {
     },
 }
 
+/// Describes the id of a factor or a device in an error.
+const LISTED_ID: &str = "an id from `accounts show`, such as p9Qmdm3yT0mXcJ9mUuVZ1g";
+
+pub(super) fn parse_api_key(text: &str) -> Result<ApiKey, String> {
+    from_str("a key from `api-keys list`, such as 3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2")(text)
+}
+
 /// Reads an input file in the command's process, because the portal may not have access to it.
 fn read_text(path: &str) -> std::io::Result<Secret<String>> {
     Ok(Secret::new(decode_text(Secret::new(std::fs::read(path)?).expose())))
@@ -432,7 +440,7 @@ pub struct Account {
 #[serde(transparent)]
 pub struct ApiKeyArg {
     /// The API key, 40 hex digits or a UUID
-    #[arg(value_name = "KEY")]
+    #[arg(value_name = "KEY", value_parser = parse_api_key)]
     pub key: ApiKey,
 }
 

@@ -93,6 +93,21 @@ this portal already has an administrator. Use one of these commands instead:
   postern accounts approve-key ACCOUNT FINGERPRINT   confirms that passkey for the role
   postern accounts role grant ACCOUNT administrator  appoints another administrator";
 
+/// Returns a sentence with a valid value for an argument that the portal has refused.
+pub fn example_value(field: &str) -> Option<&'static str> {
+    Some(match field {
+        "status" => "Use a status such as active, invited or disabled. --help lists all of them.",
+        "sort" => "Use an order such as name, newest or last-sign-in. --help lists all of them.",
+        "search" => "Use fewer words, such as a name.",
+        "group" => "Use the name of a group, such as staff.",
+        "action" => "Use an action such as session or session.signed_in.",
+        "since" | "until" => "Use a day such as 2027-01-15, or a time such as 2027-01-15T08:00:00Z.",
+        "url" => "Use a URL such as https://wiki.example.org/admin.",
+        "factor" | "device" => "Use an id that `postern accounts show` lists.",
+        _ => return None,
+    })
+}
+
 pub fn recovery_link(link: &IssuedRecoveryLink) -> String {
     let url = link.url.expose();
     let code = link.code.expose();

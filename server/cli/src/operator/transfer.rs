@@ -16,7 +16,7 @@ use serde::Serialize;
 use serde_json::{Deserializer, Value};
 
 use super::client::send;
-use super::protocol::{Failure, Output, Reply, Request};
+use super::protocol::{Failure, Output, Reply, Request, parse_api_key};
 use super::serverless_mfa::{Record, ServerlessMfa, text};
 use super::text::{json_line, sanitize};
 use crate::portal::Portal;
@@ -30,7 +30,7 @@ const TARGET_BATCH_BYTES: usize = 256 << 10;
 #[derive(Debug, Args)]
 pub struct ApiKeyCredentials {
     /// The API key
-    #[arg(long, value_name = "KEY")]
+    #[arg(long, value_name = "KEY", value_parser = parse_api_key)]
     pub api_key: ApiKey,
     /// A file that contains only the API secret
     #[arg(long, value_name = "FILE")]

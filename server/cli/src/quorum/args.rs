@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
+use postern_identity::settings::parse::from_str;
 
 use crate::examples;
 
@@ -81,10 +82,10 @@ pub(super) struct DrillArg {
 #[derive(Debug, Args)]
 pub(super) struct DealArgs {
     /// The number of shares, 2 or more
-    #[arg(long, value_name = "NUMBER")]
+    #[arg(long, value_name = "NUMBER", value_parser = from_str::<u64>("a number such as 5"))]
     pub shares: u64,
     /// The number of shares needed to generate a code, 2 or more
-    #[arg(long, value_name = "NUMBER")]
+    #[arg(long, value_name = "NUMBER", value_parser = from_str::<u64>("a number such as 3"))]
     pub threshold: u64,
     /// File with the key in base32 or an otpauth:// link [default: prompt or standard input]
     #[arg(long, value_name = "FILE")]
@@ -110,6 +111,7 @@ pub(super) struct AskArgs {
     pub share_file: Option<PathBuf>,
     /// How long the session lasts, 60 to 86400 seconds
     #[arg(long, value_name = "SECONDS", default_value_t = 3600)]
+    #[arg(value_parser = from_str::<u64>("a number of seconds such as 600"))]
     pub ttl: u64,
     /// Writes the session's private key to this new file instead of printing it
     #[arg(long, value_name = "FILE")]

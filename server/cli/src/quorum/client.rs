@@ -52,7 +52,9 @@ impl PortalClient {
     /// Rejects links to other portals, because the next request may send a share.
     fn parse_id<T: FromStr>(&self, id_or_link: &str, parent_path: &str) -> Result<T> {
         let (parent, id) = id_or_link.trim().rsplit_once('/').unwrap_or(("", id_or_link.trim()));
-        let id = id.parse().ok().with_context(|| format!("{id_or_link:?} is neither an id nor a link"))?;
+        let example = self.page_url(&format!("{parent_path}/p9Qmdm3yT0mXcJ9mUuVZ1g"));
+        let id =
+            id.parse().ok().with_context(|| format!("{id_or_link:?} is neither an id nor a link such as {example}"))?;
         ensure!(
             parent.is_empty() || parent == self.page_url(parent_path),
             "this link leads to another portal than {}; if you trust it, name it with --portal",

@@ -29,6 +29,7 @@ async fn exercise(mut postern: Postern, is_running: bool) {
     };
 
     expect("accounts list --search countess", 0, ADA);
+    expect("accounts list --status x", 1, "such as active");
     let bad = file("bad.csv", "bob@example.org\nnobody");
     let good = file("good.csv", "address,name\nbob@example.org,Bob");
     expect(&format!("accounts invite --file {bad}"), 1, "Line 2");

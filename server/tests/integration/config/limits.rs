@@ -74,7 +74,10 @@ fn session_timeouts_need_a_unit_and_idle_timeout_cannot_exceed_lifetime() {
     for name in [IDLE, LIFETIME] {
         for text in ["12", "0", "299s", "31d", "never"] {
             let message = load_error(&[(name, text)]);
-            assert!(message.contains(name) && message.contains("expected a duration from 5m to 30d"), "{message}");
+            assert!(
+                message.contains(name) && message.contains("with a unit, such as 10m or 8h, from 5m to 30d"),
+                "{message}"
+            );
         }
     }
     assert!(load_error(&[(IDLE, "13h")]).contains("13h exceeds session.max_lifetime, which is 12h"));

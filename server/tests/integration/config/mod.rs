@@ -145,7 +145,7 @@ fn config_file_rejects_empty_values_wrong_types_and_wildcards() {
         ("mfa_api.gateway_key_file = ''", "is empty"),
         ("require_second_factor = []", "type array"),
         ("portal.name = true", "type boolean"),
-        ("data_dir = 0x10", "type integer"),
+        ("data_dir = 0x10", "type integer; the default is \"data\""),
         ("log = []", "expected a log level"),
         ("backup.keep = []", "backup.keep"),
         ("sign_up = ['open']", "keyword in a list"),
@@ -229,11 +229,38 @@ fn all_errors_are_reported_with_key_and_source() {
         &["master_key (environment POSTERN_MASTER_KEY)", "key 1 has 5 bytes, not 32"],
         &["smtp.url (", "p.toml line 9)", "mail.example.org unencrypted", "?tls=required"],
         &["mail.from (default)", "required with smtp.url"],
-        &["trusted_proxies (environment POSTERN_TRUSTED_PROXIES)", "CIDR range, got \"proxy\""],
+        &["trusted_proxies (environment POSTERN_TRUSTED_PROXIES)", "CIDR range", "got \"proxy\""],
         &["totp.skew (", "p.toml line 4)", "0 or 1"],
         &["log (environment POSTERN_LOG)", "\"inof\""],
     ];
     assert_errors_match(&errors, &expected);
+}
+
+#[test]
+fn error_for_a_wrong_value_shows_a_right_one() {
+    for (name, wrong, right) in [
+        ("POSTERN_ADDRESS", "8080", "localhost:8080"),
+        ("POSTERN_PUBLIC_ORIGIN", "https://192.0.2.1", "https://mfa.example.org"),
+        ("POSTERN_SESSION_IDLE_TIMEOUT", "60", "10m"),
+        ("POSTERN_SESSION_TRUST_BROWSER_FOR", "off", "never"),
+        ("POSTERN_AUDIT_RETENTION", "36h", "90d"),
+        ("POSTERN_SIGN_UP", "staff", "example.org"),
+        ("POSTERN_TRUSTED_PROXIES", "proxy", "10.0.0.0/24"),
+        ("POSTERN_INTERNAL_HOSTS", "http://postern", "example.org"),
+        ("POSTERN_REDIS_PREFIX", "mfa", "postern:"),
+        ("POSTERN_BACKUP_KEEP", "1,2,3,4", "14,8,12"),
+        ("POSTERN_LDAP_ID_ATTRIBUTE", "1.2.3", "mail"),
+        ("POSTERN_TLS_ACME_CONTACT", "it", "it@example.org"),
+        ("POSTERN_LOG", "loud", "warn,postern=debug"),
+    ] {
+        let error_for = |value: &str| {
+            let errors = load(&[(name, value)]).err().unwrap_or_default();
+            errors.0.into_iter().find(|error| error.contains(&format!("{name}): expected")))
+        };
+
+        assert!(error_for(wrong).expect(name).contains(right), "{name}");
+        assert_eq!(error_for(right), None);
+    }
 }
 
 #[test]

@@ -12,7 +12,7 @@ use futures::{Stream, TryStreamExt as _, stream};
 use postern_admin::status_api::Process;
 use postern_admin::{
     AccountQuery, AdminError, AdminRefusal, Administration, ApplicationCredentials, AuditQuery, ExportFormat,
-    GroupFields, ReviewFormat, parse_end_date, parse_end_date_or_never,
+    GroupFields, RequestRefusal, ReviewFormat, parse_end_date, parse_end_date_or_never,
 };
 use postern_backup_files::Export;
 use postern_core::engine::{InternalError, Paged, UseCaseError};
@@ -461,7 +461,10 @@ impl<R: Into<AdminRefusal>> From<AdminError<R>> for CommandError {
         match error.map_refusal(R::into) {
             AdminError::InternalError(error) => error.into(),
             AdminError::Refused(refusal) => {
-                let lines = text::lines([vec![refusal.message()], refusal.details()].concat());
+                let mut lines = text::lines([vec![refusal.message()], refusal.details()].concat());
+                if let AdminRefusal::Request(RequestRefusal::Invalid(field)) = &refusal {
+                    lines.extend(text::example_value(field));
+                }
                 Self::Refused { code: refusal.to_problem().code(), message: lines.trim_end().to_owned() }
             }
         }
