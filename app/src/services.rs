@@ -13,13 +13,16 @@ use postern_core::seal::MasterBytes;
 use postern_demo::sample_company::{SampleCompany, UseCases};
 use postern_demo::walkthrough::Demo;
 use postern_directory::DirectorySync;
+use postern_identity::accounts::UserRepository;
+use postern_identity::api_keys::ApiKeys;
 use postern_identity::applications::{Monitor, Registry};
 use postern_identity::audit::AuditLog;
 use postern_identity::backend::{Adapters, Backend, Settings};
 use postern_identity::deletion::AccountDeletion;
 use postern_identity::email::EmailQueue;
+use postern_identity::factor_method::FactorMethod;
 use postern_identity::hardware_tokens::HardwareTokens;
-use postern_identity::users::{ActivityLog, ApiKeys, FactorMethod, People, UserRepository, Users};
+use postern_identity::services::IdentityServices;
 use postern_mfa_api::Clients;
 use postern_setup::Setup;
 use postern_sign_in::SignIn;
@@ -38,7 +41,7 @@ pub struct Services {
     pub backend: Arc<Backend>,
     pub audit: AuditLog,
     pub emails: EmailQueue,
-    pub users: Users,
+    pub identity: Arc<IdentityServices>,
     pub repository: UserRepository,
     pub notes: Notes,
     pub submissions: Submissions,
@@ -82,56 +85,52 @@ impl Services {
         methods: Vec<Arc<dyn FactorMethod>>,
     ) -> Result<Self, OpenError> {
         let on_email_queued = Arc::clone(&adapters.on_email_queued);
-        let (backend, identity) = open_store(adapters, masters, settings).await?;
+        let (backend, store_identity) = open_store(adapters, masters, settings).await?;
         let backend = Arc::new(backend);
         let audit = AuditLog::new(backend.clone());
-        if identity.is_new {
+        if store_identity.is_new {
             audit.begin().await.map_err(|error| StoreError::Unavailable(error.to_string()))?;
         }
         let registry = Registry::open(backend.clone(), audit.clone())
             .await
             .map_err(|error| StoreError::Unavailable(error.to_string()))?;
         let emails = EmailQueue::new(backend.clone(), on_email_queued);
-        Ok(Self::new(backend, Arc::new(identity), audit, registry, emails, methods))
+        Ok(Self::new(backend, Arc::new(store_identity), audit, registry, emails, methods))
     }
 
     fn new(
         backend: Arc<Backend>,
-        identity: Arc<StoreIdentity>,
+        store_identity: Arc<StoreIdentity>,
         audit: AuditLog,
         registry: Registry,
         emails: EmailQueue,
         methods: Vec<Arc<dyn FactorMethod>>,
     ) -> Self {
-        let factors = second_factors(&methods);
-        let repository = UserRepository::new(backend.clone());
-        let people = People::new(backend.clone());
         let rules = Arc::new(registry.clone());
-        let users =
-            Users::new(backend.clone(), repository.clone(), audit.clone(), emails.clone(), factors.clone(), rules);
+        let identity =
+            IdentityServices::new(backend.clone(), audit.clone(), emails.clone(), second_factors(&methods), rules);
+        let identity = Arc::new(identity);
+
         let notes = Notes::new(backend.clone());
-        let email_codes = EmailCodes::new(users.clone());
-        let clients =
-            Clients::new(backend.clone(), users.clone(), repository.clone(), audit.clone(), emails.clone(), factors);
+        let email_codes = EmailCodes::new(&identity);
+        let clients = Clients::new(&identity);
         let monitor = Monitor::new(backend.clone());
-        let gate = Gate::new(backend.clone(), users.clone(), repository.clone(), registry.clone(), monitor.clone());
-        let oidc = Provider::new(
-            backend.clone(),
-            users.clone(),
-            repository.clone(),
-            audit.clone(),
-            registry.clone(),
-            monitor.clone(),
-        );
-        let hardware_tokens = HardwareTokens::new(backend.clone(), users.clone());
+        let oidc = Provider::new(&identity, registry.clone(), monitor.clone());
+        let hardware_tokens = HardwareTokens::new(&identity);
 
         let api_keys: Arc<dyn ApiKeys> = Arc::new(clients.clone());
-        let deletion = AccountDeletion { users: users.clone(), api_keys: api_keys.clone() };
+        let deletion = AccountDeletion {
+            editor: identity.editor.clone(),
+            sessions: identity.sessions.clone(),
+            api_keys: api_keys.clone(),
+        };
         let upkeep = Upkeep {
             backend: backend.clone(),
-            users: users.clone(),
-            repository: repository.clone(),
-            people: people.clone(),
+            editor: identity.editor.clone(),
+            policy: identity.policy.clone(),
+            emails: emails.clone(),
+            repository: identity.repository.clone(),
+            people: identity.people.clone(),
             audit: audit.clone(),
             api_keys: api_keys.clone(),
             provider: oidc.clone(),
@@ -140,62 +139,38 @@ impl Services {
             deletion: deletion.clone(),
         };
         let directory = DirectorySync::new(backend.clone());
-        let admin = administration(&upkeep, &directory, &emails, &hardware_tokens);
-        let sample_company = Self::sample_company(&backend, &identity, &audit, &registry, &methods);
-        let maintenance =
-            Maintenance::new(backend.clone(), users.clone(), emails.clone(), hardware_tokens.clone(), identity);
+        let admin = administration(&identity, &upkeep, &directory, &hardware_tokens);
+        let sample_company = Self::sample_company(&backend, &store_identity, &audit, &registry, &methods);
 
         Self {
-            setup: Setup::new(backend.clone(), users.clone(), people, audit.clone()),
-            radius: Radius::new(
-                backend.clone(),
-                users.clone(),
-                repository.clone(),
-                audit.clone(),
-                registry.clone(),
-                monitor.clone(),
-            ),
+            maintenance: Maintenance::new(&identity, hardware_tokens.clone(), store_identity),
+            setup: Setup::new(&identity),
+            gate: Gate::new(&identity, registry.clone(), monitor.clone()),
+            radius: Radius::new(&identity, registry.clone(), monitor.clone()),
             submissions: Submissions::new(backend.clone()),
-            totp: TotpService::new(users.clone()),
-            hotp: HotpService::new(users.clone()),
-            security_keys: SecurityKeys::new(users.clone()),
-            recovery_codes: RecoveryCodeService::new(users.clone()),
-            sign_in: SignIn::new(
-                backend.clone(),
-                users.clone(),
-                repository.clone(),
-                email_codes.clone(),
-                notes.clone(),
-                methods.into(),
-            ),
-            accounts: Accounts::new(
-                backend.clone(),
-                users.clone(),
-                repository.clone(),
-                email_codes.clone(),
-                deletion,
-                oidc.clone(),
-                registry.clone(),
-            ),
-            reports: Reports::new(backend.clone(), users.clone(), repository.clone(), audit.clone(), api_keys),
-            demo: Demo::new(backend.clone(), repository.clone()),
+            totp: TotpService::new(&identity),
+            hotp: HotpService::new(&identity),
+            security_keys: SecurityKeys::new(&identity),
+            recovery_codes: RecoveryCodeService::new(&identity),
+            sign_in: SignIn::new(identity.clone(), email_codes.clone(), notes.clone(), methods.into()),
+            accounts: Accounts::new(&identity, deletion, oidc.clone(), registry.clone()),
+            reports: Reports::new(&identity, api_keys),
+            demo: Demo::new(backend.clone(), identity.repository.clone()),
             certificates: Certificates::new(backend.clone()),
+            repository: identity.repository.clone(),
             directory,
             admin,
             sample_company,
-            maintenance,
             upkeep,
             hardware_tokens,
             clients,
             applications: registry,
             monitor,
-            gate,
             oidc,
             backend,
             audit,
             emails,
-            users,
-            repository,
+            identity,
             notes,
             email_codes,
         }
@@ -204,12 +179,12 @@ impl Services {
     /// The sample company runs a second set of the services on a backend of its own, with the same catalog.
     fn sample_company(
         backend: &Arc<Backend>,
-        identity: &Arc<StoreIdentity>,
+        store_identity: &Arc<StoreIdentity>,
         audit: &AuditLog,
         registry: &Registry,
         methods: &[Arc<dyn FactorMethod>],
     ) -> SampleCompany {
-        let identity = Arc::clone(identity);
+        let store_identity = Arc::clone(store_identity);
         let shared_registry = registry.clone();
         let methods = methods.to_vec();
 
@@ -217,11 +192,11 @@ impl Services {
             let audit = AuditLog::new(backend.clone());
             let emails = EmailQueue::new(backend.clone(), Arc::new(|| ()));
             let services =
-                Self::new(backend, identity.clone(), audit, shared_registry.clone(), emails, methods.clone());
+                Self::new(backend, store_identity.clone(), audit, shared_registry.clone(), emails, methods.clone());
             UseCases {
                 deletion: services.upkeep.deletion.clone(),
                 admin: services.admin.for_sample_company(),
-                users: services.users,
+                identity: services.identity,
                 accounts: services.accounts,
                 clients: services.clients,
                 email_codes: services.email_codes,
@@ -238,22 +213,38 @@ impl Services {
 }
 
 fn administration(
+    identity: &IdentityServices,
     upkeep: &Upkeep,
     directory: &DirectorySync,
-    emails: &EmailQueue,
     hardware_tokens: &HardwareTokens,
 ) -> Administration {
-    let Upkeep { backend, users, repository, people, audit, api_keys, provider, monitor, registry, deletion } =
-        upkeep.clone();
+    let Upkeep {
+        backend,
+        editor,
+        policy,
+        emails,
+        repository,
+        people,
+        audit,
+        api_keys,
+        provider,
+        monitor,
+        registry,
+        deletion,
+    } = upkeep.clone();
     Administration::new(Dependencies {
-        activity: ActivityLog::new(backend.clone()),
+        sessions: identity.sessions.clone(),
+        verifier: identity.verifier.clone(),
+        factors: identity.factors.clone(),
+        activity: identity.activity.clone(),
         directory: directory.clone(),
-        emails: emails.clone(),
         hardware_tokens: hardware_tokens.clone(),
         upkeep: upkeep.clone(),
         registry,
         backend,
-        users,
+        editor,
+        policy,
+        emails,
         repository,
         people,
         audit,

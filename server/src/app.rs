@@ -129,7 +129,11 @@ impl App {
             Mail::Smtp(settings) => Arc::new(Smtp::new(settings)?),
         }));
         let clock = Arc::clone(&platform.clock);
-        let emails = QueuedEmails { emails: services.emails.clone(), users: services.users.clone() };
+        let emails = QueuedEmails {
+            emails: services.emails.clone(),
+            repository: services.repository.clone(),
+            editor: services.identity.editor.clone(),
+        };
         let queue = Queue::new(store.store(), mail.clone(), clock, emails, email_queued, QueueOptions::default());
 
         let health = Health {
@@ -209,7 +213,7 @@ impl App {
             config,
             services,
             factors: factor_modules(config, platform),
-            sessions: Arc::new(Sessions::new(session_store, services.users.clone())),
+            sessions: Arc::new(Sessions::new(session_store, services.identity.sessions.clone())),
             vaults,
             streams,
             health: self.health.clone(),

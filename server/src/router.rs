@@ -58,7 +58,7 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
 
     let unless_off = |availability, routes| if availability == Availability::Off { Routes::new() } else { routes };
     let routes = Routes::from_iter([
-        Routes::new().merge_guarded(factors.routes(&services.users, features.walkthrough)),
+        Routes::new().merge_guarded(factors.routes(&services.identity, features.walkthrough)),
         postern_sign_in::routes(services.sign_in.clone(), services.security_keys.clone(), factors),
         postern_account::routes(
             &services.accounts,
@@ -68,7 +68,7 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
             services.radius.clone(),
         ),
         postern_account::invitation_routes(services.accounts.clone(), services.sign_in.clone()),
-        postern_account::hardware_token_routes(services.hardware_tokens.clone()),
+        postern_account::hardware_token_routes(services.hardware_tokens.clone(), services.recovery_codes.clone()),
         application_icons::routes(),
         gate::routes(services.gate.clone()),
         oidc::routes(services.oidc.clone()),
@@ -81,7 +81,7 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
             postern_vault::routes(dependencies.vaults.clone(), postern_assets::text("vault-worker.js")),
         ),
         unless_off(features.quorum, postern_quorum::routes(quorum, dependencies.streams.clone())),
-        walkthrough::routes(services.users.clone(), features.walkthrough, walkthrough_is_home(config), store),
+        walkthrough::routes(&services.identity, features.walkthrough, walkthrough_is_home(config), store),
     ]);
 
     let routes = if services.backend.settings.is_demo { with_demo(routes, services) } else { routes };
@@ -95,8 +95,9 @@ fn walkthrough_is_home(config: &Config) -> bool {
 
 /// Adds the sample company, the outbox and the demo's authenticator.
 fn with_demo(routes: Routes, services: &Services) -> Routes {
-    let Services { sample_company, admin, users, oidc, notes, demo, .. } = services;
-    let company = sample_company::routes(sample_company.clone(), admin, users.clone(), oidc.clone(), notes.clone());
+    let Services { sample_company, admin, identity, oidc, notes, demo, .. } = services;
+    let company =
+        sample_company::routes(sample_company.clone(), admin, identity.sessions.clone(), oidc.clone(), notes.clone());
     let routes = sample_company::guard_walkthrough(routes, sample_company.clone());
     demo.attach(Routes::from_iter([routes, company]), admin)
 }
@@ -110,7 +111,7 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let features = config.settings.features;
     let site = SiteData::new(
         Arc::clone(&services.backend),
-        services.users.clone(),
+        services.identity.sessions.clone(),
         services.applications.clone(),
         assets,
         walkthrough_is_home(config),

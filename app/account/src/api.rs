@@ -1,8 +1,10 @@
 //! `/api/v1/session`: the cookie-based session shared by API clients and the web UI.
 
+use std::sync::Arc;
+
 use http::request::Parts;
 use postern_core::model::Timestamp;
-use postern_identity::users::Users;
+use postern_identity::sessions::UserSessions;
 use postern_web::api::prelude::*;
 use postern_web::api::schemas::FactorKind;
 use postern_web::session::StartSession;
@@ -14,7 +16,7 @@ const TAG: Tag = Tag {
     position: 10,
 };
 
-pub(super) fn routes() -> ApiRouter<Users> {
+pub(super) fn routes() -> ApiRouter<Arc<UserSessions>> {
     ApiRouter::tagged(TAG).merge(routes!(show, end))
 }
 
@@ -70,9 +72,9 @@ struct FactorResponse {
         ErrorResponses<(SessionRoute, SessionStart)>,
     ),
 )]
-async fn show(State(users): State<Users>, request: Parts) -> ApiResult<impl IntoResponse> {
+async fn show(State(sessions): State<Arc<UserSessions>>, request: Parts) -> ApiResult<impl IntoResponse> {
     let context = ActiveSession::extract(&request, StartSession::WithoutCookie).await?.context;
-    let state = users.load_session_state(&context).await?;
+    let state = sessions.load_state(&context).await?;
     let factors = state.enrolled().map(|factor| FactorResponse {
         kind: factor.kind.to_string(),
         id: factor.id.to_string(),

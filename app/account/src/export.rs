@@ -103,13 +103,13 @@ impl Accounts {
     /// # Errors
     /// Fails if the session has ended or needs a step-up.
     pub async fn export(&self, context: &SessionContext) -> Result<Export> {
-        let state = self.users.load_session_state(context).await?;
+        let state = self.sessions.load_state(context).await?;
         let Account {
             user_name, display_name, created_at, groups, app_passwords, radius_failures, last_accesses, ..
         } = state.account().ok_or(Refusal::NoSession)?;
-        self.users
+        self.editor
             .update(context, |user, effects| {
-                self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
+                self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
                 effects.record(user, context, &EMAIL, &AccountChange::Exported)
             })
             .await?;

@@ -7,10 +7,10 @@ use postern_core::model::{
     Account, EmailAddress, FactorId, FactorRecord, Refusal, SessionContext, SessionEntry, Timestamp, User,
 };
 use postern_core::rules::step_up::MAX_PROOF_AGE;
+use postern_identity::accounts::{AuthEvent, address_of, log_result};
+use postern_identity::admission::admit;
 use postern_identity::email::AccountChange;
-use postern_identity::users::{
-    AuthEvent, SessionState, SignInDevice, SignedIn, address_of, log_result, session_origin,
-};
+use postern_identity::sessions::{SessionState, SignInDevice, SignedIn, session_origin};
 use postern_sign_in::factors::webauthn::demo::is_demo_key;
 
 use super::service::Accounts;
@@ -55,27 +55,28 @@ impl Accounts {
             return Err(Refusal::AddressOfAccount.into());
         }
         let id = context.session.user;
-        let signed_in_context = self.users.account_context(context, id, now);
-        let device = self.users.new_device(id, &User::default(), &context.browser).await?;
+        let signed_in_context = self.sessions.account_context(context, id, now);
+        let device = self.sessions.new_device(id, &User::default(), &context.browser).await?;
 
         let mut tx = self.backend.begin();
         let address = loop {
-            let mut edit = self.users.edit_own(&mut tx, context).await?;
+            let mut edit = self.editor.edit_own(&mut tx, context).await?;
             let address = check_fresh(context, &edit.user, selected, now)?;
             // Checked before `sign_up`, so that somebody who has an account or an invitation is told to sign in.
             if self.repository.find_by_address(&address, now).await?.is_some() {
                 return Err(Refusal::AddressTaken.into());
             }
-            let account = self.users.admit(&mut tx, id, &address, context.browser.language).await?;
+            let account =
+                admit(&self.backend, &self.repository, &mut tx, id, &address, context.browser.language).await?;
             convert_to_account(&mut edit.user, account, &signed_in_context, device, selected, now);
             edit.effects.record(&edit.user, &signed_in_context, &email_code::KIND, &AccountChange::Created)?;
-            self.users.save(&mut tx, edit).await?;
+            self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 break address;
             }
         };
 
-        let signed_in = self.users.complete_sign_in(context, &signed_in_context, device, now).await;
+        let signed_in = self.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
     }
 }

@@ -18,7 +18,6 @@ mod reports;
 mod service;
 mod suggestion;
 
-use postern_sign_in::factors::webauthn::SecurityKeys;
 use postern_sso::gate::Gate;
 use postern_sso::radius::Radius;
 use postern_web::session::Notes;
@@ -38,7 +37,6 @@ translations!();
 
 /// Returns the account pages and `/api/v1/session`. The security page asks `gate` whether to offer app passwords.
 pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, radius: Radius) -> Routes {
-    let users = &accounts.users;
     let security = Routes::new()
         .merge_guarded(pages::security::routes())
         .merge_guarded(pages::activity::routes())
@@ -48,7 +46,7 @@ pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, r
         .merge(pages::rename_factor::routes())
         .merge(pages::role_key::routes())
         .provide(gate)
-        .provide(SecurityKeys::new(users.clone()));
+        .provide(accounts.security_keys.clone());
     let account = Routes::new()
         .merge(security)
         .merge(pages::save_session::routes())
@@ -62,5 +60,6 @@ pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, r
         .merge(pages::add_factor::routes())
         .provide(accounts.clone());
 
-    Routes::from_iter([account, pages::report::routes(reports, notes)]).api(api::routes().with_state(users.clone()))
+    Routes::from_iter([account, pages::report::routes(reports, notes)])
+        .api(api::routes().with_state(accounts.sessions.clone()))
 }

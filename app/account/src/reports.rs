@@ -8,11 +8,14 @@ use postern_core::engine::Result;
 use postern_core::factor::email_code::{self, KIND as EMAIL};
 use postern_core::model::{EventKind, FactorId, PendingSignIn, Refusal, Session, SessionContext, Timestamp, User};
 use postern_core::rules::limits;
+use postern_identity::accounts::{AccountEditor, UserEdit, UserRepository};
+use postern_identity::api_keys::{ApiKeys, Suspension};
 use postern_identity::audit::{Action, Actor, AuditLog};
 use postern_identity::backend::Backend;
 use postern_identity::email::{AccountChange, ReportEffects, ReportTicket, report_link};
 use postern_identity::i18n;
-use postern_identity::users::{ApiKeys, Suspension, UserEdit, UserRepository, Users};
+use postern_identity::services::IdentityServices;
+use postern_identity::sessions::UserSessions;
 
 /// The event behind a "This wasn't me" link, and the effects of reporting it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,21 +41,23 @@ pub enum RestoreRequirement {
 #[derive(Clone)]
 pub struct Reports {
     backend: Arc<Backend>,
-    pub(super) users: Users,
+    editor: Arc<AccountEditor>,
+    pub(super) sessions: Arc<UserSessions>,
     repository: UserRepository,
     audit: AuditLog,
     api_keys: Arc<dyn ApiKeys>,
 }
 
 impl Reports {
-    pub const fn new(
-        backend: Arc<Backend>,
-        users: Users,
-        repository: UserRepository,
-        audit: AuditLog,
-        api_keys: Arc<dyn ApiKeys>,
-    ) -> Self {
-        Self { backend, users, repository, audit, api_keys }
+    pub fn new(identity: &IdentityServices, api_keys: Arc<dyn ApiKeys>) -> Self {
+        Self {
+            backend: identity.backend.clone(),
+            editor: identity.editor.clone(),
+            sessions: identity.sessions.clone(),
+            repository: identity.repository.clone(),
+            audit: identity.audit.clone(),
+            api_keys,
+        }
     }
 
     /// Decrypts a link token, checks its expiry and loads its account.
@@ -88,13 +93,13 @@ impl Reports {
         let id = ticket.user;
         let mut tx = self.backend.begin();
         let effects = loop {
-            let mut edit = self.users.edit(&mut tx, id).await?.ok_or(Refusal::LinkExpired)?;
+            let mut edit = self.editor.edit(&mut tx, id).await?.ok_or(Refusal::LinkExpired)?;
             let effects = ticket.effects(&edit.user, self.backend.settings.session_timeouts, tx.now)?;
             let since = ticket.first_reportable_change(&edit.user);
             assurance::report(&mut edit.user, ticket.scope.address, since, tx.now);
             self.api_keys.suspend_keys(&mut tx, id, &edit.user, Suspension::Reported(since)).await?;
             self.record_report(&mut edit, context, &ticket, &effects)?;
-            self.users.save(&mut tx, edit).await?;
+            self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 break effects;
             }
@@ -157,24 +162,24 @@ impl Reports {
         }
         if restore_requirement(&user, former.id, now) == Some(RestoreRequirement::OlderFactor) {
             let epoch = user.sign_in_epoch().unwrap_or_default();
-            let session = self.users.with_time_to_sign_in(context).session;
+            let session = self.sessions.with_time_to_sign_in(context).session;
             let expires_at = session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
             let pending =
                 PendingSignIn { user: id, address, proved_at: now, epoch, expires_at, restores: Some(former.id) };
             return Ok(Some(Session { pending: Some(pending), ..session }));
         }
 
-        let owner = self.users.account_context(context, id, now);
+        let owner = self.sessions.account_context(context, id, now);
         let mut tx = self.backend.begin();
         loop {
-            let mut edit = self.users.edit(&mut tx, id).await?.ok_or(Refusal::LinkExpired)?;
+            let mut edit = self.editor.edit(&mut tx, id).await?.ok_or(Refusal::LinkExpired)?;
             let former = ticket.former_address(&edit.user, tx.now).ok_or(Refusal::LinkExpired)?.record.id;
             if restore_requirement(&edit.user, former, tx.now) != Some(RestoreRequirement::Link) {
                 return Err(Refusal::LinkExpired.into());
             }
             edit.restore_address(former, &owner)?;
             edit.effects.log(&edit.user, &owner, &EMAIL, EventKind::AddressRestored)?;
-            self.users.save(&mut tx, edit).await?;
+            self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 return Ok(None);
             }

@@ -11,23 +11,32 @@ use postern_core::model::{
     SessionHandle, Timestamp, TrustedBrowser, User,
 };
 use postern_directory::proposed_address;
+use postern_identity::accounts::{
+    AccountEditor, AccountPolicy, ActivityLog, AuthEvent, FactorEditor, UserRepository, address_of,
+    checked_display_name, has_address, log, log_result, set_address,
+};
 use postern_identity::applications::{ApplicationVerdict, Principal, Registry};
 use postern_identity::audit::{Action, AuditEvent};
 use postern_identity::backend::Backend;
 use postern_identity::deletion::{AccountDeletion, DeletionReason};
 use postern_identity::email::{AccountChange, CodeForm};
-use postern_identity::users::{
-    ActivityLog, AuthEvent, SessionState, UserRepository, Users, address_of, checked_display_name, has_address, log,
-    log_result, set_address,
-};
+use postern_identity::services::IdentityServices;
+use postern_identity::sessions::{SessionState, UserSessions};
 use postern_sign_in::factors::email::{EmailCodes, SendReceipt};
+use postern_sign_in::factors::recovery::RecoveryCodeService;
+use postern_sign_in::factors::webauthn::SecurityKeys;
 use postern_sso::oidc::{Device, Provider};
 
 /// Lets owners create and manage their accounts.
 #[derive(Clone)]
 pub struct Accounts {
     pub(super) backend: Arc<Backend>,
-    pub(super) users: Users,
+    pub(super) editor: Arc<AccountEditor>,
+    pub(super) factor_editor: Arc<FactorEditor>,
+    pub(super) policy: Arc<AccountPolicy>,
+    pub(super) sessions: Arc<UserSessions>,
+    pub(super) security_keys: SecurityKeys,
+    pub(super) recovery_codes: RecoveryCodeService,
     pub(super) email_codes: EmailCodes,
     pub(super) repository: UserRepository,
     pub(super) activity: ActivityLog,
@@ -37,21 +46,18 @@ pub struct Accounts {
 }
 
 impl Accounts {
-    pub fn new(
-        backend: Arc<Backend>,
-        users: Users,
-        repository: UserRepository,
-        email_codes: EmailCodes,
-        deletion: AccountDeletion,
-        provider: Provider,
-        registry: Registry,
-    ) -> Self {
+    pub fn new(identity: &IdentityServices, deletion: AccountDeletion, provider: Provider, registry: Registry) -> Self {
         Self {
-            activity: ActivityLog::new(Arc::clone(&backend)),
-            backend,
-            users,
-            repository,
-            email_codes,
+            backend: identity.backend.clone(),
+            editor: identity.editor.clone(),
+            factor_editor: identity.factor_editor.clone(),
+            policy: identity.policy.clone(),
+            sessions: identity.sessions.clone(),
+            repository: identity.repository.clone(),
+            activity: identity.activity.clone(),
+            security_keys: SecurityKeys::new(identity),
+            recovery_codes: RecoveryCodeService::new(identity),
+            email_codes: EmailCodes::new(identity),
             deletion,
             provider,
             registry,
@@ -64,7 +70,7 @@ impl Accounts {
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn activity(&self, context: &SessionContext) -> Result<Vec<Event>> {
         let now = self.backend.now();
-        self.users.load(context, now).await?;
+        self.sessions.load_user(context, now).await?;
         Ok(self.activity.list(context.session.user, now).await?)
     }
 
@@ -92,10 +98,10 @@ impl Accounts {
     /// # Errors
     /// Fails if the current session has ended or needs a step-up.
     pub async fn sign_out_device(&self, context: &SessionContext, device: DeviceHandle) -> Result<()> {
-        let is_signed_in = self.users.is_signed_in_on(context.session.user, device).await?;
-        self.users
+        let is_signed_in = self.repository.is_signed_in_on(context.session.user, device).await?;
+        self.editor
             .update(context, |user, effects| {
-                self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
+                self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
                 if !is_signed_in || user.session(context.session.handle).is_some_and(|own| own.is_on(device)) {
                     return Ok(());
                 }
@@ -113,7 +119,7 @@ impl Accounts {
     /// Fails if the current session has ended or needs a step-up.
     pub async fn end_other_sessions(&self, context: &SessionContext) -> Result<()> {
         let current = context.session.handle;
-        let state = self.users.load_session_state(context).await?;
+        let state = self.sessions.load_state(context).await?;
 
         // A corrupt list of grants must not keep the owner from ending them.
         let devices = self.provider.devices(state.session.user, state.user()).await;
@@ -121,9 +127,9 @@ impl Accounts {
         let has_other_devices = devices.iter().any(|device| Some(device.handle) != state.device());
         let has_grants = devices.iter().any(|device| !device.applications.is_empty());
 
-        self.users
+        self.editor
             .update(context, |user, effects| {
-                self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
+                self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
                 assurance::count_sign_out(user, current, None)?;
                 let ends_others = has_other_devices || user.sessions.len() > 1 || !user.admin_tokens().is_empty();
                 if let Some(account) = &mut user.account {
@@ -136,9 +142,9 @@ impl Accounts {
                     return effects.record(user, context, &EMAIL, &AccountChange::SessionsEnded);
                 }
                 // No other device was left, but the grants of this one have ended.
-                effects
-                    .audit
-                    .extend(has_grants.then(|| self.users.session_event(Action::SessionsEnded, user, context)));
+                if has_grants {
+                    effects.audit.push(effects.session_event(Action::SessionsEnded, user, context));
+                }
                 Ok(())
             })
             .await
@@ -155,9 +161,9 @@ impl Accounts {
         context: &SessionContext,
         new: Option<&EmailAddress>,
     ) -> Result<SessionState> {
-        let state = self.users.load_session_state(context).await?;
+        let state = self.sessions.load_state(context).await?;
         state.account().ok_or(Refusal::NoSession)?;
-        self.users.authorize(address_action(state.user(), new), context, state.user(), state.now)?;
+        self.policy.authorize(address_action(state.user(), new), context, state.user(), state.now)?;
         Ok(state)
     }
 
@@ -199,10 +205,10 @@ impl Accounts {
         let handle = context.session.handle;
         let new_id = self.backend.entropy.id::<FactorId>();
 
-        self.users
+        self.editor
             .update(context, |user, effects| {
                 let strength =
-                    self.users.authorize(address_action(user, Some(&address)), context, user, effects.now)?;
+                    self.policy.authorize(address_action(user, Some(&address)), context, user, effects.now)?;
                 effects.notify(user, context, &AccountChange::AddressReplaced(address.masked()))?;
                 let previous = user.find_by_kind(&EMAIL).filter(|record| record.id != new_id).cloned();
                 let time = self.backend.store.time_bounds(effects.now);
@@ -230,13 +236,13 @@ impl Accounts {
     pub async fn release_former_address(&self, context: &SessionContext, address: &str) -> Result<()> {
         let mut tx = self.backend.begin();
         loop {
-            let mut edit = self.users.edit_own(&mut tx, context).await?;
+            let mut edit = self.editor.edit_own(&mut tx, context).await?;
             edit.user.account.as_ref().ok_or(Refusal::NoSession)?;
-            self.users.authorize(AccountAction::ChangeAddress, context, &edit.user, tx.now)?;
+            self.policy.authorize(AccountAction::ChangeAddress, context, &edit.user, tx.now)?;
             let address: EmailAddress = address.parse().map_err(Refusal::from)?;
-            self.users.release_address(&mut tx, &address, Some(edit.id)).await?;
+            self.editor.release_address(&mut tx, &address, Some(edit.id)).await?;
             edit.effects.record(&edit.user, context, &EMAIL, &AccountChange::AddressReleased(address.masked()))?;
-            self.users.save(&mut tx, edit).await?;
+            self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 return Ok(());
             }
@@ -248,7 +254,7 @@ impl Accounts {
     /// # Errors
     /// [`Refusal::NoSession`] unless the session is signed in.
     pub async fn set_language(&self, context: &SessionContext, language: Language) -> Result<()> {
-        self.users
+        self.editor
             .update(context, |user, _| {
                 user.account.as_mut().ok_or(Refusal::NoSession)?.language = language;
                 Ok(())
@@ -274,16 +280,17 @@ impl Accounts {
     /// Fails if the name is invalid or comes from the directory, or the session has ended or needs a step-up.
     pub async fn set_display_name(&self, context: &SessionContext, name: &str) -> Result<()> {
         let name = checked_display_name(name)?;
-        self.users
+        self.editor
             .update(context, |user, effects| {
                 let account = user.account.as_mut().ok_or(Refusal::NoSession)?;
                 if account.has_name_from_directory() {
                     return Err(Refusal::OperatorOnly.into());
                 }
                 let old_name = std::mem::replace(&mut account.display_name, name.clone());
-                self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
-                let new_event = |action| self.users.session_event(action, user, context);
-                effects.audit.push(AuditEvent::account_renamed(new_event, old_name.as_deref(), name.as_deref()));
+                self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
+                let new_event = |action| effects.session_event(action, user, context);
+                let event = AuditEvent::account_renamed(new_event, old_name.as_deref(), name.as_deref());
+                effects.audit.push(event);
                 Ok(())
             })
             .await
@@ -297,10 +304,10 @@ impl Accounts {
     pub async fn delete(&self, context: &SessionContext, confirmation: &str, releases_address: bool) -> Result<()> {
         let mut tx = self.backend.begin();
         loop {
-            let mut edit = self.users.edit_own(&mut tx, context).await?;
+            let mut edit = self.editor.edit_own(&mut tx, context).await?;
             self.authorize_deletion(context, &edit.user, confirmation, tx.now)?;
             edit.effects.notify(&edit.user, context, &AccountChange::Deleted)?;
-            let event = self.users.session_event(Action::AccountDeleted, &edit.user, context);
+            let event = edit.effects.session_event(Action::AccountDeleted, &edit.user, context);
             self.deletion.stage(&mut tx, edit, DeletionReason::Requested { releases_address }, event).await?;
             if tx.commit().await?.is_done() {
                 log(context, &EMAIL, AuthEvent::AccountDeleted);
@@ -320,7 +327,7 @@ impl Accounts {
         if user.account.is_none() {
             return Err(Refusal::NoSession.into());
         }
-        self.users.authorize(AccountAction::Delete, context, user, now)?;
+        self.policy.authorize(AccountAction::Delete, context, user, now)?;
         let address = address_of(user)?.ok_or(Refusal::NoSession)?;
         let is_confirmed =
             confirmation.parse::<EmailAddress>().is_ok_and(|parsed| parsed.normalized() == address.normalized());
@@ -329,7 +336,7 @@ impl Accounts {
 
     /// Returns the trusted browsers of the account, the oldest first.
     pub fn trusted_browsers<'s>(&self, state: &'s SessionState) -> Vec<&'s TrustedBrowser> {
-        self.users.trusted_browsers(state.user(), state.now)
+        self.sessions.trusted_browsers(state.user(), state.now)
     }
 
     /// Revokes the trusted browser identified by `session`, or all of them if `None`. Does not end any session.
@@ -337,7 +344,7 @@ impl Accounts {
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn revoke_browser_trust(&self, context: &SessionContext, session: Option<SessionHandle>) -> Result<()> {
-        self.users
+        self.editor
             .update(context, |user, effects| {
                 if let Some(account) = &mut user.account {
                     let before = account.trusted_browsers.clone();
@@ -346,7 +353,7 @@ impl Accounts {
                         None => account.trusted_browsers.clear(),
                     }
                     if account.trusted_browsers != before {
-                        effects.audit.push(self.users.session_event(Action::TrustRevoked, user, context));
+                        effects.audit.push(effects.session_event(Action::TrustRevoked, user, context));
                     }
                 }
                 Ok(())
@@ -360,11 +367,11 @@ impl Accounts {
     ///
     /// [`Refusal::NotEnrolled`] if the factor is not suspended, or any error from [`assurance::authorize`].
     pub async fn keep_factor(&self, context: &SessionContext, id: FactorId) -> Result<String> {
-        self.users
+        self.editor
             .update(context, |user, effects| {
                 let factor = user.suspended().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?.clone();
-                let authorized_by = self.users.authorize(AccountAction::KeepFactor(id), context, user, effects.now)?;
-                let needs_level_3 = self.users.needs_level_3(context.session.user, user);
+                let authorized_by = self.policy.authorize(AccountAction::KeepFactor(id), context, user, effects.now)?;
+                let needs_level_3 = self.policy.needs_level_3(context.session.user, user);
                 assurance::keep_factor(user, id, authorized_by, needs_level_3, effects.now);
 
                 let change =
@@ -381,12 +388,12 @@ impl Accounts {
     ///
     /// [`Refusal::NotEnrolled`] if the key is not awaiting approval, or any error from [`assurance::authorize`].
     pub async fn approve_key(&self, context: &SessionContext, fingerprint: &str) -> Result<String> {
-        self.users
+        self.editor
             .update(context, |user, effects| {
                 let unapproved = user.factors.iter().filter(|factor| factor.provenance.needs_approval);
                 let key =
                     security_key::find_by_fingerprint(unapproved, fingerprint).ok_or(Refusal::NotEnrolled)?.clone();
-                self.users.authorize(AccountAction::ApproveKey, context, user, effects.now)?;
+                self.policy.authorize(AccountAction::ApproveKey, context, user, effects.now)?;
                 assurance::approve_key(user, key.id, effects.now);
                 effects.record(user, context, &key.kind, &AccountChange::KeyApproved(key.name.clone()))?;
                 Ok(key.name)
@@ -399,9 +406,9 @@ impl Accounts {
     /// # Errors
     /// Fails if the session has ended or needs a step-up.
     pub async fn remove_app_password(&self, context: &SessionContext, id: AppPasswordId) -> Result<()> {
-        self.users
+        self.editor
             .update(context, |user, effects| {
-                self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
+                self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
                 let passwords = &mut user.account.as_mut().ok_or(Refusal::NoSession)?.app_passwords;
                 let Some(index) = passwords.iter().position(|password| password.id == id) else {
                     return Ok(());

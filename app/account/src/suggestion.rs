@@ -7,7 +7,7 @@ use postern_core::factor::{is_second_factor, security_key};
 use postern_core::model::{Account, EmailAddress, Refusal, SessionContext};
 use postern_identity::applications::{AccessVerdict, ApplicationVerdict, Principal, UpcomingLevel};
 use postern_identity::hardware_tokens::HardwareTokens;
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 
 use super::service::Accounts;
 
@@ -105,7 +105,7 @@ impl Accounts {
     /// # Errors
     /// [`Refusal::NoSession`] unless the session is signed in.
     pub(crate) async fn dismiss_passkey_suggestion(&self, context: &SessionContext) -> Result<()> {
-        self.users
+        self.editor
             .update(context, |user, effects| {
                 user.account.as_mut().ok_or(Refusal::NoSession)?.passkey_suggestion_dismissed_at = Some(effects.now);
                 Ok(())

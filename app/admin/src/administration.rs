@@ -3,16 +3,21 @@
 use std::sync::Arc;
 
 use http::request::Parts;
+use postern_core::factor::Factors;
 use postern_core::model::FactorId;
 use postern_core::model::TimeZone;
 use postern_directory::DirectorySync;
+use postern_identity::accounts::{AccountEditor, AccountPolicy, ActivityLog, UserRepository};
+use postern_identity::api_keys::ApiKeys;
 use postern_identity::applications::{Monitor, Registry};
 use postern_identity::audit::{ActorKind, AuditLog};
 use postern_identity::backend::Backend;
 use postern_identity::deletion::AccountDeletion;
 use postern_identity::email::EmailQueue;
 use postern_identity::hardware_tokens::HardwareTokens;
-use postern_identity::users::{ActivityLog, ApiKeys, People, UserRepository, Users};
+use postern_identity::people::People;
+use postern_identity::sessions::UserSessions;
+use postern_identity::verification::Verifier;
 use postern_sso::oidc::Provider;
 
 use super::attempt::Attempt;
@@ -22,7 +27,11 @@ use crate::upkeep::Upkeep;
 /// What the services of the areas are built from. Each takes only what it needs.
 pub struct Dependencies {
     pub backend: Arc<Backend>,
-    pub users: Users,
+    pub editor: Arc<AccountEditor>,
+    pub policy: Arc<AccountPolicy>,
+    pub sessions: Arc<UserSessions>,
+    pub verifier: Arc<Verifier>,
+    pub factors: Factors,
     pub repository: UserRepository,
     pub people: People,
     pub activity: ActivityLog,
@@ -97,8 +106,8 @@ impl Administration {
     }
 
     fn bind(dependencies: Arc<Dependencies>, identity: Identity) -> Self {
-        let Dependencies { backend, users, audit, .. } = &*dependencies;
-        let operator = Operator::new(identity, Arc::clone(backend), users.clone(), audit.clone());
+        let Dependencies { backend, editor, audit, .. } = &*dependencies;
+        let operator = Operator::new(identity, Arc::clone(backend), editor.clone(), audit.clone());
         Self { dependencies, operator }
     }
 

@@ -6,9 +6,9 @@ use postern_core::assurance;
 use postern_core::engine::Transaction;
 use postern_core::factor::security_key;
 use postern_core::model::{FactorId, FactorStrength, Issuer, Network, Permission, Refusal, SessionContext, User};
+use postern_identity::accounts::{AccountEditor, tables};
 use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
 use postern_identity::backend::Backend;
-use postern_identity::users::{Users, tables};
 use strum::VariantArray as _;
 
 use super::attempt::Attempt;
@@ -49,13 +49,13 @@ pub struct Operator {
     /// Whether the session's confirmed key was verified for this request alone.
     pub(crate) has_own_assertion: bool,
     backend: Arc<Backend>,
-    users: Users,
+    editor: Arc<AccountEditor>,
     audit: AuditLog,
 }
 
 impl Operator {
-    pub(crate) fn new(identity: Identity, backend: Arc<Backend>, users: Users, audit: AuditLog) -> Self {
-        Self { identity: Arc::new(identity), attempt: Arc::default(), has_own_assertion: false, backend, users, audit }
+    pub(crate) fn new(identity: Identity, backend: Arc<Backend>, editor: Arc<AccountEditor>, audit: AuditLog) -> Self {
+        Self { identity: Arc::new(identity), attempt: Arc::default(), has_own_assertion: false, backend, editor, audit }
     }
 
     pub fn actor(&self) -> &Actor {
@@ -117,9 +117,9 @@ impl Operator {
     pub(crate) async fn issue(&self, tx: &mut Transaction<'_>) -> Result<Option<Issuer>> {
         let Some(id) = self.identity.actor.id else { return Ok(None) };
         self.authorise_again(tx).await?;
-        let mut edit = self.users.edit(tx, id).await?.ok_or(RequestRefusal::Forbidden)?;
+        let mut edit = self.editor.edit(tx, id).await?.ok_or(RequestRefusal::Forbidden)?;
         let change = edit.user.account.as_mut().ok_or(RequestRefusal::NoAccount)?.changes.advance(tx.now);
-        self.users.save(tx, edit).await?;
+        self.editor.save(tx, edit).await?;
 
         let token = self.identity.actor.token.as_ref().map(|token| token.id);
         Ok(Some(Issuer { account: id, change, token }))

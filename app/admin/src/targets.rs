@@ -7,12 +7,12 @@ use postern_core::assurance;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::factor::email_code;
 use postern_core::model::{Account, EmailAddress, EventSource, FactorRecord, Permission, User, UserId};
+use postern_identity::accounts::{AccountEditor, FoundAccount, UserEdit, UserRepository};
 use postern_identity::applications::{Catalog, Principal};
 use postern_identity::audit::AuditEvent;
 use postern_identity::backend::Backend;
 use postern_identity::email::AccountChange;
-use postern_identity::users::records::PeopleCursor;
-use postern_identity::users::{FoundAccount, People, UserEdit, UserRepository, Users};
+use postern_identity::people::{People, PeopleCursor};
 
 use super::administration::Administration;
 use super::error::{AdminError, RequestRefusal, Result};
@@ -40,7 +40,7 @@ impl From<AuditEvent> for Change {
 pub(crate) struct Targets {
     operator: Operator,
     backend: Arc<Backend>,
-    users: Users,
+    editor: Arc<AccountEditor>,
     repository: UserRepository,
     people: People,
 }
@@ -50,7 +50,7 @@ impl Administration {
         Targets {
             operator: self.operator().clone(),
             backend: self.dependencies.backend.clone(),
-            users: self.dependencies.users.clone(),
+            editor: self.dependencies.editor.clone(),
             repository: self.dependencies.repository.clone(),
             people: self.dependencies.people.clone(),
         }
@@ -148,7 +148,7 @@ impl Targets {
     /// Begins a change to an account that the operator may change. The commit fails if they lose their role meanwhile.
     pub async fn edit(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<UserEdit<'_>> {
         self.operator.authorise_again(tx).await?;
-        let edit = self.users.edit(tx, id).await?.ok_or(RequestRefusal::NoAccount)?;
+        let edit = self.editor.edit(tx, id).await?.ok_or(RequestRefusal::NoAccount)?;
         self.operator.check_target(&edit.user)?;
         Ok(edit)
     }
@@ -156,7 +156,7 @@ impl Targets {
     /// Adds a changed account to the transaction, with the record of the change.
     pub async fn save(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>, change: Change) -> Result<()> {
         record_change(&mut edit, change)?;
-        Ok(self.users.save(tx, edit).await?)
+        Ok(self.editor.save(tx, edit).await?)
     }
 }
 

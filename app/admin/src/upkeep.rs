@@ -7,14 +7,18 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::metrics;
 use postern_core::model::{EmailAddress, FactorStrength, TimeBounds, Timestamp, UserId};
 use postern_core::port::Lane;
+use postern_identity::accounts::records::{ApiKeyFollowUp, FollowUp};
+use postern_identity::accounts::{
+    AccountEditor, AccountPolicy, ActivityLog, UserRepository, address_of, announce_expiries, last_written, tables,
+};
+use postern_identity::admission::{end_withdrawn_enrolment, end_withdrawn_invitation};
+use postern_identity::api_keys::{ApiKeys, Suspension};
 use postern_identity::applications::{Monitor, Registry};
 use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog, Subject, merge_failures};
 use postern_identity::backend::Backend;
 use postern_identity::deletion::{AccountDeletion, DeletionReason};
-use postern_identity::users::records::{ApiKeyFollowUp, FollowUp, PersonRow};
-use postern_identity::users::{
-    ActivityLog, ApiKeys, LifecycleState, People, Suspension, UserRepository, Users, address_of, last_written, tables,
-};
+use postern_identity::email::EmailQueue;
+use postern_identity::people::{LifecycleState, People, PersonRow};
 use postern_sso::oidc::Provider;
 
 use crate::attempt::named_account;
@@ -28,7 +32,9 @@ const LEASE: Duration = Duration::from_secs(30);
 #[derive(Clone)]
 pub struct Upkeep {
     pub backend: Arc<Backend>,
-    pub users: Users,
+    pub editor: Arc<AccountEditor>,
+    pub policy: Arc<AccountPolicy>,
+    pub emails: EmailQueue,
     pub repository: UserRepository,
     pub people: People,
     pub audit: AuditLog,
@@ -52,7 +58,7 @@ impl Upkeep {
 
     /// Waits until this process has queued a follow-up.
     pub async fn wait_for_follow_up(&self) {
-        self.users.wait_for_follow_up().await;
+        self.editor.wait_for_follow_up().await;
     }
 
     /// Runs the follow-ups that are due.
@@ -130,12 +136,12 @@ impl Upkeep {
     /// A withdrawn invitation is void already. This takes its groups away, and lets lists and the audit log show it.
     async fn revoke_if_withdrawn(&self, id: UserId) -> Result<()> {
         let mut tx = self.backend.begin();
-        while let Some(mut edit) = self.users.edit(&mut tx, id).await?
-            && self.users.end_withdrawn_invitation(&mut tx, &mut edit).await?
+        while let Some(mut edit) = self.editor.edit(&mut tx, id).await?
+            && end_withdrawn_invitation(&self.backend, &mut tx, &mut edit).await?
         {
             let event = self.audit.event(Action::InvitationRevoked, Actor::SYSTEM, None).about(id, &edit.user);
             edit.effects.audit.push(AuditEvent { address: address_of(&edit.user)?, ..event });
-            self.users.save(&mut tx, edit).await?;
+            self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 break;
             }
@@ -146,13 +152,13 @@ impl Upkeep {
     /// A used invitation or recovery link adds no factor once it is withdrawn. This ends the access that it has given.
     async fn end_enrolment_if_withdrawn(&self, id: UserId) -> Result<()> {
         let mut tx = self.backend.begin();
-        while let Some(mut edit) = self.users.edit(&mut tx, id).await?
-            && self.users.end_withdrawn_enrolment(&mut tx, &mut edit).await?
+        while let Some(mut edit) = self.editor.edit(&mut tx, id).await?
+            && end_withdrawn_enrolment(&self.backend, &self.audit, &mut tx, &mut edit).await?
         {
             if edit.user.is_disabled() {
                 self.api_keys.suspend_keys(&mut tx, id, &edit.user, Suspension::Disabled).await?;
             }
-            self.users.save(&mut tx, edit).await?;
+            self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 break;
             }
@@ -234,10 +240,10 @@ impl Upkeep {
 
     async fn correct_email_code_time(&self, id: UserId) -> Result<()> {
         let mut tx = self.backend.begin();
-        while let Some(mut edit) = self.users.edit(&mut tx, id).await?
+        while let Some(mut edit) = self.editor.edit(&mut tx, id).await?
             && edit.user.correct_email_code_time(self.backend.time_bounds().latest)
         {
-            self.users.save(&mut tx, edit).await?;
+            self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 break;
             }
@@ -304,15 +310,15 @@ impl Upkeep {
     /// Skips an unreadable account, which would otherwise make every call start over.
     async fn open_window_for_second_factor(&self, id: UserId) -> Result<()> {
         let mut tx = self.backend.begin();
-        while let Some(mut edit) = InternalError::skip_unreadable(self.users.edit(&mut tx, id).await)?
-            && self.users.lacks_second_factor(&edit.user)
+        while let Some(mut edit) = InternalError::skip_unreadable(self.editor.edit(&mut tx, id).await)?
+            && self.policy.lacks_second_factor(&edit.user)
             && let Some(account) = &mut edit.user.account
         {
             account.second_factor_required_at = Some(tx.now);
             let event =
                 self.audit.event(Action::EnrolmentWindowOpened, Actor::SYSTEM, None).detail("second factor only");
             edit.effects.audit.push(event.about(id, &edit.user));
-            self.users.save(&mut tx, edit).await?;
+            self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 break;
             }
@@ -327,7 +333,7 @@ impl Upkeep {
     /// Fails if the store is unavailable.
     pub async fn announce_expiries(&self) -> Result<(), InternalError> {
         for id in self.people.with_expiring_credentials(self.backend.now()).await? {
-            metrics::best_effort("expiry notice", self.users.announce_expiries(id).await);
+            metrics::best_effort("expiry notice", announce_expiries(&self.backend, &self.emails, id).await);
         }
         Ok(())
     }
@@ -355,10 +361,10 @@ impl Upkeep {
 
     async fn disable_ended_account(&self, id: UserId, time: Timestamp) -> Result<()> {
         let mut tx = self.backend.begin();
-        while let Some(mut edit) = self.users.edit(&mut tx, id).await?
+        while let Some(mut edit) = self.editor.edit(&mut tx, id).await?
             && disable_if_ended(&mut tx, &mut edit, time, &*self.api_keys, &self.audit).await?
         {
-            self.users.save(&mut tx, edit).await?;
+            self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 break;
             }
@@ -392,7 +398,7 @@ impl Upkeep {
 
     async fn delete_if_unused(&self, id: UserId, since: Timestamp) -> Result<()> {
         let mut tx = self.backend.begin();
-        while let Some(edit) = self.users.edit(&mut tx, id).await?
+        while let Some(edit) = self.editor.edit(&mut tx, id).await?
             && edit.user.account.as_ref().is_some_and(|account| !account.is_permanent())
             && !edit.user.is_invited()
             && last_written(&edit.user) <= Some(since)

@@ -1,7 +1,7 @@
 //! What the views of several areas share.
 
 use postern_core::model::UserId;
-use postern_identity::users::FoundAccount;
+use postern_identity::accounts::FoundAccount;
 use utoipa::ToSchema;
 
 /// The number of people, groups, applications or events on a page of their list.

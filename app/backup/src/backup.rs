@@ -11,7 +11,7 @@ use postern_core::port::{Content, Entropy, Expect, Key, LogEntry, Scope, Store, 
 use postern_core::seal::Sealer;
 use postern_identity::audit::AuditSnapshot;
 use postern_identity::backend::portal_key;
-use postern_identity::users::tables::is_derived;
+use postern_identity::people::tables::is_derived;
 
 use super::damage::{is_damaged, placeholders};
 use super::service::{Maintenance, NotReady};

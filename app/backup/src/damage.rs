@@ -7,7 +7,8 @@ use std::sync::Arc;
 use postern_core::engine::Result;
 use postern_core::port::{Content, Key, LoadedRecord, Revision, Scan, Scope, StoredValue};
 use postern_core::seal::Sealer;
-use postern_identity::users::{People, tables};
+use postern_identity::accounts::tables;
+use postern_identity::people::People;
 
 use super::master_keys::{ciphertexts, is_sealed_by_client, is_sealed_by_portal};
 use super::service::Maintenance;

@@ -7,7 +7,7 @@ use postern_core::engine::Result;
 use postern_core::factor::security_key::{RelyingParty, State};
 use postern_core::model::User;
 use postern_core::port::Scope;
-use postern_identity::users::tables;
+use postern_identity::accounts::tables;
 
 use super::service::Maintenance;
 

@@ -10,9 +10,9 @@ use postern_core::port::{Content, Entropy, Key, LoadedRecord, Revision, StoredVa
 use postern_core::rules::gate::Member;
 use postern_core::rules::sign_up::AllowListEntry;
 use postern_core::seal::Sealer;
+use postern_identity::accounts::{self, address_of, last_written};
 use postern_identity::applications::tables::{is_application, is_group};
 use postern_identity::applications::{self, Application, Groups, SentGroup, SentGroups};
-use postern_identity::users::{self, address_of, last_written};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -132,7 +132,7 @@ pub fn pending_migrations(version: u32) -> Option<&'static [Migration]> {
 }
 
 fn is_user(key: &Key) -> bool {
-    key.name() == users::tables::USER
+    key.name() == accounts::tables::USER
 }
 
 /// The changes since 0.2.0. They share a step, so that each account is decoded and encrypted only once.
@@ -145,14 +145,14 @@ fn migrate_accounts_and_rules(data: &mut Dataset<'_>) -> Result<(), InternalErro
 
     let mut accounts = Vec::new();
     for (key, mut user) in data.read::<User>(is_user) {
-        let (Some(id), Some(account)) = (users::tables::owner(&key), &mut user.account) else { continue };
+        let (Some(id), Some(account)) = (accounts::tables::owner(&key), &mut user.account) else { continue };
         let mut is_changed = bind_app_passwords(account, &application_ids);
         is_changed |= open_enrolment_window(account, data.now);
         is_changed |= keep_login_name(account);
         is_changed |= begin_last_accesses(account, data.now);
 
         if is_changed {
-            data.put(&users::tables::user(id), &user)?;
+            data.put(&accounts::tables::user(id), &user)?;
         }
         accounts.push((id, user));
     }

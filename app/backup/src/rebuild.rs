@@ -3,7 +3,8 @@
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::model::UserId;
-use postern_identity::users::tables;
+use postern_identity::accounts::rebuild_derived;
+use postern_identity::people::tables;
 
 use super::service::Maintenance;
 
@@ -48,7 +49,7 @@ impl Maintenance {
     async fn rebuild_account(&self, id: UserId) -> Result<()> {
         let mut tx = self.backend.begin();
         loop {
-            self.users.rebuild(&mut tx, id).await?;
+            rebuild_derived(&self.backend, &self.audit, &mut tx, id).await?;
             self.hardware_tokens.rebuild(&mut tx, id).await?;
             if tx.commit().await?.is_done() {
                 return Ok(());

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use postern_core::port::Key;
 use postern_identity::audit;
-use postern_identity::users::tables::is_derived;
+use postern_identity::people::tables::is_derived;
 
 use super::backup::BackupSealer;
 use super::master_keys::has_keys_for;

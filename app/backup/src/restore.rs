@@ -17,10 +17,12 @@ use postern_core::port::{
     StoredValue, Tally,
 };
 use postern_core::seal::{MasterBytes, Sealer};
+use postern_identity::accounts::address_of;
+use postern_identity::accounts::tables::{self, DELETIONS_LIMITS, USER};
 use postern_identity::audit;
 use postern_identity::backend::{CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES, portal_key};
-use postern_identity::users::tables::{self, DELETIONS_LIMITS, USER};
-use postern_identity::users::{FactorMethod, address_of};
+use postern_identity::factor_method::FactorMethod;
+use postern_identity::people::tables::{is_derived, rebuild_marker};
 
 use super::backup::{BackupSealer, MAX_CHECKPOINTS, checkpoints, new_checkpoint, position_before};
 use super::clock::ReachedTime;
@@ -199,7 +201,7 @@ impl Restorer {
         let mut backup: Values = snapshot.values.into_iter().map(map_entry).collect();
         // These records are regenerated. The vault inactivity period restarts at the restore.
         let obsolete = [portal_key("version"), master_keys::list_key(), Key::new(SHARED_VAULT_SLOT, "unused-began")];
-        backup.retain(|(key, _), _| !obsolete.contains(key) && !tables::is_derived(key));
+        backup.retain(|(key, _), _| !obsolete.contains(key) && !is_derived(key));
 
         let mut merge = Merge {
             deleted_accounts: take_log(&mut backup, tables::deletions()),
@@ -545,7 +547,7 @@ impl RestorePlan {
             let at = now.as_millis().to_string().into_bytes();
             store.put(restored_key(), at, Some(now + CODE_REPLAY_WINDOW), now).await?;
         }
-        store.put(tables::rebuild_marker(), Vec::new(), None, now).await?;
+        store.put(rebuild_marker(), Vec::new(), None, now).await?;
         write_version(store, State::Open, now).await?;
         Ok(report)
     }
@@ -573,7 +575,7 @@ impl Maintenance {
             return Ok(());
         };
 
-        self.users.repeat_follow_up(id, &user, as_of).await?;
+        self.editor.repeat_follow_up(id, &user, as_of).await?;
         if !report.is_move {
             self.emails.enqueue_restore_notice(key.untyped(), as_of, now).await?;
         }
@@ -607,7 +609,7 @@ fn is_vault_data(key: &Key) -> bool {
 /// Returns whether the newer store's value replaces the backup's. New kinds of record are carried over by default.
 /// Vaults are merged separately, each as a unit, as is the log of deletions, and derived records are rebuilt.
 fn is_carried_over(key: &Key) -> bool {
-    key.slot() != PORTAL_SLOT && *key != tables::deletions() && !is_vault_data(key) && !tables::is_derived(key)
+    key.slot() != PORTAL_SLOT && *key != tables::deletions() && !is_vault_data(key) && !is_derived(key)
 }
 
 fn take_log(values: &mut Values, key: Key) -> Vec<Vec<u8>> {

@@ -12,10 +12,12 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::metrics;
 use postern_core::model::{Timestamp, UserId};
 use postern_core::port::{Commit, Expect, Key, Operation, RecordChange, Scope, StoreError, Write};
+use postern_identity::accounts::{AccountEditor, tables};
+use postern_identity::audit::AuditLog;
 use postern_identity::backend::{Backend, portal_key};
 use postern_identity::email::EmailQueue;
 use postern_identity::hardware_tokens::HardwareTokens;
-use postern_identity::users::{Users, tables};
+use postern_identity::services::IdentityServices;
 
 use super::demo::{check_not_demo, check_not_portal, write_marker};
 use super::master_keys::register_newest;
@@ -61,7 +63,8 @@ impl From<StoreError> for NotReady {
 #[derive(Clone)]
 pub struct Maintenance {
     pub(super) backend: Arc<Backend>,
-    pub(super) users: Users,
+    pub(super) editor: Arc<AccountEditor>,
+    pub(super) audit: AuditLog,
     pub(super) emails: EmailQueue,
     pub(super) hardware_tokens: HardwareTokens,
     pub(super) identity: Arc<StoreIdentity>,
@@ -70,14 +73,16 @@ pub struct Maintenance {
 }
 
 impl Maintenance {
-    pub fn new(
-        backend: Arc<Backend>,
-        users: Users,
-        emails: EmailQueue,
-        hardware_tokens: HardwareTokens,
-        identity: Arc<StoreIdentity>,
-    ) -> Self {
-        Self { backend, users, emails, hardware_tokens, identity, backup_number: Arc::default() }
+    pub fn new(services: &IdentityServices, hardware_tokens: HardwareTokens, identity: Arc<StoreIdentity>) -> Self {
+        Self {
+            backend: services.backend.clone(),
+            editor: services.editor.clone(),
+            audit: services.audit.clone(),
+            emails: services.emails.clone(),
+            hardware_tokens,
+            identity,
+            backup_number: Arc::default(),
+        }
     }
 
     /// Returns whether the store was empty when this process opened it.

@@ -16,8 +16,9 @@ use postern_core::port::{
 };
 use postern_core::rules::settling::Settling;
 use postern_core::seal::{MasterBytes, Sealer};
+use postern_identity::accounts::tables;
 use postern_identity::backend::MAX_CONCURRENT_WRITES;
-use postern_identity::users::tables;
+use postern_identity::people::tables::rebuild_marker;
 
 use super::backup::{BackupSealer, checkpoint_entry, is_backed_up};
 use super::clock::ReachedTime;
@@ -191,7 +192,7 @@ impl<'a> Upgrade<'a> {
         }
 
         if puts.iter().any(|(change, _)| change.key.name() == tables::USER) {
-            self.store.put(tables::rebuild_marker(), Vec::new(), None, self.now).await?;
+            self.store.put(rebuild_marker(), Vec::new(), None, self.now).await?;
         }
         for changes in [puts, deletions] {
             let commits = stream::iter(changes).map(|(change, expires_at)| self.commit(change, expires_at));

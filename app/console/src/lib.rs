@@ -47,7 +47,7 @@ use postern_admin::{
 };
 use postern_core::model::{Permission, Refusal, Role, SessionContext, Timestamp};
 use postern_core::rules::features::Availability;
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 use postern_web::ui::path::OPEN_DEMO_CONSOLE;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{FormBody, PendingStepUp, RefusedForm, handle_refusal, sign_in_first};

@@ -2,7 +2,7 @@
 
 use postern_admin::{AdminRefusal, RequestRefusal, has_confirmed_key};
 use postern_identity::i18n::Message;
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 use postern_web::api::ToProblem as _;
 use postern_web::ui::prelude::*;
 

@@ -9,8 +9,8 @@ use postern_core::model::{
 };
 use postern_core::port::{MailServer, StoreStatus};
 use postern_directory::{LinkStatus, LinkView};
+use postern_identity::people::{AccountStatus, LifecycleState};
 use postern_identity::settings::Settings;
-use postern_identity::users::{AccountStatus, LifecycleState};
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};

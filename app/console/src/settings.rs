@@ -8,9 +8,9 @@ use postern_core::model::{Permission, Timestamp};
 use postern_core::port::{MailServer, StoreStatus};
 use postern_core::rules::features::Availability;
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
+use postern_identity::accounts::address_of;
 use postern_identity::i18n::{self, time};
 use postern_identity::settings::Settings;
-use postern_identity::users::address_of;
 use postern_web::ui::prelude::*;
 
 use super::components::{Columns, ConsolePage, Panel, SCRIPTS, Section, Status};

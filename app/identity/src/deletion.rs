@@ -4,9 +4,11 @@ use std::sync::Arc;
 
 use postern_core::engine::{Result, Transaction};
 
+use crate::accounts::{AccountEditor, UserEdit, address_of};
+use crate::api_keys::{ApiKeys, Suspension};
 use crate::audit::AuditEvent;
 use crate::hardware_tokens::{HardwareTokens, assigned_serials};
-use crate::users::{ApiKeys, Suspension, UserEdit, Users, address_of};
+use crate::sessions::UserSessions;
 
 /// Why an account is deleted.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -20,7 +22,8 @@ pub enum DeletionReason {
 /// Deletes accounts.
 #[derive(Clone)]
 pub struct AccountDeletion {
-    pub users: Users,
+    pub editor: Arc<AccountEditor>,
+    pub sessions: Arc<UserSessions>,
     pub api_keys: Arc<dyn ApiKeys>,
 }
 
@@ -46,6 +49,10 @@ impl AccountDeletion {
         for serial in assigned_serials(&edit.user) {
             HardwareTokens::take_back(tx, &mut edit.user, &serial).await?;
         }
-        self.users.delete(tx, edit, reason == DeletionReason::Requested { releases_address: true }).await
+
+        let handles = edit.user.sessions.iter().map(|session| session.handle).collect();
+        self.editor.delete(tx, edit, reason == DeletionReason::Requested { releases_address: true }).await?;
+        self.sessions.purge_after_commit(tx, handles);
+        Ok(())
     }
 }

@@ -13,26 +13,40 @@
 //! | [`search`] | comparing texts without regard to case and accents |
 //! | [`audit`] | the audit log |
 //! | [`email`] | rendering and queueing emails |
-//! | [`users`] | loading, updating, verifying and notifying visitors and accounts |
+//! | [`people`] | the list of people, which operators search, sort and count |
+//! | [`accounts`] | reading and changing an account, and what its owner may do |
+//! | [`admission`] | who gets an account: sign-up and invitations |
+//! | [`sessions`] | beginning, loading and ending sessions, and the browsers that have them |
+//! | [`verification`] | verifying a factor |
+//! | [`services`] | constructing the services of the modules above |
+//! | [`factor_method`] | the traits that a kind of factor implements |
 //! | [`applications`] | the protected applications and the groups, and who may open what |
 //! | [`hardware_tokens`] | the inventory of hardware tokens, their key files and their confirmation |
+//! | [`api_keys`] | how changes to an account affect its keys for the MFA API |
 //! | [`deletion`] | deleting an account with all that depends on it |
 
 // First, so that all other modules can use its macros.
 #[macro_use]
 pub mod i18n;
 
+pub mod accounts;
+pub mod admission;
+pub mod api_keys;
 pub mod applications;
 pub mod audit;
 pub mod backend;
 pub mod branding;
 pub mod deletion;
 pub mod email;
+pub mod factor_method;
 pub mod hardware_tokens;
 pub mod import;
 pub mod origin;
+pub mod people;
 pub mod search;
+pub mod services;
+pub mod sessions;
 pub mod settings;
-pub mod users;
+pub mod verification;
 
 translations!();

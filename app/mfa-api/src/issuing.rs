@@ -13,9 +13,9 @@ use postern_core::model::{
 };
 use postern_core::port::{Count, Expect, Lane, Window};
 use postern_core::rules::limits::API_KEY_ACTIVATION_PERIOD;
+use postern_identity::accounts::{address_of, checked_name};
 use postern_identity::audit::{Action, Actor, ActorKind};
 use postern_identity::email::{self, Envelope};
-use postern_identity::users::{address_of, checked_name};
 
 use super::error::{ClientRefusal, Result};
 use super::ownership::Requester;
@@ -94,8 +94,8 @@ impl Clients {
 
         let mut tx = self.backend.begin();
         loop {
-            let edit = self.users.edit_own(&mut tx, context).await?;
-            self.users.authorize(AccountAction::Manage, context, &edit.user, tx.now)?;
+            let edit = self.editor.edit_own(&mut tx, context).await?;
+            self.policy.authorize(AccountAction::Manage, context, &edit.user, tx.now)?;
             let owner = address_of(&edit.user)?.filter(|_| edit.user.has_proved_address());
             let owner = owner.ok_or(ClientRefusal::AddressNotProved)?;
             let actor = Actor::account(ActorKind::Session, context.session.user, &edit.user);
@@ -167,10 +167,10 @@ impl Clients {
     /// Like [`show_secret`](Self::show_secret), for the owner of a session. An account needs a step-up, or an old cookie
     /// could fetch a secret for a key that was created but not yet used.
     pub(super) async fn show_owned_secret(&self, context: &SessionContext, key: &str) -> Result<ShownSecret> {
-        let state = self.users.load_session_state(context).await?;
+        let state = self.sessions.load_state(context).await?;
         let owner = self.owner(&state).await?;
         if context.is_signed_in() {
-            self.users.check_may_manage(context, &state)?;
+            self.policy.authorize(AccountAction::Manage, context, state.user(), state.now)?;
         }
 
         self.show_secret(context.network, &owner, key).await

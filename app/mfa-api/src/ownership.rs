@@ -11,9 +11,10 @@ use postern_core::model::{
 };
 use postern_core::port::Key;
 use postern_core::rules::limits::MAX_API_KEYS;
+use postern_identity::accounts::address_of;
+use postern_identity::api_keys::{ApiKeys, HandOver, Suspension};
 use postern_identity::audit::{Action, Actor, ActorKind};
 use postern_identity::email::AccountChange;
-use postern_identity::users::{ApiKeys, HandOver, Suspension, address_of};
 use postern_identity::{email, i18n};
 
 use super::error::{ClientRefusal, Result, UseCaseError};
@@ -197,7 +198,7 @@ impl Clients {
     ///
     /// `UnknownApiKey` unless the client with this id awaits a review by the signed-in account; `StepUp`.
     pub async fn keep_owned(&self, context: &SessionContext, id: &str) -> Result<()> {
-        let state = self.users.load_session_state(context).await?;
+        let state = self.sessions.load_state(context).await?;
         let owner = self.owner(&state).await?;
         let slot = self.slot(self.find_owned(&owner, id).await?.key.as_str());
         let account_id = context.session.user;
@@ -206,13 +207,13 @@ impl Clients {
         loop {
             let found = tx.get(&slot.key).await?.filter(|client| client.awaits_review_by(account_id));
             let mut client = found.ok_or(ClientRefusal::UnknownApiKey)?;
-            let mut edit = self.users.edit(&mut tx, account_id).await?.ok_or(Refusal::NoSession)?;
-            self.users.authorize(AccountAction::Manage, context, &edit.user, tx.now)?;
+            let mut edit = self.editor.edit(&mut tx, account_id).await?.ok_or(Refusal::NoSession)?;
+            self.policy.authorize(AccountAction::Manage, context, &edit.user, tx.now)?;
             let actor = Actor::account(ActorKind::Session, account_id, &edit.user);
             let account = edit.user.account.as_mut().ok_or(Refusal::NoSession)?;
             client.issuer = Some(Issuer { account: account_id, change: account.changes.advance(tx.now), token: None });
             client.suspended_by = None;
-            self.users.save(&mut tx, edit).await?;
+            self.editor.save(&mut tx, edit).await?;
             slot.put(&mut tx, &client)?;
             self.audit.stage(&mut tx, self.event(Action::ApiKeyResumed, &actor, Some(context.network), &client))?;
             if tx.commit().await?.is_done() {
@@ -234,7 +235,7 @@ impl Clients {
     ) -> Result<()> {
         client.issuer = None;
         let Some(id) = self.repository.address_owner(tx, &client.address).await? else { return Ok(()) };
-        let Some(mut edit) = self.users.edit(tx, id).await? else { return Ok(()) };
+        let Some(mut edit) = self.editor.edit(tx, id).await? else { return Ok(()) };
         if edit.user.is_disabled_or_ended(tx.now) {
             return Err(Refusal::AccountDisabled.into());
         }
@@ -252,7 +253,7 @@ impl Clients {
                 Requester::Anonymous(network) => edit.effects.notify_of_stranger(&edit.user, network, &change)?,
             }
         }
-        Ok(self.users.save(tx, edit).await?)
+        Ok(self.editor.save(tx, edit).await?)
     }
 
     /// Returns the stamp for a key that is only requested. Anybody can request one, so the account is not written.
@@ -268,7 +269,7 @@ impl Clients {
     /// otherwise request a key in advance, and activate it afterwards.
     pub(super) async fn is_request_void(&self, tx: &mut Transaction<'_>, client: &Client) -> Result<bool> {
         let Some(issuer) = client.issuer else { return Ok(false) };
-        let Some(edit) = self.users.edit(tx, issuer.account).await? else { return Ok(true) };
+        let Some(edit) = self.editor.edit(tx, issuer.account).await? else { return Ok(true) };
         Ok(edit.user.account.as_ref().is_none_or(|account| account.changes.has_report_since(issuer.change)))
     }
 

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use postern_core::assurance::AccountAction;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::factor::{Factors, email_code};
 use postern_core::model::{
@@ -11,10 +12,12 @@ use postern_core::model::{
 };
 use postern_core::port::{Count, Expect, Revision, WriteOutcome};
 use postern_core::rules::step_up;
+use postern_identity::accounts::{AccountEditor, AccountPolicy, UserRepository};
 use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
 use postern_identity::backend::Backend;
 use postern_identity::email::EmailQueue;
-use postern_identity::users::{SessionState, UserRepository, Users};
+use postern_identity::services::IdentityServices;
+use postern_identity::sessions::{SessionState, UserSessions};
 use serde::{Deserialize, Serialize};
 use strum::IntoEnumIterator as _;
 use subtle::ConstantTimeEq as _;
@@ -35,7 +38,9 @@ pub(super) const PAGE_SIZE: usize = 500;
 #[derive(Clone)]
 pub struct Clients {
     pub(super) backend: Arc<Backend>,
-    pub(super) users: Arc<Users>,
+    pub(super) editor: Arc<AccountEditor>,
+    pub(super) policy: Arc<AccountPolicy>,
+    pub(super) sessions: Arc<UserSessions>,
     pub(super) repository: UserRepository,
     pub(super) audit: AuditLog,
     pub(super) emails: EmailQueue,
@@ -75,15 +80,18 @@ pub struct ClientSummary {
 }
 
 impl Clients {
-    pub fn new(
-        backend: Arc<Backend>,
-        users: Users,
-        repository: UserRepository,
-        audit: AuditLog,
-        emails: EmailQueue,
-        factors: Factors,
-    ) -> Self {
-        Self { backend, users: Arc::new(users), repository, audit, emails, factors, gateway_key: None }
+    pub fn new(identity: &IdentityServices) -> Self {
+        Self {
+            backend: identity.backend.clone(),
+            editor: identity.editor.clone(),
+            policy: identity.policy.clone(),
+            sessions: identity.sessions.clone(),
+            repository: identity.repository.clone(),
+            audit: identity.audit.clone(),
+            emails: identity.emails.clone(),
+            factors: identity.factors.clone(),
+            gateway_key: None,
+        }
     }
 
     /// Sets the gateway key that callers must present to request or activate API keys.
@@ -272,7 +280,8 @@ impl Clients {
     /// Requires step-up for signed-in users, and otherwise an email verification within the last 10 minutes.
     pub(super) fn check_may_disable(&self, context: &SessionContext, state: &SessionState) -> Result<()> {
         if context.is_signed_in() {
-            return Ok(self.users.check_may_manage(context, state)?);
+            self.policy.authorize(AccountAction::Manage, context, state.user(), state.now)?;
+            return Ok(());
         }
         match state.factor_by_kind(&email_code::KIND).and_then(|record| state.verified_at(record.id)) {
             Some(at) if state.now <= at + step_up::MAX_PROOF_AGE => Ok(()),
@@ -283,7 +292,7 @@ impl Clients {
     pub(super) async fn disable_owned(&self, context: &SessionContext, id: &str) -> Result<()> {
         // A malformed id should not cause a step-up.
         id.parse::<ClientId>().map_err(|_| ClientRefusal::UnknownApiKey)?;
-        let state = self.users.load_session_state(context).await?;
+        let state = self.sessions.load_state(context).await?;
         let owner = self.owner(&state).await?;
         self.check_may_disable(context, &state)?;
         let actor = match state.account() {

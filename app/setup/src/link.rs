@@ -6,9 +6,9 @@ use std::time::Duration;
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{InternalError, Result, Transaction};
 use postern_core::model::{Refusal, Secret, Timestamp};
+use postern_identity::accounts::records::SetupLink;
+use postern_identity::accounts::tables;
 use postern_identity::audit::{Action, Actor};
-use postern_identity::users::records::SetupLink;
-use postern_identity::users::tables;
 use serde::Serialize;
 
 use super::service::Setup;

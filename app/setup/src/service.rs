@@ -15,13 +15,16 @@ use postern_core::model::{
     Account, EmailAddress, EventKind, EventSource, FactorRecord, FactorStrength, KeyResponseError, Proof, Refusal,
     Role, RoleGrant, Secret, SessionContext, SessionEntry, User, UserId, UserName,
 };
+use postern_identity::accounts::{
+    AccountEditor, AuthEvent, UserEdit, UserRepository, address_factor, checked_display_name, log_result, user_names,
+};
 use postern_identity::audit::{Action, Actor, AuditLog};
 use postern_identity::backend::Backend;
 use postern_identity::email::AccountChange;
-use postern_identity::users::{
-    AuthEvent, NewAccountSession, People, SignInDevice, SignedIn, UserEdit, Users, address_factor,
-    checked_display_name, log_result, session_origin, user_names,
-};
+use postern_identity::people::People;
+use postern_identity::services::IdentityServices;
+use postern_identity::sessions::{NewAccountSession, SignInDevice, SignedIn, UserSessions, session_origin};
+use postern_sign_in::factors::recovery::RecoveryCodeService;
 use postern_sign_in::factors::webauthn::{SecurityKeys, default_name};
 use postern_web::session::Notes;
 use serde::{Deserialize, Serialize};
@@ -33,7 +36,10 @@ pub const USER_NAME_SETTING: &str = "username";
 #[derive(Clone)]
 pub struct Setup {
     pub(super) backend: Arc<Backend>,
-    pub(super) users: Users,
+    repository: UserRepository,
+    editor: Arc<AccountEditor>,
+    pub(super) sessions: Arc<UserSessions>,
+    pub(super) recovery_codes: RecoveryCodeService,
     pub(super) people: People,
     pub(super) security_keys: SecurityKeys,
     pub(super) notes: Notes,
@@ -74,10 +80,18 @@ pub struct NewAdministrator {
 }
 
 impl Setup {
-    pub fn new(backend: Arc<Backend>, users: Users, people: People, audit: AuditLog) -> Self {
-        let security_keys = SecurityKeys::new(users.clone());
-        let notes = Notes::new(backend.clone());
-        Self { backend, users, people, security_keys, notes, audit }
+    pub fn new(identity: &IdentityServices) -> Self {
+        Self {
+            backend: identity.backend.clone(),
+            repository: identity.repository.clone(),
+            editor: identity.editor.clone(),
+            sessions: identity.sessions.clone(),
+            people: identity.people.clone(),
+            audit: identity.audit.clone(),
+            security_keys: SecurityKeys::new(identity),
+            recovery_codes: RecoveryCodeService::new(identity),
+            notes: Notes::new(identity.backend.clone()),
+        }
     }
 
     /// Validates the first step. `sign_up` does not apply, because the link is the operator's invitation.
@@ -116,10 +130,10 @@ impl Setup {
         id: UserId,
         details: &AdministratorDetails,
     ) -> Result<()> {
-        if self.users.repository().find_by_address(&details.address, self.backend.now()).await?.is_some() {
+        if self.repository.find_by_address(&details.address, self.backend.now()).await?.is_some() {
             return Err(Refusal::AddressTaken.into());
         }
-        if self.users.repository().address_owner(tx, &details.address).await?.is_some() {
+        if self.repository.address_owner(tx, &details.address).await?.is_some() {
             return Err(Refusal::AddressReserved.into());
         }
 
@@ -188,11 +202,11 @@ impl Setup {
     /// the passkey.
     pub async fn create_administrator(&self, context: &SessionContext, new: NewAdministrator) -> Result<SignedIn> {
         let now = self.backend.now();
-        let signed_in_context = self.users.account_context(context, new.id, now);
-        let device = self.users.new_device(new.id, &User::default(), &context.browser).await?;
+        let signed_in_context = self.sessions.account_context(context, new.id, now);
+        let device = self.sessions.new_device(new.id, &User::default(), &context.browser).await?;
         let outcome = self.commit(&signed_in_context, device, &new).await;
         log_result(&signed_in_context, &security_key::KIND, AuthEvent::Enrolled, outcome)?;
-        let signed_in = self.users.complete_sign_in(context, &signed_in_context, device, now).await;
+        let signed_in = self.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { is_new: true, ..signed_in })
     }
 
@@ -213,14 +227,14 @@ impl Setup {
             account.display_name = Some(name.clone());
             account.role = Some(RoleGrant { confirmed_keys: vec![key.id], ..RoleGrant::new(Role::Administrator) });
 
-            let mut edit = self.users.create(&mut tx, new.id);
+            let mut edit = self.editor.create(&mut tx, new.id);
             edit.user.account = Some(account);
             edit.user.factors.push(email.clone());
             assurance::add_factor(&mut edit.user, key.clone(), FactorStrength::Key, context.session.handle, now);
             self.open_session(&mut edit, context, device, &key)?;
             self.record_creation(&mut edit, context, &key, &link.issuer)?;
             // Saving an administrator deletes the link.
-            self.users.save(&mut tx, edit).await?;
+            self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 return Ok(());
             }
@@ -239,7 +253,7 @@ impl Setup {
         let origin = Some(session_origin(context, device.handle));
         let entry = SessionEntry { handle: context.session.handle, proofs: vec![proof], origin };
         let epoch = user.sign_in_epoch().unwrap_or_default();
-        self.users.open_session(user, context, &NewAccountSession::new(entry, epoch, device), effects)?;
+        self.sessions.open(user, context, &NewAccountSession::new(entry, epoch, device), effects)?;
         effects.drop_new_browser_notification();
         Ok(())
     }
@@ -255,7 +269,7 @@ impl Setup {
         key: &FactorRecord,
         issuer: &Actor,
     ) -> Result<(), InternalError> {
-        effects.audit.push(self.users.session_event(Action::SetupLinkRedeemed, user, context));
+        effects.audit.push(effects.session_event(Action::SetupLinkRedeemed, user, context));
         effects.log(user, context, &email_code::KIND, EventKind::AccountMade)?;
         effects.log(user, context, &key.kind, EventKind::Enrolled)?;
         if let Some(enrolment) = effects.audit.last_mut() {

@@ -3,8 +3,8 @@
 use postern_core::engine::UseCaseError;
 use postern_core::factor::{Factor, recovery_codes, security_key};
 use postern_core::model::{AccessCode, FactorKind, FactorStrength, NextAttempt, Refusal, Timestamp};
+use postern_identity::factor_method::{Choice, FactorAnswer};
 use postern_identity::i18n::{Message, support_contact};
-use postern_identity::users::{Choice, FactorAnswer};
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorCatalog, FactorModule};
 use postern_web::ui::prelude::*;
 

@@ -5,7 +5,7 @@ use postern_core::factor::{email_code, security_key};
 use postern_core::model::{FactorId, FactorKind, FactorStrength, Proof};
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 use postern_identity::i18n::Message;
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 use postern_web::ui::path::role_key_url;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, PendingStepUp, RefusedForm, ReturnAddress, Site};

@@ -48,12 +48,12 @@ pub use service::{InvitationOffer, PendingSignInState, SignIn, SignInOutcome};
 translations!();
 
 pub fn routes(sign_in: SignIn, keys: SecurityKeys, factors: &FactorCatalog) -> Routes {
-    let with_keys = page::routes(factors, &sign_in.users).provide(keys.clone());
+    let with_keys = page::routes(factors, &sign_in.identity).provide(keys.clone());
     let with_service = Routes::from_iter([
         with_keys,
         access_code::routes(),
         enter_code::routes(),
-        step_up::routes(factors, &sign_in.users),
+        step_up::routes(factors, &sign_in.identity),
         recovery_link::routes(),
     ])
     .provide(sign_in);

@@ -9,8 +9,10 @@ use postern_core::factor::security_key::AuthenticationResponse;
 use postern_core::factor::{is_second_factor, recovery_codes, security_key};
 use postern_core::model::{FactorStrength, KeyResponseError, Refusal, SessionContext, Timestamp};
 use postern_identity::email::CodeForm;
+use postern_identity::factor_method::FactorAnswer;
 use postern_identity::i18n::Message;
-use postern_identity::users::{FactorAnswer, SignedIn, Users};
+use postern_identity::services::IdentityServices;
+use postern_identity::sessions::SignedIn;
 use postern_web::session::address_cookie;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;
@@ -34,7 +36,7 @@ pub(super) const REMOVED_PASSKEY: &str = "removed-passkey";
 
 pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(kind), key_options: KEY_OPTIONS };
 
-pub fn routes(factors: &FactorCatalog, users: &Users) -> Routes {
+pub fn routes(factors: &FactorCatalog, identity: &IdentityServices) -> Routes {
     let routes = verification_routes::<VerifyFactor>(factors, FactorStrength::Code, SessionPolicy::Start, PAGE)
         .sign_in_step(SessionPolicy::StartOrTransient, PAGE, load_page)
         .form_without_expiry::<SendCode>(PAGE, &[field!(SendCode.address)])
@@ -42,11 +44,11 @@ pub fn routes(factors: &FactorCatalog, users: &Users) -> Routes {
         .form_without_expiry::<ResendCode>(PAGE, &[])
         .form_without_expiry::<Cancel>(PAGE, &[])
         .form_without_session_limit::<VerifyPasskey>(PAGE, &[]);
-    if !users.backend().settings.is_demo {
+    if !identity.backend.settings.is_demo {
         return routes;
     }
 
-    routes.form::<VerifyDemoKey>(PAGE, &[]).provide(DemoKey::new(users.clone()))
+    routes.form::<VerifyDemoKey>(PAGE, &[]).provide(DemoKey::new(identity))
 }
 
 async fn load_page() -> UiResult {
@@ -88,7 +90,7 @@ async fn load_later_step(
 ) -> UiResult<Option<AnyView>> {
     if let Some(pending) = sign_in.pending(&request.context).await? {
         if request.app.demo {
-            let (user, _) = sign_in.users.account_of_pending_sign_in(&request.context).await?;
+            let (user, _) = sign_in.sessions.account_of_pending_sign_in(&request.context).await?;
             DemoKeyPanel::provide(&user, VerifyDemoKey::PATH);
         }
 
@@ -160,7 +162,7 @@ async fn request_code(
     context: &SessionContext,
     address: Option<&str>,
 ) -> UiResult<SendReceipt> {
-    let context = sign_in.users.with_time_to_sign_in(context);
+    let context = sign_in.sessions.with_time_to_sign_in(context);
     let receipt = match address {
         Some(address) => sign_in.email_codes.send(&context, CodeForm::SignIn, address).await?,
         None => sign_in.email_codes.resend(&context, CodeForm::SignIn).await?,

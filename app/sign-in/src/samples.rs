@@ -5,7 +5,7 @@ use std::time::Duration;
 use postern_core::factor::{email_code, hotp, recovery_codes, security_key, totp};
 use postern_core::model::{AddressError, FactorId, FactorKind, KeyResponseError, NextAttempt, Refusal, SendLimit};
 use postern_identity::email::CodeForm;
-use postern_identity::users::{Choice, Delivery, SentCode};
+use postern_identity::factor_method::{Choice, Delivery, SentCode};
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 use postern_web::ui::{RefusedForm, ReturnApplication, SignOutPage};

@@ -8,22 +8,27 @@ use std::sync::Arc;
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
 use postern_core::factor::email_code::{KIND as EMAIL, Purpose, STRENGTH};
-use postern_core::factor::{recovery_codes, security_key};
+use postern_core::factor::{Factors, recovery_codes, security_key};
 use postern_core::model::{
     Code, DeviceHandle, EmailAddress, EventKind, FactorKind, FactorRecord, FactorStrength, Language, PendingSignIn,
     Proof, Refusal, Session, SessionContext, SessionEntry, SessionOrigin, Timestamp, User, UserId,
 };
 use postern_core::rules::limits;
 use postern_core::rules::sign_up::SignUp;
+use postern_identity::accounts::records::{InvitationTicket, RecoveryTicket};
+use postern_identity::accounts::{
+    AccountEditor, AccountPolicy, AuthEvent, FoundAccount, UserEdit, UserRepository, address_factor, address_of,
+    has_address, is_upheld, log_result, tables,
+};
+use postern_identity::admission::{accept_invitation, admit, check_invitation_link, inviter_address};
 use postern_identity::backend::Backend;
 use postern_identity::email::AccountChange;
-use postern_identity::users::records::{InvitationTicket, RecoveryTicket};
-use postern_identity::users::{
-    AuthEvent, Choice, Delivery, FactorAnswer, FactorMethod, FoundAccount, NewAccountSession, Passed, Recipient,
-    SessionState, SignInDevice, SignedIn, UserEdit, UserRepository, Users, VerificationRequest, accept_invitation,
-    address_factor, address_of, check_invitation_link, has_address, inviter_address, is_upheld, log_result,
-    restored_address, session_origin, tables,
+use postern_identity::factor_method::{Choice, Delivery, FactorAnswer, FactorMethod, Recipient};
+use postern_identity::services::IdentityServices;
+use postern_identity::sessions::{
+    NewAccountSession, SessionState, SignInDevice, SignedIn, UserSessions, restored_address, session_origin,
 };
+use postern_identity::verification::{Passed, VerificationRequest, Verifier};
 use postern_web::session::Notes;
 
 use crate::factors::email::EmailCodes;
@@ -81,23 +86,39 @@ struct EmailSignIn<'a> {
 #[derive(Clone)]
 pub struct SignIn {
     backend: Arc<Backend>,
-    pub(super) users: Users,
+    editor: Arc<AccountEditor>,
+    pub(super) policy: Arc<AccountPolicy>,
+    pub(super) sessions: Arc<UserSessions>,
+    verifier: Arc<Verifier>,
+    factors: Factors,
     repository: UserRepository,
     pub(super) email_codes: EmailCodes,
     pub(super) notes: Notes,
     methods: Arc<[Arc<dyn FactorMethod>]>,
+    /// Only for handing to the `methods`.
+    pub(super) identity: Arc<IdentityServices>,
 }
 
 impl SignIn {
     pub fn new(
-        backend: Arc<Backend>,
-        users: Users,
-        repository: UserRepository,
+        identity: Arc<IdentityServices>,
         email_codes: EmailCodes,
         notes: Notes,
         methods: Arc<[Arc<dyn FactorMethod>]>,
     ) -> Self {
-        Self { backend, users, repository, email_codes, notes, methods }
+        Self {
+            backend: identity.backend.clone(),
+            editor: identity.editor.clone(),
+            policy: identity.policy.clone(),
+            sessions: identity.sessions.clone(),
+            verifier: identity.verifier.clone(),
+            factors: identity.factors.clone(),
+            repository: identity.repository.clone(),
+            email_codes,
+            notes,
+            methods,
+            identity,
+        }
     }
 
     fn method(&self, kind: &FactorKind) -> Result<&dyn FactorMethod, Refusal> {
@@ -109,21 +130,21 @@ impl SignIn {
         let sender = self.method(kind)?.sender().ok_or(Refusal::NotEnrolled)?;
         let now = self.backend.now();
         let (account, user) = if context.is_signed_in() {
-            (context.session.user, self.users.load_session_state(context).await?.user().clone())
+            (context.session.user, self.sessions.load_state(context).await?.user().clone())
         } else {
             let (pending, user) = self.pending_account(context, now).await?.ok_or(Refusal::NoSignIn)?;
             (pending.user, user)
         };
         let factor = confirmed_factors(&user, kind).next().ok_or(Refusal::NotEnrolled)?;
         let to = Recipient { context, factor, account };
-        let previous = sender.status(&self.users, to).await?;
-        sender.send(&self.users, to).await?;
+        let previous = sender.status(&self.identity, to).await?;
+        sender.send(&self.identity, to).await?;
         Ok(matches!(previous, Delivery::Sent(_)))
     }
 
     /// Returns the pending sign-in and its account, with only the factors that can complete it.
     async fn pending_account(&self, context: &SessionContext, now: Timestamp) -> Result<Option<(PendingSignIn, User)>> {
-        let Some((pending, mut user)) = self.users.pending_sign_in(context, now).await? else { return Ok(None) };
+        let Some((pending, mut user)) = self.sessions.pending_sign_in(context, now).await? else { return Ok(None) };
         let former = restored_address(pending, &user, now);
         user.factors.retain(|factor| {
             factor.kind != EMAIL && former.as_ref().is_none_or(|former| assurance::can_restore(factor, former))
@@ -133,7 +154,7 @@ impl SignIn {
 
     /// Dispatches a challenge response to the verifier for its factor kind.
     async fn verify_factor(&self, request: VerificationRequest<'_>, answer: &FactorAnswer) -> Result<Passed> {
-        self.method(&answer.kind)?.verify_answer(&self.users, request, answer.text.expose()).await
+        self.method(&answer.kind)?.verify_answer(&self.identity, request, answer.text.expose()).await
     }
 
     /// Verifies the email code of a sign-in. Without a second factor this completes the sign-in. If there is no
@@ -152,7 +173,7 @@ impl SignIn {
                     Refusal::AccountDisabled | Refusal::InvitationExpired | Refusal::EnrolmentWindowClosed,
                 )) = outcome
                 {
-                    self.users.count_failure(context, &EMAIL, Some(&address));
+                    self.verifier.count_failure(context, &EMAIL, Some(&address));
                 }
                 outcome
             }
@@ -197,19 +218,19 @@ impl SignIn {
         now: Timestamp,
     ) -> Result<SignedIn> {
         let epoch = found.user.sign_in_epoch().unwrap_or_default();
-        let signed_in_context = self.users.account_context(context, found.id, now);
-        let device = self.users.new_device(found.id, &found.user, &context.browser).await?;
+        let signed_in_context = self.sessions.account_context(context, found.id, now);
+        let device = self.sessions.new_device(found.id, &found.user, &context.browser).await?;
         let attempt = EmailSignIn { context: &signed_in_context, address: &address, epoch, device, proof };
         let mut tx = self.backend.begin();
         let is_new = loop {
-            let mut edit = self.users.edit(&mut tx, found.id).await?.ok_or(Refusal::NoSignIn)?;
+            let mut edit = self.editor.edit(&mut tx, found.id).await?.ok_or(Refusal::NoSignIn)?;
             let is_new = self.open_session(&mut tx, &mut edit, &attempt).await?;
-            self.users.save(&mut tx, edit).await?;
+            self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 break is_new;
             }
         };
-        let signed_in = self.users.complete_sign_in(context, &signed_in_context, device, now).await;
+        let signed_in = self.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { address: Some(address), is_new, ..signed_in })
     }
 
@@ -252,11 +273,11 @@ impl SignIn {
         }
         if is_recovery {
             assurance::redeem_recovery_link(user, tx.now);
-        } else if self.users.has_missed_enrolment(user, tx.now) {
+        } else if self.policy.has_missed_enrolment(user, tx.now) {
             return Err(Refusal::EnrolmentWindowClosed.into());
         }
 
-        self.users.open_session(user, context, &new_session, effects)?;
+        self.sessions.open(user, context, &new_session, effects)?;
         if is_first {
             // The invitation has announced the account, and every browser is new to it.
             effects.drop_new_browser_notification();
@@ -273,24 +294,25 @@ impl SignIn {
     /// Creates an account for an address whose email code was verified.
     async fn sign_up(&self, context: &SessionContext, address: EmailAddress, now: Timestamp) -> Result<SignedIn> {
         let id: UserId = self.backend.entropy.id();
-        let signed_in_context = self.users.account_context(context, id, now);
-        let device = self.users.new_device(id, &User::default(), &context.browser).await?;
+        let signed_in_context = self.sessions.account_context(context, id, now);
+        let device = self.sessions.new_device(id, &User::default(), &context.browser).await?;
         let mut tx = self.backend.begin();
         loop {
-            let mut edit = self.users.create(&mut tx, id);
+            let mut edit = self.editor.create(&mut tx, id);
             let UserEdit { user, effects, .. } = &mut edit;
-            user.account = Some(self.users.admit(&mut tx, id, &address, context.browser.language).await?);
+            user.account =
+                Some(admit(&self.backend, &self.repository, &mut tx, id, &address, context.browser.language).await?);
             user.factors.push(address_factor(&address, self.backend.entropy.id(), now));
             let entry = session_entry(&signed_in_context, device.handle, user.find_by_kind(&EMAIL), now)?;
-            self.users.open_session(user, &signed_in_context, &NewAccountSession::new(entry, 0, device), effects)?;
+            self.sessions.open(user, &signed_in_context, &NewAccountSession::new(entry, 0, device), effects)?;
             effects.drop_new_browser_notification();
             effects.record(user, &signed_in_context, &EMAIL, &AccountChange::Created)?;
-            self.users.save(&mut tx, edit).await?;
+            self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 break;
             }
         }
-        let signed_in = self.users.complete_sign_in(context, &signed_in_context, device, now).await;
+        let signed_in = self.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
     }
 
@@ -322,10 +344,10 @@ impl SignIn {
         trusts_browser: bool,
     ) -> Result<SignedIn> {
         let now = self.backend.now();
-        let (pending, user) = self.users.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
+        let (pending, user) = self.sessions.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
 
-        let signed_in_context = self.users.account_context(context, pending.user, now);
-        let device = self.users.new_device(pending.user, &user, &context.browser).await?;
+        let signed_in_context = self.sessions.account_context(context, pending.user, now);
+        let device = self.sessions.new_device(pending.user, &user, &context.browser).await?;
         let restores = restored_address(pending, &user, now);
         let email = restores.as_ref().map(|former| &former.record).or(user.find_by_kind(&EMAIL));
         let entry = session_entry(&signed_in_context, device.handle, email, pending.proved_at)?;
@@ -343,7 +365,7 @@ impl SignIn {
             answer,
         )
         .await?;
-        let signed_in = self.users.complete_sign_in(context, &signed_in_context, device, now).await;
+        let signed_in = self.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { address: Some(pending.address.clone()), offers_passkey, ..signed_in })
     }
 
@@ -395,7 +417,7 @@ impl SignIn {
         now: Timestamp,
     ) -> Result<Vec<Choice>> {
         let mut choices = Vec::new();
-        for method in self.users.factors().by_strength() {
+        for method in self.factors.by_strength() {
             choices.extend(self.choice(context, account, user, method.kind(), now).await?);
         }
         Ok(choices)
@@ -417,16 +439,17 @@ impl SignIn {
         let digits =
             digits.filter(|_| others.iter().all(|other| method.code_digits(&other.state).ok() == Some(digits)));
         let delivery = match method.sender() {
-            Some(sender) => Some(sender.status(&self.users, Recipient { context, factor, account }).await?),
+            Some(sender) => Some(sender.status(&self.identity, Recipient { context, factor, account }).await?),
             None => None,
         };
-        let next = self.users.next_attempt_for_user(account, &kind, now).await?;
+        let next = self.verifier.next_attempt(account, &kind, now).await?;
         Ok(Some(Choice { kind, name, digits, delivery, next_attempt: next }))
     }
 
     /// Returns whether the request comes from one of the account's trusted browsers.
     fn trusts_browser(&self, user: &User, context: &SessionContext, now: Timestamp) -> bool {
-        self.users.trusted_browsers(user, now).iter().any(|browser| context.browser.devices.contains(&browser.device))
+        let trusted = self.sessions.trusted_browsers(user, now);
+        trusted.iter().any(|browser| context.browser.devices.contains(&browser.device))
     }
 
     /// Returns whether an account has this address and remembers the browser. A browser is forgotten by a report, by

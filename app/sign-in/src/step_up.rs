@@ -1,9 +1,12 @@
 //! `/step-up`: re-authenticates the user before a sensitive change, then offers to resubmit the interrupted form.
 
+use postern_core::assurance::AccountAction;
 use postern_core::factor::{email_code, security_key};
 use postern_core::metrics;
 use postern_core::model::{FactorId, FactorKind, FactorStrength, Refusal};
-use postern_identity::users::{FactorAnswer, SessionState, Users};
+use postern_identity::factor_method::FactorAnswer;
+use postern_identity::services::IdentityServices;
+use postern_identity::sessions::{SessionState, UserSessions};
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::flash::{FlashContent, FormRefusal};
 use postern_web::ui::prelude::*;
@@ -22,14 +25,14 @@ pub const FLOW: Flow = Flow {
     key_options: "/api/v1/security-keys/authentication",
 };
 
-pub fn routes(factors: &FactorCatalog, users: &Users) -> Routes {
+pub fn routes(factors: &FactorCatalog, identity: &IdentityServices) -> Routes {
     let routes = verification_routes::<VerifyFactor>(factors, FactorStrength::Mail, SessionPolicy::Required, PAGE)
         .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page);
-    if !users.backend().settings.is_demo {
+    if !identity.backend.settings.is_demo {
         return routes;
     }
 
-    routes.form::<VerifyDemoKey>(PAGE, &[]).provide(DemoKey::new(users.clone()))
+    routes.form::<VerifyDemoKey>(PAGE, &[]).provide(DemoKey::new(identity))
 }
 
 async fn load_page() -> UiResult {
@@ -56,10 +59,10 @@ async fn load_page() -> UiResult {
     let form_page = form.as_ref().filter(|form| !form.page.opens_application()).map(RefusedForm::page_url);
     let back = origin.or(form_page).unwrap_or_else(|| Page::ACCOUNT.to_string());
 
+    let may_manage =
+        || sign_in.policy.authorize(AccountAction::Manage, &request.context, state.user(), state.now).is_ok();
     let step = match form {
-        Some(form) if is_confirmed && sign_in.users.check_may_manage(&request.context, &state).is_ok() => {
-            confirmed_step(form)
-        }
+        Some(form) if is_confirmed && may_manage() => confirmed_step(form),
         form => {
             let flash = request.flash(PAGE).await?.unwrap_or_default();
             let challenge = load_challenge(&request, &sign_in, &state, &kinds, &flash).await?;
@@ -89,7 +92,7 @@ async fn verify_factor(code: Input, answer: Input) -> UiResult {
     let (request, sign_in) = context::<SignIn>()?;
     let result = async {
         let passed = sign_in.step_up(&request.context, &read_challenge_response(&code, &answer)?).await?;
-        Ok(resume(&request, &sign_in.users, passed.factor).await)
+        Ok(resume(&request, &sign_in.sessions, passed.factor).await)
     };
     show_refusal_on_page(result.await, &expect_context())
 }
@@ -101,7 +104,7 @@ async fn verify_demo_key() -> UiResult {
     let result = async {
         let answer = demo_key.answer(&request.context).await?;
         let passed = sign_in.step_up(&request.context, &FactorAnswer::new(security_key::KIND, answer.as_str())).await?;
-        Ok(resume(&request, &sign_in.users, passed.factor).await)
+        Ok(resume(&request, &sign_in.sessions, passed.factor).await)
     };
     show_refusal_on_page(Box::pin(result).await, &security_key::KIND)
 }
@@ -113,14 +116,14 @@ fn show_refusal_on_page(result: UiResult, kind: &FactorKind) -> UiResult {
 }
 
 /// Offers to resubmit the interrupted form. Returns to its page if some fields were not saved, or if it has no summary.
-async fn resume(request: &RequestContext, users: &Users, verified: FactorId) -> Reply {
+async fn resume(request: &RequestContext, sessions: &UserSessions, verified: FactorId) -> Reply {
     let Some(mut pending) = metrics::best_effort("intent", PendingStepUp::load(request).await).flatten() else {
         return continue_without_form();
     };
 
     // The form keeps waiting for the right key. This only spares a detour: whoever needs the proof checks it again.
     if pending.accepted_kinds == [security_key::KIND]
-        && let Ok(state) = users.load_session_state(&request.context).await
+        && let Ok(state) = sessions.load_state(&request.context).await
         && InsufficientProof::is_wrong_key(&state, &pending)
     {
         return Reply::redirect(PAGE);

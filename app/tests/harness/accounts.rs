@@ -7,7 +7,8 @@ use postern_core::factor::security_key::RegistrationResponse;
 use postern_core::factor::{hotp, recovery_codes, security_key, totp};
 use postern_core::model::{DeviceHandle, Email, FactorId, FactorKind, Refusal, Timestamp};
 use postern_identity::email::{CodeForm, ReportEffects};
-use postern_identity::users::{FactorAnswer, SignedIn};
+use postern_identity::factor_method::FactorAnswer;
+use postern_identity::sessions::SignedIn;
 use postern_sign_in::SignInOutcome;
 use postern_sign_in::factors::email::SendReceipt;
 use postern_sign_in::factors::recovery::NewRecoveryCodes;
@@ -282,12 +283,12 @@ impl Visitor {
 
     pub async fn remove(&self, kind: &FactorKind) -> Result<()> {
         let id = self.factor(kind).await.expect("a factor");
-        self.app.portal.users.remove_factor(&self.context, id).await
+        self.app.portal.identity.factor_editor.remove_factor(&self.context, id).await
     }
 
     /// Returns whether the session is still valid.
     pub async fn has_valid_session(&self) -> bool {
-        match self.app.portal.users.touch_session(&self.context).await {
+        match self.app.portal.identity.sessions.touch(&self.context).await {
             Ok(_) => true,
             rejected => {
                 assert_eq!(rejected.refusal(), Refusal::NoSession);
@@ -298,7 +299,7 @@ impl Visitor {
 
     /// Returns the account's session count.
     pub async fn sessions(&self) -> usize {
-        self.app.portal.users.load_session_state(&self.context).await.done().sessions().len()
+        self.app.portal.identity.sessions.load_state(&self.context).await.done().sessions().len()
     }
 }
 

@@ -132,7 +132,7 @@ impl Client {
         let (application, callback) = oidc.find_callback(&query, context.network).await.expect("an application");
         let mut request = oidc.read_request(&query, &application, &callback).await.expect("a valid request");
         request.confirm();
-        let state = accepted(browser.app.portal.users.load_session_state(context).await)?;
+        let state = accepted(browser.app.portal.identity.sessions.load_state(context).await)?;
         match accepted(oidc.authorize(context, &state, &application, &request, browser.app.now()).await)? {
             Authorization::Code(code) => Some(code.expose().clone()),
             Authorization::NeedsConfirmation | Authorization::RateLimited { .. } => None,

@@ -4,7 +4,7 @@ use postern_admin::{AccessRefusal, Administration, Authorizer};
 use postern_core::engine::Result;
 use postern_core::factor::security_key;
 use postern_core::model::{FactorId, Refusal, Role};
-use postern_identity::users::SignedIn;
+use postern_identity::sessions::SignedIn;
 use postern_sign_in::SignInOutcome;
 use postern_testing::Authenticator;
 
@@ -31,7 +31,7 @@ impl TestApp {
 impl Visitor {
     /// Returns the admin use cases with this session's permissions.
     pub async fn as_operator(&self) -> Result<Administration, AccessRefusal> {
-        let state = self.app.portal.users.load_session_state(&self.context).await;
+        let state = self.app.portal.identity.sessions.load_state(&self.context).await;
         let state = state.map_err(|_| Refusal::NoSession)?;
         Authorizer::new(&self.app.portal.admin).for_session(&self.context, &state)
     }
@@ -52,7 +52,7 @@ impl Visitor {
     }
 
     pub async fn fingerprint(&self, id: FactorId) -> String {
-        let state = self.app.portal.users.load_session_state(&self.context).await.done();
+        let state = self.app.portal.identity.sessions.load_state(&self.context).await.done();
         state.enrolled().find(|factor| factor.id == id).and_then(security_key::fingerprint).expect("a key")
     }
 }

@@ -8,7 +8,7 @@ use axum::body::{Body, to_bytes};
 use cookie::Cookie;
 use http::{HeaderMap, HeaderValue, Request, header};
 use postern_admin::status_api::HealthyProcess;
-use postern_identity::users::SignedIn;
+use postern_identity::sessions::SignedIn;
 use postern_sign_in::factors;
 use postern_web::api::Description;
 use postern_web::session::{EncryptedSessionStore, LazySession, Sessions, cookies};
@@ -80,7 +80,7 @@ impl Pages {
             .provide(catalog);
         let site = SiteData::new(
             Arc::clone(&portal.backend),
-            portal.users.clone(),
+            portal.identity.sessions.clone(),
             portal.applications.clone(),
             Assets::default(),
             false,
@@ -88,7 +88,7 @@ impl Pages {
         let store = EncryptedSessionStore::new(portal.backend.clone());
         Self {
             router: Description::new(ORIGIN).register(routes.into_router()).with_state(site),
-            sessions: Arc::new(Sessions::new(store, portal.users.clone())),
+            sessions: Arc::new(Sessions::new(store, portal.identity.sessions.clone())),
         }
     }
 

@@ -2,7 +2,7 @@
 
 use postern_core::engine::Result;
 use postern_core::factor::security_key::AuthenticationResponse;
-use postern_identity::users::SignedIn;
+use postern_identity::sessions::SignedIn;
 use postern_sign_in::factors::webauthn::PasskeyDetails;
 use postern_testing::{AssertionDraft, Authenticator};
 
@@ -36,7 +36,7 @@ impl Visitor {
     }
 
     pub async fn passkeys(&self) -> PasskeyDetails {
-        let state = self.app.portal.users.load_session_state(&self.context).await.done();
+        let state = self.app.portal.identity.sessions.load_state(&self.context).await.done();
         self.app.portal.security_keys.passkey_details(&state).expect("readable keys").expect("an account")
     }
 }

@@ -12,7 +12,7 @@ use postern_core::model::{
     SessionContext,
 };
 use postern_identity::email::CodeForm;
-use postern_identity::users::Passed;
+use postern_identity::verification::Passed;
 use postern_sign_in::factors::email::SendReceipt;
 use postern_sign_in::factors::totp::TotpEnrolment;
 
@@ -48,7 +48,7 @@ impl TestApp {
 
     pub async fn visitor_from(&self, address: IpAddr) -> Visitor {
         let network = address.into();
-        let session = self.portal.users.begin_session(network, &[]).await.expect("a session");
+        let session = self.portal.identity.sessions.begin(network, &[]).await.expect("a session");
         Visitor::new(self.clone(), session, network)
     }
 
@@ -192,16 +192,23 @@ impl Visitor {
         self.app.portal.hotp.resync(&self.context, &code(first), &code(second)).await
     }
 
+    /// Returns when this kind of factor may next be tried.
+    pub async fn next_attempt(&self, kind: &FactorKind) -> NextAttempt {
+        let verifier = &self.app.portal.identity.verifier;
+        verifier.next_attempt(self.context.session.user, kind, self.app.now()).await.expect("a store")
+    }
+
     pub async fn level(&self) -> u8 {
-        self.app.portal.users.load_session_state(&self.context).await.done().level.number()
+        self.app.portal.identity.sessions.load_state(&self.context).await.done().level.number()
     }
 
     /// Returns the kinds of the confirmed factors.
     pub async fn enrolled(&self) -> Vec<FactorKind> {
         self.app
             .portal
-            .users
-            .load_session_state(&self.context)
+            .identity
+            .sessions
+            .load_state(&self.context)
             .await
             .done()
             .enrolled()
@@ -211,7 +218,7 @@ impl Visitor {
 
     /// Returns the ID of the first factor of this kind, including pending enrolments.
     pub async fn factor(&self, kind: &FactorKind) -> Option<FactorId> {
-        let state = self.app.portal.users.load_session_state(&self.context).await.done();
+        let state = self.app.portal.identity.sessions.load_state(&self.context).await.done();
         state.factors().find(|factor| factor.kind == *kind).map(|factor| factor.id)
     }
 }

@@ -10,7 +10,7 @@ use postern_core::model::{Secret, User};
 use postern_core::port::{Clock as _, Content, Key, Revision, Scope};
 use postern_core::seal::Sealer;
 use postern_directory::{Outcome, Run};
-use postern_identity::users::tables;
+use postern_identity::accounts::tables;
 use postern_platform::SystemClock;
 use serde_json::{Value, json};
 use testkit::browser::Browser;

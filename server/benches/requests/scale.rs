@@ -9,7 +9,7 @@ use postern_core::engine::{RecordKey, records};
 use postern_core::model::{Secret, User, UserId, UserName};
 use postern_core::port::{Clock as _, Content, Entropy, Key, LoadedRecord, Revision, Scope, Store, StoredValue};
 use postern_core::seal::Sealer;
-use postern_identity::users::tables;
+use postern_identity::accounts::tables;
 use postern_platform::{SystemClock, SystemEntropy};
 use testkit::operator::{ADA, MASTER, Postern};
 use testkit::redis::RedisServer;

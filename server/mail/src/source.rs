@@ -1,12 +1,14 @@
 //! What the queue worker needs from the use cases: the emails in its jobs, and a record of their results.
 
+use std::sync::Arc;
+
 use async_trait::async_trait;
 use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
 use postern_core::model::{Email, Timestamp, UserId};
 use postern_core::port::{DeliveryError, LeasedJob};
+use postern_identity::accounts::{AccountEditor, UserRepository};
 use postern_identity::email::EmailQueue;
-use postern_identity::users::Users;
 
 /// Decrypts queued emails.
 #[async_trait]
@@ -50,7 +52,8 @@ impl From<InternalError> for OpenEmailError {
 /// The emails that the use cases have queued.
 pub struct QueuedEmails {
     pub emails: EmailQueue,
-    pub users: Users,
+    pub repository: UserRepository,
+    pub editor: Arc<AccountEditor>,
 }
 
 #[async_trait]
@@ -67,7 +70,7 @@ impl EmailSource for QueuedEmails {
 
     async fn recipient_account(&self, email: &Email) -> Option<UserId> {
         // The store logs its own failures, and the next attempt asks again.
-        self.users.recipient_account(email).await.ok().flatten()
+        self.repository.recipient_account(email).await.ok().flatten()
     }
 
     async fn on_sent(&self, job: &LeasedJob) {
@@ -77,7 +80,7 @@ impl EmailSource for QueuedEmails {
     }
 
     async fn on_attempted(&self, email: &Email, result: Result<(), &DeliveryError>) {
-        best_effort("last email", self.users.record_delivery(email, result).await);
+        best_effort("last email", self.editor.record_delivery(email, result).await);
         if result.is_ok() {
             best_effort("last email", self.emails.record_sent().await);
         }

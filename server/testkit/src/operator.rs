@@ -219,7 +219,7 @@ impl Postern {
 
 /// Creates the account of [`ADA`] with an email code, and returns its session.
 async fn sign_up(services: &Services, store: &dyn Store) -> SessionContext {
-    let session = services.users.begin_session(Network::LOCAL, &[]).await.expect("a session");
+    let session = services.identity.sessions.begin(Network::LOCAL, &[]).await.expect("a session");
     let browser = Browser {
         name: BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) },
         ..Browser::default()

@@ -66,8 +66,10 @@ impl TestPortal {
         let factors = factors::built_in(1);
         let portal = Services::open(adapters, &[Secret::new([7; 32])], settings, factors.methods()).await;
         let portal = Arc::new(portal.expect("the services start"));
-        let sessions =
-            Arc::new(Sessions::new(EncryptedSessionStore::new(portal.backend.clone()), portal.users.clone()));
+        let sessions = Arc::new(Sessions::new(
+            EncryptedSessionStore::new(portal.backend.clone()),
+            portal.identity.sessions.clone(),
+        ));
         let shared_store = Arc::clone(&store);
         let shared_portal = Arc::clone(&portal);
         let router = router::router(RouterConfig {

@@ -1,14 +1,15 @@
 //! The card on which an account chooses a sign-in method to add. Five pages show it, for different reasons.
 
 use postern_core::assurance;
+use postern_core::assurance::AccountAction;
 use postern_core::factor::security_key::{self, RegistrationResponse};
 use postern_core::factor::{Factor, totp};
 use postern_core::model::{FactorKind, FactorStrength, Refusal, Timestamp};
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::i18n::SLOT;
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 use postern_sign_in::factors::recovery::after_setup;
-use postern_sign_in::factors::webauthn::{PasskeyLocation, SecurityKeys, create_passkey_form};
+use postern_sign_in::factors::webauthn::{PasskeyLocation, create_passkey_form};
 use postern_web::ui::factor::{FactorCatalog, FactorModule};
 use postern_web::ui::path::{RETURN_PARAMETER, SIGN_OUT};
 use postern_web::ui::prelude::*;
@@ -93,7 +94,7 @@ async fn load_page() -> UiResult {
     // A fresh code is enough to add a key, so no step-up with an approved key will come first.
     let has_fresh_code =
         assurance::fresh_strength(state.user(), state.session.handle, state.now) == Some(FactorStrength::Code);
-    let needs_approval = accounts.users.new_key_needs_approval(state.session.user, state.user(), state.now)
+    let needs_approval = accounts.policy.new_key_needs_approval(state.session.user, state.user(), state.now)
         && (has_fresh_code || !has_key)
         && !assurance::is_recovering(state.user(), state.session.handle, state.now);
 
@@ -154,14 +155,14 @@ async fn find_reason(
 
 #[server(prefix = "/forms", endpoint = "{page}", protocol = HtmlForm)]
 async fn create_passkey(answer: Input) -> UiResult {
-    let (request, Accounts { users, .. }) = context()?;
+    let (request, Accounts { policy, security_keys, recovery_codes, .. }) = context()?;
     let state = request.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
     // Authorise before parsing: when a step-up is needed, the client script submits an empty response.
-    users.check_may_add(&request.context, &state)?;
+    policy.authorize(AccountAction::AddFactor, &request.context, state.user(), state.now)?;
     let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
-    let key = SecurityKeys::new(users.clone()).finish_registration(&request.context, &answer, None).await?;
-    after_setup(&request, &users, key.id).await
+    let key = security_keys.finish_registration(&request.context, &answer, None).await?;
+    after_setup(&request, &recovery_codes, key.id).await
 }
 
 impl AddFactorCard {

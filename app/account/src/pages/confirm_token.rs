@@ -5,7 +5,7 @@ use postern_core::model::{Hint, Refusal, Timestamp};
 use postern_identity::hardware_tokens::{HardwareTokens, TokenState};
 use postern_identity::i18n::Message;
 use postern_sign_in::factors::oath::demo::{simulated_codes, with_demo_entry};
-use postern_sign_in::factors::recovery::after_setup;
+use postern_sign_in::factors::recovery::{RecoveryCodeService, after_setup};
 use postern_web::ui::prelude::*;
 
 use crate::paths;
@@ -13,12 +13,13 @@ use crate::paths;
 const PAGE: Page = paths::CONFIRM_TOKEN;
 
 /// Returns the page on which people confirm their hardware tokens.
-pub fn routes(tokens: HardwareTokens) -> Routes {
+pub fn routes(tokens: HardwareTokens, recovery_codes: RecoveryCodeService) -> Routes {
     Routes::new()
         .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
         .form::<Confirm>(PAGE, &[field!(Confirm.serial)])
         .with_summary(summarize)
         .provide(tokens)
+        .provide(recovery_codes)
 }
 
 /// Returns the URL of the page that confirms the token with this serial number.
@@ -57,12 +58,13 @@ async fn load_in_demo(request: &RequestContext, tokens: &HardwareTokens, serial:
 #[server(prefix = "/forms", endpoint = "account/hardware-token", protocol = HtmlForm)]
 async fn confirm(serial: Input, code: Input, next_code: Input) -> UiResult {
     let (request, tokens) = context::<HardwareTokens>()?;
+    let recovery_codes = expect_context::<RecoveryCodeService>();
     let is_simulated =
         load_in_demo(&request, &tokens, serial.text()).await?.as_ref().and_then(simulated_codes).is_some();
 
     match tokens.confirm(&request.context, serial.text(), &code.code()?, &next_code.code()?).await {
         Ok(factor) => {
-            let reply = after_setup(&request, &tokens.users, factor).await?;
+            let reply = after_setup(&request, &recovery_codes, factor).await?;
             Ok(if is_simulated { with_demo_entry(reply, &request.context, factor).await } else { reply })
         }
         // The token was taken back, so its page is gone.

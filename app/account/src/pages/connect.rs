@@ -3,7 +3,7 @@
 use postern_core::factor::email_code;
 use postern_core::model::Refusal;
 use postern_identity::applications::{AccessVerdict, ApplicationVerdict};
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 use postern_sso::radius::Radius;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, RefusedForm, ReturnAddress, handle_refusal};

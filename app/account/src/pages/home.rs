@@ -3,7 +3,7 @@
 use postern_core::model::{FactorStrength, Refusal};
 use postern_identity::applications::{AccessVerdict, ApplicationVerdict};
 use postern_identity::i18n::support_contact;
-use postern_sign_in::factors::webauthn::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys, SecurityKeys};
+use postern_sign_in::factors::webauthn::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys};
 use postern_web::ui::path::NEW_RECOVERY_CODES;
 use postern_web::ui::prelude::*;
 use postern_web::ui::tools;
@@ -56,7 +56,7 @@ async fn load_page() -> UiResult {
         has_unapproved_key: state.user().has_unapproved_key(),
         tools: tools(site.features(), site.walkthrough(), true),
         support: site.support.clone(),
-        passkeys: SecurityKeys::new(accounts.users.clone()).passkey_details(&state)?,
+        passkeys: accounts.security_keys.passkey_details(&state)?,
     };
     let scripts = ["countdown.js", PASSKEYS_SCRIPT];
     Ok(Reply::page(t!("applications-heading"), &scripts, view! { <HomePage home /> }))

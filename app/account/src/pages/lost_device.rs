@@ -4,6 +4,7 @@
 //! removals that can be authorised without the factor in question.
 
 use postern_core::assurance;
+use postern_core::assurance::AccountAction;
 use postern_core::factor::{hotp, recovery_codes, security_key};
 use postern_core::model::{FactorKind, FactorStrength, Refusal, Timestamp};
 use postern_identity::i18n::support_contact;
@@ -72,10 +73,11 @@ async fn load_page() -> UiResult {
         methods: Method::usable(&state, &catalog()),
         codes_left: state.recovery_codes_left()?.map_or(0, |(left, _)| left),
         // Without a second factor, a step-up asks for an email code, which cannot be lost.
-        is_confirmed: !state.has_second_factor() || accounts.users.check_may_manage(&request.context, &state).is_ok(),
+        is_confirmed: !state.has_second_factor()
+            || accounts.policy.authorize(AccountAction::Manage, &request.context, state.user(), state.now).is_ok(),
         has_fresh_key,
         new_key_needs_approval: !has_fresh_key
-            && accounts.users.new_key_needs_approval(state.session.user, state.user(), state.now),
+            && accounts.policy.new_key_needs_approval(state.session.user, state.user(), state.now),
         devices,
         app_passwords: list_app_passwords(&account.app_passwords),
         support: request.app.support.clone(),

@@ -4,7 +4,7 @@ use postern_core::assurance;
 use postern_core::factor::{hotp, is_second_factor, security_key, totp};
 use postern_core::model::{FactorRecord, FactorStrength, Timestamp};
 use postern_identity::i18n::SLOT;
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;
 

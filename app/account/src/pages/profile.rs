@@ -46,7 +46,7 @@ async fn load_page() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let state = request.state().await?;
     let account = state.account().ok_or(Refusal::NoSession)?;
-    let may = |action| !accounts.users.is_reserved_for_operators(action, state.user());
+    let may = |action| !accounts.policy.is_reserved_for_operators(action, state.user());
     let profile = Profile {
         address: state.account_address()?.to_string(),
         user_name: account.user_name.to_string(),

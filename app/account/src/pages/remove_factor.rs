@@ -4,7 +4,7 @@ use postern_core::assurance;
 use postern_core::factor::is_second_factor;
 use postern_core::model::{FactorId, FactorRecord, FactorStrength, Refusal};
 use postern_identity::i18n::Message;
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 use postern_web::ui::prelude::*;
 
 use super::flash::{AccountOutcome, redirect_if_factor_missing, starting_page};
@@ -53,7 +53,7 @@ async fn remove_factor(factor: Input) -> UiResult {
     let state = request.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
     let record = factor.text().parse().ok().and_then(|id| find_removable(&state, id)).ok_or(Refusal::NotEnrolled)?;
-    let removed = accounts.users.remove_factor(&request.context, record.id).await;
+    let removed = accounts.factor_editor.remove_factor(&request.context, record.id).await;
     removed.map(|()| AccountOutcome::FactorRemoved(record.name.clone()).redirect()).or_else(redirect_if_factor_missing)
 }
 

@@ -38,7 +38,7 @@ async fn load_page() -> UiResult {
 async fn rename(factor: Input, name: Input) -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let id = factor.text().parse().map_err(|_| Refusal::NotEnrolled)?;
-    accounts.users.rename_factor(&request.context, id, name.text()).await?;
+    accounts.factor_editor.rename_factor(&request.context, id, name.text()).await?;
     Ok(AccountOutcome::FactorRenamed.redirect())
 }
 

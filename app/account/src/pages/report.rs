@@ -73,7 +73,7 @@ async fn report(ticket: Input) -> UiResult {
     let effects = reports.report(&request.context, ticket.text()).await?;
 
     // The session may be transient, or the report may have revoked it.
-    if request.session.context().is_none() || reports.users.load_session_state(&request.context).await.is_err() {
+    if request.session.context().is_none() || reports.sessions.load_state(&request.context).await.is_err() {
         request = match request.replace_with_visitor_session().await {
             // Without a session, the result would not survive a redirect.
             Err(UseCaseError::Refused(_)) => return render(ticket.text().to_owned(), Stage::Done(effects)).await,

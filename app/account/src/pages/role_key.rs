@@ -4,7 +4,7 @@ use postern_core::assurance;
 use postern_core::factor::security_key::{self, AuthenticationResponse};
 use postern_core::model::{FactorId, FactorRecord, KeyResponseError, Refusal, Timestamp};
 use postern_identity::i18n::Message;
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 use postern_sign_in::factors::webauthn::{CeremonyForm, NoScript, ScriptNotes, SecurityKeys};
 use postern_web::ui::prelude::*;
 

@@ -15,7 +15,7 @@ use postern_core::port::Count;
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 use postern_identity::audit::{Actor, ActorKind, ActorToken};
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 use postern_web::api::ToProblem;
 use postern_web::api::header::bearer_token;
 use postern_web::session::Notes;
@@ -107,15 +107,15 @@ impl Authorizer {
 
     /// Notes that a token is in use, so that its owner is told before it expires.
     async fn record_use(&self, value: &AdminTokenValue) -> Result<(), InternalError> {
-        let users = &self.0.dependencies.users;
+        let editor = &self.0.dependencies.editor;
         let mut tx = self.0.dependencies.backend.begin();
-        let Some(mut edit) = users.edit(&mut tx, value.0.user).await? else { return Ok(()) };
+        let Some(mut edit) = editor.edit(&mut tx, value.0.user).await? else { return Ok(()) };
 
         let grant = edit.user.account.as_mut().and_then(|account| account.role.as_mut());
         let token = grant.and_then(|grant| grant.tokens.iter_mut().find(|token| token.id == value.0.id));
         let Some(token) = token else { return Ok(()) };
         token.last_used_at = Some(tx.time_bounds().latest);
-        users.save_without_refusal(&mut tx, edit).await?;
+        editor.save_without_refusal(&mut tx, edit).await?;
 
         // After a conflict, a later request records its use.
         tx.commit().await?.ignore_conflict();

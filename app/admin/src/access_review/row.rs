@@ -6,8 +6,9 @@ use postern_core::factor::{email_code, is_second_factor, security_key};
 use postern_core::model::{FactorStrength, Timestamp, User};
 use postern_core::rules::gate::{Member, Requirement};
 use postern_core::rules::sign_up::AllowListEntry;
+use postern_identity::accounts::FoundAccount;
 use postern_identity::applications::{AccessVerdict, Application, Principal};
-use postern_identity::users::{AccountStatus, FoundAccount};
+use postern_identity::people::AccountStatus;
 use serde::Serialize;
 
 use super::sections::Section;

@@ -5,23 +5,27 @@ use std::sync::Arc;
 
 use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::factor::{email_code, security_key};
+use postern_core::factor::{Factors, email_code, security_key};
 use postern_core::model::Permission::{self, ManageAccounts, SupportAccounts};
 use postern_core::model::{
     AccessCode, DeviceHandle, EmailAddress, EnrolmentWindow, FactorId, PendingInvitation, RecoveryLink, Refusal,
     Secret, User,
 };
 use postern_core::rules::limits;
+use postern_identity::accounts::records::RecoveryTicket;
+use postern_identity::accounts::{
+    AccountEditor, FoundAccount, UserEdit, UserRepository, address_of, checked_display_name, has_address, set_address,
+    tables,
+};
+use postern_identity::admission::is_valid_invitation;
+use postern_identity::api_keys::ApiKeys;
 use postern_identity::applications::Registry;
 use postern_identity::audit::{Action, AuditEvent, AuditLog};
 use postern_identity::backend::Backend;
 use postern_identity::deletion::AccountDeletion;
 use postern_identity::email::AccountChange;
-use postern_identity::users::records::RecoveryTicket;
-use postern_identity::users::{
-    ApiKeys, FoundAccount, RECOVER, UserEdit, UserRepository, Users, address_of, checked_display_name, has_address,
-    is_valid_invitation, set_address, tables,
-};
+use postern_identity::sessions::RECOVER;
+use postern_identity::sessions::tables::email_code_failures;
 use postern_sso::radius;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -64,7 +68,8 @@ pub struct AccountService {
     invitations: InvitationService,
     email_service: EmailService,
     pub(super) backend: Arc<Backend>,
-    users: Users,
+    editor: Arc<AccountEditor>,
+    factors: Factors,
     pub(super) repository: UserRepository,
     pub(super) audit: AuditLog,
     pub(super) registry: Registry,
@@ -81,7 +86,8 @@ impl Administration {
             invitations: self.invitations(),
             email_service: self.email(),
             backend: self.dependencies.backend.clone(),
-            users: self.dependencies.users.clone(),
+            editor: self.dependencies.editor.clone(),
+            factors: self.dependencies.factors.clone(),
             repository: self.dependencies.repository.clone(),
             audit: self.dependencies.audit.clone(),
             registry: self.dependencies.registry.clone(),
@@ -349,7 +355,7 @@ impl AccountService {
 
         let mut tx = self.backend.begin();
         loop {
-            self.users.release_address(&mut tx, address, None).await?;
+            self.editor.release_address(&mut tx, address, None).await?;
             self.audit.stage(&mut tx, self.operator.event(Action::AddressReleased).address(address))?;
             if tx.commit().await?.is_done() {
                 return Ok(());
@@ -386,7 +392,7 @@ impl AccountService {
     /// invalid value.
     pub async fn sign_out_device(&self, account: AccountRef<'_>, device: DeviceHandle) -> Result<()> {
         let id = self.targets.find_target(SupportAccounts, account).await?.id;
-        if !self.users.is_signed_in_on(id, device).await? {
+        if !self.repository.is_signed_in_on(id, device).await? {
             return Err(RequestRefusal::invalid("device").into());
         }
         self.targets
@@ -428,12 +434,12 @@ impl AccountService {
 
     fn reset_attempts(&self, edit: &mut UserEdit<'_>) {
         let id = edit.id;
-        edit.effects.resets.extend(self.users.factors().kinds().map(|kind| tables::attempts(id, &kind)));
+        edit.effects.resets.extend(self.factors.kinds().map(|kind| tables::attempts(id, &kind)));
     }
 
     /// This counter is a rate limit of an address, and so is no part of the account's commit.
     async fn reset_email_code_failures(&self, user: &User) -> Result<(), InternalError> {
         let Some(address) = address_of(user)? else { return Ok(()) };
-        Ok(self.backend.store.reset_attempts(&self.users.code_failures_key(&address)).await?)
+        Ok(self.backend.store.reset_attempts(&email_code_failures(&self.backend.lookup, &address)).await?)
     }
 }

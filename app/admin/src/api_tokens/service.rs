@@ -7,10 +7,10 @@ use postern_core::factor::email_code;
 use postern_core::model::{
     AdminToken, AdminTokenValue, AppPasswordId, AppPasswordValue, FactorId, Permission, Secret, SessionContext,
 };
+use postern_identity::accounts::{AccountEditor, checked_name};
 use postern_identity::audit::{Action, AuditValue};
 use postern_identity::backend::Backend;
 use postern_identity::email::AccountChange;
-use postern_identity::users::{Users, checked_name};
 use strum::VariantArray as _;
 
 use super::error::{ApiTokenRefusal, Result};
@@ -40,7 +40,7 @@ pub struct NewAdminToken<'a> {
 pub struct ApiTokenService {
     operator: Operator,
     backend: Arc<Backend>,
-    users: Users,
+    editor: Arc<AccountEditor>,
 }
 
 impl Administration {
@@ -49,7 +49,7 @@ impl Administration {
         ApiTokenService {
             operator: self.operator().clone(),
             backend: self.dependencies.backend.clone(),
-            users: self.dependencies.users.clone(),
+            editor: self.dependencies.editor.clone(),
         }
     }
 }
@@ -87,7 +87,7 @@ impl ApiTokenService {
 
         let mut tx = self.backend.begin();
         loop {
-            let mut edit = self.users.edit(&mut tx, id).await?.ok_or(RequestRefusal::Forbidden)?;
+            let mut edit = self.editor.edit(&mut tx, id).await?.ok_or(RequestRefusal::Forbidden)?;
             // The session may have been ended since it was authorised, and the token must not outlive that.
             let is_current = self.operator.is_still_authorised(&edit.user);
             let grant = account_mut(&mut edit.user)?.role.as_mut().filter(|_| is_current);
@@ -106,7 +106,7 @@ impl ApiTokenService {
                 AuditValue::new("expires_at", &expires_at.rfc3339()),
                 AuditValue::new("id", &value.0.id.to_string()),
             ]);
-            self.users.save(&mut tx, edit).await?;
+            self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 return Ok(value.to_text());
             }
@@ -122,7 +122,7 @@ impl ApiTokenService {
     pub async fn revoke(&self, token: AppPasswordId) -> Result<()> {
         let (context, _) = self.owner()?;
         let id = context.session.user;
-        let revoked = self.users.update_account(id, |user, effects| {
+        let revoked = self.editor.update_account(id, |user, effects| {
             if let Some(token) = user.admin_tokens().iter().find(|it| it.id == token) {
                 effects.audit.push(self.operator.event(Action::AdminTokenRevoked).about(id, user).detail(&token.name));
             }

@@ -9,8 +9,7 @@ use postern_core::rules::gate::{Member, Requirement};
 use postern_core::rules::sign_up::AllowListEntry;
 use postern_identity::applications::{Groups, Principal};
 use postern_identity::backend::Backend;
-use postern_identity::users::LifecycleState;
-use postern_identity::users::records::PersonRow;
+use postern_identity::people::{LifecycleState, PersonRow};
 use rustc_hash::FxHashMap;
 
 /// Everything that a preview may depend on.

@@ -8,8 +8,7 @@ use postern_core::model::{Timestamp, UserId};
 use postern_core::rules::gate::{Method, Requirement, Rules, Target};
 use postern_core::rules::level::PASSKEY;
 use postern_identity::applications::{AccessVerdict, Application, Groups, PathAccess, Principal, ProxyConnection};
-use postern_identity::users::records::PersonRow;
-use postern_identity::users::{AccountStatus, LifecycleState};
+use postern_identity::people::{AccountStatus, LifecycleState, PersonRow};
 
 use super::cohorts::Cohorts;
 use super::service::ApplicationService;

@@ -7,9 +7,8 @@ use postern_core::engine::InternalError;
 use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::UserId;
 use postern_identity::applications::{AccessVerdict, Application, Catalog, Principal, RemoteUser};
+use postern_identity::people::{AccountFilter, AccountOrder, AccountStatus, PersonRow};
 use postern_identity::settings::Settings;
-use postern_identity::users::records::PersonRow;
-use postern_identity::users::{AccountFilter, AccountOrder, AccountStatus};
 use url::Url;
 
 use super::cohorts::Cohorts;

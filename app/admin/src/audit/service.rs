@@ -9,15 +9,15 @@ use postern_core::metrics;
 use postern_core::model::Permission::ReadAuditLog;
 use postern_core::model::{TimeZone, UserId};
 use postern_core::port::Order;
+use postern_identity::accounts::UserRepository;
 use postern_identity::applications::{Application, ApplicationFields, Catalog, Registry, Source};
 use postern_identity::audit::{
     Action, ApplicationFilter, AuditEvent, AuditFilter, AuditLog, AuditRecord, AuditedApplication, TextSearch,
     Verification,
 };
 use postern_identity::import::non_blank;
+use postern_identity::people::{People, PersonRow};
 use postern_identity::search::fold;
-use postern_identity::users::records::PersonRow;
-use postern_identity::users::{People, UserRepository};
 use serde::{Deserialize, Serialize};
 use url::Url;
 use utoipa::IntoParams;

@@ -6,8 +6,8 @@ use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::model::Permission::{self, ReadAccounts};
 use postern_core::model::{Event, EventKind, EventSource, Network};
+use postern_identity::admission::inviter_name;
 use postern_identity::applications::ApplicationAccess;
-use postern_identity::users::inviter_name;
 use postern_sso::oidc::Device;
 
 use super::service::{Circumstances, DiagnosisService, Findings};
@@ -101,7 +101,7 @@ impl DiagnosisService {
             has_administrators_grants: has_administrators_grants(user),
             permissions_to_enable: permissions_to_enable(&self.backend, &catalog, found.id, user),
             requires_second_factor: assurance::requires_second_factor(user),
-            has_missed_enrolment: self.users.has_missed_enrolment(user, now),
+            has_missed_enrolment: self.policy.has_missed_enrolment(user, now),
             is_operator: self.operator.actor().id == Some(found.id),
         })
     }

@@ -18,13 +18,15 @@ use postern_core::model::{
 };
 use postern_core::rules::gate::Target;
 use postern_core::rules::limits;
+use postern_identity::accounts::records::RecoveryTicket;
+use postern_identity::accounts::{AccountPolicy, ActivityLog, FoundAccount, UserRepository, address_of, is_upheld};
+use postern_identity::admission::is_valid_invitation;
 use postern_identity::applications::{AccessVerdict, Registry};
 use postern_identity::backend::Backend;
 use postern_identity::email::EmailQueue;
-use postern_identity::users::records::RecoveryTicket;
-use postern_identity::users::{
-    ActivityLog, FoundAccount, UserRepository, Users, address_of, is_upheld, is_valid_invitation,
-};
+use postern_identity::sessions::UserSessions;
+use postern_identity::sessions::tables::email_code_failures;
+use postern_identity::verification::Verifier;
 use postern_sso::oidc::Provider;
 use postern_sso::radius;
 
@@ -61,7 +63,10 @@ pub struct DiagnosisService {
     pub(super) groups: GroupService,
     pub(super) inspection: InspectionService,
     pub(super) backend: Arc<Backend>,
-    pub(super) users: Users,
+    pub(super) policy: Arc<AccountPolicy>,
+    sessions: Arc<UserSessions>,
+    verifier: Arc<Verifier>,
+    factors: Factors,
     repository: UserRepository,
     pub(super) activity: ActivityLog,
     emails: EmailQueue,
@@ -78,7 +83,10 @@ impl Administration {
             groups: self.groups(),
             inspection: self.inspection(),
             backend: self.dependencies.backend.clone(),
-            users: self.dependencies.users.clone(),
+            policy: self.dependencies.policy.clone(),
+            sessions: self.dependencies.sessions.clone(),
+            verifier: self.dependencies.verifier.clone(),
+            factors: self.dependencies.factors.clone(),
             repository: self.dependencies.repository.clone(),
             activity: self.dependencies.activity.clone(),
             emails: self.dependencies.emails.clone(),
@@ -137,7 +145,7 @@ impl DiagnosisService {
             Reason::AddressReserved
         } else if !self.backend.settings.sign_up.allows(address) {
             Reason::SignUpClosed
-        } else if self.users.is_subaddress_of_disabled_account(address).await? {
+        } else if self.repository.is_subaddress_of_disabled_account(address).await? {
             Reason::MailboxDisabled
         } else {
             Reason::NoAccount
@@ -213,7 +221,7 @@ impl DiagnosisService {
     async fn examine_factors(&self, found: &FoundAccount) -> Result<Findings, InternalError> {
         let user = &found.user;
         let mut reasons = Vec::new();
-        let has_missed_enrolment = self.users.has_missed_enrolment(user, self.backend.now());
+        let has_missed_enrolment = self.policy.has_missed_enrolment(user, self.backend.now());
         let mut methods = if assurance::requires_second_factor(user) {
             self.check_second_factors(found, &mut reasons).await?
         } else if has_missed_enrolment {
@@ -231,12 +239,12 @@ impl DiagnosisService {
 
         let lacks_first_key = assurance::required_strength(user) < FactorStrength::Key && !user.has_unapproved_key();
         let needs_approval =
-            !methods.is_empty() && self.users.new_key_needs_approval(found.id, user, self.backend.now());
+            !methods.is_empty() && self.policy.new_key_needs_approval(found.id, user, self.backend.now());
         let others = [
             (self.was_key_refused_as_clone(found).await?, Reason::KeyCloned),
             (user.suspended().next().is_some(), Reason::FactorsSuspended),
             (!user.has_proved_address(), Reason::AddressNotVerified),
-            (self.users.lacks_second_factor(user) && !has_missed_enrolment, Reason::SecondFactorNeeded),
+            (self.policy.lacks_second_factor(user) && !has_missed_enrolment, Reason::SecondFactorNeeded),
             (lacks_first_key && needs_approval, Reason::FirstKeyNeedsApproval),
             (user.role().is_some() && !has_confirmed_key(user), Reason::RoleKeyNeeded),
         ];
@@ -270,7 +278,7 @@ impl DiagnosisService {
         let now = self.backend.now();
         let relying_party = RelyingParty::from_origin(self.backend.name(), &self.backend.settings.origin);
         let WorkingFactors { mut records, has_second_step } =
-            WorkingFactors::of(user, self.users.factors(), &relying_party.id, reasons);
+            WorkingFactors::of(user, &self.factors, &relying_party.id, reasons);
         if records.is_empty() {
             reasons.push(Reason::RecoveryLinkNeeded);
         } else if (assurance::required_strength(user) == FactorStrength::Key || user.has_unapproved_key())
@@ -281,12 +289,12 @@ impl DiagnosisService {
 
         // Failed attempts do not count against a sign-in with a passkey.
         let has_passkey = records.iter().any(|record| is_passkey(record));
-        for kind in self.users.factors().kinds() {
+        for kind in self.factors.kinds() {
             if !records.iter().any(|record| record.kind == kind) {
                 continue;
             }
             let factor = kind.to_string();
-            reasons.push(match self.users.next_attempt_for_user(*id, &kind, now).await? {
+            reasons.push(match self.verifier.next_attempt(*id, &kind, now).await? {
                 NextAttempt::At(until) => Reason::FactorWaits { factor, until: until.rfc3339() },
                 NextAttempt::Never => Reason::FactorBlocked { factor },
                 NextAttempt::Left(_) => continue,
@@ -298,7 +306,7 @@ impl DiagnosisService {
             (has_passkey, SignInMethod::Passkey),
             (has_second_step && records.iter().any(|record| is_second_factor(record)), SignInMethod::SecondFactor),
             (has_second_step && records.iter().any(|it| it.kind == recovery_codes::KIND), SignInMethod::RecoveryCode),
-            (!self.users.trusted_browsers(user, now).is_empty(), SignInMethod::TrustedBrowser),
+            (!self.sessions.trusted_browsers(user, now).is_empty(), SignInMethod::TrustedBrowser),
         ];
         Ok(methods.into_iter().filter_map(|(works, method)| works.then_some(method)).collect())
     }
@@ -331,7 +339,7 @@ impl DiagnosisService {
         let now = self.backend.now();
         let store = &self.backend.store;
         let mut works_in_new_browser = true;
-        for (limit, key, window) in self.users.sign_in_limits(address, network, now).await? {
+        for (limit, key, window) in self.verifier.sign_in_limits(address, network, now).await? {
             if let Some(until) = store.full_until(&key, &window, now).await? {
                 works_in_new_browser &= !matches!(limit, SendLimit::Address | SendLimit::Portal);
                 reasons.push(Reason::SendsUsedUp { limit, until: until.rfc3339() });
@@ -350,12 +358,12 @@ impl DiagnosisService {
         reasons.extend(limited_until.map(|until| Reason::SendsUsedUp { limit, until: until.rfc3339() }));
 
         if let Some(network) = network
-            && let Some(until) = self.users.new_sessions_limited_until(network).await?
+            && let Some(until) = self.sessions.new_sessions_limited_until(network).await?
         {
             reasons.push(Reason::TooManySessions { until: until.rfc3339() });
         }
 
-        let guesses = store.throttle_state(&self.users.code_failures_key(address), now).await?;
+        let guesses = store.throttle_state(&email_code_failures(&self.backend.lookup, address), now).await?;
         if guesses.failures >= limits::FAILURES_FOR_LONG_CODES {
             reasons.push(Reason::LongerCodes);
         }

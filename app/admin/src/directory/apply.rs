@@ -12,13 +12,12 @@ use postern_core::model::{
 };
 use postern_directory::plan::{Change, LoginNameChange};
 use postern_directory::{ChangeKind, EntryProblemKind};
+use postern_identity::accounts::{AccountEditor, UserEdit, address_factor, address_of, tables, user_names};
+use postern_identity::api_keys::{ApiKeys, Suspension};
 use postern_identity::applications::{Groups, Registry};
 use postern_identity::audit::{Action, AuditEvent};
 use postern_identity::backend::Backend;
-use postern_identity::users::records::PersonRow;
-use postern_identity::users::{
-    ApiKeys, Suspension, UserEdit, Users, address_factor, address_of, has_unverified_address, tables, user_names,
-};
+use postern_identity::people::{PersonRow, has_unverified_address};
 
 use crate::accounts::{AccountRefusal, AccountService, require_other_administrator};
 use crate::administration::Administration;
@@ -52,7 +51,7 @@ pub(super) struct Applier {
     accounts: AccountService,
     invitations: InvitationService,
     backend: Arc<Backend>,
-    users: Users,
+    editor: Arc<AccountEditor>,
     registry: Registry,
     api_keys: Arc<dyn ApiKeys>,
 }
@@ -66,7 +65,7 @@ impl Administration {
             accounts: self.accounts(),
             invitations: self.invitations(),
             backend: self.dependencies.backend.clone(),
-            users: self.dependencies.users.clone(),
+            editor: self.dependencies.editor.clone(),
             registry: self.dependencies.registry.clone(),
             api_keys: self.dependencies.api_keys.clone(),
         }
@@ -145,7 +144,7 @@ impl Applier {
             {
                 self.invitations.send_invitation(&mut tx, &mut edit, invitation, &groups.all).await?;
             }
-            self.users.save(&mut tx, edit).await?;
+            self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 return Ok(());
             }
@@ -173,7 +172,7 @@ impl Applier {
             // A leaver keeps their name until somebody else gets it.
             if !is_dropped
                 && let Some(holder) = tx.get(&tables::login_name(&self.backend.lookup, name)).await?
-                && let Some(edit) = self.users.edit(&mut tx, holder).await?
+                && let Some(edit) = self.editor.edit(&mut tx, holder).await?
             {
                 self.drop_login_name(&mut tx, edit, name).await?;
             }
@@ -217,7 +216,7 @@ impl Applier {
         let user_name = user_names::generate_from(&self.backend, tx, id, change.user_name.as_deref()).await?;
         let mut account = Account::new(user_name, change.language.unwrap_or_default(), tx.now);
         account.invitation = Some(PendingInvitation::unsent(tx.now));
-        let mut edit = self.users.create(tx, id);
+        let mut edit = self.editor.create(tx, id);
         edit.user.account = Some(account);
         let email = address_factor(address, self.backend.entropy.id(), tx.now);
         // Nobody has shown yet that they can read this mailbox.

@@ -3,9 +3,9 @@
 use postern_core::model::Permission::SupportAccounts;
 use postern_core::model::{Refusal, Timestamp, User};
 use postern_core::rules::level;
+use postern_identity::accounts::{address_of, stage_queued_email};
 use postern_identity::audit::Action;
-use postern_identity::users::records::strongest_factor;
-use postern_identity::users::{address_of, stage_queued_email};
+use postern_identity::people::strongest_factor;
 use postern_identity::{email, i18n};
 
 use super::error::{EmailRefusal, Result};
@@ -48,7 +48,7 @@ impl EmailService {
         if strongest_factor(user).level() >= reminder.level {
             return Err(EmailRefusal::NoReminderNeeded);
         }
-        if self.users.has_missed_enrolment(user, self.backend.now()) {
+        if self.policy.has_missed_enrolment(user, self.backend.now()) {
             return Err(EmailRefusal::EnrolmentMissed);
         }
         Ok(())

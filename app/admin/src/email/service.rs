@@ -9,12 +9,12 @@ use postern_core::metrics;
 use postern_core::model::Permission::{ReadAccounts, SupportAccounts};
 use postern_core::model::{Email, EmailAddress, Session, Timestamp};
 use postern_core::port::{Count, Mailer, Window};
+use postern_identity::accounts::{AccountEditor, AccountPolicy, UserRepository, address_of};
 use postern_identity::applications::Registry;
 use postern_identity::audit::{Action, AuditEvent, AuditLog, Subject};
 use postern_identity::backend::Backend;
 use postern_identity::email::EmailQueue;
 use postern_identity::i18n;
-use postern_identity::users::{UserRepository, Users, address_of};
 
 use super::error::{EmailRefusal, Result};
 use super::tables;
@@ -40,7 +40,8 @@ pub struct EmailService {
     pub(super) operator: Operator,
     pub(super) targets: Targets,
     pub(super) backend: Arc<Backend>,
-    pub(super) users: Users,
+    editor: Arc<AccountEditor>,
+    pub(super) policy: Arc<AccountPolicy>,
     repository: UserRepository,
     audit: AuditLog,
     pub(super) emails: EmailQueue,
@@ -54,7 +55,8 @@ impl Administration {
             operator: self.operator().clone(),
             targets: self.targets(),
             backend: self.dependencies.backend.clone(),
-            users: self.dependencies.users.clone(),
+            editor: self.dependencies.editor.clone(),
+            policy: self.dependencies.policy.clone(),
             repository: self.dependencies.repository.clone(),
             audit: self.dependencies.audit.clone(),
             emails: self.dependencies.emails.clone(),
@@ -104,7 +106,7 @@ impl EmailService {
         let id = HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>());
         let result = mailer.deliver(&email, &id).await;
         // The operator learns the result even if it cannot be stored.
-        metrics::best_effort("last email", self.users.record_delivery(&email, result.as_ref().copied()).await);
+        metrics::best_effort("last email", self.editor.record_delivery(&email, result.as_ref().copied()).await);
         result.map_err(|error| EmailRefusal::TestEmailFailed { reply: error.reason().to_owned() })?;
         metrics::best_effort("passed test email", self.record_passed_test(now).await);
         Ok(())

@@ -61,7 +61,7 @@ impl GroupService {
             for (action, group) in changes {
                 record_change(&mut edit, self.operator.event(action).detail(&group.name).into())?;
             }
-            self.users.save(&mut tx, edit).await?;
+            self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 return Ok(!created.is_empty());
             }

@@ -8,10 +8,11 @@ use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
 use postern_core::model::{Group, GroupId, GroupName};
 use postern_core::rules::gate::{Requirement, Rule};
 use postern_directory::DirectorySync;
+use postern_identity::accounts::AccountEditor;
 use postern_identity::applications::{Application, Catalog, Groups, Registry, Source};
 use postern_identity::audit::{Action, AuditLog, detail};
 use postern_identity::backend::Backend;
-use postern_identity::users::{People, Users};
+use postern_identity::people::People;
 
 use super::error::{GroupRefusal, MAX_GROUPS, Result};
 use super::views::{GroupApplication, GroupDetails, GroupFields, GroupView};
@@ -37,7 +38,7 @@ pub struct GroupService {
     pub(super) operator: Operator,
     pub(super) targets: Targets,
     pub(super) backend: Arc<Backend>,
-    pub(super) users: Users,
+    pub(super) editor: Arc<AccountEditor>,
     people: People,
     audit: AuditLog,
     registry: Registry,
@@ -51,7 +52,7 @@ impl Administration {
             operator: self.operator().clone(),
             targets: self.targets(),
             backend: self.dependencies.backend.clone(),
-            users: self.dependencies.users.clone(),
+            editor: self.dependencies.editor.clone(),
             people: self.dependencies.people.clone(),
             audit: self.dependencies.audit.clone(),
             registry: self.dependencies.registry.clone(),

@@ -7,6 +7,7 @@ use postern_core::engine::{InternalError, Paged, Transaction};
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
 use postern_core::model::{AssignedToken, Network, Secret, UserId};
 use postern_core::port::{WorkOrder, WorkPriority};
+use postern_identity::accounts::{self, AccountEditor, UserRepository};
 use postern_identity::audit::{Action, AuditLog};
 use postern_identity::backend::Backend;
 use postern_identity::email::AccountChange;
@@ -15,7 +16,6 @@ use postern_identity::hardware_tokens::{
 };
 use postern_identity::i18n;
 use postern_identity::import::FileProblem;
-use postern_identity::users::{self, UserRepository, Users};
 
 use super::error::{HardwareTokenRefusal, Result};
 use super::views::{HardwareTokenView, InventoryToken, TokenImportReport};
@@ -53,7 +53,7 @@ pub struct HardwareTokenService {
     operator: Operator,
     targets: Targets,
     backend: Arc<Backend>,
-    users: Users,
+    editor: Arc<AccountEditor>,
     repository: UserRepository,
     audit: AuditLog,
     hardware_tokens: HardwareTokens,
@@ -66,7 +66,7 @@ impl Administration {
             operator: self.operator().clone(),
             targets: self.targets(),
             backend: self.dependencies.backend.clone(),
-            users: self.dependencies.users.clone(),
+            editor: self.dependencies.editor.clone(),
             repository: self.dependencies.repository.clone(),
             audit: self.dependencies.audit.clone(),
             hardware_tokens: self.dependencies.hardware_tokens.clone(),
@@ -226,7 +226,7 @@ impl HardwareTokenService {
 
     async fn take_token_from(&self, tx: &mut Transaction<'_>, id: UserId, serial: &str) -> Result<()> {
         // After a restore, the inventory can name an account that is gone.
-        let Some(mut edit) = self.users.edit(tx, id).await? else { return Ok(()) };
+        let Some(mut edit) = self.editor.edit(tx, id).await? else { return Ok(()) };
         self.operator.check_target(&edit.user)?;
         let notification =
             HardwareTokens::take_back(tx, &mut edit.user, serial).await?.map(AccountChange::FactorRemoved);
@@ -333,7 +333,7 @@ impl HardwareTokenService {
 /// Returns the account that has a token. After a restore, the inventory can name one that does not.
 async fn assignee(tx: &mut Transaction<'_>, token: &InventoryRecord) -> Result<Option<UserId>, InternalError> {
     let Some(id) = token.user else { return Ok(None) };
-    let user = tx.get(&users::tables::user(id)).await?.unwrap_or_default();
+    let user = tx.get(&accounts::tables::user(id)).await?.unwrap_or_default();
     Ok(assigned_serials(&user).contains(&token.serial).then_some(id))
 }
 

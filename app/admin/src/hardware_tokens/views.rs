@@ -1,9 +1,9 @@
 //! What the use cases for hardware tokens return. Times are RFC 3339.
 
 use postern_core::model::{User, UserId};
+use postern_identity::accounts::FoundAccount;
 use postern_identity::hardware_tokens::InventoryRecord;
 use postern_identity::import::FileProblem;
-use postern_identity::users::FoundAccount;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,7 +1,7 @@
 //! What became of the last email to a person, as operators see it.
 
 use postern_core::model::{EmailKind, Timestamp};
-use postern_identity::users::records::{EmailOutcome, EmailRecord};
+use postern_identity::accounts::records::{EmailOutcome, EmailRecord};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -2,7 +2,7 @@
 
 use postern_core::model::{Account, AdminToken, DisplayAddress, GroupName, Role, Timestamp};
 use postern_directory::{LinkStatus, LinkView};
-use postern_identity::users::{AccountStatus, LifecycleState};
+use postern_identity::people::{AccountStatus, LifecycleState};
 use postern_sso::oidc::DeviceView;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

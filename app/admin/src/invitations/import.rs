@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use postern_core::model::Permission::SupportAccounts;
 use postern_core::model::{EmailAddress, GroupName, Language, Refusal, Timestamp};
+use postern_identity::admission::Invitee;
 use postern_identity::applications::Groups;
 use postern_identity::import::FileProblem;
-use postern_identity::users::Invitee;
 use serde_json::json;
 
 use super::error::{InvitationRefusal, Result};

@@ -4,8 +4,9 @@
 use std::collections::BTreeSet;
 
 use postern_core::model::{EmailAddress, GroupName, Language, MAX_MEMBERSHIPS, TimeZone};
+use postern_identity::accounts::checked_display_name;
+use postern_identity::admission::Invitee;
 use postern_identity::import::{Csv, Field, FileProblem, Row, column_key, non_blank, quoted};
-use postern_identity::users::{Invitee, checked_display_name};
 use serde::Deserialize;
 use utoipa::ToSchema;
 

@@ -9,16 +9,17 @@ use postern_core::model::{
     Refusal, Timestamp, User, UserId, UserName,
 };
 use postern_core::rules::limits;
+use postern_identity::accounts::records::InvitationTicket;
+use postern_identity::accounts::{
+    AccountEditor, UserEdit, UserRepository, address_factor, address_of, stage_queued_email, tables, user_names,
+};
+use postern_identity::admission::{INVITATION, Invitee, end_withdrawn_invitation, inviter_address, revoke_invitation};
 use postern_identity::applications::{Groups, Registry};
 use postern_identity::audit::Action;
 use postern_identity::backend::Backend;
 use postern_identity::email::{self, EmailQueue};
 use postern_identity::i18n;
-use postern_identity::users::records::InvitationTicket;
-use postern_identity::users::{
-    AccountFilter, AccountOrder, INVITATION, Invitee, People, UserEdit, UserRepository, Users, address_factor,
-    address_of, inviter_address, stage_queued_email, tables, user_names,
-};
+use postern_identity::people::{AccountFilter, AccountOrder, People};
 
 use super::error::{InvitationRefusal, Result};
 use super::views::Invitation;
@@ -61,7 +62,7 @@ pub struct InvitationService {
     pub(super) groups: GroupService,
     email_service: EmailService,
     pub(super) backend: Arc<Backend>,
-    users: Users,
+    editor: Arc<AccountEditor>,
     repository: UserRepository,
     people: People,
     pub(super) emails: EmailQueue,
@@ -77,7 +78,7 @@ impl Administration {
             groups: self.groups(),
             email_service: self.email(),
             backend: self.dependencies.backend.clone(),
-            users: self.dependencies.users.clone(),
+            editor: self.dependencies.editor.clone(),
             repository: self.dependencies.repository.clone(),
             people: self.dependencies.people.clone(),
             emails: self.dependencies.emails.clone(),
@@ -122,7 +123,7 @@ impl InvitationService {
             if !tx.is_retry() {
                 self.email_service.count_email_to(address).await?;
             }
-            self.users.save(&mut tx, edit).await?;
+            self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 return Ok(sent);
             }
@@ -144,7 +145,7 @@ impl InvitationService {
             if has_administrators_grants(&edit.user) && !self.operator.has(ManageAccounts) {
                 return Err(self.operator.refuse(InvitationRefusal::FromAdministrator, ManageAccounts.scope()).into());
             }
-            self.users.revoke_invitation(&mut tx, &mut edit).await?;
+            revoke_invitation(&self.backend, &mut tx, &mut edit).await?;
             self.targets
                 .save(&mut tx, edit, self.operator.event(Action::InvitationRevoked).address(address).into())
                 .await?;
@@ -255,7 +256,7 @@ impl InvitationService {
         let sent = self.send_invitation(tx, &mut edit, invitation, &groups.all).await?;
         let invitation = Invitation { created_groups: groups.created, ..sent };
 
-        self.users.save(tx, edit).await?;
+        self.editor.save(tx, edit).await?;
         Ok(Staged { invitation, earlier_groups: groups.all.names(&earlier.groups), is_repetition, is_new })
     }
 
@@ -296,7 +297,7 @@ impl InvitationService {
     async fn create_invited(&self, tx: &mut Transaction<'_>, invitee: &Invitee) -> Result<UserEdit<'_>> {
         let id = self.backend.entropy.id();
         let user_name = self.user_name_for(tx, id, invitee).await?;
-        let mut edit = self.users.create(tx, id);
+        let mut edit = self.editor.create(tx, id);
         edit.user.account = Some(Account::new(user_name, invitee.default_language, tx.now));
         let email = address_factor(&invitee.address, self.backend.entropy.id(), tx.now);
         // Nobody has shown yet that they can read this mailbox.
@@ -315,7 +316,7 @@ impl InvitationService {
     /// Begins a change to the invited account that has an address. Returns `None` if no account has it.
     async fn edit_invited(&self, tx: &mut Transaction<'_>, address: &EmailAddress) -> Result<Option<UserEdit<'_>>> {
         let Some(found) = self.repository.find_by_address(address, tx.now).await? else { return Ok(None) };
-        let Some(mut edit) = self.users.edit(tx, found.id).await? else { return Ok(None) };
+        let Some(mut edit) = self.editor.edit(tx, found.id).await? else { return Ok(None) };
         if !edit.user.is_invited() {
             return Err(Refusal::AddressTaken.into());
         }
@@ -323,7 +324,7 @@ impl InvitationService {
             return Err(Refusal::AccountDisabled.into());
         }
         self.operator.check_target(&edit.user)?;
-        self.users.end_withdrawn_invitation(tx, &mut edit).await?;
+        end_withdrawn_invitation(&self.backend, tx, &mut edit).await?;
         Ok(Some(edit))
     }
 

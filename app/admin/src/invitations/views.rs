@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use postern_core::model::{DisplayAddress, GroupName, Timestamp, User};
 use postern_core::rules::limits::INVITATION_LIFETIME;
+use postern_identity::accounts::address_of;
 use postern_identity::applications::Groups;
 use postern_identity::import::FileProblem;
-use postern_identity::users::address_of;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

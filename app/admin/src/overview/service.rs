@@ -7,13 +7,12 @@ use postern_core::engine::InternalError;
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
 use postern_core::model::{Timestamp, UserId};
 use postern_core::rules::level;
+use postern_identity::accounts::{self, AccountPolicy, FoundAccount, UserRepository};
 use postern_identity::applications::{Catalog, Registry};
 use postern_identity::audit::{AuditLog, DailyCounts, Usage};
 use postern_identity::backend::Backend;
+use postern_identity::people::{Coverage, People, StatusFilter, StatusMatches};
 use postern_identity::settings::Settings;
-use postern_identity::users::{
-    self, Coverage, FoundAccount, People, StatusFilter, StatusMatches, UserRepository, Users,
-};
 use postern_sso::oidc::Provider;
 
 use super::tables;
@@ -95,7 +94,7 @@ pub struct OverviewService {
     operator: Operator,
     backend: Arc<Backend>,
     repository: UserRepository,
-    users: Users,
+    policy: Arc<AccountPolicy>,
     people: People,
     inspection: InspectionService,
     audit: AuditLog,
@@ -111,7 +110,7 @@ impl Administration {
             operator: self.operator().clone(),
             backend: self.dependencies.backend.clone(),
             repository: self.dependencies.repository.clone(),
-            users: self.dependencies.users.clone(),
+            policy: self.dependencies.policy.clone(),
             people: self.dependencies.people.clone(),
             inspection: self.inspection(),
             audit: self.dependencies.audit.clone(),
@@ -169,7 +168,7 @@ impl OverviewService {
             days: self.audit.daily_counts().await?,
             coverage: self.people.coverage().await?,
             not_enrolled: not_enrolled.iter().map(name).collect(),
-            can_remind: not_enrolled.iter().any(|found| !self.users.has_missed_enrolment(&found.user, now)),
+            can_remind: not_enrolled.iter().any(|found| !self.policy.has_missed_enrolment(&found.user, now)),
             ending_soon: self.named_people(ending_soon).await?,
             waiting_keys: self.named_people(waiting_keys).await?,
             administrators: self.administrators().await?,
@@ -214,7 +213,7 @@ impl OverviewService {
     }
 
     async fn administrators(&self) -> Result<Administrators> {
-        let ids = self.backend.begin().get(&users::tables::administrators()).await?.unwrap_or_default();
+        let ids = self.backend.begin().get(&accounts::tables::administrators()).await?.unwrap_or_default();
         let accounts = self.repository.load_accounts(&ids).await?;
         let administrators = accounts.iter().filter(|found| found.user.is_administrator());
         let (with_key, without_key): (Vec<_>, Vec<_>) =

@@ -7,7 +7,7 @@ use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::model::Permission::{self, ManageAccounts, ManageRoles, ReadAccounts, SupportAccounts};
 use postern_core::model::{FactorStrength, Group, GroupName, Timestamp, User, UserId};
-use postern_identity::users::{FoundAccount, address_of};
+use postern_identity::accounts::{FoundAccount, address_of};
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoEnumIterator as _};
 

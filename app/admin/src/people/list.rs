@@ -6,8 +6,8 @@ use futures::stream::{self, BoxStream, StreamExt as _};
 use postern_core::engine::InternalError;
 use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::{GroupName, Role, Timestamp, UserId};
-use postern_identity::users::records::strongest_factor;
-use postern_identity::users::{AccountOrder, FoundAccount, StatusCounts};
+use postern_identity::accounts::FoundAccount;
+use postern_identity::people::{AccountOrder, StatusCounts, strongest_factor};
 
 use super::bulk::BulkAction;
 use super::error::Result;

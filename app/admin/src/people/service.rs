@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use postern_identity::accounts::UserRepository;
 use postern_identity::applications::Registry;
 use postern_identity::backend::Backend;
-use postern_identity::users::UserRepository;
 
 use crate::accounts::AccountService;
 use crate::administration::Administration;

@@ -2,7 +2,7 @@
 
 use postern_admin::{AccountPage, Administration, ApplicationView, ConnectionKind, Result};
 use postern_identity::applications::AccessVerdict;
-use postern_identity::users::LifecycleState;
+use postern_identity::people::LifecycleState;
 use postern_sso::oidc::Claims;
 use postern_web::ui::prelude::*;
 

@@ -9,7 +9,7 @@ use postern_admin::{
 };
 use postern_core::model::Role;
 use postern_identity::applications::{AccessVerdict, ApplicationFields, RecipeChoice, RemoteUser, Source, Warning};
-use postern_identity::users::AccountStatus;
+use postern_identity::people::AccountStatus;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 

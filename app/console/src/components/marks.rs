@@ -3,7 +3,7 @@
 use postern_admin::NamedPerson;
 use postern_core::model::Timestamp;
 use postern_identity::i18n;
-use postern_identity::users::AccountStatus;
+use postern_identity::people::AccountStatus;
 use postern_web::ui::prelude::*;
 
 use super::urls::{application_url, person_url};

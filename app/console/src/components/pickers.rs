@@ -2,7 +2,7 @@
 
 use postern_admin::{AccountPage, AccountQuery, AccountSummary, Administration, GroupView, Result};
 use postern_identity::i18n;
-use postern_identity::users::{AccountOrder, LifecycleState};
+use postern_identity::people::{AccountOrder, LifecycleState};
 use postern_web::ui::prelude::*;
 
 use super::forms::CheckboxChip;

@@ -2,7 +2,7 @@
 
 use postern_admin::{AccountSummary, Administration, GroupDetails, GroupView, Result};
 use postern_core::model::Permission::ManageAccounts;
-use postern_identity::users::LifecycleState;
+use postern_identity::people::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::{application_list, explain_in_file, members_of, parents, requested_group};

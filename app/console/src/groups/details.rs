@@ -2,7 +2,7 @@
 
 use postern_admin::{AccountPage, AccountSummary, Administration, GroupApplication, GroupDetails, GroupView, Result};
 use postern_core::model::Permission::ManageAccounts;
-use postern_identity::users::LifecycleState;
+use postern_identity::people::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::{application_list, members_of, requested_group};

@@ -10,7 +10,7 @@ pub mod samples;
 
 use postern_admin::{AccountPage, AccountQuery, Administration, GroupApplication, GroupDetails, GroupView, Result};
 use postern_core::model::GroupName;
-use postern_identity::users::AccountOrder;
+use postern_identity::people::AccountOrder;
 use postern_web::ui::prelude::*;
 
 use super::components::{ApplicationLink, Item, Items, NavLink, group_url};

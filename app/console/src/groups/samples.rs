@@ -2,7 +2,7 @@
 
 use postern_admin::{AccountPage, AccountSummary, GroupApplication, GroupDetails, GroupView};
 use postern_core::model::Role::{self, Administrator, Auditor};
-use postern_identity::users::{AccountStatus, LifecycleState};
+use postern_identity::people::{AccountStatus, LifecycleState};
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::Samples;
 

@@ -7,7 +7,7 @@ use postern_admin::{Administrators, NamedPeople, Overview, RejectedInvitations};
 use postern_core::model::{Permission, Timestamp};
 use postern_directory::EntryProblemKind;
 use postern_identity::i18n::{self, Message};
-use postern_identity::users::StatusFilter;
+use postern_identity::people::StatusFilter;
 use postern_web::ui::prelude::*;
 use strum::VariantArray as _;
 

@@ -5,7 +5,7 @@ use postern_core::model::Permission;
 use postern_core::rules::level;
 use postern_identity::audit::DailyCounts;
 use postern_identity::i18n;
-use postern_identity::users::{Coverage, StatusFilter};
+use postern_identity::people::{Coverage, StatusFilter};
 use postern_web::ui::prelude::*;
 
 use super::chart;

@@ -7,7 +7,7 @@ use postern_admin::status_api::BackupStatus;
 use postern_admin::{Administrators, NamedPeople, Overview, RejectedInvitations};
 use postern_core::model::Role;
 use postern_identity::audit::{DailyCounts, Usage};
-use postern_identity::users::Coverage;
+use postern_identity::people::Coverage;
 use postern_web::ui::path::Page;
 use postern_web::ui::samples::{Samples, at};
 

@@ -2,7 +2,7 @@
 
 use postern_admin::GroupView;
 use postern_core::rules::level;
-use postern_identity::users::{AccountOrder, AccountSort, StatusCounts, StatusFilter};
+use postern_identity::people::{AccountOrder, AccountSort, StatusCounts, StatusFilter};
 use postern_web::ui::prelude::*;
 use strum::IntoEnumIterator as _;
 

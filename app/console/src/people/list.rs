@@ -4,7 +4,7 @@ use postern_admin::{Administration, EmailStatus, GroupView, ListedPerson, People
 use postern_core::model::Permission::{ManageRoles, SupportAccounts};
 use postern_core::model::Timestamp;
 use postern_identity::i18n::{self, time};
-use postern_identity::users::{AccountOrder, AccountSort, LifecycleState};
+use postern_identity::people::{AccountOrder, AccountSort, LifecycleState};
 use postern_web::ui::prelude::*;
 
 use super::filters::{filters, sort_bar};

@@ -3,7 +3,7 @@
 use std::fmt::Display;
 
 use postern_admin::AccountQuery;
-use postern_identity::users::{AccountOrder, AccountSort};
+use postern_identity::people::{AccountOrder, AccountSort};
 use url::form_urlencoded;
 
 use crate::components::{NavLink, PERSON_FIELD, group_url, url};

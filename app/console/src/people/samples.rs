@@ -8,7 +8,7 @@ use postern_admin::{
 };
 use postern_core::model::{DisplayAddress, EmailAddress, EmailKind, Role};
 use postern_identity::import::{FileProblem, invalid};
-use postern_identity::users::{AccountStatus, LifecycleState, StatusCounts};
+use postern_identity::people::{AccountStatus, LifecycleState, StatusCounts};
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 

@@ -3,7 +3,7 @@
 
 use postern_admin::{AccountSummary, BulkAction, ListedPerson, PeopleList};
 use postern_identity::i18n::{self, SLOT};
-use postern_identity::users::StatusFilter;
+use postern_identity::people::StatusFilter;
 use postern_web::ui::prelude::*;
 use strum::IntoEnumIterator as _;
 

@@ -2,7 +2,7 @@
 
 use postern_admin::{AccountView, Administration, DisabledBy, Reason, Reminder, Result, SignInMethod, parse};
 use postern_core::model::Permission::{self, ManageAccounts, ManageRoles, SupportAccounts};
-use postern_identity::users::{AccountStatus, LifecycleState};
+use postern_identity::people::{AccountStatus, LifecycleState};
 use postern_web::ui::prelude::*;
 use strum::{EnumIter, IntoEnumIterator as _};
 

@@ -5,7 +5,7 @@ use postern_admin::{
 };
 use postern_core::model::EnrolmentWindow;
 use postern_directory::LinkStatus;
-use postern_identity::users::LifecycleState;
+use postern_identity::people::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::action::{ChangePerson, PersonAction};

@@ -3,7 +3,7 @@
 use postern_admin::{AccountRefusal, AdminRefusal, Administration, RequestRefusal, Result, parse};
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_core::model::Refusal;
-use postern_identity::users::LifecycleState;
+use postern_identity::people::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::context::{PersonContext, Subpage, changed, summarize};

@@ -5,7 +5,7 @@ use postern_admin::{Administration, Result, parse_end_date};
 use postern_core::model::Permission::SupportAccounts;
 use postern_core::model::Timestamp;
 use postern_identity::i18n::{self, time};
-use postern_identity::users::LifecycleState;
+use postern_identity::people::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::context::{PersonContext, Subpage, changed, summarize};

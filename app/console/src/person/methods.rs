@@ -4,7 +4,7 @@ use postern_admin::FactorView;
 use postern_core::factor::{hotp, totp};
 use postern_core::model::Permission::SupportAccounts;
 use postern_identity::i18n::SLOT;
-use postern_identity::users::LifecycleState;
+use postern_identity::people::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::action::PersonAction;

@@ -3,7 +3,7 @@
 use postern_admin::{Administration, Result};
 use postern_core::model::Permission::{ManageAccounts, ManageRoles, SupportAccounts};
 use postern_identity::i18n::{self, SLOT};
-use postern_identity::users::LifecycleState;
+use postern_identity::people::LifecycleState;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;
 

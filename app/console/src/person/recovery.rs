@@ -3,7 +3,7 @@
 use postern_admin::{Administration, IssuedRecoveryLink, Result, parse};
 use postern_core::model::Permission::SupportAccounts;
 use postern_core::rules::limits::RECOVERY_LINK_LIFETIME;
-use postern_identity::users::LifecycleState;
+use postern_identity::people::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::context::{PersonContext, Subpage, factor_name, summarize};

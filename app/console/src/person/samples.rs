@@ -8,7 +8,7 @@ use postern_core::factor::{email_code, recovery_codes, security_key, totp};
 use postern_core::model::{BrowserName, EmailAddress, Event, EventKind, EventSource, Role, Secret};
 use postern_directory::{LinkStatus, LinkView};
 use postern_identity::applications::{AccessVerdict, ApplicationAccess};
-use postern_identity::users::{AccountStatus, LifecycleState};
+use postern_identity::people::{AccountStatus, LifecycleState};
 use postern_sso::oidc::Device;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;

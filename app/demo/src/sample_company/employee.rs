@@ -8,7 +8,8 @@ use std::sync::Arc;
 use postern_core::engine;
 use postern_core::factor::hotp;
 use postern_core::model::{Browser, EmailAddress, FactorId, Refusal, SessionContext, User, UserId};
-use postern_identity::users::{self, SignedIn, address_of};
+use postern_identity::accounts::{self, address_of};
+use postern_identity::sessions::SignedIn;
 
 use super::error::{CompanyRefusal, Result};
 use super::service::SampleCompany;
@@ -79,7 +80,7 @@ impl SampleCompany {
     ) -> engine::Result<Browser> {
         let browser = context.browser.clone();
         let user = self.load_user(employee.id).await?;
-        let trusted = simulation.use_cases.users.trusted_browsers(&user, self.backend.now());
+        let trusted = simulation.use_cases.identity.sessions.trusted_browsers(&user, self.backend.now());
         let is_trusted = trusted.iter().any(|trusted| browser.devices.contains(&trusted.device));
         if is_trusted || self.backend.settings.trust_browser_for.is_none() {
             return Ok(browser);
@@ -92,7 +93,7 @@ impl SampleCompany {
 
     /// Returns an empty user if the account was deleted.
     async fn load_user(&self, id: UserId) -> Result<User, engine::InternalError> {
-        let stored = self.backend.records.load(&users::tables::user(id), self.backend.now()).await?;
+        let stored = self.backend.records.load(&accounts::tables::user(id), self.backend.now()).await?;
         Ok(stored.map(|(user, _)| user).unwrap_or_default())
     }
 }

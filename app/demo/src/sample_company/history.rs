@@ -9,7 +9,8 @@ use postern_core::factor::{security_key, totp};
 use postern_core::model::{
     Browser, BrowserName, Code, EmailAddress, FactorId, Language, Network, Refusal, SessionContext, Timestamp, UserId,
 };
-use postern_identity::users::{Invitee, SignedIn};
+use postern_identity::admission::Invitee;
+use postern_identity::sessions::SignedIn;
 use postern_sign_in::factors::webauthn::demo::{DemoKey, KeyModel, SoftwareKey};
 use postern_sso::oidc::Parameters;
 use postern_sso::{gate, oidc};
@@ -74,18 +75,18 @@ impl History {
             }
             self.open(&context, scheduled.application).await?;
         }
-        let UseCases { admin, users, .. } = &self.simulation.use_cases;
+        let UseCases { admin, identity, .. } = &self.simulation.use_cases;
         if let Some(at) = schedule::disabled_at(self.person, now) {
             self.clock.set(at);
             admin.accounts().disable(&address).await?;
         }
-        let found = users.repository().find_by_address(&address, now).await?;
+        let found = identity.repository.find_by_address(&address, now).await?;
         Ok(found.ok_or(RequestRefusal::NoAccount)?.id)
     }
 
     /// Invites the person, and returns their address.
     async fn invite(&self) -> Result<EmailAddress> {
-        let UseCases { admin, users, .. } = &self.simulation.use_cases;
+        let UseCases { admin, identity, .. } = &self.simulation.use_cases;
         let address = self.free_address().await?;
         let mut groups = self.registrations.group_names(&[STAFF, self.person.team]);
         groups.sort();
@@ -95,14 +96,14 @@ impl History {
             .invite(Invitee { display_name, groups, ..Invitee::new(address.clone(), Language::English) })
             .await?;
         if let Some(email) = self.simulation.read_email().await? {
-            users.record_delivery(&email, Ok(())).await?;
+            identity.editor.record_delivery(&email, Ok(())).await?;
         }
         Ok(address)
     }
 
     /// Returns the person's address, with a number if another account has it.
     async fn free_address(&self) -> Result<EmailAddress> {
-        let repository = self.simulation.use_cases.users.repository();
+        let repository = &self.simulation.use_cases.identity.repository;
         for mailbox in numbered(self.person.mailbox, "") {
             let address = format!("{mailbox}@{DOMAIN}").parse().map_err(Refusal::from)?;
             if repository.address_owner(&mut self.simulation.backend.begin(), &address).await?.is_none() {
@@ -156,7 +157,7 @@ impl History {
 
     async fn enrol(&mut self, context: &SessionContext, address: &EmailAddress) -> Result<()> {
         self.clock.advance(STEP);
-        let UseCases { totp, users, .. } = &self.simulation.use_cases;
+        let UseCases { totp, identity, .. } = &self.simulation.use_cases;
         match self.person.method {
             Method::Email => {}
             Method::App => {
@@ -169,13 +170,13 @@ impl History {
 
         if self.person.name == EMPLOYEE {
             self.clock.advance(STEP);
-            DemoKey::new(users.clone()).register(context).await?;
+            DemoKey::new(identity).register(context).await?;
         }
         Ok(())
     }
 
     async fn first_code(&self, context: &SessionContext, factor: FactorId) -> Result<Code> {
-        let state = self.simulation.use_cases.users.load_session_state(context).await?;
+        let state = self.simulation.use_cases.identity.sessions.load_state(context).await?;
         Ok(self.simulation.current_code(state.user().factor(factor).ok_or(Refusal::NotEnrolled)?)?)
     }
 
@@ -193,7 +194,7 @@ impl History {
 
     /// Adds a passkey, and gives the person their role, which works only with it.
     async fn add_passkey(&self, context: &SessionContext, address: &EmailAddress) -> Result<SoftwareKey> {
-        let UseCases { security_keys, users, admin, .. } = &self.simulation.use_cases;
+        let UseCases { security_keys, identity, admin, .. } = &self.simulation.use_cases;
 
         // The private key is never stored, so nobody can use it after the creation.
         let mut secret = [0; 32];
@@ -206,7 +207,7 @@ impl History {
         let added = security_keys.finish_registration(context, &response, None).await?;
         if let Some(role) = self.person.role {
             self.clock.advance(STEP);
-            let state = users.load_session_state(context).await?;
+            let state = identity.sessions.load_state(context).await?;
             let fingerprint = state.user().factor(added.id).and_then(security_key::fingerprint);
             admin.accounts().grant_role(address, role, fingerprint.as_deref()).await?;
         }
@@ -216,7 +217,7 @@ impl History {
     /// Sends an authorization request. If it is refused, that is part of the history too.
     async fn open(&self, context: &SessionContext, application: &Application) -> Result<()> {
         self.clock.advance(STEP);
-        let UseCases { users, provider, .. } = &self.simulation.use_cases;
+        let UseCases { identity, provider, .. } = &self.simulation.use_cases;
         let id = self.registrations.applications.get(application.slug).ok_or(ApplicationRefusal::NotFound)?;
         // The code is never redeemed, so the verifier does not matter.
         let client = Client::new(provider.issuer(), application.slug, id, String::new());
@@ -224,7 +225,7 @@ impl History {
         let as_missing = |error: oidc::UseCaseError| error.map_refusal(|_| ApplicationRefusal::NotFound);
         let (registered, callback) = provider.find_callback(&parameters, context.network).await.map_err(as_missing)?;
         let request = provider.read_request(&parameters, &registered, &callback).await.map_err(as_missing)?;
-        let state = users.load_session_state(context).await?;
+        let state = identity.sessions.load_state(context).await?;
         match provider.authorize(context, &state, &registered, &request, state.now).await {
             Ok(_) | Err(gate::UseCaseError::Refused(_)) => Ok(()),
             Err(gate::UseCaseError::InternalError(error)) => Err(AdminError::InternalError(error)),

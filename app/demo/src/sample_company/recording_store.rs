@@ -9,10 +9,10 @@ use postern_core::port::{
 };
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 use postern_core::rules::settling::SettledTime;
+use postern_identity::accounts::address_of;
 use postern_identity::audit::{self, AuditEvent};
 use postern_identity::backend::Backend;
-use postern_identity::users::address_of;
-use postern_identity::{applications, hardware_tokens, users};
+use postern_identity::{accounts, applications, hardware_tokens};
 
 use super::tables::{self, SampleRecord};
 
@@ -73,11 +73,11 @@ impl RecordingStore {
     fn created_by(&self, change: &RecordChange) -> Result<Option<SampleRecord>, InternalError> {
         let RecordChange { key, expect, operation: Operation::Put { value, .. } } = change else { return Ok(None) };
         let records = &self.backend.records;
-        if let Some(id) = users::tables::owner(key)
-            && *key == *users::tables::user(id)
+        if let Some(id) = accounts::tables::owner(key)
+            && *key == *accounts::tables::user(id)
             && *expect == Expect::Absent
         {
-            let user = records.open(&users::tables::user(id), value)?;
+            let user = records.open(&accounts::tables::user(id), value)?;
             let names = address_of(&user)?.zip(user.account.map(|account| account.user_name));
             return Ok(names.map(|(address, user_name)| SampleRecord::Account { id, address, user_name }));
         }

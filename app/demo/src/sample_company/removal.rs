@@ -4,9 +4,9 @@ use futures::future::try_join_all;
 use postern_admin::{AdminError, ApplicationRefusal, GroupDetails, GroupRefusal, HardwareTokenRefusal, Result};
 use postern_core::engine::UseCaseError;
 use postern_core::model::{EmailAddress, GroupId, UserId, UserName};
+use postern_identity::accounts;
 use postern_identity::audit::Action;
 use postern_identity::deletion::DeletionReason;
-use postern_identity::users;
 
 use super::simulation::{Simulation, UseCases};
 use super::tables::{self, SampleRecord};
@@ -60,13 +60,13 @@ async fn remove_account(
 ) -> Result<()> {
     remove_api_keys(simulation, address).await?;
 
-    let UseCases { users, deletion, admin, .. } = &simulation.use_cases;
+    let UseCases { identity, deletion, admin, .. } = &simulation.use_cases;
     let backend = &simulation.backend;
-    let address_key = users::tables::address(&backend.lookup, &address.normalized());
-    let name_key = users::tables::user_name(&backend.lookup, user_name);
+    let address_key = accounts::tables::address(&backend.lookup, &address.normalized());
+    let name_key = accounts::tables::user_name(&backend.lookup, user_name);
     let mut tx = backend.begin();
     loop {
-        if let Some(edit) = users.edit(&mut tx, id).await? {
+        if let Some(edit) = identity.editor.edit(&mut tx, id).await? {
             let reason = DeletionReason::Requested { releases_address: true };
             deletion.stage(&mut tx, edit, reason, admin.operator().event(Action::AccountDeleted)).await?;
         }

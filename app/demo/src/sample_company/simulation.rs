@@ -16,8 +16,10 @@ use postern_identity::applications::Monitor;
 use postern_identity::backend::{Backend, Settings};
 use postern_identity::deletion::AccountDeletion;
 use postern_identity::email::CodeForm;
+use postern_identity::factor_method::FactorAnswer;
 use postern_identity::hardware_tokens::HardwareTokens;
-use postern_identity::users::{FactorAnswer, SignedIn, Users};
+use postern_identity::services::IdentityServices;
+use postern_identity::sessions::SignedIn;
 use postern_mfa_api::Clients;
 use postern_sign_in::factors::email::EmailCodes;
 use postern_sign_in::factors::email::demo::code_in;
@@ -34,7 +36,7 @@ use super::offline_store::OfflineStore;
 pub struct UseCases {
     /// Acts as the demo's administrator, with all permissions.
     pub admin: Administration,
-    pub users: Users,
+    pub identity: Arc<IdentityServices>,
     pub accounts: Accounts,
     pub clients: Clients,
     pub deletion: AccountDeletion,
@@ -120,14 +122,14 @@ impl Simulation {
 
     /// Returns an anonymous session that begins now.
     pub fn new_session(&self) -> Session {
-        self.use_cases.users.visitor_session(self.backend.now())
+        self.use_cases.identity.sessions.visitor_session(self.backend.now())
     }
 
     /// Returns the last email, unless it was read before.
     pub async fn read_email(&self) -> Result<Option<Email>, InternalError> {
         let Some(NewJob { lane, value, expires_at, .. }) = self.store.take_email() else { return Ok(None) };
         let job = LeasedJob { id: JobId { lane, number: 0 }, value, lease_count: 1, expires_at };
-        self.use_cases.users.emails().open_job(&job).await
+        self.use_cases.identity.emails.open_job(&job).await
     }
 
     /// Requests a code for a sign-in, and reads it from the email.
@@ -145,13 +147,13 @@ impl Simulation {
         email_code: &Code,
         trusts_browser: bool,
     ) -> Result<SignedIn> {
-        let UseCases { sign_in, users, .. } = &self.use_cases;
+        let UseCases { sign_in, identity, .. } = &self.use_cases;
         let session = match sign_in.verify_email_code(context, email_code).await? {
             SignInOutcome::SignedIn(signed_in) => return Ok(signed_in),
             SignInOutcome::SecondFactorRequired(session) => session,
         };
         let context = SessionContext { session, ..context.clone() };
-        let (user, _) = users.account_of_pending_sign_in(&context).await?;
+        let (user, _) = identity.sessions.account_of_pending_sign_in(&context).await?;
         let factor = code_generator(&user).ok_or(Refusal::NotEnrolled)?;
         let answer = FactorAnswer::new(factor.kind.clone(), self.current_code(factor)?.digits());
         sign_in.verify_second_factor(&context, &answer, trusts_browser).await

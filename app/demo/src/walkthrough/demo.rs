@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use postern_admin::{Administration, Authorizer};
+use postern_identity::accounts::UserRepository;
 use postern_identity::backend::Backend;
 use postern_identity::email::DemoOutbox;
-use postern_identity::users::UserRepository;
 use postern_sign_in::factors::email::demo::DemoEmails;
 use postern_sign_in::factors::oath::demo::{DemoAuthenticator, DemoCodes, browser_id};
 use postern_web::ui::prelude::*;

@@ -12,7 +12,7 @@ mod results;
 mod session_card;
 
 use postern_core::rules::features::Availability;
-use postern_identity::users::Users;
+use postern_identity::services::IdentityServices;
 use postern_sign_in::factors::email::EmailCodes;
 use postern_web::ui::Routes;
 use postern_web::ui::path::Page;
@@ -21,13 +21,13 @@ pub use demo::Demo;
 pub use session_card::StoreKind;
 
 /// Returns the routes of the front page and the walkthrough. `is_home` says whether they are the same.
-pub fn routes(users: Users, availability: Availability, is_home: bool, store: StoreKind) -> Routes {
-    let front = overview::front_routes(is_home).provide(users.clone());
+pub fn routes(identity: &IdentityServices, availability: Availability, is_home: bool, store: StoreKind) -> Routes {
+    let front = overview::front_routes(is_home).provide(identity.sessions.clone());
     if availability == Availability::Off {
         return front;
     }
 
-    let results = results::routes().provide(EmailCodes::new(users)).provide(store);
+    let results = results::routes().provide(EmailCodes::new(identity)).provide(store);
     let walkthrough = overview::routes().merge(results).restrict(availability, Page::WALKTHROUGH);
     Routes::new().merge(front).merge_guarded(walkthrough)
 }

@@ -1,6 +1,8 @@
 //! The factor walkthrough (`/try`) and the home page (`/`), which shows the walkthrough or leads to the sign-in.
 
-use postern_identity::users::Users;
+use std::sync::Arc;
+
+use postern_identity::sessions::UserSessions;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{cards, session_view};
 
@@ -39,9 +41,9 @@ async fn load_walkthrough(title: String) -> UiResult {
 /// Replaces the session. The new one is created first, so that hitting the per-network rate limit loses no factors.
 #[server(prefix = "/forms", endpoint = "session/start-over", protocol = HtmlForm)]
 async fn start_over() -> UiResult {
-    let (request, users) = context::<Users>()?;
+    let (request, sessions) = context::<Arc<UserSessions>>()?;
     request.session.begin().await?;
-    users.end_session(&request.context).await?;
+    sessions.end(&request.context).await?;
     Ok(Reply::redirect(request.app.walkthrough()))
 }
 

@@ -2,7 +2,7 @@
 
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::{hotp, security_key, totp};
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 use postern_sign_in::factors::attacks::AttackLog;
 use postern_sign_in::factors::email::EmailCodes;
 use postern_sign_in::factors::email::demo::DemoEmails;

@@ -4,7 +4,7 @@ use std::collections::hash_map::Entry as Slot;
 use std::collections::{HashMap, HashSet};
 
 use postern_core::model::{EmailAddress, GroupName, Language, SourceEntry, Timestamp, normalized_login_name};
-use postern_identity::users::checked_display_name;
+use postern_identity::accounts::checked_display_name;
 
 use super::change::KnownAccount;
 use crate::read_error::{ReadError, ReadErrorKind};

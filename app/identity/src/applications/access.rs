@@ -12,9 +12,9 @@ use serde::{Deserialize, Serialize};
 use super::application::{Application, Connection, UpcomingLevel};
 use super::catalog::Catalog;
 use super::groups::Groups;
+use crate::accounts::address_of;
 use crate::backend::Settings;
-use crate::users::records::PersonRow;
-use crate::users::{LifecycleState, address_of};
+use crate::people::{LifecycleState, PersonRow};
 
 /// What access rules know about an account.
 #[derive(Clone, Debug)]

@@ -21,9 +21,9 @@ use super::radius::{GroupAttribute, RADIUS_LEVEL, RadiusConnection, parse_client
 use super::recipe::RecipeChoice;
 use super::scope::Scope;
 use super::sent_groups::SentGroups;
+use crate::accounts::checked_name;
 use crate::audit::AuditValue;
 use crate::import::{non_blank, quoted};
-use crate::users::checked_name;
 
 pub const DEFAULT_LEVEL: u8 = 2;
 const MAX_DESCRIPTION_CHARS: usize = 200;

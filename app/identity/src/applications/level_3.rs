@@ -6,7 +6,7 @@ use postern_core::model::{GroupId, User, UserId};
 use postern_core::rules::gate::Candidate;
 
 use super::registry::Registry;
-use crate::users::{Level3Rules, address_of};
+use crate::accounts::{Level3Rules, address_of};
 
 impl Level3Rules for Registry {
     fn admits(&self, id: UserId, user: &User) -> bool {

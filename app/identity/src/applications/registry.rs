@@ -19,9 +19,9 @@ use super::fields::changed_values;
 use super::groups::Groups;
 use super::icon::IconImage;
 use super::tables::{self, DeclaredApplication, DeclaredApplications};
+use crate::accounts::tables::DELETIONS_LIMITS;
 use crate::audit::{Action, Actor, AuditLog, AuditedApplication};
 use crate::backend::Backend;
-use crate::users::tables::DELETIONS_LIMITS;
 
 /// How long a catalog is used without asking the store. The server refreshes it more often, so that no request has to.
 const MAX_AGE: Duration = Duration::from_secs(2);

@@ -8,6 +8,7 @@ use postern_core::model::{
 use strum::IntoEnumIterator as _;
 
 use super::notification::Digest;
+use super::template::ExpiringKind;
 use super::*;
 use crate::i18n::{self, with_language};
 

@@ -12,9 +12,11 @@ use postern_core::rules::limits;
 use postern_core::rules::throttle::{Attempt, Policy};
 
 use super::tables::{self, InventoryRecord};
+use crate::accounts::{self, AccountEditor, AccountPolicy, AuthEvent, last_written, log_result};
 use crate::backend::Backend;
 use crate::email::AccountChange;
-use crate::users::{self, AuthEvent, Users, last_written, log_result};
+use crate::services::IdentityServices;
+use crate::sessions::UserSessions;
 
 /// The name under which attempts to confirm a token are counted.
 const CONFIRMATION: FactorKind = FactorKind::new("hardware-token");
@@ -23,12 +25,19 @@ const CONFIRMATION: FactorKind = FactorKind::new("hardware-token");
 #[derive(Clone)]
 pub struct HardwareTokens {
     backend: Arc<Backend>,
-    pub users: Users,
+    editor: Arc<AccountEditor>,
+    policy: Arc<AccountPolicy>,
+    sessions: Arc<UserSessions>,
 }
 
 impl HardwareTokens {
-    pub const fn new(backend: Arc<Backend>, users: Users) -> Self {
-        Self { backend, users }
+    pub fn new(identity: &IdentityServices) -> Self {
+        Self {
+            backend: identity.backend.clone(),
+            editor: identity.editor.clone(),
+            policy: identity.policy.clone(),
+            sessions: identity.sessions.clone(),
+        }
     }
 
     /// Loads the token with this serial number from the inventory.
@@ -81,19 +90,19 @@ impl HardwareTokens {
     /// Fails if the store is unavailable, an account or a token is unreadable, or the account that loses a token cannot
     /// be saved.
     pub async fn rebuild(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<()> {
-        let Some(mut edit) = self.users.edit(tx, id).await? else { return Ok(()) };
+        let Some(mut edit) = self.editor.edit(tx, id).await? else { return Ok(()) };
         let mut has_lost_token = false;
         for serial in assigned_serials(&edit.user) {
             let key = tables::token(&serial);
             let Some(record) = tx.get(&key).await?.filter(|record| record.user != Some(id)) else { continue };
             let mut winner = id;
             if let Some(other_id) = record.user
-                && let Some(mut other) = self.users.edit(tx, other_id).await?
+                && let Some(mut other) = self.editor.edit(tx, other_id).await?
                 && assigned_serials(&other.user).contains(&serial)
             {
                 if last_written(&edit.user) > last_written(&other.user) {
                     Self::take_back(tx, &mut other.user, &serial).await?;
-                    self.users.save(tx, other).await?;
+                    self.editor.save(tx, other).await?;
                 } else {
                     Self::take_back(tx, &mut edit.user, &serial).await?;
                     has_lost_token = true;
@@ -104,7 +113,7 @@ impl HardwareTokens {
             tx.put(&key, &InventoryRecord { user: Some(winner), ..record }, None)?;
         }
 
-        if has_lost_token { self.users.save(tx, edit).await } else { Ok(()) }
+        if has_lost_token { self.editor.save(tx, edit).await } else { Ok(()) }
     }
 
     /// Returns the tokens that are assigned to an account and wait for its confirmation.
@@ -138,16 +147,16 @@ impl HardwareTokens {
     ) -> Result<FactorId> {
         let id = context.session.user;
         let handle = context.session.handle;
-        let state = self.users.load_session_state(context).await?;
+        let state = self.sessions.load_state(context).await?;
 
         // The assignment is checked before the inventory and again in the write, so a reassignment cannot overtake this.
         let factor = Self::unconfirmed(state.user()).find(|token| token.serial == serial).map(|token| token.factor);
         let factor = factor.ok_or(Refusal::NotEnrolled)?;
-        self.users.check_may_add(context, &state)?;
+        self.policy.authorize(AccountAction::AddFactor, context, state.user(), state.now)?;
         let record = self.load(serial).await?.filter(|it| it.user == Some(id));
         let token = record.ok_or(Refusal::NotEnrolled)?.state;
 
-        let attempts = users::tables::attempts(id, &CONFIRMATION);
+        let attempts = accounts::tables::attempts(id, &CONFIRMATION);
         let policy = Policy { blocked_at: u32::MAX, ..limits::FACTOR };
         if let (Attempt::Wait(until), _) = self.backend.store.attempt(&attempts, &policy, &attempts, state.now).await? {
             return Err(Refusal::Throttled { until }.into());
@@ -155,8 +164,8 @@ impl HardwareTokens {
 
         let kind = token.kind();
         let name = t!("hardware-token-name", serial = serial);
-        let confirmed = self.users.update(context, |user, effects| {
-            let authorized_by = self.users.authorize(AccountAction::AddFactor, context, user, effects.now)?;
+        let confirmed = self.editor.update(context, |user, effects| {
+            let authorized_by = self.policy.authorize(AccountAction::AddFactor, context, user, effects.now)?;
             let assigned = Self::unconfirmed(user).find(|token| token.factor == factor).ok_or(Refusal::NotEnrolled)?;
             let limit = if kind == hotp::KIND { 1 } else { limits::MAX_APPS };
             if user.all_factors().filter(|it| it.kind == kind && it.confirmed_at.is_some()).count() >= limit {

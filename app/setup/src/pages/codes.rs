@@ -2,7 +2,7 @@
 
 use postern_core::engine::InternalError;
 use postern_core::metrics;
-use postern_sign_in::factors::recovery::{NewRecoveryCodes, RecoveryCodeService, RecoverySheet, SHEET_SCRIPTS};
+use postern_sign_in::factors::recovery::{NewRecoveryCodes, RecoverySheet, SHEET_SCRIPTS};
 use postern_web::ui::prelude::*;
 
 use super::layout::{ServerState, SetupPage, Step};
@@ -22,10 +22,10 @@ pub async fn show(request: &RequestContext, setup: &Setup) -> Reply {
 
 async fn codes_page(request: &RequestContext, setup: &Setup) -> UiResult {
     let context = request.session.context().ok_or(InternalError::MissingSession)?;
-    let address = setup.users.load_session_state(&context).await?.account_address()?.to_string();
+    let address = setup.sessions.load_state(&context).await?.account_address()?.to_string();
     let server = ServerState::load(setup).await?;
     // Last, so that no failure can lose codes that are valid already.
-    let set = RecoveryCodeService::new(setup.users.clone()).generate_after_enrolment(&context).await?;
+    let set = setup.recovery_codes.generate_after_enrolment(&context).await?;
     let page = view! { <CodesPage server set portal=site().name() origin=site().origin() address /> };
     Ok(Reply::page(t!("recovery-codes-title"), SHEET_SCRIPTS, page))
 }

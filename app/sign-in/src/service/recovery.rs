@@ -9,9 +9,10 @@ use postern_core::model::{
 };
 use postern_core::port::{Count, Window};
 use postern_core::rules::limits;
+use postern_identity::accounts::records::RecoveryTicket;
+use postern_identity::accounts::{AuthEvent, FoundAccount, address_of, log_result, tables};
 use postern_identity::email::CodeForm;
-use postern_identity::users::records::RecoveryTicket;
-use postern_identity::users::{AuthEvent, FoundAccount, RECOVER, SignedIn, address_of, log_result, tables};
+use postern_identity::sessions::{RECOVER, SignedIn};
 
 use super::{MailboxProof, SignIn, is_valid_link};
 use crate::factors::email::SendReceipt;
@@ -93,7 +94,7 @@ impl SignIn {
         // Somebody who has no code after all can then sign in as usual.
         self.notes.delete(context, HAS_ACCESS_CODE).await?;
 
-        Ok(note.is_some() || self.users.has_missed_enrolment(&found.user, now))
+        Ok(note.is_some() || self.policy.has_missed_enrolment(&found.user, now))
     }
 
     /// Completes a pending sign-in with an access code, which redeems its recovery link.
@@ -109,12 +110,12 @@ impl SignIn {
 
     async fn redeem_access_code(&self, context: &SessionContext, code: &AccessCode) -> Result<SignedIn> {
         let now = self.backend.now();
-        let (pending, user) = self.users.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
+        let (pending, user) = self.sessions.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
         let attempts_left = self.count_access_code_attempt(context, pending, now).await?;
 
         let ticket = self.redeemable_link(pending, &user).await?;
         let Some(ticket) = ticket.filter(|ticket| code.matches(&ticket.link)) else {
-            self.users.count_failure(context, &AccessCode::KIND, Some(&pending.address));
+            self.verifier.count_failure(context, &AccessCode::KIND, Some(&pending.address));
             return Err(Refusal::Wrong { next: NextAttempt::Left(attempts_left), hint: None }.into());
         };
 

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use postern_core::model::{Refusal, Secret, Timestamp};
+use postern_identity::accounts::{FACTOR_NAME_FIELD, checked_name};
 use postern_identity::i18n::Message;
-use postern_identity::users::{FACTOR_NAME_FIELD, checked_name};
 use postern_web::ui::prelude::*;
 
 use super::app_passwords::AppPasswordRequest;

@@ -14,11 +14,12 @@ use postern_core::port::{Count, Expect, Revision};
 use postern_core::rules::gate::{Candidate, HostPattern, Requirement, Rules};
 use postern_core::rules::level::{self, Level};
 use postern_core::rules::limits;
+use postern_identity::accounts::{AuthEvent, address_of, checked_name, log, tables};
 use postern_identity::applications::{Catalog, Groups, Principal};
 use postern_identity::audit::AuditValue;
 use postern_identity::audit::{ActorKind, epoch_day};
 use postern_identity::email::AccountChange;
-use postern_identity::users::{ApplicationAccess, AuthEvent, SessionState, address_of, checked_name, log, tables};
+use postern_identity::sessions::{ApplicationAccess, SessionState};
 
 use super::error::{AppPasswordRefusal, GateRefusal};
 use super::service::{
@@ -133,10 +134,10 @@ impl Gate {
 
         let entropy = &*self.backend.entropy;
         let value = AppPasswordValue::new(context.session.user, entropy.id(), entropy.id());
-        self.users
+        self.editor
             .update(context, |user, effects| {
                 let level = levels.values().copied().max().unwrap_or_default();
-                self.users.authorize(AccountAction::CreateAppPassword(level), context, user, effects.now)?;
+                self.policy.authorize(AccountAction::CreateAppPassword(level), context, user, effects.now)?;
                 let address = address_of(user)?.ok_or(Refusal::NoSession)?;
                 let account = user.account.as_mut().ok_or(Refusal::NoSession)?;
                 let passwords = &mut account.app_passwords;
@@ -196,7 +197,7 @@ impl Gate {
                 let mut passwords = user.account.iter_mut().flat_map(|account| &mut account.app_passwords);
                 passwords.find(|password| password.id == value.id).is_some_and(|it| it.opened.insert(&name))
             };
-            self.users.record_access(&mut state, access, remember).await?;
+            self.sessions.record_access(&mut state, access, remember).await?;
             return Ok(identity(&catalog, at_host, &state, state.level, principal));
         }
 
@@ -282,7 +283,7 @@ impl Gate {
             pending: None,
             generation: Session::ANY_GENERATION,
         };
-        let must_enrol = self.users.lacks_second_factor(&user);
+        let must_enrol = self.policy.lacks_second_factor(&user);
         let timeouts = self.backend.settings.session_timeouts;
         Ok(Some(SessionState { session, now, level, must_enrol, timeouts, user }))
     }
@@ -309,14 +310,14 @@ impl Gate {
         network: Network,
     ) -> Result<(), InternalError> {
         let mut tx = self.backend.begin();
-        let mut edit = self.users.edit_of(value.user, user, tx.now);
+        let mut edit = self.editor.edit_of(value.user, user, tx.now);
         let (Some(address), Some(account)) = (address_of(&edit.user)?, &mut edit.user.account) else { return Ok(()) };
         if let Some(password) = account.app_passwords.iter_mut().find(|password| password.id == value.id) {
             password.last_use = Some(LastUse { at: tx.now, network: network.to_string() });
             password.created_by.get_or_insert_with(|| Membership { address, groups: account.groups.clone() });
         }
         tx.expect(&tables::user(value.user), Expect::Revision(revision));
-        self.users.save_without_refusal(&mut tx, edit).await?;
+        self.editor.save_without_refusal(&mut tx, edit).await?;
 
         // After a conflict, a later request records its use.
         tx.commit().await?.ignore_conflict();

@@ -4,7 +4,7 @@ use postern_core::engine;
 use postern_core::model::Timestamp;
 use postern_core::rules::gate::{Shortfall, Unmatched};
 use postern_identity::applications::{Principal, RefusedRequest};
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 use serde::{Deserialize, Serialize};
 
 /// The state of a request's gate cookie, the *pass*.

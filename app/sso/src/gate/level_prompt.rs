@@ -6,7 +6,7 @@ use postern_core::metrics;
 use postern_core::port::{Count, Window};
 use postern_identity::applications::{Application, Catalog};
 use postern_identity::backend::Backend;
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 
 use super::service::principal_of;
 use super::tables;

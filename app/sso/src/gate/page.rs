@@ -12,7 +12,7 @@ use postern_core::model::{FactorStrength, Refusal, SessionContext};
 use postern_core::rules::gate::{Method, Shortfall, Target, Unmatched};
 use postern_identity::applications::Application;
 use postern_identity::i18n::support_contact;
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 use postern_web::session::{Notes, cookies};
 use postern_web::ui::prelude::*;
 use postern_web::ui::{

@@ -7,10 +7,12 @@ use postern_core::model::{FactorStrength, Network, Timestamp, User};
 use postern_core::rules::gate::{Method, Requirement, Target, Unmatched, is_within};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits::CLOCK_SKEW;
+use postern_identity::accounts::{AccountEditor, AccountPolicy, UserRepository};
 use postern_identity::applications::{Application, Catalog, Monitor, Principal, Registry, RemoteUser, Source};
 use postern_identity::audit::{ActorKind, AuditedApplication};
 use postern_identity::backend::{Backend, Settings};
-use postern_identity::users::{ApplicationAccess, SessionState, UserRepository, Users};
+use postern_identity::services::IdentityServices;
+use postern_identity::sessions::{ApplicationAccess, SessionState, UserSessions};
 
 use super::error::{GateRefusal, PassState, Result, UseCaseError};
 use super::token_service::Tokens;
@@ -20,7 +22,9 @@ use super::tokens::{Pass, PassCookie, Scope};
 #[derive(Clone)]
 pub struct Gate {
     pub(super) backend: Arc<Backend>,
-    pub(super) users: Arc<Users>,
+    pub(super) editor: Arc<AccountEditor>,
+    pub(super) policy: Arc<AccountPolicy>,
+    pub(super) sessions: Arc<UserSessions>,
     pub(super) repository: UserRepository,
     pub(super) registry: Registry,
     pub(super) monitor: Monitor,
@@ -80,15 +84,18 @@ pub(super) fn check_each(requirements: &[&Requirement], check: impl Fn(&Requirem
 }
 
 impl Gate {
-    pub fn new(
-        backend: Arc<Backend>,
-        users: Users,
-        repository: UserRepository,
-        registry: Registry,
-        monitor: Monitor,
-    ) -> Self {
-        let tokens = Arc::new(Tokens::new(Arc::clone(&backend)));
-        Self { backend, users: Arc::new(users), repository, registry, monitor, tokens }
+    pub fn new(identity: &IdentityServices, registry: Registry, monitor: Monitor) -> Self {
+        let tokens = Arc::new(Tokens::new(identity.backend.clone()));
+        Self {
+            backend: identity.backend.clone(),
+            editor: identity.editor.clone(),
+            policy: identity.policy.clone(),
+            sessions: identity.sessions.clone(),
+            repository: identity.repository.clone(),
+            registry,
+            monitor,
+            tokens,
+        }
     }
 
     /// Returns the catalog that decides about a host. The rules file stays in force while the store is unavailable.
@@ -135,7 +142,7 @@ impl Gate {
         let access = ApplicationAccess { application, by: ActorKind::Session, level, network: request.network };
         let remember =
             |user: &mut User| user.opened_applications(handle).is_some_and(|it| it.insert(&application.name));
-        self.users.record_access(&mut state, access, remember).await?;
+        self.sessions.record_access(&mut state, access, remember).await?;
         Ok(identity(&catalog, at_host, &state, level, principal))
     }
 
@@ -196,7 +203,7 @@ impl Gate {
     async fn load_session(&self, domain: Option<&str>, request: GateRequest<'_>) -> Result<(Pass, SessionState)> {
         let pass = self.choose_pass(domain, request).map_err(GateRefusal::SignIn)?;
         let session_ended = GateRefusal::SignIn(PassState::Invalid);
-        let admitted = self.users.touch_session_as_of(&pass.context(request.network), pass.generation).await;
+        let admitted = self.sessions.touch_as_of(&pass.context(request.network), pass.generation).await;
         let state = admitted.map_err(|error| error.map_refusal(|_| session_ended))?.ok_or(session_ended)?;
         Ok((pass, state))
     }

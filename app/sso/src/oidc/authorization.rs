@@ -11,7 +11,7 @@ use postern_core::rules::gate::Requirement;
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 use postern_identity::applications::{OpenIdApplication, Principal, Scope};
 use postern_identity::audit::Action;
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 use postern_web::ui::PendingId;
 
 use super::claims::Authentication;
@@ -199,12 +199,12 @@ impl Provider {
         application: &OpenIdApplication,
     ) -> postern_core::engine::Result<()> {
         let name = application.audit_name();
-        let recorded = self.users.update(context, |user, effects| {
+        let recorded = self.editor.update(context, |user, effects| {
             if let Some(account) = &mut user.account {
                 account.has_grants = true;
             }
             if user.opened_applications(context.session.handle).is_some_and(|opened| opened.insert(&name)) {
-                let event = self.users.session_event(Action::ApplicationOpened, user, context);
+                let event = effects.session_event(Action::ApplicationOpened, user, context);
                 effects.audit.push(event.application(application.audited()));
             }
             Ok(())

@@ -8,9 +8,9 @@ use percent_encoding::percent_decode_str;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{Network, Secret, Timestamp, User, UserId};
 use postern_core::port::{Expect, Revision};
+use postern_identity::accounts;
 use postern_identity::applications::{Catalog, OpenIdApplication, Scope, Scopes};
 use postern_identity::audit::{Action, Actor};
-use postern_identity::users;
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -234,7 +234,7 @@ impl Provider {
 
             if !stored.is_redeemed() {
                 // A sign-out or a new proof thus either comes first, or finds the grant in the index.
-                tx.expect(&users::tables::user(token.user), Expect::Revision(user_revision));
+                tx.expect(&accounts::tables::user(token.user), Expect::Revision(user_revision));
                 grant.add_factors(user.proofs(grant.session).iter().map(|proof| proof.factor));
                 self.grants.register(&mut tx, token.user, &grant).await?;
             }
@@ -280,12 +280,12 @@ impl Provider {
             return Ok(());
         }
 
-        tx.expect(&users::tables::user(id), Expect::Revision(revision));
-        let mut edit = self.users.edit_of(id, user.clone(), tx.now);
+        tx.expect(&accounts::tables::user(id), Expect::Revision(revision));
+        let mut edit = self.editor.edit_of(id, user.clone(), tx.now);
         if let Some(account) = &mut edit.user.account {
             account.last_accesses.record(client_id, tx.now);
         }
-        Box::pin(self.users.save_without_refusal(tx, edit)).await
+        Box::pin(self.editor.save_without_refusal(tx, edit)).await
     }
 
     fn add_tokens(

@@ -8,9 +8,10 @@ use std::sync::Arc;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{FactorId, GrantId, SessionHandle, TimeBounds, User, UserId};
 use postern_core::port::{Expect, MAX_COMMIT_SIZE, Revision};
+use postern_identity::accounts::{self, AccountEditor, RecordCache, UserRepository};
 use postern_identity::applications::{Catalog, OpenIdApplication, Registry};
 use postern_identity::backend::Backend;
-use postern_identity::users::{self, RecordCache, UserRepository, Users};
+use postern_identity::services::IdentityServices;
 
 use super::grant::{Grant, MAX_LIFETIME};
 use super::logout::LogoutQueue;
@@ -34,7 +35,7 @@ pub(super) struct LoadedGrant {
 
 pub(super) struct Grants {
     backend: Arc<Backend>,
-    users: Users,
+    editor: Arc<AccountEditor>,
     repository: UserRepository,
     registry: Registry,
     logouts: LogoutQueue,
@@ -42,19 +43,20 @@ pub(super) struct Grants {
 }
 
 impl Grants {
-    pub fn new(
-        backend: Arc<Backend>,
-        users: Users,
-        repository: UserRepository,
-        registry: Registry,
-        logouts: LogoutQueue,
-    ) -> Self {
-        Self { backend, users, repository, registry, logouts, cache: RecordCache::default() }
+    pub fn new(identity: &IdentityServices, registry: Registry, logouts: LogoutQueue) -> Self {
+        Self {
+            backend: identity.backend.clone(),
+            editor: identity.editor.clone(),
+            repository: identity.repository.clone(),
+            registry,
+            logouts,
+            cache: RecordCache::default(),
+        }
     }
 
     /// Loads a grant and its account in one round trip. Returns `None` if either is missing.
     pub async fn load(&self, account: UserId, id: GrantId) -> Result<Option<LoadedGrant>, InternalError> {
-        let user_key = users::tables::user(account);
+        let user_key = accounts::tables::user(account);
         let key = tables::grant(account, id);
         let keys = [user_key.untyped(), key.untyped()];
         let mut records = self.backend.store.load_each(&keys, self.backend.now()).await?.into_iter();
@@ -119,7 +121,7 @@ impl Grants {
 
     /// Adds a grant that is being redeemed to the index. Where it exceeds a limit, another one ends.
     pub async fn register(&self, tx: &mut Transaction<'_>, account: UserId, new: &Grant) -> Result<(), InternalError> {
-        let key = users::tables::grant_index(account);
+        let key = accounts::tables::grant_index(account);
         let mut index = tx.get(&key).await?.unwrap_or_default();
         let device = Some(new.device());
         for (limit, device, client_id) in [
@@ -170,7 +172,7 @@ impl Grants {
         if grants.is_empty() {
             return Ok(());
         }
-        let key = users::tables::grant_index(account);
+        let key = accounts::tables::grant_index(account);
         let catalog = self.registry.current().await?;
         let mut tx = self.backend.begin();
         while let Some(mut index) = tx.get(&key).await? {
@@ -191,7 +193,7 @@ impl Grants {
         account: UserId,
         new_proofs: &[(SessionHandle, FactorId)],
     ) -> Result<(), InternalError> {
-        let key = users::tables::grant_index(account);
+        let key = accounts::tables::grant_index(account);
         let mut tx = self.backend.begin();
         let now = tx.now;
 
@@ -251,8 +253,8 @@ impl Grants {
             }
             if let Some(owner) = user.account.as_mut().filter(|owner| !owner.signed_out_devices.is_empty()) {
                 owner.signed_out_devices.clear();
-                tx.expect(&users::tables::user(account), user_revision);
-                self.users.save_without_refusal(&mut tx, self.users.edit_of(account, user, now)).await?;
+                tx.expect(&accounts::tables::user(account), user_revision);
+                self.editor.save_without_refusal(&mut tx, self.editor.edit_of(account, user, now)).await?;
                 has_changes = true;
             }
 
@@ -286,8 +288,8 @@ impl Grants {
     /// after it has tried every account.
     pub async fn sweep(&self) -> Result<(), InternalError> {
         let mut result = Ok(());
-        for slot in self.backend.store.slots(users::tables::GRANT_INDEX, self.backend.now()).await? {
-            if let Some(id) = users::tables::owner_of_slot(&slot) {
+        for slot in self.backend.store.slots(accounts::tables::GRANT_INDEX, self.backend.now()).await? {
+            if let Some(id) = accounts::tables::owner_of_slot(&slot) {
                 let ended = InternalError::skip_unreadable(self.end_invalid(id, &[]).await.map(Some));
                 result = result.and(ended.map(drop));
             }
@@ -309,7 +311,7 @@ impl Grants {
         }
         let now = self.backend.now();
         if self.repository.load(account, now).await?.is_none() {
-            self.backend.store.remove(&users::tables::grant_index(account), now).await?;
+            self.backend.store.remove(&accounts::tables::grant_index(account), now).await?;
         }
         Ok(())
     }

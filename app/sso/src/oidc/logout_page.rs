@@ -5,7 +5,7 @@ use std::sync::Arc;
 use postern_core::engine::InternalError;
 use postern_core::model::Network;
 use postern_identity::applications::OpenIdApplication;
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{SignOutPage, after_sign_out};
 
@@ -172,7 +172,7 @@ impl Provider {
         match grants.iter().find(|grant| grant.is_program) {
             Some(program) => {
                 let application = application.audited();
-                self.users.sign_out_without_session(hint.sub, program.device(), network, Some(&application)).await
+                self.sessions.sign_out_without_session(hint.sub, program.device(), network, Some(&application)).await
             }
             None => self.grants.end(hint.sub, &grants).await,
         }

@@ -11,7 +11,7 @@ use postern_core::model::{Secret, Timestamp};
 use postern_core::rules::gate::Shortfall;
 use postern_identity::applications::OpenIdApplication;
 use postern_identity::i18n::support_contact;
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 use postern_web::api::media_type;
 use postern_web::session::address_cookie;
 use postern_web::ui::path::{self, MAX_URL_LEN};
@@ -80,7 +80,7 @@ async fn proceed(account: Input) -> UiResult {
 async fn switch_account() -> UiResult {
     let (request, provider) = context::<Provider>()?;
     if request.context.is_signed_in() {
-        provider.users.switch_account(&request.context).await?;
+        provider.sessions.switch_account(&request.context).await?;
         request.replace_with_visitor_session().await?;
     }
     let removal = address_cookie::removal(request.app.is_https());

@@ -4,10 +4,12 @@ use std::sync::Arc;
 
 use postern_core::engine::InternalError;
 use postern_core::model::{FactorId, Network, SessionHandle, Timestamp, User, UserId};
+use postern_identity::accounts::{AccountEditor, UserRepository};
 use postern_identity::applications::{Algorithm, Catalog, Monitor, OpenIdApplication, Registry, Scope};
 use postern_identity::audit::{AuditEvent, AuditLog};
 use postern_identity::backend::Backend;
-use postern_identity::users::{UserRepository, Users};
+use postern_identity::services::IdentityServices;
+use postern_identity::sessions::UserSessions;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use strum::IntoEnumIterator as _;
@@ -24,7 +26,8 @@ use super::path;
 #[derive(Clone)]
 pub struct Provider {
     pub(super) backend: Arc<Backend>,
-    pub(super) users: Users,
+    pub(super) editor: Arc<AccountEditor>,
+    pub(super) sessions: Arc<UserSessions>,
     pub(super) repository: UserRepository,
     pub(super) audit: AuditLog,
     pub(super) registry: Registry,
@@ -45,28 +48,18 @@ pub(super) struct IdTokenHint {
 }
 
 impl Provider {
-    pub fn new(
-        backend: Arc<Backend>,
-        users: Users,
-        repository: UserRepository,
-        audit: AuditLog,
-        registry: Registry,
-        monitor: Monitor,
-    ) -> Self {
+    pub fn new(identity: &IdentityServices, registry: Registry, monitor: Monitor) -> Self {
+        let backend = identity.backend.clone();
         let keys = Arc::new(SigningKeys::new(backend.clone()));
         let logouts = LogoutQueue::new(backend.clone(), registry.clone(), monitor.clone(), keys.clone());
-        let grants = Arc::new(Grants::new(
-            backend.clone(),
-            users.clone(),
-            repository.clone(),
-            registry.clone(),
-            logouts.clone(),
-        ));
+        let grants = Arc::new(Grants::new(identity, registry.clone(), logouts.clone()));
+
         Self {
+            editor: identity.editor.clone(),
+            sessions: identity.sessions.clone(),
+            repository: identity.repository.clone(),
+            audit: identity.audit.clone(),
             backend,
-            users,
-            repository,
-            audit,
             registry,
             monitor,
             keys,

@@ -4,7 +4,7 @@
 use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::{DeviceHandle, GrantId, Secret, Timestamp, UserId, secret};
 use postern_core::port::Key;
-use postern_identity::users;
+use postern_identity::accounts;
 use serde::{Deserialize, Serialize};
 
 use super::grant::Grant;
@@ -44,10 +44,10 @@ pub(super) fn logout_job() -> RecordKey<LogoutJob> {
     RecordKey::new(slot(), "oidc-logout", KIB)
 }
 
-/// A grant. Once it is redeemed, [`users::tables::grant_index`] lists it.
+/// A grant. Once it is redeemed, [`accounts::tables::grant_index`] lists it.
 pub(super) fn grant(account: UserId, id: GrantId) -> RecordKey<Grant> {
     // Room for a nonce and a redirect URI of about 512 bytes each, the ids of 28 factors and 10 access tokens.
-    RecordKey::new(users::tables::slot(account), format_args!("oidc-grant/{id}"), 8 * KIB)
+    RecordKey::new(accounts::tables::slot(account), format_args!("oidc-grant/{id}"), 8 * KIB)
 }
 
 /// The window of the authorization codes that an account has got.

@@ -4,9 +4,9 @@ use postern_core::assurance::AccountAction;
 use postern_core::engine::{InternalError, Result};
 use postern_core::model::{Event, EventKind, SessionContext, Timestamp, UserId};
 use postern_core::rules::limits;
+use postern_identity::accounts::UserEdit;
 use postern_identity::audit::Action;
 use postern_identity::backend::Backend;
-use postern_identity::users::UserEdit;
 
 use super::service::Radius;
 use super::tables;
@@ -22,18 +22,18 @@ impl Radius {
         let Some(application) = catalog.find(application) else { return Ok(None) };
         let mut tx = self.backend.begin();
         loop {
-            let mut edit = self.users.edit_own(&mut tx, context).await?;
+            let mut edit = self.editor.edit_own(&mut tx, context).await?;
             if !edit.user.account.as_ref().is_some_and(|account| account.radius_failures.is_locked(&application.id)) {
                 return Ok(None);
             }
-            self.users.authorize(AccountAction::Manage, context, &edit.user, tx.now)?;
+            self.policy.authorize(AccountAction::Manage, context, &edit.user, tx.now)?;
             clear_application(&mut edit, &application.id);
             let source = context.network.into();
             let unlocked = Event::of_application(tx.now, EventKind::ApplicationUnlocked, source, &application.name);
             edit.effects.log_event(&unlocked)?;
-            let event = self.users.session_event(Action::ApplicationUnlocked, &edit.user, context);
+            let event = edit.effects.session_event(Action::ApplicationUnlocked, &edit.user, context);
             edit.effects.audit.push(event.application(application.audited()));
-            self.users.save(&mut tx, edit).await?;
+            self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 return Ok(Some(application.name.clone()));
             }

@@ -16,10 +16,10 @@ use postern_core::model::{
 use postern_core::port::{Expect, Key, LoadedRecord, Revision};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
+use postern_identity::accounts::{self, Effects, FoundAccount, UserEdit};
 use postern_identity::applications::{AccessVerdict, Principal, RADIUS_LEVEL, RefusedRequest, code_kinds};
 use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent};
 use postern_identity::email::AccountChange;
-use postern_identity::users::{self, Effects, FoundAccount, UserEdit};
 
 use super::qualified_name::QualifiedName;
 use super::service::{LOGIN_PERIOD, Login, Radius};
@@ -70,7 +70,7 @@ impl Radius {
             self.report_rejection(login, None, Rejection::UnknownUser).await;
             return Ok(Err(Rejection::UnknownUser));
         };
-        let key = users::tables::user(account.id);
+        let key = accounts::tables::user(account.id);
         let verification = Verification { radius: self, login, id: account.id, key, user: &account.user, revision };
         let refusal = match verification.verify(code).await {
             Ok(groups) => return Ok(Ok(groups)),
@@ -111,7 +111,7 @@ impl Radius {
     ) -> Result<(), InternalError> {
         let failure = self.audit_event(login, Action::SignInFailed, Actor::ANONYMOUS).about(id, &user);
         self.audit.count_failure(failure);
-        let key = users::tables::user(id);
+        let key = accounts::tables::user(id);
         let mut tx = self.backend.begin();
         tx.expect(&key, Expect::Revision(revision));
         let mut current = Some(user);
@@ -135,7 +135,7 @@ impl Radius {
         user: &mut User,
         refusal: RadiusRefusal,
     ) -> Result<Effects<'_>, InternalError> {
-        let mut effects = self.users.effects(id, login.now);
+        let mut effects = self.editor.effects(id, login.now);
         let Some(account) = &mut user.account else { return Ok(effects) };
         let time = self.backend.store.time_bounds(login.now);
         account.radius_failures.prune(time.earliest);
@@ -153,7 +153,7 @@ impl Radius {
     /// Tells the owner why no code was compared. No back-off limits such refusals, so repetitions are left out.
     async fn record_refusal(&self, login: &Login<'_>, id: UserId, refusal: RadiusRefusal) {
         if self.memory.recorded_refusals.insert((id, login.application.id.clone(), refusal.name()), login.now) {
-            metrics::best_effort("activity entry", self.users.log_event(id, &refusal_event(login, refusal)).await);
+            metrics::best_effort("activity entry", self.activity.append(id, &refusal_event(login, refusal)).await);
         }
     }
 
@@ -289,7 +289,7 @@ impl VerificationContext for Verification<'_> {
     }
 
     fn factors(&self) -> &Factors {
-        self.radius.users.factors()
+        &self.radius.factors
     }
 
     fn user_key(&self) -> &RecordKey<User> {
@@ -330,14 +330,14 @@ impl VerificationContext for Verification<'_> {
         let Self { radius, login, id, .. } = *self;
         // The account may have been disabled or locked since it was first loaded.
         let principal = self.check_access(&user, tx.now)?;
-        let mut edit = radius.users.edit_of(id, user, tx.now);
+        let mut edit = radius.editor.edit_of(id, user, tx.now);
         let UserEdit { user, effects, .. } = &mut edit;
         user.save_token_state(verified.id);
         let factor = verified.kind.clone();
         effects.log_event(&Event { factor: factor.clone(), ..activity_event(login, EventKind::RadiusAccepted) })?;
         let event = radius.audit_event(login, Action::ApplicationOpened, Actor::account(ActorKind::Radius, id, user));
         effects.audit.push(AuditEvent { factor: Some(factor), level: Some(RADIUS_LEVEL), ..event.about(id, user) });
-        radius.users.save_without_refusal(tx, edit).await?;
+        radius.editor.save_without_refusal(tx, edit).await?;
         Ok(principal.groups)
     }
 }

@@ -5,11 +5,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use postern_core::engine::InternalError;
+use postern_core::factor::Factors;
 use postern_core::model::{GroupName, Network, Timestamp, UserId};
+use postern_identity::accounts::{AccountEditor, AccountPolicy, ActivityLog, UserRepository};
 use postern_identity::applications::{Application, Catalog, GroupAttribute, Monitor, RefusedRequest, Registry};
 use postern_identity::audit::AuditLog;
 use postern_identity::backend::Backend;
-use postern_identity::users::{UserRepository, Users};
+use postern_identity::services::IdentityServices;
 use sha2::{Digest as _, Sha256};
 
 use super::packet::{Packet, attribute, code};
@@ -39,7 +41,10 @@ const PROMPT: &str = "Code: ";
 #[derive(Clone)]
 pub struct Radius {
     pub(super) backend: Arc<Backend>,
-    pub(super) users: Users,
+    pub(super) editor: Arc<AccountEditor>,
+    pub(super) policy: Arc<AccountPolicy>,
+    pub(super) factors: Factors,
+    pub(super) activity: ActivityLog,
     pub(super) repository: UserRepository,
     pub(super) audit: AuditLog,
     pub(super) registry: Registry,
@@ -108,14 +113,7 @@ pub struct Response {
 }
 
 impl Radius {
-    pub fn new(
-        backend: Arc<Backend>,
-        users: Users,
-        repository: UserRepository,
-        audit: AuditLog,
-        registry: Registry,
-        monitor: Monitor,
-    ) -> Self {
+    pub fn new(identity: &IdentityServices, registry: Registry, monitor: Monitor) -> Self {
         let memory = Memory {
             requests_with_codes: Recent::new(MAX_REMEMBERED, RETRANSMISSION_PERIOD),
             other_requests: Recent::new(MAX_REMEMBERED, RETRANSMISSION_PERIOD),
@@ -124,7 +122,19 @@ impl Radius {
             logged_problems: Recent::new(MAX_REMEMBERED, REPETITION_PERIOD),
             recorded_refusals: Recent::new(MAX_REMEMBERED, REPETITION_PERIOD),
         };
-        Self { backend, users, repository, audit, registry, monitor, memory: Arc::new(memory) }
+
+        Self {
+            backend: identity.backend.clone(),
+            editor: identity.editor.clone(),
+            policy: identity.policy.clone(),
+            factors: identity.factors.clone(),
+            activity: identity.activity.clone(),
+            repository: identity.repository.clone(),
+            audit: identity.audit.clone(),
+            registry,
+            monitor,
+            memory: Arc::new(memory),
+        }
     }
 
     /// Returns the response to a datagram. There is none for an unknown source, an invalid packet, or a copy of a

@@ -3,11 +3,11 @@
 use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::{Timestamp, UserId};
 use postern_core::port::Key;
-use postern_identity::users;
+use postern_identity::accounts;
 
 /// The back-off of an account at one application.
 pub(super) fn attempts(account: UserId, application: &str) -> Key {
-    Key::new(users::tables::slot(account), format_args!("tries/radius/{application}"))
+    Key::new(accounts::tables::slot(account), format_args!("tries/radius/{application}"))
 }
 
 /// The associated data of the State in an Access-Challenge, which holds its expiry.

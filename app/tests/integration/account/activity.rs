@@ -3,8 +3,8 @@
 use postern_core::factor::{email_code, recovery_codes, totp as app};
 use postern_core::model::{ActivityCategory, EventKind, FactorKind, Refusal};
 use postern_core::port::{LogEntry, Store as _};
+use postern_identity::accounts::tables;
 use postern_identity::backend::Settings;
-use postern_identity::users::tables;
 
 use crate::harness::accounts::{BOB, HOUR, MILLISECOND, MINUTE, email_account, plain_codes, recovery, totp, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
@@ -24,7 +24,7 @@ async fn activity_lists_all_events_newest_first() {
     let codes = plain_codes(&app.portal.recovery_codes.generate(&first.context).await.done());
     app.advance(MILLISECOND);
     let id = first.factor(&app::KIND).await.expect("an app");
-    app.portal.users.rename_factor(&first.context, id, "Phone").await.done();
+    app.portal.identity.factor_editor.rename_factor(&first.context, id, "Phone").await.done();
     app.advance(MILLISECOND);
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     app.portal.sign_in.step_up(&ada.context, &totp(&phone.code(app.now()))).await.done();
@@ -130,7 +130,7 @@ async fn repeatable_events_are_capped_and_do_not_evict_other_events() {
     let (ada, _) = with_totp(&app).await;
     let id = ada.factor(&app::KIND).await.expect("an app");
     for number in 0..100 {
-        app.portal.users.rename_factor(&ada.context, id, &number.to_string()).await.done();
+        app.portal.identity.factor_editor.rename_factor(&ada.context, id, &number.to_string()).await.done();
         app.portal.accounts.export(&ada.context).await.done();
     }
     let events = activity(&ada).await;

@@ -52,7 +52,7 @@ async fn deletion_leaves_only_rate_limits_tombstones_and_audit_events() {
     assert_eq!(remaining, BTreeSet::from(limits));
     assert!(!notifications.is_empty(), "notification rate limits remain");
     assert!(!ada.has_valid_session().await && !other.has_valid_session().await);
-    assert_eq!(app.portal.users.load_session_state(&other.context).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.identity.sessions.load_state(&other.context).await.refusal(), Refusal::NoSession);
     assert!(bob.has_valid_session().await);
 }
 

@@ -5,7 +5,7 @@ use postern_core::factor::{email_code, hotp as token, totp as app};
 use postern_core::model::{FactorId, Refusal};
 use postern_core::rules::sign_up::SignUp;
 use postern_identity::backend::Settings;
-use postern_identity::users::SignedIn;
+use postern_identity::sessions::SignedIn;
 
 use crate::harness::accounts::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, email_account, totp};
 use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor, concurrently};
@@ -86,7 +86,7 @@ async fn selected_factors_must_be_verified_within_ten_minutes() {
     visitor.verify_address(ADA).await;
     app.advance(MINUTE);
     assert_eq!(create_account(&visitor, &[id]).await.refusal(), Refusal::NotConfirmed);
-    let state = app.portal.users.load_session_state(&visitor.context).await.done();
+    let state = app.portal.identity.sessions.load_state(&visitor.context).await.done();
     let freshness: Vec<_> =
         postern_account::ClaimableFactor::list(&state).into_iter().map(|claimed| claimed.is_fresh).collect();
     assert_eq!(freshness, [true, false]);
@@ -182,8 +182,9 @@ async fn account_creation_racing_with_address_verification_indexes_correct_addre
             let ada = visitor.with_session(claimed);
             let address = app
                 .portal
-                .users
-                .load_session_state(&ada.context)
+                .identity
+                .sessions
+                .load_state(&ada.context)
                 .await
                 .done()
                 .address()

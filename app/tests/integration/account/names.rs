@@ -15,17 +15,20 @@ async fn email_factor_and_recovery_codes_cannot_be_renamed() {
         let id = ada.factor(&kind).await.expect("a factor");
         let emails = app
             .notifications_sent_by(async {
-                let renamed = app.portal.users.rename_factor(&ada.context, id, BOB).await;
+                let renamed = app.portal.identity.factor_editor.rename_factor(&ada.context, id, BOB).await;
                 assert_eq!(renamed.refusal(), Refusal::FixedName);
                 assert_eq!(app.portal.security_keys.rename(&ada.context, id, BOB).await.refusal(), Refusal::FixedName);
             })
             .await;
         assert!(emails.is_empty());
     }
-    let state = app.portal.users.load_session_state(&ada.context).await.done();
+    let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
     assert_eq!(state.factor_by_kind(&email_code::KIND).expect("a factor").name, ADA);
     let id = ada.factor(&totp::KIND).await.expect("an app");
-    assert_eq!(app.portal.users.rename_factor(&ada.context, id, " Work phone ").await.done(), "Work phone");
+    assert_eq!(
+        app.portal.identity.factor_editor.rename_factor(&ada.context, id, " Work phone ").await.done(),
+        "Work phone"
+    );
 }
 
 #[tokio::test]
@@ -33,10 +36,16 @@ async fn rename_strips_invisible_characters_and_rejects_bidi_controls() {
     let app = TestApp::open().await;
     let (ada, _) = with_key(&app).await;
     let id = ada.factor(&security_key::KIND).await.expect("a key");
-    let renamed = app.portal.users.rename_factor(&ada.context, id, "\u{feff}Blue\u{200b} key\u{200e}").await.done();
+    let renamed = app
+        .portal
+        .identity
+        .factor_editor
+        .rename_factor(&ada.context, id, "\u{feff}Blue\u{200b} key\u{200e}")
+        .await
+        .done();
     assert_eq!(renamed, "Blue key");
     for bad in ["\u{202e}yek", "a\u{2066}b\u{2069}", "a\u{2028}b", "\u{200b}"] {
-        let rejected = app.portal.users.rename_factor(&ada.context, id, bad).await.refusal();
+        let rejected = app.portal.identity.factor_editor.rename_factor(&ada.context, id, bad).await.refusal();
         assert_eq!(rejected, Refusal::BadSetting("name".to_owned()), "{bad:?}");
     }
 }
@@ -48,11 +57,11 @@ async fn name_cannot_pass_for_a_fingerprint() {
     let id = ada.factor(&security_key::KIND).await.expect("a key");
     // The last has a Cyrillic letter in place of B.
     for bad in ["Fingerprint 8DB3-B00A-CF42-72BC-4887", "8db3 bOOa cf42 72bc 4887", "8D\u{412}3.B00A.CF42.72BC.4887"] {
-        let rejected = app.portal.users.rename_factor(&ada.context, id, bad).await.refusal();
+        let rejected = app.portal.identity.factor_editor.rename_factor(&ada.context, id, bad).await.refusal();
         assert_eq!(rejected, Refusal::BadSetting("name".to_owned()), "{bad:?}");
     }
     for good in ["YubiKey 5C 23456789, bought 2026-12-24", "Ключ безопасности для работы 2"] {
-        assert_eq!(app.portal.users.rename_factor(&ada.context, id, good).await.done(), good);
+        assert_eq!(app.portal.identity.factor_editor.rename_factor(&ada.context, id, good).await.done(), good);
     }
 }
 

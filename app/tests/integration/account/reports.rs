@@ -111,7 +111,7 @@ async fn not_me_link_revokes_all_sessions_and_known_browsers() {
     let second = email_account(&app).await;
     report_latest(&app).await;
     assert!(!first.has_valid_session().await && !second.has_valid_session().await);
-    assert_eq!(app.portal.users.load_session_state(&first.context).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.identity.sessions.load_state(&first.context).await.refusal(), Refusal::NoSession);
     let emails = app.notifications_sent_by(async { first.new_session().await.sign_in(ADA).await }).await;
     assert_eq!(emails.len(), 1, "the browser is a new one again");
 }
@@ -247,7 +247,10 @@ async fn reported_passkey_is_suspended_until_owner_reinstates_it() {
     assert_eq!(eve.submit_passkey(&eve.passkey_assertion(&mut key, |_| {}).await).await.refusal(), Refusal::Suspended);
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     assert!(ada.passkeys().await.removed.is_empty(), "password managers must not delete it");
-    assert_eq!(app.portal.users.remove_factor(&ada.context, id).await.refusal(), Refusal::ApprovedKeyNeeded);
+    assert_eq!(
+        app.portal.identity.factor_editor.remove_factor(&ada.context, id).await.refusal(),
+        Refusal::ApprovedKeyNeeded
+    );
     assert_eq!(ada.remove(&factor::totp::KIND).await.refusal(), Refusal::LastUsableFactor);
     app.portal.accounts.keep_factor(&ada.context, id).await.done();
     assert_eq!(eve.sign_in_with_passkey(&mut key).await.level().await, 3);

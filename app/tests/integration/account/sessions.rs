@@ -17,9 +17,9 @@ async fn assert_no_session(session: &Visitor) {
     let context = &session.context;
     let no_session = Refusal::NoSession;
     let id = FactorId::from([1; 16]);
-    assert_eq!(portal.users.load_session_state(context).await.refusal(), no_session);
+    assert_eq!(portal.identity.sessions.load_state(context).await.refusal(), no_session);
     assert_eq!(portal.accounts.activity(context).await.refusal(), no_session);
-    assert_eq!(portal.users.sign_out(context).await.refusal(), no_session);
+    assert_eq!(portal.identity.sessions.end(context).await.refusal(), no_session);
     assert_eq!(portal.accounts.sign_out_device(context, DeviceHandle::from([1; 16])).await.refusal(), no_session);
     assert_eq!(portal.accounts.end_other_sessions(context).await.refusal(), no_session);
     assert_eq!(portal.email_codes.send(context, CodeForm::ConfirmAddress, ADA).await.refusal(), no_session);
@@ -31,8 +31,8 @@ async fn assert_no_session(session: &Visitor) {
     assert_eq!(portal.hotp.begin_enrolment(context, hotp::Setting::default(), None).await.refusal(), no_session);
     assert_eq!(portal.security_keys.begin_registration(context, None).await.refusal(), no_session);
     assert_eq!(portal.security_keys.begin_authentication(context).await.refusal(), no_session);
-    assert_eq!(portal.users.rename_factor(context, id, "Mine").await.refusal(), no_session);
-    assert_eq!(portal.users.remove_factor(context, id).await.refusal(), no_session);
+    assert_eq!(portal.identity.factor_editor.rename_factor(context, id, "Mine").await.refusal(), no_session);
+    assert_eq!(portal.identity.factor_editor.remove_factor(context, id).await.refusal(), no_session);
 }
 
 #[tokio::test]
@@ -49,7 +49,7 @@ async fn session_expires_after_60_idle_minutes() {
 async fn last_seen_time_updates_at_most_once_per_minute() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    let last_seen = async || app.portal.users.load_session_state(&ada.context).await.done().sessions()[0].1.seen_at;
+    let last_seen = async || app.portal.identity.sessions.load_state(&ada.context).await.done().sessions()[0].1.seen_at;
     let start = last_seen().await;
     app.advance_to_just_before(MINUTE);
     assert!(ada.has_valid_session().await);
@@ -67,7 +67,10 @@ async fn session_records_latest_network() {
     let ada = email_account(&app).await.with_ip("192.0.2.77");
     app.advance(MINUTE);
     assert!(ada.has_valid_session().await);
-    assert_eq!(app.portal.users.load_session_state(&ada.context).await.done().sessions()[0].1.network, "192.0.2.77");
+    assert_eq!(
+        app.portal.identity.sessions.load_state(&ada.context).await.done().sessions()[0].1.network,
+        "192.0.2.77"
+    );
 }
 
 #[tokio::test]
@@ -162,7 +165,7 @@ async fn sign_out_ends_only_current_session() {
     let app = TestApp::open().await;
     let first = email_account(&app).await;
     let second = email_account(&app).await;
-    app.portal.users.end_session(&first.context).await.done();
+    app.portal.identity.sessions.end(&first.context).await.done();
     assert_no_session(&first).await;
     assert!(second.has_valid_session().await);
 }
@@ -289,7 +292,7 @@ async fn visitor_session_ends_when_account_is_created() {
     let visitor = app.visitor().await;
     visitor.verify_address(ADA).await;
     app.portal.accounts.create_from_session(&visitor.context, &[]).await.done();
-    assert_eq!(app.portal.users.load_session_state(&visitor.context).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.identity.sessions.load_state(&visitor.context).await.refusal(), Refusal::NoSession);
     assert_eq!(visitor.try_start_totp(Setting::default()).await.map(|_| ()).refusal(), Refusal::NoSession);
     assert_eq!(app.portal.accounts.activity(&visitor.context).await.refusal(), Refusal::NoSession);
 }

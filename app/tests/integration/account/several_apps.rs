@@ -22,7 +22,7 @@ impl Visitor {
     }
 
     async fn apps(&self) -> Vec<String> {
-        let state = self.app.portal.users.load_session_state(&self.context).await.done();
+        let state = self.app.portal.identity.sessions.load_state(&self.context).await.done();
         state.enrolled().filter(|factor| factor.kind == KIND).map(|factor| factor.name.clone()).collect()
     }
 }
@@ -43,9 +43,9 @@ async fn account_can_use_up_to_five_totp_apps_and_remove_them_individually() {
         app.advance(MINUTE);
     }
 
-    let state = app.portal.users.load_session_state(&ada.context).await.done();
+    let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
     let spare = state.enrolled().find(|factor| factor.name == "Spare phone").expect("an app").id;
-    app.portal.users.remove_factor(&ada.context, spare).await.done();
+    app.portal.identity.factor_editor.remove_factor(&ada.context, spare).await.done();
     let refusal = ada.submit_current_totp(&second).await.refusal();
     assert!(matches!(refusal, Refusal::Wrong { hint: None, .. }), "{refusal:?}");
     ada.submit_current_totp(&first).await.done();

@@ -17,7 +17,7 @@ async fn another_device_is_suggested_while_the_only_factor_is_bound_to_one() {
         let app = TestApp::open().await;
         let ada = email_account(&app).await;
         let suggestion = async || {
-            let state = app.portal.users.load_session_state(&ada.context).await.done();
+            let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
             app.portal.accounts.suggestion(&state, &[]).await.done()
         };
 

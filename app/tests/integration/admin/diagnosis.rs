@@ -9,8 +9,8 @@ use postern_core::factor::{security_key, totp};
 use postern_core::model::{FactorKind, Language, Refusal, Role, SendLimit};
 use postern_core::port::DeliveryError;
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
+use postern_identity::admission::Invitee;
 use postern_identity::backend::Settings;
-use postern_identity::users::Invitee;
 use postern_testing::Authenticator;
 
 use crate::harness::accounts::{
@@ -30,7 +30,7 @@ async fn remove_as_operator(ada: &Visitor, kind: &FactorKind) {
 /// Records the result of delivering the newest email, as the mail worker does.
 async fn deliver_last_email(app: &TestApp, result: Result<(), &DeliveryError>) {
     let email = app.emails().await.pop().expect("an email");
-    app.portal.users.record_delivery(&email, result).await.done();
+    app.portal.identity.editor.record_delivery(&email, result).await.done();
 }
 
 async fn request_code(app: &TestApp) {
@@ -178,7 +178,7 @@ async fn network_that_may_start_no_session_is_reported() {
     let app = TestApp::open().await;
     email_account(&app).await;
     let source: std::net::IpAddr = "203.0.113.9".parse().expect("an address");
-    while app.portal.users.begin_session(source.into(), &[]).await.is_ok() {}
+    while app.portal.identity.sessions.begin(source.into(), &[]).await.is_ok() {}
     let reasons = app.portal.admin.diagnosis().diagnose(&ADA, Some(source), None).await.done().reasons;
     assert_eq!(reasons, [Reason::TooManySessions { until: (app.now() + MINUTE).rfc3339() }]);
 }

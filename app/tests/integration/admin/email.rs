@@ -7,8 +7,9 @@ use async_trait::async_trait;
 use postern_admin::{EmailRefusal, EmailStatus, LastEmail, MailStatus};
 use postern_core::model::{Email, EmailKind, Language};
 use postern_core::port::{DeliveryError, Mailer, Store};
+use postern_identity::accounts::tables;
+use postern_identity::admission::Invitee;
 use postern_identity::email::CodeForm;
-use postern_identity::users::{Invitee, tables};
 
 use crate::harness::{ADA, ResultExt, TestApp, address};
 
@@ -44,7 +45,7 @@ async fn code_email(app: &TestApp, to: &str) -> Email {
 }
 
 async fn record(app: &TestApp, email: &Email, result: Result<(), &DeliveryError>) {
-    app.portal.users.record_delivery(email, result).await.expect("a store");
+    app.portal.identity.editor.record_delivery(email, result).await.expect("a store");
 }
 
 async fn last_email(app: &TestApp, account: &str) -> Option<LastEmail> {
@@ -71,7 +72,7 @@ async fn recipient_has_an_account_only_in_its_own_spelling() {
     let invitation = invite(&app, ADA).await;
     for (to, has_account) in [(ADA, true), (ADA.to_uppercase().as_str(), false), ("nobody@example.org", false)] {
         let email = Email { to: to.parse().expect("an address"), ..invitation.clone() };
-        let account = app.portal.users.recipient_account(&email).await.expect("a store");
+        let account = app.portal.repository.recipient_account(&email).await.expect("a store");
         assert_eq!(account.is_some(), has_account, "{to}");
     }
 }

@@ -3,8 +3,9 @@
 use postern_admin::{AccountRefusal, DisabledBy, InvitationRefusal, Reason, RequestRefusal, parse_end_date_or_never};
 use postern_core::model::Permission::{ManageRoles, SupportAccounts};
 use postern_core::model::{Language, Network, Refusal, Role, TimeZone, Timestamp};
+use postern_identity::admission::Invitee;
 use postern_identity::backend::Settings;
-use postern_identity::users::{Invitee, LifecycleState};
+use postern_identity::people::LifecycleState;
 
 use super::roles::with_scopes;
 use crate::harness::accounts::{BOB, DECADE, HOUR, MILLISECOND, MINUTE, email_account, invitation_token};
@@ -155,7 +156,7 @@ async fn owner_cannot_shed_the_date_by_signing_up_again() {
     portal.upkeep.delete_unused_accounts().await.expect("a store");
 
     let owner = Some(ada.context.session.user);
-    let released = portal.users.release_address(&mut portal.backend.begin(), &address(ADA), owner).await;
+    let released = portal.identity.editor.release_address(&mut portal.backend.begin(), &address(ADA), owner).await;
     assert_eq!(released.refusal(), Refusal::OperatorOnly);
     assert_eq!(app.visitor().await.try_sign_in(ADA).await.refusal(), Refusal::AddressReserved);
     assert!(portal.admin.inspection().account(&BOB).await.done().ends_at.is_some());

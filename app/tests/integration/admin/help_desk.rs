@@ -3,8 +3,8 @@
 use postern_admin::{AccountRefusal, Administration, InvitationRefusal, Reason, RequestRefusal};
 use postern_core::model::Permission::{ManageAccounts, ManageApplications, SupportAccounts};
 use postern_core::model::{Language, Role};
+use postern_identity::admission::Invitee;
 use postern_identity::applications::ApplicationFields;
-use postern_identity::users::Invitee;
 
 use super::roles::with_scopes;
 use crate::harness::accounts::{BOB, HOUR};

@@ -3,7 +3,8 @@
 use futures::TryStreamExt as _;
 use postern_admin::{AccountPage, AccountQuery, ListedPerson, RequestRefusal};
 use postern_core::model::Language;
-use postern_identity::users::{Invitee, StatusFilter};
+use postern_identity::admission::Invitee;
+use postern_identity::people::StatusFilter;
 
 use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp};

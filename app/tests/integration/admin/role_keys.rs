@@ -42,7 +42,7 @@ async fn confirmation_is_audited_and_outlasts_the_key_that_made_it() {
 
     ada.confirm_for_role(second_id, &mut key).await.done();
     ada.confirm_for_role(third_id, &mut second).await.done();
-    app.portal.users.remove_factor(&ada.context, second_id).await.done();
+    app.portal.identity.factor_editor.remove_factor(&ada.context, second_id).await.done();
 
     assert!(opens_console(&app, &mut third).await);
     let events = app.portal.admin.audit().events(&AuditQuery::default(), None).await.done().items;

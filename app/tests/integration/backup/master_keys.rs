@@ -7,7 +7,7 @@ use postern_backup::{OLD_KEY_GRACE_PERIOD, OpenError, RotationCounts};
 use postern_core::model::Language;
 use postern_core::port::{Key, LogEntry, Store as _};
 use postern_core::seal::Sealer;
-use postern_identity::users::Invitee;
+use postern_identity::admission::Invitee;
 use postern_testing::SeededEntropy;
 
 use crate::harness::{ADA, Options, TestApp, address, masters};

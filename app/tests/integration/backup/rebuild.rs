@@ -5,7 +5,9 @@ use std::sync::Arc;
 use postern_admin::AccountQuery;
 use postern_backup::Snapshot;
 use postern_core::model::{Language, Refusal, Secret, UserId};
-use postern_identity::users::{Invitee, LifecycleState, tables};
+use postern_identity::accounts::tables;
+use postern_identity::admission::Invitee;
+use postern_identity::people::LifecycleState;
 use postern_testing::MemoryStore;
 
 use crate::harness::accounts::{BOB, MINUTE, email_account};

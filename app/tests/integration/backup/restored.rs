@@ -11,9 +11,9 @@ use postern_core::model::{Language, Secret, SessionContext, User};
 use postern_core::port::{Content, Expect, Key, LogEntry, PORTAL_SLOT, Store as _, Write};
 use postern_core::rules::gate::{Access, HostPattern, Requirement, Rule, Rules};
 use postern_core::seal::Sealer;
+use postern_identity::admission::Invitee;
 use postern_identity::applications::{Declarations, GateSettings};
 use postern_identity::backend::Settings;
-use postern_identity::users::Invitee;
 use postern_sign_in::SignInOutcome;
 use postern_sso::gate::AppPasswordRequest;
 use postern_testing::{MemoryStore, SeededEntropy};
@@ -45,7 +45,7 @@ async fn accounts(app: &TestApp) -> Vec<AccountSummary> {
 }
 
 fn user_key(person: &Visitor) -> Key {
-    postern_identity::users::tables::user(person.context.session.user).untyped()
+    postern_identity::accounts::tables::user(person.context.session.user).untyped()
 }
 
 async fn factor_states(app: &TestApp, key: &Key) -> Vec<Vec<u8>> {
@@ -78,7 +78,7 @@ async fn create_app_password(app: &TestApp, context: &SessionContext) {
     let rule = Rule { hosts: vec![wiki], paths: Vec::new(), methods: Vec::new(), access };
     let gate = GateSettings { rules: Rules::new(vec![rule]), ..GateSettings::default() };
     app.portal.applications.declare(Declarations { gate, applications: Vec::new() });
-    let state = app.portal.users.load_session_state(context).await.expect("a session");
+    let state = app.portal.identity.sessions.load_state(context).await.expect("a session");
     let hosts = ["wiki.example.org".to_owned()];
     let access = AppPasswordRequest { name: "Calendar", hosts: &hosts, has_highest_level: false, ttl: None };
     app.portal.gate.create_app_password(context, &state, access).await.expect("an app password");
@@ -97,7 +97,7 @@ async fn restored_account_has_its_factors_and_no_sessions() {
     assert_eq!((&account.factors, &account.activity), (&before.factors, &before.activity));
     assert_eq!((before.sessions.len(), account.sessions.len()), (1, 0));
     assert_eq!((before.app_passwords, account.app_passwords), (1, 0), "it may have been removed since");
-    assert!(restored.portal.users.touch_session(&ada.context).await.is_err(), "the old session does not open it");
+    assert!(restored.portal.identity.sessions.touch(&ada.context).await.is_err(), "the old session does not open it");
     drop(visitor);
 }
 
@@ -122,7 +122,7 @@ async fn restored_account_does_not_claim_to_know_the_accesses_since_the_backup()
     app.advance(Duration::from_hours(1));
 
     let (restored, _) = restore(&app, &backup, Arc::default()).await;
-    let user = restored.portal.users.repository().load_or_default(id, app.now()).await.expect("a store");
+    let user = restored.portal.repository.load_or_default(id, app.now()).await.expect("a store");
     assert_eq!(user.account.expect("an account").last_accesses.complete_since(), Some(app.now()));
 }
 

@@ -11,8 +11,8 @@ use postern_core::model::{EnrolmentWindow, LastAccesses, Secret, TimeZone, Times
 use postern_core::port::{Key, PORTAL_SLOT, Store as _};
 use postern_core::rules::settling::Settling;
 use postern_core::seal::Sealer;
+use postern_identity::accounts::{address_of, tables};
 use postern_identity::applications;
-use postern_identity::users::{address_of, tables};
 use postern_testing::{MemoryStore, SeededEntropy};
 use postern_vault::Vaults;
 use serde_json::json;

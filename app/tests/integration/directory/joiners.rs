@@ -3,7 +3,7 @@
 use postern_admin::{DirectoryRequest, RequestRefusal};
 use postern_core::model::Refusal;
 use postern_directory::{ChangeKind, DirectorySettings, Entry, EntryProblemKind, Health, Hold, Outcome};
-use postern_identity::users::LifecycleState;
+use postern_identity::people::LifecycleState;
 
 use super::{account, connect, count_accounts, follow_ada_and_bob, groups_of, kinds, problems, status};
 use crate::harness::accounts::{BOB, MINUTE, invitation_token};

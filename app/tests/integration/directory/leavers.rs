@@ -5,7 +5,7 @@ use std::sync::Arc;
 use postern_admin::AccountRefusal;
 use postern_core::model::{Network, Refusal, Role};
 use postern_directory::{ChangeKind, EntryProblemKind};
-use postern_identity::users::LifecycleState;
+use postern_identity::people::LifecycleState;
 use postern_testing::MemoryStore;
 
 use super::{GROUPS, account, count_disabled, follow_ada_and_bob, groups_of, is_disabled, kinds, link, problems};

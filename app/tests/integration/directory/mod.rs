@@ -12,7 +12,7 @@ mod views;
 
 use postern_admin::{AccountQuery, AccountView, DirectoryRequest};
 use postern_directory::{ChangeKind, DirectoryStatus, EntryProblemKind, PlannedChange, Report};
-use postern_identity::users::LifecycleState;
+use postern_identity::people::LifecycleState;
 
 use crate::harness::accounts::BOB;
 use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp};

@@ -23,7 +23,7 @@ async fn propose(app: &TestApp, directory: &FakeDirectory, address: &str) {
 
 async fn suggestion(owner: &Visitor) -> Option<Suggestion> {
     let portal = &owner.app.portal;
-    let state = portal.users.load_session_state(&owner.context).await.done();
+    let state = portal.identity.sessions.load_state(&owner.context).await.done();
     portal.accounts.suggestion(&state, &[]).await.done()
 }
 

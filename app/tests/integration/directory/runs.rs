@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use postern_admin::{DirectoryRefusal, DirectoryRequest};
 use postern_core::port::Key;
 use postern_directory::{Entry, EntryProblemKind, Failure, Health, Outcome};
-use postern_identity::users::tables;
+use postern_identity::accounts::tables;
 
 use super::{
     BOB, GROUPS, account, add_people, connect, count_accounts, follow_ada_and_bob, is_disabled, problems, status,

@@ -27,7 +27,7 @@ async fn security_key_added_after_totp_sign_in_grants_level_2_until_approved() {
         assert_eq!(eve.level().await, 2);
         let portal = &app.portal;
         let needs_key = Refusal::StepUp { with: vec![security_key::KIND] };
-        assert_eq!(portal.users.remove_factor(&eve.context, owner_key_id).await.refusal(), needs_key);
+        assert_eq!(portal.identity.factor_editor.remove_factor(&eve.context, owner_key_id).await.refusal(), needs_key);
         assert_eq!(portal.accounts.approve_key(&eve.context, &fingerprint).await.refusal(), needs_key);
         assert_eq!(portal.accounts.begin_address_change(&eve.context, BOB).await.refusal(), needs_key);
         assert_eq!(portal.accounts.delete(&eve.context, ADA, true).await.refusal(), needs_key);
@@ -42,10 +42,10 @@ async fn other_session_cannot_see_confirm_or_cancel_an_enrolment() {
     let ada = email_account(&app).await;
     let other = email_account(&app).await;
     let phone = ada.start_totp().await;
-    let state = app.portal.users.load_session_state(&other.context).await.done();
+    let state = app.portal.identity.sessions.load_state(&other.context).await.done();
     assert!(matches!(app.portal.totp.status(&state).done(), TotpStatus::None));
     assert_eq!(other.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
-    app.portal.users.abandon_enrolment(&other.context, &app_kind::KIND).await.done();
+    app.portal.identity.factor_editor.abandon_enrolment(&other.context, &app_kind::KIND).await.done();
     ada.submit_current_totp(&phone).await.done();
     ada.remove(&app_kind::KIND).await.done();
     assert!(!other.has_valid_session().await, "the first factor ended it for good");
@@ -112,7 +112,7 @@ async fn recovery_link_survives_not_me_report_allows_enrolment_and_is_single_use
     report_latest(&app).await;
     let ada = app.visitor().await;
     let ada = ada.with_session(ada.redeem(&link).await.done());
-    let state = app.portal.users.load_session_state(&ada.context).await.done();
+    let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
     assert_eq!((state.level.number(), state.must_enrol, state.suspended().count()), (0, true, 0));
     assert_eq!(app.portal.accounts.export(&ada.context).await.refusal(), Refusal::SecondFactorNeeded);
     let emails = app.notifications_sent_by(ada.register(&mut Authenticator::new(2))).await;

@@ -458,7 +458,7 @@ async fn export_has_no_formula_where_the_separator_is_a_semicolon() {
     let app = TestApp::open().await;
     let (ada, _) = crate::harness::accounts::with_totp(&app).await;
     let key = ada.register(&mut postern_testing::Authenticator::new(1)).await;
-    app.portal.users.rename_factor(&ada.context, key, "a;=1+1;").await.done();
+    app.portal.identity.factor_editor.rename_factor(&ada.context, key, "a;=1+1;").await.done();
     let batches = app.portal.admin.audit().export(&about(ADA), ExportFormat::Csv).await.done();
     let csv = batches.try_collect::<String>().await.expect("an export");
     assert!(csv.contains("a;'=1+1;") && !csv.contains(";="), "{csv}");

@@ -6,7 +6,7 @@ use std::time::Duration;
 use postern_admin::AuditQuery;
 use postern_core::model::{Language, MAX_REPETITIONS, Refusal, Role, Secret};
 use postern_core::port::{Key, Lane, Store as _};
-use postern_identity::users::Invitee;
+use postern_identity::admission::Invitee;
 use strum::IntoEnumIterator as _;
 
 use crate::harness::accounts::{BOB, HOUR, email_account, with_key};

@@ -9,7 +9,7 @@ use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 async fn rename_repeatedly(ada: &Visitor, times: u32) {
     let id = ada.factor(&app::KIND).await.expect("an app");
     for n in 0..times {
-        ada.app.portal.users.rename_factor(&ada.context, id, &format!("Phone {n}")).await.done();
+        ada.app.portal.identity.factor_editor.rename_factor(&ada.context, id, &format!("Phone {n}")).await.done();
     }
 }
 
@@ -53,7 +53,7 @@ async fn digest_is_sent_after_store_failure_at_any_call() {
         let id = ada.factor(&app::KIND).await.expect("an app");
         app.store.fail_after(calls);
         // The rename may or may not succeed, depending on which store call fails.
-        let _ = app.portal.users.rename_factor(&ada.context, id, "Broken phone").await;
+        let _ = app.portal.identity.factor_editor.rename_factor(&ada.context, id, "Broken phone").await;
         app.store.set_down(false);
         let later = app
             .notifications_sent_by(async {

@@ -65,7 +65,7 @@ async fn run_visit(ada: &Visitor, detector: &mut LeakDetector) {
     detector.assert_no_leak("the app was passed");
     let factor = ada.factor(&totp::KIND).await.expect("an app");
     detector.text("a name", "Countess of Lovelace");
-    app.portal.users.rename_factor(&ada.context, factor, "Countess of Lovelace").await.done();
+    app.portal.identity.factor_editor.rename_factor(&ada.context, factor, "Countess of Lovelace").await.done();
     app.portal.notes.put(&ada.context, "/", &ADA).await.expect("a store");
     detector.assert_no_leak("a factor was renamed and a note left");
     ada.request_code("other@example.org").await.done();
@@ -73,7 +73,7 @@ async fn run_visit(ada: &Visitor, detector: &mut LeakDetector) {
     detector.assert_no_leak("another email was requested");
     app.portal.totp.remove(&ada.context).await.done();
     detector.assert_no_leak("the app was removed");
-    app.portal.users.end_session(&ada.context).await.done();
+    app.portal.identity.sessions.end(&ada.context).await.done();
     detector.assert_no_leak("the visit ended");
 }
 

@@ -7,8 +7,8 @@ use postern_core::factor::email_code::Purpose;
 use postern_core::factor::totp::KIND;
 use postern_core::port::{Expect, Store, Write};
 use postern_core::seal::Sealer;
+use postern_identity::accounts::tables;
 use postern_identity::audit::{Action, Actor};
-use postern_identity::users::tables;
 use postern_testing::SeededEntropy;
 
 use crate::harness::{ADA, Log, ResultExt, TestApp, masters};
@@ -65,7 +65,7 @@ async fn authentication_events_are_logged_once_without_codes_secrets_or_full_add
     expect("problem=throttled");
     app.portal.totp.remove(&ada.context).await.done();
     expect("removed");
-    app.portal.users.end_session(&ada.context).await.done();
+    app.portal.identity.sessions.end(&ada.context).await.done();
 
     let text = log.text();
     let lower = text.to_ascii_lowercase();
@@ -112,7 +112,7 @@ async fn unreadable_record_error_omits_its_content() {
     assert!(
         app.store.write(Write::new(key, Expect::Absent, sealed, None), app.now()).await.expect("a store").is_done()
     );
-    let reported = app.portal.users.load_session_state(&ada.context).await.internal_error().to_string();
+    let reported = app.portal.identity.sessions.load_state(&ada.context).await.internal_error().to_string();
     assert!(
         reported.contains("at user") && !reported.contains("older form") && !reported.contains("yron"),
         "{reported}"
@@ -127,7 +127,7 @@ async fn debug_output_redacts_secrets_and_addresses() {
     let enrolment = ada.try_start_totp(postern_core::factor::totp::Setting::default()).await.done();
     let pending_code = app.portal.email_codes.pending(&ada.context, Purpose::Prove).await.done();
     let codes = app.portal.demo.authenticator.codes(&ada.context, None).await.done();
-    let state = app.portal.users.load_session_state(&ada.context).await.done();
+    let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
     let email = ada.email().await;
     let code = ada.emailed_code().await;
     let input = crate::harness::code(&code);

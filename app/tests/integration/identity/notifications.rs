@@ -85,13 +85,13 @@ async fn adding_renaming_and_removing_factor_notifies_owner() {
     let id = ada.factor(&app::KIND).await.expect("an app");
     assert_notifies(
         &ada,
-        portal.users.rename_factor(&ada.context, id, "Old phone"),
+        portal.identity.factor_editor.rename_factor(&ada.context, id, "Old phone"),
         &["A sign-in method of your account was renamed", "Old phone"],
     )
     .await;
     assert_notifies(
         &ada,
-        portal.users.remove_factor(&ada.context, id),
+        portal.identity.factor_editor.remove_factor(&ada.context, id),
         &["A sign-in method was removed from your account", "Old phone"],
     )
     .await;
@@ -117,11 +117,16 @@ async fn unconfirmed_enrolment_and_step_up_send_no_notification() {
     let emails = app
         .notifications_sent_by(async {
             ada.start_hotp().await;
-            app.portal.users.abandon_enrolment(&ada.context, &postern_core::factor::hotp::KIND).await.done();
+            app.portal
+                .identity
+                .factor_editor
+                .abandon_enrolment(&ada.context, &postern_core::factor::hotp::KIND)
+                .await
+                .done();
             ada.start_hotp().await;
             app.portal.hotp.remove(&ada.context).await.done();
             ada.submit_current_totp(&phone).await.done();
-            app.portal.users.sign_out(&ada.context).await.done();
+            app.portal.identity.sessions.end(&ada.context).await.done();
         })
         .await;
     assert!(emails.is_empty(), "{emails:?}");

@@ -17,7 +17,7 @@ async fn store_outage_fails_closed_without_consuming_codes() {
     assert!(ada.submit_email_code(&email_code).await.internal_error().is_outage());
     assert!(ada.submit_totp(&totp_code).await.internal_error().is_outage());
     assert!(ada.request_code(ADA).await.internal_error().is_outage());
-    assert!(app.portal.users.begin_session(ada.context.network, &[]).await.internal_error().is_outage());
+    assert!(app.portal.identity.sessions.begin(ada.context.network, &[]).await.internal_error().is_outage());
     app.store.set_down(false);
     ada.submit_email_code(&email_code).await.done();
     ada.submit_totp(&totp_code).await.done();

@@ -32,7 +32,7 @@ where
 
 async fn is_signed_out(visitor: &Visitor) -> bool {
     matches!(
-        visitor.app.portal.users.load_session_state(&visitor.context).await,
+        visitor.app.portal.identity.sessions.load_state(&visitor.context).await,
         Err(postern_core::engine::UseCaseError::Refused(Refusal::NoSession))
     )
 }
@@ -45,7 +45,7 @@ async fn committed_factor_removal_succeeds_despite_store_failure() {
         (ada, factor)
     };
     let remove = async |app: &TestApp, (ada, factor): &(Visitor, FactorId)| {
-        app.portal.users.remove_factor(&ada.context, *factor).await.is_ok()
+        app.portal.identity.factor_editor.remove_factor(&ada.context, *factor).await.is_ok()
     };
     let is_removed = async |_: &TestApp, (ada, _): &(Visitor, FactorId)| ada.factor(&totp::KIND).await.is_none();
     assert_result_matches_state(set_up, remove, is_removed).await;
@@ -53,7 +53,7 @@ async fn committed_factor_removal_succeeds_despite_store_failure() {
 
 #[tokio::test]
 async fn committed_sign_out_succeeds_despite_store_failure() {
-    let sign_out = async |app: &TestApp, ada: &Visitor| app.portal.users.end_session(&ada.context).await.is_ok();
+    let sign_out = async |app: &TestApp, ada: &Visitor| app.portal.identity.sessions.end(&ada.context).await.is_ok();
     assert_result_matches_state(email_account, sign_out, async |_, ada| is_signed_out(ada).await).await;
 }
 
@@ -81,7 +81,7 @@ async fn committed_address_change_succeeds_despite_store_failure() {
         app.portal.accounts.finish_address_change(&ada.context, &code(digits)).await.is_ok()
     };
     let is_changed = async |app: &TestApp, (ada, _): &(Visitor, String)| {
-        let state = app.portal.users.load_session_state(&ada.context).await.done();
+        let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
         state.address().expect("an address").is_some_and(|address| address.to_string() == BOB)
     };
     assert_result_matches_state(set_up, change, is_changed).await;

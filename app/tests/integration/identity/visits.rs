@@ -7,7 +7,7 @@ use std::time::Duration;
 use postern_core::factor::totp::Setting;
 use postern_core::model::{DeviceId, Refusal};
 use postern_core::port::{Key, Store};
-use postern_identity::users::tables;
+use postern_identity::accounts::tables;
 
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
@@ -69,7 +69,7 @@ async fn visitor_session_data_expires_after_60_minutes() {
     app.clock.set(ada.context.session.expires_at - Duration::from_millis(1));
     assert_eq!(ada.level().await, 2);
     app.clock.set(ada.context.session.expires_at);
-    assert_eq!(app.portal.users.load_session_state(&ada.context).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.identity.sessions.load_state(&ada.context).await.refusal(), Refusal::NoSession);
     app.advance(Duration::from_mins(1));
     assert_eq!(remaining_keys(&ada).await, Vec::<String>::new());
 }
@@ -107,7 +107,7 @@ async fn ending_visitor_session_deletes_its_data() {
     let ada = populated_visitor(&app).await;
     ada.fail_email_code().await;
     ada.submit_totp("00000000").await.refusal();
-    app.portal.users.end_session(&ada.context).await.done();
+    app.portal.identity.sessions.end(&ada.context).await.done();
     assert_eq!(remaining_keys(&ada).await, Vec::<String>::new());
     assert_eq!(ada.level().await, 0);
 }
@@ -117,7 +117,7 @@ async fn ending_visitor_session_does_not_affect_other_sessions() {
     let app = TestApp::open().await;
     let ada = populated_visitor(&app).await;
     let eve = populated_visitor(&app).await;
-    app.portal.users.end_session(&eve.context).await.done();
+    app.portal.identity.sessions.end(&eve.context).await.done();
     assert_eq!(ada.level().await, 2);
 }
 
@@ -127,7 +127,7 @@ async fn known_browser_has_sessions_of_its_own_in_a_network_that_is_over_its_lim
     let ada = app.visitor().await.sign_in("ada@example.org").await;
     let eve = app.visitor().await.sign_in("eve@example.org").await;
     let office = IpAddr::from([192, 0, 2, 7]).into();
-    let may_begin = async |device: DeviceId| app.portal.users.begin_session(office, &[device]).await.is_ok();
+    let may_begin = async |device: DeviceId| app.portal.identity.sessions.begin(office, &[device]).await.is_ok();
 
     for _ in 0..120 + 20 {
         assert!(may_begin(eve.context.browser.devices[0]).await);
@@ -152,7 +152,7 @@ async fn network_is_limited_to_120_new_sessions_per_minute() {
     let until = app.now() + Duration::from_mins(1);
     for from in [client_ip, neighbour] {
         assert_eq!(
-            app.portal.users.begin_session(from.into(), &[]).await.refusal(),
+            app.portal.identity.sessions.begin(from.into(), &[]).await.refusal(),
             Refusal::TooManySessions { until }
         );
     }

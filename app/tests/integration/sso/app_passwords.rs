@@ -11,9 +11,9 @@ use postern_core::port::Store as _;
 use postern_core::rules::gate::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
 };
+use postern_identity::accounts::tables;
 use postern_identity::applications::{ApplicationFields, GateSettings};
 use postern_identity::backend::Settings;
-use postern_identity::users::tables;
 use postern_sso::gate::{
     AppPasswordRefusal, AppPasswordRequest, Gate, GateRefusal, GateRequest, Identity, UseCaseError,
 };
@@ -70,7 +70,7 @@ pub const CALENDAR: AppPasswordRequest<'_> =
 
 impl Visitor {
     pub async fn try_create_password(&self, access: AppPasswordRequest<'_>, hosts: &[&str]) -> Result<String> {
-        let state = self.app.portal.users.load_session_state(&self.context).await?;
+        let state = self.app.portal.identity.sessions.load_state(&self.context).await?;
         let hosts: Vec<String> = hosts.iter().map(ToString::to_string).collect();
         let access = AppPasswordRequest { hosts: &hosts, ..access };
         Ok(gate(&self.app).create_app_password(&self.context, &state, access).await?.expose().clone())
@@ -81,7 +81,7 @@ impl Visitor {
     }
 
     async fn app_passwords(&self) -> Vec<AppPasswordId> {
-        let state = self.app.portal.users.load_session_state(&self.context).await.done();
+        let state = self.app.portal.identity.sessions.load_state(&self.context).await.done();
         state.account().expect("an account").app_passwords.iter().map(|password| password.id).collect()
     }
 }
@@ -113,7 +113,7 @@ async fn app_password_check_costs_one_read_and_one_write_per_minute() {
     assert_eq!([calls(WIKI).await, calls("https://a.apps.example.org/x").await], [4, 3]);
     app.advance(MINUTE);
     assert_eq!([calls(WIKI).await, calls(WIKI).await], [2, 1]);
-    let state = app.portal.users.load_session_state(&ada.context).await.done();
+    let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
     let last = state.account().and_then(|account| account.app_passwords[0].last_use.clone()).expect("a use");
     assert_eq!((last.at, last.network), (app.now(), Network::LOCAL.to_string()));
     // The password is not valid for other hosts.
@@ -149,7 +149,7 @@ async fn app_password_is_limited_to_hosts_the_session_can_access() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let offered = async || {
-        let state = app.portal.users.load_session_state(&ada.context).await.done();
+        let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
         gate(&app).offered_hosts(&state).into_iter().map(|offered| offered.host).collect::<Vec<_>>()
     };
     assert_eq!(offered().await, ["wiki.example.org", "*.apps.example.org"]);
@@ -261,7 +261,7 @@ async fn app_password_is_revoked_only_by_not_me_link_factor_reset_or_account_del
         match change {
             "sign-out everywhere" => {
                 app.portal.accounts.end_other_sessions(&ada.context).await.done();
-                app.portal.users.sign_out(&ada.context).await.done();
+                app.portal.identity.sessions.end(&ada.context).await.done();
             }
             "address" => ada.change_address("ada@example.net").await,
             "factor removed" => ada.remove(&app::KIND).await.done(),

@@ -47,7 +47,7 @@ fn target(url: &str) -> Target {
 
 /// Issues a forward auth cookie for the URL and returns its value.
 pub async fn pass(gate: &Gate, session: &Visitor, url: &str) -> String {
-    let state = session.app.portal.users.load_session_state(&session.context).await.done();
+    let state = session.app.portal.identity.sessions.load_state(&session.context).await.done();
     match gate.issue_pass(&target(url), &Method::get(), &state, Network::LOCAL).await {
         Ok(pass) => pass.expect("it is not public").value,
         Err(error) => panic!("no pass: {error:?}"),
@@ -267,7 +267,7 @@ async fn account_without_a_required_second_factor_is_rejected() {
     let settings = postern_identity::backend::Settings { require_second_factor: true, ..Default::default() };
     let app = TestApp::with(settings).await;
     let ada = email_account(&app).await;
-    let state = app.portal.users.load_session_state(&ada.context).await.done();
+    let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
     let result = gate(&app).issue_pass(&target(WIKI), &Method::get(), &state, Network::LOCAL).await;
     assert!(matches!(result, Err(UseCaseError::Refused(GateRefusal::SecondFactorNeeded))), "{result:?}");
 }
@@ -280,7 +280,7 @@ async fn recent_totp_verification_does_not_satisfy_level_3_max_age_rule() {
     let phone = ada.enrol_totp().await;
     app.advance(STEP_UP_WINDOW);
     ada.submit_current_totp(&phone).await.done();
-    let state = app.portal.users.load_session_state(&ada.context).await.done();
+    let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
     let rejected =
         gate.issue_pass(&target("https://root.example.org/"), &Method::get(), &state, Network::LOCAL).await.refusal();
     assert_eq!(rejected, GateRefusal::Session(Shortfall::Fresh(FactorStrength::Key)));
@@ -312,7 +312,7 @@ async fn address_set_by_an_operator_opens_nothing_until_an_email_code_proves_it(
     app.advance(MINUTE);
     let bob = app.visitor().await.sign_in_with_passkey(&mut key).await;
 
-    let state = portal.users.load_session_state(&bob.context).await.done();
+    let state = portal.identity.sessions.load_state(&bob.context).await.done();
     let refused = portal.gate.issue_pass(&target(WIKI), &Method::get(), &state, Network::LOCAL).await;
     assert!(matches!(refused, Err(UseCaseError::Refused(GateRefusal::Session(Shortfall::Mailbox)))), "{refused:?}");
     assert_eq!(portal.admin.diagnosis().check_access(&BOB, WIKI).await.done(), AccessVerdict::MailboxNotVerified);

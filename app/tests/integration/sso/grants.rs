@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use futures::FutureExt as _;
 use postern_core::port::{Key, Store as _};
+use postern_identity::accounts::tables;
 use postern_identity::applications::ApplicationFields;
-use postern_identity::users::tables;
 use postern_sso::oidc::{DeliveryFailure, TokenResponse};
 use serde_json::{Value, json};
 

@@ -4,7 +4,7 @@ use postern_admin::NewAdminToken;
 use postern_core::factor::security_key::RegistrationResponse;
 use postern_core::factor::{self, recovery_codes};
 use postern_core::model::Permission;
-use postern_identity::users::SignedIn;
+use postern_identity::sessions::SignedIn;
 use postern_sign_in::SignInOutcome;
 use postern_sso::gate::AppPasswordRequest;
 use postern_testing::Authenticator;
@@ -215,7 +215,7 @@ impl Model {
             }
             Action::Remove => {
                 let at = self.choose(index, |it| it.status != Status::Removed)?;
-                accepted(portal.users.remove_factor(context, self.credentials[at].id).await)?;
+                accepted(portal.identity.factor_editor.remove_factor(context, self.credentials[at].id).await)?;
                 let was_approved = self.credentials[at].is_approved_key;
                 assert!(!(is_g2_violated && was_approved), "G2: the attacker removed an approved key");
                 self.record_removal(at);

@@ -1,7 +1,7 @@
 //! Changes in the admin console, through its forms and the step-up page.
 
 use postern_core::model::Language;
-use postern_identity::users::Invitee;
+use postern_identity::admission::Invitee;
 use proptest::sample::Index;
 use serde_json::json;
 

@@ -50,7 +50,7 @@ impl Model {
     pub async fn sign_out(&mut self, actor: Actor) -> Option<()> {
         let browser = self.browser_of(actor)?;
         let sign_out = async |model: &Self| {
-            accepted(model.app.portal.users.sign_out(&model.browsers[actor as usize].context).await)
+            accepted(model.app.portal.identity.sessions.end(&model.browsers[actor as usize].context).await)
         };
         self.end_only(|it| it.belongs_to(browser), sign_out).await
     }

@@ -4,7 +4,7 @@
 use postern_admin::{AccountView, DirectoryRequest};
 use postern_core::model::EntryStatus;
 use postern_directory::{ChangeKind, Entry};
-use postern_identity::users::LifecycleState;
+use postern_identity::people::LifecycleState;
 use postern_sign_in::SignInOutcome;
 use proptest::sample::Index;
 

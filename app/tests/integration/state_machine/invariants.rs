@@ -55,7 +55,8 @@ impl Model {
             assert_eq!(status, credential.status, "G3, G4: the status of a {}", factor.kind);
             assert_eq!(factor.confirmed_for_role, self.is_confirmed(credential.id), "G3, G7: the keys of the role");
         }
-        let Some(state) = accepted(self.app.portal.users.load_session_state(&self.browsers[1].context).await) else {
+        let Some(state) = accepted(self.app.portal.identity.sessions.load_state(&self.browsers[1].context).await)
+        else {
             return;
         };
         if self.threat == Threat::RelayedCodes && self.first_key != Some(Actor::Attacker) {

@@ -1,7 +1,7 @@
 //! Recovery links and their access codes. The attacker gets each of them once it should be void.
 
 use postern_core::model::{Refusal, Timestamp};
-use postern_identity::users::SignedIn;
+use postern_identity::sessions::SignedIn;
 use postern_sign_in::SignInOutcome;
 use proptest::sample::Index;
 

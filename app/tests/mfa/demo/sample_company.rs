@@ -10,9 +10,9 @@ use postern_backup::{NotReady, OpenError};
 use postern_core::factor::security_key::AuthenticationResponse;
 use postern_core::model::{Language, TimeZone, Timestamp};
 use postern_demo::sample_company::{CompanyRefusal, UseCaseError};
+use postern_identity::admission::Invitee;
 use postern_identity::applications::ApplicationFields;
 use postern_identity::backend::Settings;
-use postern_identity::users::Invitee;
 use postern_sign_in::factors::webauthn::demo::DemoKey;
 use postern_testing::MemoryStore;
 use serde_json::Value;
@@ -259,7 +259,7 @@ async fn employee_signs_in_without_browser_trust_and_reaches_level_3_after_a_mon
     assert_eq!(visitor.level().await, 2);
 
     // Everybody shares her key, so it may sign again before its last answer has been verified.
-    let key = DemoKey::new(app.portal.users.clone());
+    let key = DemoKey::new(&app.portal.identity);
     let overtaken = key.answer(&visitor.context).await.done();
     key.verify(&visitor.context).await.done();
     assert_eq!(visitor.level().await, 3);

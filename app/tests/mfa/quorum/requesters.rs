@@ -8,7 +8,7 @@ use crate::harness::accounts::{email_account, report_latest};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, network};
 
 async fn identify(visitor: &Visitor) -> Requester {
-    let state = visitor.app.portal.users.load_session_state(&visitor.context).await.done();
+    let state = visitor.app.portal.identity.sessions.load_state(&visitor.context).await.done();
     Requester::new(&state).done()
 }
 

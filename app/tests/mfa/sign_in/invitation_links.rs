@@ -3,7 +3,8 @@
 use postern_admin::Administration;
 use postern_core::factor::{email_code, recovery_codes, totp};
 use postern_core::model::{EventKind, Language, Refusal, Role};
-use postern_identity::users::{Invitee, LifecycleState};
+use postern_identity::admission::Invitee;
+use postern_identity::people::LifecycleState;
 
 use crate::harness::accounts::{BOB, HOUR, MILLISECOND, invitation_token, link_token_in, report};
 use crate::harness::{ADA, ResultExt, TestApp, concurrently, operator};

@@ -3,7 +3,7 @@
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::totp::KIND;
 use postern_core::model::Refusal;
-use postern_identity::users::SignedIn;
+use postern_identity::sessions::SignedIn;
 use postern_sign_in::SignInOutcome;
 
 use crate::harness::accounts::{BOB, MINUTE, email_account, recovery, totp, with_recovery_codes, with_totp};
@@ -61,7 +61,7 @@ async fn concurrent_uses_of_recovery_code_open_one_session() {
     let results = race(&app, &codes[0], true).await;
     assert_eq!(count_accepted(&results), 1);
     assert_eq!(ada.sessions().await, 2);
-    let state = app.portal.users.load_session_state(&ada.context).await.done();
+    let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
     assert_eq!(state.recovery_codes_left().expect("a readable set"), Some((9, 10)));
 }
 

@@ -17,7 +17,7 @@ use crate::harness::accounts::{
 use crate::harness::{ADA, Options, ResultExt, TestApp, Visitor};
 
 async fn codes_left(ada: &Visitor) -> Option<(usize, usize)> {
-    let state = ada.app.portal.users.load_session_state(&ada.context).await.done();
+    let state = ada.app.portal.identity.sessions.load_state(&ada.context).await.done();
     state.recovery_codes_left().expect("a readable set")
 }
 
@@ -170,7 +170,7 @@ async fn account_without_required_second_factor_can_only_enrol() {
     let ada = email_account(&app).await;
     let portal = &app.portal;
     let context = &ada.context;
-    assert!(portal.users.load_session_state(context).await.done().must_enrol);
+    assert!(portal.identity.sessions.load_state(context).await.done().must_enrol);
     let needed = Refusal::SecondFactorNeeded;
     assert_eq!(portal.accounts.export(context).await.refusal(), needed);
     assert_eq!(portal.accounts.end_other_sessions(context).await.refusal(), needed);
@@ -178,7 +178,7 @@ async fn account_without_required_second_factor_can_only_enrol() {
     assert_eq!(portal.accounts.delete(context, ADA, true).await.refusal(), needed);
     assert_eq!(portal.recovery_codes.generate(context).await.refusal(), needed);
     ada.enrol_totp().await;
-    assert!(!portal.users.load_session_state(context).await.done().must_enrol);
+    assert!(!portal.identity.sessions.load_state(context).await.done().must_enrol);
     portal.accounts.export(context).await.done();
 }
 

@@ -14,7 +14,7 @@ async fn first_sign_in_creates_account_at_level_1() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     let ada = visitor.sign_in(ADA).await;
-    let state = app.portal.users.load_session_state(&ada.context).await.done();
+    let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
     assert_eq!((state.level.number(), state.account().is_some(), state.has_second_factor()), (1, true, false));
     assert_eq!(state.address().expect("readable").expect("an address").to_string(), ADA);
     assert_ne!(ada.context.session.user, visitor.context.session.user);

@@ -35,8 +35,8 @@ async fn assert_needs_step_up(ada: &Visitor) {
     assert_eq!(portal.security_keys.begin_registration(context, None).await.refusal(), step_up);
     for kind in ada.enrolled().await.into_iter().filter(|kind| *kind != EMAIL) {
         let id = ada.factor(&kind).await.expect("a factor");
-        assert_eq!(portal.users.rename_factor(context, id, "Mine").await.refusal(), step_up);
-        assert_eq!(portal.users.remove_factor(context, id).await.refusal(), step_up);
+        assert_eq!(portal.identity.factor_editor.rename_factor(context, id, "Mine").await.refusal(), step_up);
+        assert_eq!(portal.identity.factor_editor.remove_factor(context, id).await.refusal(), step_up);
     }
     assert_eq!(portal.recovery_codes.generate(context).await.refusal(), step_up);
     assert_eq!(portal.accounts.begin_address_change(context, BOB).await.refusal(), step_up);
@@ -101,7 +101,7 @@ async fn step_up_offers_email_only_if_account_has_no_second_factor() {
         let choices = app
             .portal
             .sign_in
-            .step_up_choices(&ada.context, &app.portal.users.load_session_state(&ada.context).await.done(), false)
+            .step_up_choices(&ada.context, &app.portal.identity.sessions.load_state(&ada.context).await.done(), false)
             .await
             .done();
         choices.into_iter().map(|choice| choice.kind).collect::<Vec<_>>()
@@ -204,7 +204,7 @@ async fn unconfirmed_secret_is_hidden_while_the_session_needs_a_step_up() {
     let app = TestApp::open().await;
     let (ada, mut key) = with_key(&app).await;
     let shows_secret = async || {
-        let state = app.portal.users.load_session_state(&ada.context).await.done();
+        let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
         matches!(app.portal.totp.status(&state).done(), TotpStatus::Pending(_))
     };
     app.advance(MINUTE * 9);

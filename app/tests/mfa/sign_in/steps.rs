@@ -7,7 +7,7 @@ use postern_core::factor::email_code::Purpose;
 use postern_core::factor::totp::Setting;
 use postern_core::model::{NextAttempt, Refusal};
 use postern_core::port::Store;
-use postern_identity::users::FactorAnswer;
+use postern_identity::factor_method::FactorAnswer;
 
 use crate::harness::accounts::{
     BOB, MILLISECOND, MINUTE, STEP_UP_WINDOW, email_account, hotp, recovery, totp, with_hotp, with_key,
@@ -71,7 +71,7 @@ async fn pending_sign_in_grants_no_access() {
     let (ada, _) = with_totp(&app).await;
     let visitor = app.visitor().await;
     let visitor = visitor.begin_sign_in(ADA).await;
-    let state = app.portal.users.load_session_state(&visitor.context).await.done();
+    let state = app.portal.identity.sessions.load_state(&visitor.context).await.done();
     assert_eq!((state.level.number(), state.factors().count(), state.account().is_none()), (0, 0, true));
     assert_eq!(state.address().expect("readable"), None);
     assert!(app.portal.accounts.activity(&visitor.context).await.done().is_empty());

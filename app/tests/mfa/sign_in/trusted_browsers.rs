@@ -24,7 +24,7 @@ impl Visitor {
     }
 
     async fn trusted(&self) -> Vec<TrustedBrowser> {
-        let state = self.app.portal.users.load_session_state(&self.context).await.done();
+        let state = self.app.portal.identity.sessions.load_state(&self.context).await.done();
         self.app.portal.accounts.trusted_browsers(&state).into_iter().cloned().collect()
     }
 
@@ -43,7 +43,7 @@ async fn trusted_browser_skips_second_factor_at_sign_in_but_not_at_step_up() {
     let ada = app.visitor().await.sign_in_and_trust(&phone).await;
     let first = ada.trusted().await;
     let next = ada.new_session().await.sign_in(ADA).await;
-    let state = app.portal.users.load_session_state(&next.context).await.done();
+    let state = app.portal.identity.sessions.load_state(&next.context).await.done();
     assert_eq!(state.level.number(), 2);
     assert!(next.has_valid_session().await);
     let refusal = app.portal.recovery_codes.generate(&next.context).await.refusal();

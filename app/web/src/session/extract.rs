@@ -11,7 +11,7 @@ use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::model::{EmailAddress, Network, Refusal, SessionContext};
 use postern_core::rules::features::Availability;
 use postern_identity::i18n;
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 
 use super::lifecycle::{CurrentSession, SessionStatus, Sessions};
 

@@ -12,7 +12,7 @@ use postern_core::port::{Commit, Durability, Expect, StoreError, Write, WriteOut
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 use postern_identity::audit::AuditedApplication;
 use postern_identity::backend::Backend;
-use postern_identity::users::{SessionState, SignedIn, Users};
+use postern_identity::sessions::{SessionState, SignedIn, UserSessions};
 use serde_json::Value;
 use tower_sessions::session::{Error, Id, Record};
 use tower_sessions::{Expiry, Session as StoredSession};
@@ -39,16 +39,22 @@ const MAX_IDS: usize = 4;
 pub struct Sessions {
     pub submissions: Submissions,
     store: Arc<EncryptedSessionStore>,
-    users: Users,
+    service: Arc<UserSessions>,
     backend: Arc<Backend>,
     accounts_cookie: AccountsCookie,
 }
 
 impl Sessions {
-    pub fn new(store: EncryptedSessionStore, users: Users) -> Self {
+    pub fn new(store: EncryptedSessionStore, service: Arc<UserSessions>) -> Self {
         let backend = Arc::clone(&store.backend);
         let accounts_cookie = AccountsCookie::new(&backend.lookup);
-        Self { submissions: Submissions::new(backend.clone()), store: Arc::new(store), backend, users, accounts_cookie }
+        Self {
+            submissions: Submissions::new(backend.clone()),
+            store: Arc::new(store),
+            backend,
+            service,
+            accounts_cookie,
+        }
     }
 
     /// Returns the distinct, well-formed session ids of a request. There are several if another application has set a
@@ -238,9 +244,9 @@ impl CurrentSession {
         let sessions = &self.0.sessions;
         let Some(context) = self.context() else { return Ok(SessionStatus::Missing) };
         if context.session.check_live(sessions.backend.now()).is_ok() {
-            match sessions.users.touch_session(&context).await {
+            match sessions.service.touch(&context).await {
                 Err(UseCaseError::Refused(_)) => {
-                    let is_being_rotated = sessions.users.was_just_superseded(&context, ROTATION_GRACE).await?;
+                    let is_being_rotated = sessions.service.was_just_superseded(&context, ROTATION_GRACE).await?;
                     self.state().is_being_rotated = is_being_rotated;
                 }
                 state => return Ok(SessionStatus::Active(context, state?.map(Arc::new))),
@@ -255,7 +261,7 @@ impl CurrentSession {
     ///
     /// Fails if the per-network session rate limit is exceeded or the store is unavailable.
     pub async fn begin(&self) -> Result<SessionContext> {
-        let session = self.0.sessions.users.begin_session(self.0.network, &self.0.browser.devices).await?;
+        let session = self.0.sessions.service.begin(self.0.network, &self.0.browser.devices).await?;
         self.update(&session).await?;
         metrics::count_session_start(session.kind);
         Ok(self.build_context(session))
@@ -267,8 +273,8 @@ impl CurrentSession {
         match self.begin().await {
             Err(UseCaseError::Refused(Refusal::TooManySessions { .. })) => {
                 self.discard().await?;
-                let Sessions { users, backend, .. } = &*self.0.sessions;
-                Ok(self.build_context(users.visitor_session(backend.now())))
+                let Sessions { service, backend, .. } = &*self.0.sessions;
+                Ok(self.build_context(service.visitor_session(backend.now())))
             }
             result => result,
         }
@@ -328,7 +334,7 @@ impl CurrentSession {
     ///
     /// Fails if the session was already revoked, or the store is unavailable.
     pub async fn end(&self, context: &SessionContext) -> Result<()> {
-        self.0.sessions.users.end_session(context).await?;
+        self.0.sessions.service.end(context).await?;
         Ok(self.discard().await?)
     }
 
@@ -355,12 +361,12 @@ impl CurrentSession {
         context: &SessionContext,
         application: Option<&AuditedApplication>,
     ) -> Result<(), InternalError> {
-        let Sessions { users, backend, .. } = &*self.0.sessions;
+        let Sessions { service, backend, .. } = &*self.0.sessions;
         if context.browser.accounts.is_empty() {
             return Ok(());
         }
-        for (id, device) in users.earlier_sign_ins(context).await? {
-            users.sign_out_without_session(id, device, context.network, application).await?;
+        for (id, device) in service.earlier_sign_ins(context).await? {
+            service.sign_out_without_session(id, device, context.network, application).await?;
         }
         self.set_cookie(AccountsCookie::removal(backend.is_https()));
         Ok(())

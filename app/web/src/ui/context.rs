@@ -9,7 +9,7 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::metrics;
 use postern_core::model::{Language, SessionContext};
 use postern_identity::i18n;
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 
 use super::browser_nonce::NonceCookie;
 use super::components::{ChosenFrame, PageToken, ShowsRefusal};
@@ -77,7 +77,7 @@ impl RequestContext {
     pub async fn state(&self) -> Result<Arc<SessionState>> {
         match &self.loaded {
             Some(state) => Ok(Arc::clone(state)),
-            None => Ok(Arc::new(self.app.users.load_session_state(&self.context).await?)),
+            None => Ok(Arc::new(self.app.sessions.load_state(&self.context).await?)),
         }
     }
 
@@ -156,7 +156,7 @@ impl RequestContext {
     /// # Errors
     /// Fails if the store is unavailable or the current user's record is unreadable.
     pub async fn has_earlier_sign_ins(&self) -> Result<bool, InternalError> {
-        Ok(!self.app.users.earlier_sign_ins(&self.context).await?.is_empty())
+        Ok(!self.app.sessions.earlier_sign_ins(&self.context).await?.is_empty())
     }
 
     /// Ends this session and returns the context for a new anonymous session.
@@ -165,7 +165,7 @@ impl RequestContext {
     /// Fails if the session has already ended, the network is over its limit on new sessions, or the store is
     /// unavailable.
     pub async fn start_over(&self) -> Result<Self> {
-        self.app.users.end_session(&self.context).await?;
+        self.app.sessions.end(&self.context).await?;
         self.replace_with_visitor_session().await
     }
 
@@ -174,7 +174,7 @@ impl RequestContext {
     /// # Errors
     /// Fails if the session has already ended or the store is unavailable.
     pub async fn sign_out(&self) -> Result<()> {
-        self.app.users.end_session(&self.context).await?;
+        self.app.sessions.end(&self.context).await?;
         provide_context(Self { context: self.session.begin_or_transient().await?, loaded: None, ..self.clone() });
         Ok(())
     }

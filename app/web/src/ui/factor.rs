@@ -13,7 +13,8 @@ use super::refusals::{Wording, describe};
 use super::routes::{GuardedRoutes, Routes};
 use postern_core::model::{FactorKind, FactorStrength, NextAttempt, Refusal, Timestamp};
 use postern_core::rules::features::Availability;
-use postern_identity::users::{Choice, FactorMethod, Users};
+use postern_identity::factor_method::{Choice, FactorMethod};
+use postern_identity::services::IdentityServices;
 
 /// A factor kind with its texts, challenge form and routes.
 pub trait FactorModule: FactorMethod {
@@ -57,7 +58,7 @@ pub trait FactorModule: FactorMethod {
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm;
 
     /// Returns the pages, forms and API routes of this factor kind.
-    fn routes(&self, users: &Users) -> Routes;
+    fn routes(&self, identity: &IdentityServices) -> Routes;
 }
 
 /// The input for rendering a factor's challenge form.
@@ -125,8 +126,8 @@ impl FactorCatalog {
     }
 
     /// Returns the routes of all factor kinds. Visitors can use them if they can use the `walkthrough`.
-    pub fn routes(&self, users: &Users, walkthrough: Availability) -> GuardedRoutes {
-        let routes: Routes = self.iter().map(|module| module.routes(users)).collect();
+    pub fn routes(&self, identity: &IdentityServices, walkthrough: Availability) -> GuardedRoutes {
+        let routes: Routes = self.iter().map(|module| module.routes(identity)).collect();
         routes.restrict_for_enrolment(walkthrough, Page::ACCOUNT)
     }
 

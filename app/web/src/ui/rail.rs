@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use postern_core::engine::Result;
 use postern_core::model::{FactorKind, Timestamp};
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 
 use super::components::{self, CardView, FactorCardState, NextStep, RailLayout, SessionView};
 use super::factor::catalog;

@@ -10,7 +10,7 @@ use postern_core::rules::session_timeouts::SessionTimeouts;
 use postern_identity::applications::Registry;
 use postern_identity::backend::Backend;
 use postern_identity::i18n::support_contact;
-use postern_identity::users::Users;
+use postern_identity::sessions::UserSessions;
 
 use super::path::Page;
 use crate::session::{Notes, Submissions};
@@ -21,7 +21,7 @@ pub type Site = Arc<SiteData>;
 /// State shared by all pages. Each feature provides its own services separately.
 pub struct SiteData {
     pub(super) backend: Arc<Backend>,
-    pub(super) users: Users,
+    pub(super) sessions: Arc<UserSessions>,
     pub(super) applications: Registry,
     pub(super) notes: Notes,
     pub(super) submissions: Submissions,
@@ -37,13 +37,13 @@ pub struct SiteData {
 impl SiteData {
     pub fn new(
         backend: Arc<Backend>,
-        users: Users,
+        sessions: Arc<UserSessions>,
         applications: Registry,
         assets: Assets,
         walkthrough_is_home: bool,
     ) -> Site {
         Arc::new(Self {
-            users,
+            sessions,
             applications,
             notes: Notes::new(Arc::clone(&backend)),
             submissions: Submissions::new(Arc::clone(&backend)),

@@ -479,7 +479,7 @@ format!("access ended at {at}. Run `postern accounts set-end-date`, then `poster
 #[cfg(test)]
 mod tests {
     use postern_core::model::EmailAddress;
-    use postern_identity::users::{AccountStatus, LifecycleState};
+    use postern_identity::people::{AccountStatus, LifecycleState};
 
     use super::*;
 

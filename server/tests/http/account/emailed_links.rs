@@ -64,7 +64,7 @@ async fn not_me_link_works_in_a_network_that_may_start_no_session() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut thief = signed_in(&app, ADA).await;
     let link = emailed_link(&app, ADA, "account was created").await;
-    while app.services().users.begin_session(Network::LOCAL, &[]).await.is_ok() {}
+    while app.services().identity.sessions.begin(Network::LOCAL, &[]).await.is_ok() {}
     let mut victim = app.browser();
     assert_eq!(victim.get("/recover").await.status, 429);
 

@@ -2,8 +2,8 @@
 
 use postern_admin::{GroupFields, Reason};
 use postern_core::model::{EnrolmentWindow, Language, Role};
+use postern_identity::admission::Invitee;
 use postern_identity::applications::ApplicationFields;
-use postern_identity::users::Invitee;
 use postern_testing::Authenticator;
 use serde_json::{Value, json};
 use tempfile::NamedTempFile;
@@ -59,7 +59,7 @@ impl Console {
     async fn close_window_of_grace(&self) {
         let services = self.app.services();
         let grace = services.admin.inspection().account(&GRACE).await.expect("Grace").id.parse().expect("an id");
-        let closing = services.users.update_account(grace, |user, _| {
+        let closing = services.identity.editor.update_account(grace, |user, _| {
             user.account.as_mut().expect("an account").enrolment_window = EnrolmentWindow::default();
             Ok(())
         });

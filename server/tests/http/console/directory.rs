@@ -3,7 +3,7 @@
 use postern_admin::DirectoryRequest;
 use postern_core::model::Role;
 use postern_directory::{Entry, ReadError, ReadErrorKind};
-use postern_identity::users::LifecycleState;
+use postern_identity::people::LifecycleState;
 use postern_testing::Authenticator;
 use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};

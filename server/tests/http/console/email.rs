@@ -2,7 +2,7 @@
 
 use postern_admin::{AuditQuery, EmailStatus, LastEmail};
 use postern_core::model::{Language, Role};
-use postern_identity::users::Invitee;
+use postern_identity::admission::Invitee;
 use testkit::account::{ADA, GRACE, wait_for_emails};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};

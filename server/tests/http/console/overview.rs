@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use postern_core::model::{Language, Role};
+use postern_identity::admission::Invitee;
 use postern_identity::audit::Action;
-use postern_identity::users::Invitee;
 use postern_testing::Authenticator;
 use testkit::account::{ADA, GRACE, Owner, request_sign_in_code, signed_in};
 use testkit::app::{Backend, TestApp};

@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, VecDeque};
 use postern_admin::GroupFields;
 use postern_core::model::Language;
 use postern_core::model::Role::{self, Administrator, Auditor, HelpDesk};
-use postern_identity::users::Invitee;
+use postern_identity::admission::Invitee;
 use scraper::{ElementRef, Selector};
 use serde_json::json;
 use tempfile::NamedTempFile;

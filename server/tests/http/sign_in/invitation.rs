@@ -1,7 +1,7 @@
 //! The page behind the link in an invitation.
 
 use postern_core::model::Language;
-use postern_identity::users::Invitee;
+use postern_identity::admission::Invitee;
 use postern_web::ui::path::Page;
 use testkit::account::{ADA, GRACE, emailed_link, forms, is_signed_in, signed_in, wait_for_emails};
 use testkit::app::{Backend, TestApp};

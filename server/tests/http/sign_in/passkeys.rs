@@ -125,7 +125,7 @@ async fn flooded_portal() -> (TestApp, Authenticator) {
     let app = TestApp::open(Backend::Embedded).await;
     let mut key = Authenticator::new(1);
     add_key(&mut Owner::sign_up(&app, ADA).await.browser, &mut key).await;
-    while app.services().users.begin_session(Network::LOCAL, &[]).await.is_ok() {}
+    while app.services().identity.sessions.begin(Network::LOCAL, &[]).await.is_ok() {}
     (app, key)
 }
 

@@ -272,7 +272,8 @@ async fn duplicate_that_waited_does_not_use_a_session_that_ended_meanwhile() {
     let id = browser.session_id().to_owned();
     let store = || EncryptedSessionStore::new(portal.backend.clone());
     let cookie = HeaderMap::from_iter([(header::COOKIE, format!("postern={id}").parse().expect("a header"))]);
-    let session = Arc::new(Sessions::new(store(), portal.users.clone())).load(&cookie, Network::LOCAL).await;
+    let session =
+        Arc::new(Sessions::new(store(), portal.identity.sessions.clone())).load(&cookie, Network::LOCAL).await;
     let handle = session.expect("a store").context().expect("a session").session.handle;
 
     let token = portal.submissions.new_token();

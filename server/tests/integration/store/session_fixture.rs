@@ -52,7 +52,7 @@ async fn fixture(store: Arc<dyn Store>, redis: Option<RedisStore>, backend: Back
         }
         None => EncryptedSessionStore::new(portal.backend.clone()),
     };
-    let service = Arc::new(Sessions::new(sessions(), portal.users.clone()));
+    let service = Arc::new(Sessions::new(sessions(), portal.identity.sessions.clone()));
     Fixture { sessions: Arc::new(sessions()), service, clock, backend: Arc::new(backend) }
 }
 

@@ -8,7 +8,7 @@ use postern_core::factor::{is_second_factor, recovery_codes, security_key};
 use postern_core::model::{AdminToken, FactorStrength, Refusal, Timestamp};
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::i18n::SLOT;
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 use postern_sign_in::factors::webauthn::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys, ScriptNotes, SecurityKeys};
 use postern_sso::gate::Gate;
 use postern_web::ui::path::NEW_RECOVERY_CODES;

@@ -4,7 +4,7 @@ use postern_core::engine::InternalError;
 use postern_core::model::Role;
 use postern_directory::plan::KnownAccount;
 use postern_directory::{EntryProblem, EntryProblemKind, Person};
-use postern_identity::users::{FoundAccount, address_of};
+use postern_identity::accounts::{FoundAccount, address_of};
 
 use super::DirectoryRun;
 use crate::targets::has_confirmed_key;

@@ -6,7 +6,7 @@ use postern_core::engine::InternalError;
 use postern_core::model::{User, UserId};
 use postern_directory::plan::{self, Entries, KnownAccount, Plan, Resolution, Situation};
 use postern_identity::applications::{Catalog, Groups};
-use postern_identity::users::records::PersonRow;
+use postern_identity::people::PersonRow;
 
 use super::{DirectoryRequest, DirectoryRun};
 use crate::privileges;

@@ -8,7 +8,7 @@ use postern_admin::{
 use postern_core::model::Timestamp;
 use postern_identity::applications::Warning;
 use postern_identity::i18n;
-use postern_identity::users::LifecycleState;
+use postern_identity::people::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::draft::Draft;

@@ -8,7 +8,7 @@ use postern_admin::{
 };
 use postern_core::model::EmailAddress;
 use postern_identity::applications::{ApplicationFields, PathRuleFields, Source};
-use postern_identity::users::{AccountStatus, LifecycleState};
+use postern_identity::people::{AccountStatus, LifecycleState};
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 

@@ -1,7 +1,9 @@
 //! The forms that lead into the sample company, and the confirmation before a walkthrough or a session ends.
 
+use std::sync::Arc;
+
 use postern_admin::Authorizer;
-use postern_identity::users::Users;
+use postern_identity::sessions::UserSessions;
 use postern_sign_in::factors::oath::demo::{DemoAuthenticator, browser_id, with_browser_id};
 use postern_web::ui::prelude::*;
 
@@ -41,7 +43,7 @@ pub async fn open_console() -> UiResult {
 #[server(prefix = "/forms", endpoint = "sample-company/employee", protocol = HtmlForm)]
 pub async fn sign_in_as_employee(confirmed: Option<String>) -> UiResult {
     let (mut request, company) = context::<SampleCompany>()?;
-    let users = expect_context::<Users>();
+    let sessions = expect_context::<Arc<UserSessions>>();
     let authenticator = expect_context::<DemoAuthenticator>();
     let employee = company.employee().await?;
     let mut reply = Reply::redirect(Page::ACCOUNT);
@@ -51,7 +53,7 @@ pub async fn sign_in_as_employee(confirmed: Option<String>) -> UiResult {
             return Ok(Reply::redirect(paths::SAMPLE_EMPLOYEE));
         }
         if context.is_signed_in() {
-            users.switch_account(&context).await?;
+            sessions.switch_account(&context).await?;
             request = request.replace_with_visitor_session().await?;
             reply = reply.signed_out();
         }

@@ -9,8 +9,10 @@ mod reset;
 #[cfg(debug_assertions)]
 pub mod samples;
 
+use std::sync::Arc;
+
 use postern_admin::{Administration, Authorizer};
-use postern_identity::users::Users;
+use postern_identity::sessions::UserSessions;
 use postern_sso::oidc::Provider;
 use postern_web::session::Notes;
 use postern_web::ui::Routes;
@@ -25,14 +27,14 @@ pub(crate) use exit::{LeaveButton, is_employee};
 pub fn routes(
     company: SampleCompany,
     admin: &Administration,
-    users: Users,
+    sessions: Arc<UserSessions>,
     provider: Provider,
     notes: Notes,
 ) -> Routes {
     Routes::from_iter([company::routes(), entry::routes(), exit::routes(), reset::routes(), application::routes()])
         .provide(company)
         .provide(Authorizer::new(admin))
-        .provide(users)
+        .provide(sessions)
         .provide(provider)
         .provide(notes)
 }

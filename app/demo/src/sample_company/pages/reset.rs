@@ -1,7 +1,9 @@
 //! `/sample-company/reset`: says what a reset removes, and does it.
 
+use std::sync::Arc;
+
 use postern_core::engine::UseCaseError;
-use postern_identity::users::Users;
+use postern_identity::sessions::UserSessions;
 use postern_web::ui::prelude::*;
 
 use super::company::{PAGE, WasReset};
@@ -16,9 +18,9 @@ pub fn routes() -> Routes {
 #[server(prefix = "/forms", endpoint = "sample-company/reset", protocol = HtmlForm)]
 async fn reset_company() -> UiResult {
     let (request, company) = context::<SampleCompany>()?;
-    let users = expect_context::<Users>();
+    let sessions = expect_context::<Arc<UserSessions>>();
     company.reset().await?;
-    match users.load_session_state(&request.context).await {
+    match sessions.load_state(&request.context).await {
         Ok(_) => {}
         // The reset has deleted the account of this session, and the flash message needs a session.
         Err(UseCaseError::Refused(_)) => _ = request.replace_with_visitor_session().await?,

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use postern_core::engine::{InternalError, KIB, Result, Transaction};
 use postern_core::metrics;
 use postern_core::model::{FactorKind, Refusal, Secret};
-use postern_identity::users::tables;
+use postern_identity::sessions::tables;
 use postern_web::ui::prelude::{Page, Reply, RequestContext, UiResult, with_return_address};
 use serde::{Deserialize, Serialize};
 

@@ -3,8 +3,8 @@
 use std::fmt::Display;
 
 use postern_core::model::{Hint, NextAttempt, Refusal, Timestamp};
+use postern_identity::factor_method::{Delivery, SentCode};
 use postern_identity::i18n::Message;
-use postern_identity::users::{Delivery, SentCode};
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest};
 use postern_web::ui::prelude::*;
 

@@ -14,9 +14,9 @@ use postern_core::factor::email_code::{EmailFactor, Purpose, State};
 use postern_core::factor::{Factor, FactorWrapper};
 use postern_core::model::Refusal;
 use postern_identity::email::CodeForm;
-use postern_identity::users::{
-    ChallengeSender, Delivery, FactorMethod, Passed, Recipient, SentCode, Users, VerificationRequest,
-};
+use postern_identity::factor_method::{ChallengeSender, Delivery, FactorMethod, Recipient, SentCode};
+use postern_identity::services::IdentityServices;
+use postern_identity::verification::{Passed, VerificationRequest};
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use postern_web::ui::prelude::{FactorLabel, IconName, Page, Routes};
 
@@ -40,25 +40,30 @@ impl FactorMethod for EmailModule {
         Some(self)
     }
 
-    async fn verify_answer(&self, users: &Users, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
+    async fn verify_answer(
+        &self,
+        identity: &IdentityServices,
+        request: VerificationRequest<'_>,
+        answer: &str,
+    ) -> Result<Passed> {
         // Email cannot be used as the second factor at sign-in.
         if request.new_session.is_some() {
             return Err(Refusal::NotEnrolled.into());
         }
         let code = answer.parse().map_err(|_| Refusal::NotACode)?;
-        EmailCodes::new(users.clone()).verify(request.context, &code).await
+        EmailCodes::new(identity).verify(request.context, &code).await
     }
 }
 
 #[async_trait]
 impl ChallengeSender for EmailModule {
-    async fn send(&self, users: &Users, to: Recipient<'_>) -> Result<()> {
+    async fn send(&self, identity: &IdentityServices, to: Recipient<'_>) -> Result<()> {
         let address = State::read(&to.factor.state)?.address.to_string();
-        EmailCodes::new(users.clone()).send(to.context, CodeForm::StepUp, &address).await.map(drop)
+        EmailCodes::new(identity).send(to.context, CodeForm::StepUp, &address).await.map(drop)
     }
 
-    async fn status(&self, users: &Users, to: Recipient<'_>) -> Result<Delivery> {
-        Ok(match EmailCodes::new(users.clone()).pending(to.context, Purpose::Prove).await? {
+    async fn status(&self, identity: &IdentityServices, to: Recipient<'_>) -> Result<Delivery> {
+        Ok(match EmailCodes::new(identity).pending(to.context, Purpose::Prove).await? {
             Some(SentCode { to, digits, expires_at, resend_at, next_attempt: next }) => {
                 Delivery::Sent(SentCode { to: to.to_string(), digits, expires_at, resend_at, next_attempt: next })
             }
@@ -97,9 +102,9 @@ impl FactorModule for EmailModule {
         cards::challenge_form(request)
     }
 
-    fn routes(&self, users: &Users) -> Routes {
-        let codes = EmailCodes::new(users.clone());
-        let pages = page::routes().merge(attacks::routes(users.backend().settings.is_demo));
+    fn routes(&self, identity: &IdentityServices) -> Routes {
+        let codes = EmailCodes::new(identity);
+        let pages = page::routes().merge(attacks::routes(identity.backend.settings.is_demo));
         pages.provide(codes.clone()).api(api::routes().with_state(codes))
     }
 }

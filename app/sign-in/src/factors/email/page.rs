@@ -3,7 +3,7 @@
 use postern_core::factor::email_code::{KIND, Purpose};
 use postern_core::model::{EmailAddress, Refusal, Timestamp};
 use postern_identity::email::CodeForm;
-use postern_identity::users::SessionState;
+use postern_identity::sessions::SessionState;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{next_step, with_rail};
 

@@ -13,11 +13,15 @@ use postern_core::port::{Count, Expect, Lane, LoadedRecord, Window};
 use postern_core::rules::limits;
 use postern_core::rules::sign_up::SignUp;
 use postern_core::rules::throttle::Attempt;
+use postern_identity::accounts::{
+    AccountEditor, AuthEvent, Privileges, UserRepository, has_address, log_result, set_address,
+};
 use postern_identity::backend::Backend;
 use postern_identity::email::{self, CodeForm, EmailQueue, Envelope};
-use postern_identity::users::{
-    AuthEvent, Passed, Privileges, SentCode, Users, has_address, log_result, set_address, tables,
-};
+use postern_identity::factor_method::SentCode;
+use postern_identity::services::IdentityServices;
+use postern_identity::sessions::{UserSessions, tables};
+use postern_identity::verification::{Passed, Verifier};
 
 /// Limits a session to one email every 30 seconds.
 const RESEND_LIMIT: Window = Window::new(1, Duration::from_secs(30)).deferred();
@@ -45,13 +49,23 @@ pub type EmailCode = SentCode<EmailAddress>;
 #[derive(Clone)]
 pub struct EmailCodes {
     pub(super) backend: Arc<Backend>,
-    users: Users,
+    repository: UserRepository,
+    editor: Arc<AccountEditor>,
+    sessions: Arc<UserSessions>,
+    verifier: Arc<Verifier>,
     emails: EmailQueue,
 }
 
 impl EmailCodes {
-    pub fn new(users: Users) -> Self {
-        Self { backend: Arc::clone(users.backend()), emails: users.emails().clone(), users }
+    pub fn new(identity: &IdentityServices) -> Self {
+        Self {
+            backend: identity.backend.clone(),
+            repository: identity.repository.clone(),
+            editor: identity.editor.clone(),
+            sessions: identity.sessions.clone(),
+            verifier: identity.verifier.clone(),
+            emails: identity.emails.clone(),
+        }
     }
 
     /// Sends a code to an address and invalidates the earlier one. The result does not reveal whether the address has
@@ -75,13 +89,13 @@ impl EmailCodes {
         let is_for_known_addresses_only = match self.apply_rate_limits(context, purpose, &to, now).await {
             Err(UseCaseError::Refused(Refusal::TooManySends {
                 limit: SendLimit::Network | SendLimit::Site, ..
-            })) if purpose == Purpose::SignIn && self.users.expects_known_addresses().await? => {
+            })) if purpose == Purpose::SignIn && self.verifier.expects_known_addresses().await? => {
                 self.emails.count_known_address_send(&to, context.network, now).await.map(|()| true)
             }
             counted => counted.map(|()| false),
         }?;
 
-        let stored_spelling = self.users.repository().stored_spelling(&to, now).await?;
+        let stored_spelling = self.repository.stored_spelling(&to, now).await?;
         let is_known = stored_spelling.is_some() || self.is_listed_for_sign_up(&to);
         let recipient = stored_spelling.clone().unwrap_or_else(|| to.clone());
 
@@ -120,7 +134,8 @@ impl EmailCodes {
         to: &EmailAddress,
         now: Timestamp,
     ) -> Result<(Secret<String>, PendingEmailCode)> {
-        let guesses = self.backend.store.throttle_state(&self.users.code_failures_key(to), now).await?;
+        let guesses_key = tables::email_code_failures(&self.backend.lookup, to);
+        let guesses = self.backend.store.throttle_state(&guesses_key, now).await?;
         let digits = if guesses.failures >= limits::FAILURES_FOR_LONG_CODES { LONG_DIGITS } else { SHORT_DIGITS };
         let code = generate(digits, || self.random_u32());
 
@@ -160,7 +175,7 @@ impl EmailCodes {
         let address = match self.pending(context, form.purpose()).await? {
             Some(pending) => pending.to,
             None if form.purpose() == Purpose::Prove => {
-                self.users.load_session_state(context).await?.address()?.ok_or(Refusal::NoPendingCode)?
+                self.sessions.load_state(context).await?.address()?.ok_or(Refusal::NoPendingCode)?
             }
             None => return Err(Refusal::NoPendingCode.into()),
         };
@@ -178,8 +193,8 @@ impl EmailCodes {
         let Some((pending, _)) = pending else { return Ok(None) };
         let failures =
             self.backend.store.throttle_state(&tables::email_code_attempts(handle, purpose), now).await?.failures;
-        let guesses =
-            self.backend.store.throttle_state(&self.users.code_failures_key(&pending.address), now).await?.failures;
+        let guesses_key = tables::email_code_failures(&self.backend.lookup, &pending.address);
+        let guesses = self.backend.store.throttle_state(&guesses_key, now).await?.failures;
         let next = if is_too_short(&pending, guesses) { NextAttempt::Never } else { remaining_attempts(failures) };
         let resend_at = resend_at(&pending, now);
         let PendingEmailCode { address: to, digits, expires_at, .. } = pending;
@@ -250,7 +265,7 @@ impl EmailCodes {
             return Err(Refusal::NoPendingCode.into());
         }
 
-        let guesses = self.users.code_failures_key(&pending.address);
+        let guesses = tables::email_code_failures(&self.backend.lookup, &pending.address);
         // This only increments the counter: the store key holds no record, and the policy never throttles.
         let (attempt, _) = store.attempt(&guesses, &limits::GUESSES, &guesses, now).await?;
         let Attempt::Allowed(attempt_number) = attempt else { return Err(InternalError::Contended.into()) };
@@ -261,7 +276,8 @@ impl EmailCodes {
 
         if !pending.matches(&self.code_hash(handle, purpose, code.digits())) {
             if purpose == Purpose::SignIn || context.is_signed_in() {
-                self.users.count_failure(context, &KIND, Some(&pending.address).filter(|_| purpose == Purpose::SignIn));
+                let address = Some(&pending.address).filter(|_| purpose == Purpose::SignIn);
+                self.verifier.count_failure(context, &KIND, address);
             }
             return Err(Refusal::Wrong { next: remaining_attempts(failures), hint: None }.into());
         }
@@ -286,7 +302,7 @@ impl EmailCodes {
     async fn record_verified_address(&self, context: &SessionContext, address: EmailAddress) -> Result<Passed> {
         let handle = context.session.handle;
         let new_id = self.backend.entropy.id::<FactorId>();
-        self.users
+        self.editor
             .update(context, |user, effects| {
                 let before = Privileges::for_session(user, handle, effects.now);
                 if user.account.is_some() && !has_address(user, &address)? {
@@ -319,7 +335,7 @@ impl EmailCodes {
             CodeForm::ConfirmAddress | CodeForm::StepUp => return Ok(features.walkthrough.check(false)?),
             CodeForm::ApiKeys | CodeForm::DisableApiKey => return Ok(features.mfa_api.check(false)?),
         }
-        let (user, _) = self.users.load(context, now).await?.ok_or(Refusal::NoSession)?;
+        let (user, _) = self.sessions.load_user(context, now).await?.ok_or(Refusal::NoSession)?;
         if has_address(&user, to)? { Ok(()) } else { Err(Refusal::AddressOfAccount.into()) }
     }
 
@@ -338,7 +354,7 @@ impl EmailCodes {
         let device = match context.browser.devices.as_slice() {
             [] => None,
             devices if purpose == Purpose::SignIn || context.is_signed_in() => {
-                self.users.repository().known_device(to, devices, now).await?
+                self.repository.known_device(to, devices, now).await?
             }
             _ => None,
         };

@@ -8,7 +8,8 @@ mod service;
 
 use postern_core::factor::hotp::{Hotp, Setting};
 use postern_core::factor::{Factor, FactorWrapper};
-use postern_identity::users::{FactorMethod, Users};
+use postern_identity::factor_method::FactorMethod;
+use postern_identity::services::IdentityServices;
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use postern_web::ui::prelude::*;
 
@@ -66,9 +67,9 @@ impl FactorModule for HotpModule {
         oath::view::challenge(request, t!("hotp-challenge"), message!("hotp-wrong-challenge"))
     }
 
-    fn routes(&self, users: &Users) -> Routes {
-        let api = api::routes().with_state(HotpService::new(users.clone()));
-        let walkthrough = oath::page::routes::<Setting>(page::forms(), users);
-        Routes::from_iter([walkthrough, oath::add::routes::<Setting>(users), resync::routes(users)]).api(api)
+    fn routes(&self, identity: &IdentityServices) -> Routes {
+        let api = api::routes().with_state(HotpService::new(identity));
+        let walkthrough = oath::page::routes::<Setting>(page::forms(), identity);
+        Routes::from_iter([walkthrough, oath::add::routes::<Setting>(identity), resync::routes(identity)]).api(api)
     }
 }

@@ -2,7 +2,7 @@
 
 use postern_core::factor::hotp::{KIND, Setting};
 use postern_core::model::{NextAttempt, Refusal, Timestamp};
-use postern_identity::users::Users;
+use postern_identity::services::IdentityServices;
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 
@@ -13,12 +13,12 @@ use crate::paths;
 
 const PAGE: Page = Page::RESYNC_TOKEN;
 
-pub(super) fn routes(users: &Users) -> Routes {
+pub(super) fn routes(identity: &IdentityServices) -> Routes {
     Routes::new()
         .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
         .form::<ResyncToken>(PAGE, &[])
-        .provide(FormScope { kind: KIND, page: Page::SECURITY, users: users.clone() })
-        .provide(HotpService::new(users.clone()))
+        .provide(FormScope::new(KIND, Page::SECURITY, identity))
+        .provide(HotpService::new(identity))
 }
 
 async fn load_page() -> UiResult {
@@ -32,7 +32,7 @@ async fn load_page() -> UiResult {
         HotpStatus::Enrolled(_) => Page::SECURITY,
     };
     let flash = request.flash(PAGE).await?.unwrap_or_default();
-    let next_attempt = service.users.next_attempt(&request.context, &KIND).await?;
+    let next_attempt = service.verifier.next_attempt(request.context.session.user, &KIND, request.app.now()).await?;
     let answer = answer_state(status.setting(), &flash, next_attempt, state.now);
     Ok(Reply::page(t!("hotp-resync"), &["countdown.js"], view! { <ResyncPage answer back /> }))
 }

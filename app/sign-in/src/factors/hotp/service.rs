@@ -5,7 +5,7 @@ use postern_core::factor::Submission;
 use postern_core::factor::hotp::{KIND, Setting, State};
 use postern_core::factor::otpauth::Provisioning;
 use postern_core::model::{Code, FactorKind, FactorState, Refusal, Secret, SessionContext};
-use postern_identity::users::Passed;
+use postern_identity::verification::Passed;
 
 use crate::factors::oath::{CodeFormat, Enrolment, OathService, OathSetting, Status};
 
@@ -42,7 +42,7 @@ impl HotpService {
     ///
     /// Same as [`verify`](Self::verify).
     pub async fn resync(&self, context: &SessionContext, code: &Code, next: &Code) -> Result<Passed> {
-        self.users.verify(context.into(), &KIND, &Submission::Pair(code, next)).await
+        self.verifier.verify(context.into(), &KIND, &Submission::Pair(code, next)).await
     }
 
     /// Returns the next expected counter.
@@ -51,7 +51,7 @@ impl HotpService {
     ///
     /// [`Refusal::NotEnrolled`] if there is no token.
     pub async fn counter(&self, context: &SessionContext) -> Result<u64> {
-        let state = self.users.load_session_state(context).await?;
+        let state = self.sessions.load_state(context).await?;
         let record = state.factor_by_kind(&KIND).ok_or(Refusal::NotEnrolled)?;
         Ok(State::read(&record.state)?.counter)
     }

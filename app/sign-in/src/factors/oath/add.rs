@@ -3,7 +3,8 @@
 use postern_core::factor::hotp;
 use postern_core::model::{FactorKind, Refusal};
 use postern_identity::i18n::Message;
-use postern_identity::users::{SessionState, Users};
+use postern_identity::services::IdentityServices;
+use postern_identity::sessions::SessionState;
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 
@@ -14,14 +15,14 @@ use super::service::{Enrolment, OathService, Status};
 use super::view::manual_entry;
 use crate::factors::code_hint::code_hint;
 
-pub fn routes<S: OathPage>(users: &Users) -> Routes {
+pub fn routes<S: OathPage>(identity: &IdentityServices) -> Routes {
     Routes::new()
         .sign_in_step(SessionPolicy::StartWithoutCookie, S::ADD_PAGE, load_page::<S>)
         .form_at::<Check>(scope(&S::KIND), S::ADD_PAGE, &[])
         .form_at::<BeginAdding>(scope(&S::KIND), S::ADD_PAGE, &[])
         .with_summary(async |_: BeginAdding| Ok(ActionSummary::add_factor(t!("oath-show"))))
-        .provide(FormScope { kind: S::KIND, page: S::ADD_PAGE, users: users.clone() })
-        .provide(OathService::<S>::new(users.clone()))
+        .provide(FormScope::new(S::KIND, S::ADD_PAGE, identity))
+        .provide(OathService::<S>::new(identity))
         .provide(Begin(|| Box::pin(begin::<S>())))
 }
 
@@ -74,7 +75,8 @@ async fn load_page<S: OathPage>() -> UiResult {
     let flash = request.flash(S::ADD_PAGE).await?.unwrap_or_default();
     let wording = S::default().enrolment_wording();
     let page = if let Status::Pending(enrolment) = service.status(&state)? {
-        let next_attempt = service.users.next_attempt(&request.context, &S::KIND).await?;
+        let next_attempt =
+            service.verifier.next_attempt(request.context.session.user, &S::KIND, request.app.now()).await?;
         let mut answer = AnswerState::new(flash.refusal(), next_attempt, state.now, &wording);
         if flash.outcome() == Some(Outcome::OtherAppVerified) {
             answer.note = Some(NoteView::refused(message!("totp-other-app")));

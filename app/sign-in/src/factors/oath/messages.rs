@@ -84,7 +84,7 @@ impl Wording for CodeWording {
     }
 
     fn bad_setting(&self, member: &str) -> Message {
-        if member == postern_identity::users::FACTOR_NAME_FIELD {
+        if member == postern_identity::accounts::FACTOR_NAME_FIELD {
             message!("refusal-bad-name")
         } else {
             self.bad_setting.clone()

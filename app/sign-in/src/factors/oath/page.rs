@@ -1,10 +1,14 @@
 //! The loader and the forms that `/totp` and `/hotp` share.
 
+use std::sync::Arc;
+
 use postern_core::engine::Result;
 use postern_core::factor::Submission;
 use postern_core::model::{FactorKind, FactorState, Hint, NextAttempt, Refusal, Timestamp};
+use postern_identity::accounts::FactorEditor;
 use postern_identity::i18n::Message;
-use postern_identity::users::{Passed, Users};
+use postern_identity::services::IdentityServices;
+use postern_identity::verification::{Passed, Verifier};
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 
@@ -14,7 +18,7 @@ use super::explanation::Explanation;
 use super::messages::CodeWording;
 use super::service::{OathService, OathSetting, Status};
 use crate::factors::attacks::{AttackLog, CodeAttacks};
-use crate::factors::recovery::after_setup;
+use crate::factors::recovery::{RecoveryCodeService, after_setup};
 
 pub(super) const SCRIPTS: &[&str] = &["countdown.js", "copy.js", "submit-code.js"];
 
@@ -46,11 +50,25 @@ pub struct FormScope {
     pub kind: FactorKind,
     /// The page that reports a correct code.
     pub page: Page,
-    pub users: Users,
+    verifier: Arc<Verifier>,
+    factor_editor: Arc<FactorEditor>,
+    recovery_codes: RecoveryCodeService,
+}
+
+impl FormScope {
+    pub fn new(kind: FactorKind, page: Page, identity: &IdentityServices) -> Self {
+        Self {
+            kind,
+            page,
+            verifier: identity.verifier.clone(),
+            factor_editor: identity.factor_editor.clone(),
+            recovery_codes: RecoveryCodeService::new(identity),
+        }
+    }
 }
 
 /// Adds the page route and the shared form routes to the factor-specific `forms`.
-pub fn routes<S: OathPage>(forms: Routes, users: &Users) -> Routes {
+pub fn routes<S: OathPage>(forms: Routes, identity: &IdentityServices) -> Routes {
     let page = forms
         .sign_in_step(SessionPolicy::StartWithoutCookie, S::PAGE, load_page::<S>)
         .form_at::<Check>(S::KIND, S::PAGE, &[])
@@ -58,9 +76,9 @@ pub fn routes<S: OathPage>(forms: Routes, users: &Users) -> Routes {
         .form_at::<Rename>(S::KIND, S::PAGE, &[field!(Rename.name)])
         .with_summary(summarize_rename)
         .form_at::<Remove>(S::KIND, S::PAGE, &[])
-        .provide(FormScope { kind: S::KIND, page: S::PAGE, users: users.clone() })
-        .provide(OathService::<S>::new(users.clone()));
-    Routes::from_iter([page, attacks::routes(S::KIND, S::PAGE, users.backend().settings.is_demo)])
+        .provide(FormScope::new(S::KIND, S::PAGE, identity))
+        .provide(OathService::<S>::new(identity));
+    Routes::from_iter([page, attacks::routes(S::KIND, S::PAGE, identity.backend.settings.is_demo)])
 }
 
 /// View state shared by the TOTP and HOTP pages.
@@ -121,7 +139,7 @@ async fn load_page<S: OathPage>() -> UiResult {
     let page = PageState {
         attacks,
         explanation: throwaway.map(|factor| S::explain(&factor.state, state.now)).transpose()?.flatten(),
-        next_attempt: service.users.next_attempt(&request.context, &S::KIND).await?,
+        next_attempt: service.verifier.next_attempt(request.context.session.user, &S::KIND, request.app.now()).await?,
         kind: S::KIND,
         flash,
         now: state.now,
@@ -134,9 +152,9 @@ async fn load_page<S: OathPage>() -> UiResult {
 /// Verifies the typed `code`, or the `answer` that the demo authenticator's button sends.
 #[server(prefix = "/forms", endpoint = "{kind}/check", protocol = HtmlForm)]
 pub(super) async fn check(code: Input, answer: Input) -> UiResult {
-    let (request, FormScope { kind, users, .. }) = context()?;
+    let (request, FormScope { kind, verifier, .. }) = context()?;
     let code = answer.or(&code).code()?;
-    let passed = users.verify((&request.context).into(), &kind, &Submission::Code(&code)).await?;
+    let passed = verifier.verify((&request.context).into(), &kind, &Submission::Code(&code)).await?;
     let other_is_pending = !passed.confirmed_now
         && request
             .state()
@@ -153,7 +171,7 @@ pub async fn after_verification(passed: Passed, outcome: Outcome) -> UiResult {
         return Ok(Reply::done(outcome, scope.page));
     }
     let reply = if request.context.is_signed_in() {
-        after_setup(&request, &scope.users, passed.factor).await?
+        after_setup(&request, &scope.recovery_codes, passed.factor).await?
     } else {
         Reply::done(Outcome::FactorConfirmed, scope.page)
     };
@@ -163,7 +181,7 @@ pub async fn after_verification(passed: Passed, outcome: Outcome) -> UiResult {
 #[server(prefix = "/forms", endpoint = "{kind}/start-over", protocol = HtmlForm)]
 pub(super) async fn start_over() -> UiResult {
     let (request, scope) = context::<FormScope>()?;
-    scope.users.abandon_enrolment(&request.context, &scope.kind).await?;
+    scope.factor_editor.abandon_enrolment(&request.context, &scope.kind).await?;
     Ok(Reply::redirect(scope.page))
 }
 
@@ -171,7 +189,7 @@ pub(super) async fn start_over() -> UiResult {
 pub(super) async fn rename(name: Input) -> UiResult {
     let (request, scope) = context::<FormScope>()?;
     let factor = request.state().await?.factor_by_kind(&scope.kind).ok_or(Refusal::NotEnrolled)?.id;
-    scope.users.rename_factor(&request.context, factor, name.text()).await?;
+    scope.factor_editor.rename_factor(&request.context, factor, name.text()).await?;
     Ok(Reply::done(Outcome::Renamed, scope.page))
 }
 
@@ -190,6 +208,6 @@ pub(super) async fn remove() -> UiResult {
     if request.context.is_signed_in() {
         return Ok(Reply::redirect(Page::REMOVE_FACTOR).with("factor", factor.to_string()));
     }
-    scope.users.remove_factor(&request.context, factor).await?;
+    scope.factor_editor.remove_factor(&request.context, factor).await?;
     Ok(Reply::done(Outcome::Removed, scope.page))
 }

@@ -1,6 +1,7 @@
 //! Enrols, verifies and removes the shared secrets of TOTP and HOTP.
 
 use std::marker::PhantomData;
+use std::sync::Arc;
 
 use data_encoding::HEXUPPER;
 use postern_core::assurance::{self, AccountAction};
@@ -12,7 +13,11 @@ use postern_core::model::{
     Code, FactorId, FactorKind, FactorRecord, FactorState, Refusal, Secret, SessionContext, Timestamp, User,
 };
 use postern_core::rules::limits;
-use postern_identity::users::{Passed, SessionState, Users, checked_name};
+use postern_identity::accounts::{FactorEditor, checked_name};
+use postern_identity::backend::Backend;
+use postern_identity::services::IdentityServices;
+use postern_identity::sessions::{SessionState, UserSessions};
+use postern_identity::verification::{Passed, Verifier};
 
 /// TOTP or HOTP parameters, with conversion to and from the stored factor state.
 pub trait OathSetting: Copy + Default + Send + Sync + 'static {
@@ -74,13 +79,22 @@ impl<S: OathSetting> Status<S> {
 
 #[derive(Clone)]
 pub struct OathService<S> {
-    pub(in crate::factors) users: Users,
+    backend: Arc<Backend>,
+    factor_editor: Arc<FactorEditor>,
+    pub(in crate::factors) sessions: Arc<UserSessions>,
+    pub(in crate::factors) verifier: Arc<Verifier>,
     setting: PhantomData<S>,
 }
 
 impl<S: OathSetting> OathService<S> {
-    pub fn new(users: Users) -> Self {
-        Self { users, setting: PhantomData }
+    pub fn new(identity: &IdentityServices) -> Self {
+        Self {
+            backend: identity.backend.clone(),
+            factor_editor: identity.factor_editor.clone(),
+            sessions: identity.sessions.clone(),
+            verifier: identity.verifier.clone(),
+            setting: PhantomData,
+        }
     }
 
     /// Begins an enrolment with a random secret, replacing an unconfirmed one. `account` is the label in the
@@ -113,12 +127,12 @@ impl<S: OathSetting> OathService<S> {
         let limit = if context.is_signed_in() && name.is_some() { S::MAX_FACTORS } else { 1 };
         let name = name.map_or_else(|| Ok(S::default_name()), checked_name)?;
         let account = account.map(|account| checked_label_name("account", account)).transpose()?;
-        let secret = setting.format().algorithm.new_secret(|bytes| self.users.backend().entropy.fill(bytes));
+        let secret = setting.format().algorithm.new_secret(|bytes| self.backend.entropy.fill(bytes));
         let state = |user: &User| {
             let account = account.clone().map_or_else(|| self.default_label(user, &name), Ok)?;
             Ok(setting.new_state(secret.clone(), account))
         };
-        self.read(&self.users.begin_enrolment(context, &S::KIND, limit, &name, state).await?)
+        self.read(&self.factor_editor.begin_enrolment(context, &S::KIND, limit, &name, state).await?)
     }
 
     /// Verifies a code. The first correct one confirms the enrolment.
@@ -127,7 +141,7 @@ impl<S: OathSetting> OathService<S> {
     ///
     /// Fails if the code is wrong or replayed, or the factor is missing, rate-limited or locked.
     pub async fn verify(&self, context: &SessionContext, code: &Code) -> Result<Passed> {
-        self.users.verify(context.into(), &S::KIND, &Submission::Code(code)).await
+        self.verifier.verify(context.into(), &S::KIND, &Submission::Code(code)).await
     }
 
     /// Removes the factor that was added last, confirmed or not.
@@ -136,9 +150,9 @@ impl<S: OathSetting> OathService<S> {
     ///
     /// Fails if no factor is enrolled or the session needs a step-up.
     pub async fn remove(&self, context: &SessionContext) -> Result<()> {
-        let state = self.users.load_session_state(context).await?;
+        let state = self.sessions.load_state(context).await?;
         let newest = state.factors().filter(|factor| factor.kind == S::KIND).last();
-        self.users.remove_factor(context, newest.ok_or(Refusal::NotEnrolled)?.id).await
+        self.factor_editor.remove_factor(context, newest.ok_or(Refusal::NotEnrolled)?.id).await
     }
 
     /// Returns the session's pending enrolment, or else the confirmed factors. An enrolment is hidden while it needs a
@@ -168,7 +182,7 @@ impl<S: OathSetting> OathService<S> {
         if user.account.is_none() {
             // The same person may have keys in an account, which this session cannot see.
             let mut tag = [0; 2];
-            self.users.backend().entropy.fill(&mut tag);
+            self.backend.entropy.fill(&mut tag);
             return Ok(format!("{owner} ({})", HEXUPPER.encode(&tag)));
         }
         let taken = lowercase_labels(user)?;
@@ -184,7 +198,7 @@ impl<S: OathSetting> OathService<S> {
     }
 
     fn read(&self, record: &FactorRecord) -> Result<Enrolment<S>> {
-        let (setting, provisioning) = S::read(&record.state, self.users.backend().name())?;
+        let (setting, provisioning) = S::read(&record.state, self.backend.name())?;
         Ok(Enrolment { id: record.id, setting, provisioning, expires_at: record.added_at + limits::ENROLMENT_LIFETIME })
     }
 }

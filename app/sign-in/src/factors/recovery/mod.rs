@@ -9,8 +9,10 @@ use postern_core::engine::Result;
 use postern_core::factor::recovery_codes::{RecoveryCode, RecoveryCodes};
 use postern_core::factor::{Factor, FactorWrapper};
 use postern_core::model::{Hint, Refusal};
+use postern_identity::factor_method::FactorMethod;
 use postern_identity::i18n::Message;
-use postern_identity::users::{FactorMethod, Passed, Users, VerificationRequest};
+use postern_identity::services::IdentityServices;
+use postern_identity::verification::{Passed, VerificationRequest};
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use postern_web::ui::prelude::*;
 
@@ -53,9 +55,14 @@ impl FactorWrapper for RecoveryModule {
 
 #[async_trait]
 impl FactorMethod for RecoveryModule {
-    async fn verify_answer(&self, users: &Users, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
+    async fn verify_answer(
+        &self,
+        identity: &IdentityServices,
+        request: VerificationRequest<'_>,
+        answer: &str,
+    ) -> Result<Passed> {
         let code: RecoveryCode = answer.parse().map_err(|_| Refusal::NotACode)?;
-        RecoveryCodeService::new(users.clone()).verify(request, &code).await
+        RecoveryCodeService::new(identity).verify(request, &code).await
     }
 }
 
@@ -107,7 +114,7 @@ impl FactorModule for RecoveryModule {
         ChallengeForm { note: answer.note.map(|note| view! { <Note note=note /> }).into_any(), form: form.into_any() }
     }
 
-    fn routes(&self, users: &Users) -> Routes {
-        page::routes(users)
+    fn routes(&self, identity: &IdentityServices) -> Routes {
+        page::routes(identity)
     }
 }

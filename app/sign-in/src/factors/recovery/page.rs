@@ -3,7 +3,7 @@
 
 use postern_core::model::{FactorId, Refusal};
 use postern_core::{assurance, metrics};
-use postern_identity::users::Users;
+use postern_identity::services::IdentityServices;
 use postern_web::ui::path::role_key_url;
 use postern_web::ui::prelude::*;
 
@@ -12,13 +12,13 @@ use super::service::{NewRecoveryCodes, RecoveryCodeService};
 /// The scripts behind the buttons of a [`RecoverySheet`].
 pub const SHEET_SCRIPTS: &[&str] = &["copy.js", "save.js"];
 
-pub fn routes(users: &Users) -> Routes {
+pub fn routes(identity: &IdentityServices) -> Routes {
     Routes::new()
         .form::<GenerateCodes>(Page::SECURITY, &[])
         .with_summary(async |_: GenerateCodes| Ok(summary(t!("step-up-submit-recovery-codes"))))
         .form::<ActivateCodes>(Page::SECURITY, &[field!(ActivateCodes.set)])
         .with_summary(async |_: ActivateCodes| Ok(summary(t!("recovery-codes-saved"))))
-        .provide(RecoveryCodeService::new(users.clone()))
+        .provide(RecoveryCodeService::new(identity))
 }
 
 #[server(prefix = "/forms", endpoint = "account/recovery-codes", protocol = HtmlForm)]
@@ -45,9 +45,9 @@ fn summary(label: String) -> ActionSummary {
 /// # Errors
 /// Fails if the session's state cannot be loaded or its recovery codes are unreadable. A failure to create new codes is
 /// not an error.
-pub async fn after_setup(request: &RequestContext, users: &Users, factor: FactorId) -> UiResult {
+pub async fn after_setup(request: &RequestContext, service: &RecoveryCodeService, factor: FactorId) -> UiResult {
     // Reload, because the state cached for this request predates the new factor.
-    let state = users.load_session_state(&request.context).await?;
+    let state = service.sessions.load_state(&request.context).await?;
     let name = state.enrolled().find(|record| record.id == factor).map_or("", |record| &record.name);
     let flash = FlashMessage::from(Outcome::FactorAdded).with("name", name);
     metrics::best_effort("message", request.set_flash(next_page(), &flash).await);
@@ -59,7 +59,7 @@ pub async fn after_setup(request: &RequestContext, users: &Users, factor: Factor
     };
     if state.recovery_codes_left()?.is_none() {
         // Best effort: the factor stays enrolled, and recovery codes can be generated later from the security page.
-        match show_new_codes(request, &RecoveryCodeService::new(users.clone()), Some(name.to_owned()), &next).await {
+        match show_new_codes(request, service, Some(name.to_owned()), &next).await {
             Ok(page) => return Ok(page),
             Err(UiError::Internal(error)) => _ = metrics::best_effort("recovery codes", Err::<(), _>(error)),
             Err(_) => {}

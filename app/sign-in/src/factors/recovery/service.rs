@@ -13,8 +13,12 @@ use postern_core::model::{
 use postern_core::port::{Count, Window, WorkOrder, WorkPriority};
 use postern_core::rules::limits;
 use postern_core::seal::hash_secret;
+use postern_identity::accounts::{AccountEditor, AccountPolicy, AuthEvent, log, tables};
+use postern_identity::backend::Backend;
 use postern_identity::email::AccountChange;
-use postern_identity::users::{AuthEvent, Passed, Users, VerificationRequest, log, tables};
+use postern_identity::services::IdentityServices;
+use postern_identity::sessions::UserSessions;
+use postern_identity::verification::{Passed, VerificationRequest, Verifier};
 
 /// Per-account rate limit on regenerating recovery codes, which costs ten Argon2 hashes.
 const REGENERATION_RATE_LIMIT: Window = Window::new(10, Duration::from_hours(1));
@@ -35,12 +39,22 @@ pub struct NewRecoveryCodes {
 /// Generates and verifies recovery codes.
 #[derive(Clone)]
 pub struct RecoveryCodeService {
-    users: Users,
+    backend: Arc<Backend>,
+    editor: Arc<AccountEditor>,
+    policy: Arc<AccountPolicy>,
+    pub(super) sessions: Arc<UserSessions>,
+    verifier: Arc<Verifier>,
 }
 
 impl RecoveryCodeService {
-    pub fn new(users: Users) -> Self {
-        Self { users }
+    pub fn new(identity: &IdentityServices) -> Self {
+        Self {
+            backend: identity.backend.clone(),
+            editor: identity.editor.clone(),
+            policy: identity.policy.clone(),
+            sessions: identity.sessions.clone(),
+            verifier: identity.verifier.clone(),
+        }
     }
 
     /// Generates new recovery codes. Existing codes stay valid until the user confirms having saved the new ones.
@@ -63,16 +77,16 @@ impl RecoveryCodeService {
     }
 
     async fn generate_set(&self, context: &SessionContext, follows_enrolment: bool) -> Result<NewRecoveryCodes> {
-        let state = self.users.load_session_state(context).await?;
+        let state = self.sessions.load_state(context).await?;
         state.account().ok_or(Refusal::NoSession)?;
         // Check early to avoid needless hashing. The transaction checks again.
-        self.users.authorize(AccountAction::Manage, context, state.user(), state.now)?;
+        self.policy.authorize(AccountAction::Manage, context, state.user(), state.now)?;
         if !state.has_second_factor() {
             return Err(Refusal::SecondFactorNeeded.into());
         }
         self.check_regeneration_rate_limit(context, state.now).await?;
 
-        let entropy = Arc::clone(&self.users.backend().entropy);
+        let entropy = Arc::clone(&self.backend.entropy);
         let now = state.now;
         let work = move || {
             let generated = generate_code_set(|bytes| entropy.fill(bytes));
@@ -80,11 +94,11 @@ impl RecoveryCodeService {
             generated.state(hash_secret, now).map(|state| (codes, state))
         };
         let (codes, state): (Vec<_>, State) =
-            self.users.backend().blocking_pool.execute(work_order(context, WorkPriority::Creation), work).await??;
+            self.backend.blocking_pool.execute(work_order(context, WorkPriority::Creation), work).await??;
 
-        let set_id: FactorId = self.users.backend().entropy.id();
-        let pending_set = self.users.update(context, |user, effects| {
-            let strength = self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
+        let set_id: FactorId = self.backend.entropy.id();
+        let pending_set = self.editor.update(context, |user, effects| {
+            let strength = self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
             if user.suspended().any(|factor| factor.kind == KIND) {
                 return Err(Refusal::Suspended.into());
             }
@@ -126,7 +140,7 @@ impl RecoveryCodeService {
     ///
     /// [`Refusal::NotConfirmed`] if the set has expired or was shown to another session.
     pub async fn activate(&self, context: &SessionContext, set: FactorId) -> Result<()> {
-        self.users
+        self.editor
             .update(context, |user, effects| {
                 let current = user.find_by_kind(&KIND).ok_or(Refusal::NotConfirmed)?;
                 let next = State::read(&current.state)?.next.filter(|next| {
@@ -136,7 +150,7 @@ impl RecoveryCodeService {
                 let next = next.ok_or(Refusal::NotConfirmed)?;
                 // Keep the factor ID, so that sessions authenticated with an old recovery code stay valid.
                 let renewed = record(current.id, &next.set, effects.now);
-                let strength = self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
+                let strength = self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
                 assurance::add_factor(user, renewed, strength, context.session.handle, effects.now);
                 effects.record(user, context, &KIND, &AccountChange::CodesRenewed)
             })
@@ -147,7 +161,7 @@ impl RecoveryCodeService {
 
     async fn check_regeneration_rate_limit(&self, context: &SessionContext, now: Timestamp) -> Result<()> {
         let key = tables::recovery_renewals(context.session.user);
-        match self.users.backend().store.count(&key, &REGENERATION_RATE_LIMIT, now).await? {
+        match self.backend.store.count(&key, &REGENERATION_RATE_LIMIT, now).await? {
             Count::Within(_) => Ok(()),
             Count::Over(until) => Err(Refusal::TooManyChanges { until }.into()),
         }
@@ -156,15 +170,14 @@ impl RecoveryCodeService {
     /// Counts the attempt, then hashes, verifies and consumes a recovery code.
     pub(super) async fn verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Result<Passed> {
         let outcome = self.try_verify(request, code).await;
-        self.users.log_verification(request.context, &KIND, outcome)
+        self.verifier.log_verification(request.context, &KIND, outcome)
     }
 
     async fn try_verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Result<Passed> {
-        let now = self.users.backend().now();
+        let now = self.backend.now();
         // Reserve a worker slot first, so that a full queue does not count as a failed attempt.
-        let permit =
-            self.users.backend().blocking_pool.reserve(work_order(request.context, WorkPriority::Verification))?;
-        let verification = self.users.verification(request);
+        let permit = self.backend.blocking_pool.reserve(work_order(request.context, WorkPriority::Verification))?;
+        let verification = self.verifier.verification(request);
         let attempt = engine::count_attempt(&verification, &KIND, now).await?;
         let hashing = async {
             let user = attempt.user(&verification)?;
@@ -177,7 +190,7 @@ impl RecoveryCodeService {
         let Some(hashed) = hashed else {
             return engine::reject_not_enrolled(&verification, &KIND).await;
         };
-        self.users.verify_attempt(request, &KIND, &Submission::Recovery(&hashed), attempt, now).await
+        self.verifier.verify_attempt(request, &KIND, &Submission::Recovery(&hashed), attempt, now).await
     }
 }
 

@@ -7,7 +7,8 @@ mod service;
 use postern_core::factor::totp::{Setting, Totp};
 use postern_core::factor::{Factor, FactorWrapper};
 use postern_core::rules::limits;
-use postern_identity::users::{FactorMethod, Users};
+use postern_identity::factor_method::FactorMethod;
+use postern_identity::services::IdentityServices;
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use postern_web::ui::prelude::*;
 
@@ -69,9 +70,9 @@ impl FactorModule for TotpModule {
         oath::view::challenge(request, t!("totp-challenge"), message!("totp-wrong"))
     }
 
-    fn routes(&self, users: &Users) -> Routes {
-        let api = api::routes().with_state(TotpService::new(users.clone()));
-        let walkthrough = oath::page::routes::<Setting>(page::forms(), users).provide(page::Skew(self.0.skew));
-        Routes::from_iter([walkthrough, oath::add::routes::<Setting>(users)]).api(api)
+    fn routes(&self, identity: &IdentityServices) -> Routes {
+        let api = api::routes().with_state(TotpService::new(identity));
+        let walkthrough = oath::page::routes::<Setting>(page::forms(), identity).provide(page::Skew(self.0.skew));
+        Routes::from_iter([walkthrough, oath::add::routes::<Setting>(identity)]).api(api)
     }
 }

@@ -1,29 +1,31 @@
 //! The forms of `/security-keys`, which register, verify, rename and remove keys.
 
+use postern_core::assurance::AccountAction;
 use postern_core::factor::security_key::{AuthenticationResponse, KIND, RegistrationResponse};
 use postern_core::model::Refusal;
-use postern_identity::users::{Users, checked_name};
+use postern_identity::accounts::checked_name;
 use postern_web::ui::prelude::*;
 
 use super::components::CeremonyForm;
 use super::demo::DemoKey;
 use super::service::{SecurityKeys, parse_id};
 use crate::factors::attacks::{remember_answer, require_visitor};
-use crate::factors::recovery::after_setup;
+use crate::factors::recovery::{RecoveryCodeService, after_setup};
 
 pub(super) const PAGE: Page = Page::SECURITY_KEYS;
 
 #[server(prefix = "/forms", endpoint = "security-keys/register", protocol = HtmlForm)]
 pub(super) async fn register(name: Input, answer: Input) -> UiResult {
     let (request, keys) = context::<SecurityKeys>()?;
-    let users = expect_context::<Users>();
+    let recovery_codes = expect_context::<RecoveryCodeService>();
     let name = name.optional().map(checked_name).transpose()?;
     // Authorise before parsing: when a step-up is needed, the client script submits an empty response.
-    users.check_may_add(&request.context, &*request.state().await?)?;
+    let state = request.state().await?;
+    keys.policy.authorize(AccountAction::AddFactor, &request.context, state.user(), state.now)?;
     let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
     let key = keys.finish_registration(&request.context, &answer, name.as_deref()).await?;
     if request.context.is_signed_in() {
-        return after_setup(&request, &users, key.id).await;
+        return after_setup(&request, &recovery_codes, key.id).await;
     }
     Ok(Reply::done(Outcome::KeyAdded, PAGE))
 }

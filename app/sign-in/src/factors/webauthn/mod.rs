@@ -23,9 +23,13 @@ use postern_core::factor::security_key::{AuthenticationResponse, SecurityKey};
 use postern_core::factor::{Factor, FactorWrapper};
 use postern_core::model::Refusal;
 use postern_core::rules::limits;
-use postern_identity::users::{FactorMethod, Passed, Users, VerificationRequest};
+use postern_identity::factor_method::FactorMethod;
+use postern_identity::services::IdentityServices;
+use postern_identity::verification::{Passed, VerificationRequest};
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use postern_web::ui::prelude::{FactorLabel, IconName, Page, Routes};
+
+use super::recovery::RecoveryCodeService;
 
 pub use ceremony_cookie::CeremonyCookie;
 pub use components::{
@@ -48,9 +52,14 @@ impl FactorWrapper for WebAuthnModule {
 #[async_trait]
 impl FactorMethod for WebAuthnModule {
     /// `answer` is the `AuthenticationResponseJSON` of the browser (WebAuthn Level 3 §5.1).
-    async fn verify_answer(&self, users: &Users, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
+    async fn verify_answer(
+        &self,
+        identity: &IdentityServices,
+        request: VerificationRequest<'_>,
+        answer: &str,
+    ) -> Result<Passed> {
         let answer = AuthenticationResponse::parse(answer).map_err(Refusal::BadAssertion)?;
-        SecurityKeys::new(users.clone()).verify_key(request, &answer).await
+        SecurityKeys::new(identity).verify_key(request, &answer).await
     }
 }
 
@@ -91,9 +100,9 @@ impl FactorModule for WebAuthnModule {
         components::challenge_form(request)
     }
 
-    fn routes(&self, users: &Users) -> Routes {
-        let keys = SecurityKeys::new(users.clone());
-        let pages = page::routes(users).provide(users.clone()).provide(keys.clone());
-        pages.api(api::routes(users.backend().settings.features.vault).with_state(keys))
+    fn routes(&self, identity: &IdentityServices) -> Routes {
+        let keys = SecurityKeys::new(identity);
+        let pages = page::routes(identity).provide(RecoveryCodeService::new(identity)).provide(keys.clone());
+        pages.api(api::routes(identity.backend.settings.features.vault).with_state(keys))
     }
 }

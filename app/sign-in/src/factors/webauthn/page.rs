@@ -4,7 +4,7 @@ use postern_core::factor::security_key::KIND;
 use postern_core::model::{NextAttempt, Refusal, Timestamp};
 use postern_core::rules::limits;
 use postern_identity::i18n::Message;
-use postern_identity::users::Users;
+use postern_identity::services::IdentityServices;
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{next_step, with_rail};
@@ -21,7 +21,7 @@ use crate::factors::attacks::AttackLog;
 
 const SCRIPTS: &[&str] = &["countdown.js", "security-key.js", PASSKEYS_SCRIPT];
 
-pub(super) fn routes(users: &Users) -> Routes {
+pub(super) fn routes(identity: &IdentityServices) -> Routes {
     let routes = Routes::new()
         .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
         .form::<Register>(PAGE, &[field!(Register.name)])
@@ -31,18 +31,18 @@ pub(super) fn routes(users: &Users) -> Routes {
         .with_summary(summarize_rename)
         .form::<Remove>(PAGE, &[])
         .form::<ReplayAssertion>(PAGE, &[]);
-    if !users.backend().settings.is_demo {
+    if !identity.backend.settings.is_demo {
         return routes;
     }
 
-    routes.form::<UseDemoKey>(PAGE, &[]).form::<RelayAssertion>(PAGE, &[]).provide(DemoKey::new(users.clone()))
+    routes.form::<UseDemoKey>(PAGE, &[]).form::<RelayAssertion>(PAGE, &[]).provide(DemoKey::new(identity))
 }
 
 async fn load_page() -> UiResult {
     let (request, service) = context::<SecurityKeys>()?;
     let flash = request.flash(PAGE).await?.unwrap_or_default();
     let state = request.state().await?;
-    let next_attempt = expect_context::<Users>().next_attempt(&request.context, &KIND).await?;
+    let next_attempt = service.verifier.next_attempt(request.context.session.user, &KIND, request.app.now()).await?;
     let keys = service.list(&state)?;
     let details = service.passkey_details(&state)?;
 

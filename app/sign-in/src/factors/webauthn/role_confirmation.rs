@@ -21,7 +21,7 @@ impl SecurityKeys {
         context: &SessionContext,
         key: FactorId,
     ) -> Result<RequestChallengeResponse> {
-        let state = self.users.load_session_state(context).await?;
+        let state = self.sessions.load_state(context).await?;
         if !assurance::can_confirm_for_role(state.user(), context.session.handle, key) {
             return Err(Refusal::NotEnrolled.into());
         }
@@ -44,9 +44,9 @@ impl SecurityKeys {
         response: &AuthenticationResponse,
     ) -> Result<()> {
         let outcome = self.authenticate(context.into(), CeremonyKind::RoleConfirmation(key), response, false).await;
-        let signer = self.users.log_verification(context, &KIND, outcome)?.factor;
+        let signer = self.verifier.log_verification(context, &KIND, outcome)?.factor;
 
-        self.users
+        self.editor
             .update(context, |user, effects| {
                 assurance::confirm_for_role(user, context.session.handle, key, signer, effects.now)?;
 

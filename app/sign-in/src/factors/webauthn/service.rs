@@ -16,12 +16,15 @@ use postern_core::model::{
     FactorId, FactorRecord, KeyResponseError, Proof, Refusal, SessionContext, Timestamp, User, UserId,
 };
 use postern_core::rules::limits;
-use postern_identity::backend::Backend;
-use postern_identity::email::AccountChange;
-use postern_identity::users::{
-    AuthEvent, FoundAccount, Passed, Privileges, SessionState, SignedIn, Users, VerificationRequest, checked_name,
+use postern_identity::accounts::{
+    AccountEditor, AccountPolicy, AuthEvent, FactorEditor, FoundAccount, Privileges, UserRepository, checked_name,
     log_result,
 };
+use postern_identity::backend::Backend;
+use postern_identity::email::AccountChange;
+use postern_identity::services::IdentityServices;
+use postern_identity::sessions::{SessionState, SignedIn, UserSessions};
+use postern_identity::verification::{Passed, VerificationRequest, Verifier};
 use postern_web::session::CurrentSession;
 use serde::{Deserialize, Serialize};
 
@@ -65,12 +68,25 @@ pub struct PasskeyDetails {
 #[derive(Clone)]
 pub struct SecurityKeys {
     pub(super) backend: Arc<Backend>,
-    pub(super) users: Users,
+    repository: UserRepository,
+    pub(super) editor: Arc<AccountEditor>,
+    factor_editor: Arc<FactorEditor>,
+    pub(super) policy: Arc<AccountPolicy>,
+    pub(super) sessions: Arc<UserSessions>,
+    pub(super) verifier: Arc<Verifier>,
 }
 
 impl SecurityKeys {
-    pub fn new(users: Users) -> Self {
-        Self { backend: Arc::clone(users.backend()), users }
+    pub fn new(identity: &IdentityServices) -> Self {
+        Self {
+            backend: identity.backend.clone(),
+            repository: identity.repository.clone(),
+            editor: identity.editor.clone(),
+            factor_editor: identity.factor_editor.clone(),
+            policy: identity.policy.clone(),
+            sessions: identity.sessions.clone(),
+            verifier: identity.verifier.clone(),
+        }
     }
 
     /// Begins the registration of a key (WebAuthn Level 3 §7.1, step 1). `name` is stored with the ceremony.
@@ -92,8 +108,8 @@ impl SecurityKeys {
         name: Option<&str>,
     ) -> Result<CreationChallengeResponse> {
         let name = name.map(checked_name).transpose()?;
-        let state = self.users.load_session_state(context).await?;
-        self.users.authorize(AccountAction::AddFactor, context, state.user(), state.now)?;
+        let state = self.sessions.load_state(context).await?;
+        self.policy.authorize(AccountAction::AddFactor, context, state.user(), state.now)?;
         // Registering again would overwrite a suspended passkey on its authenticator, so those are excluded too.
         let keys = all_credentials(state.user())?;
         if keys.len() >= limits::max_keys(context.is_signed_in()) {
@@ -151,13 +167,13 @@ impl SecurityKeys {
 
         let id = self.backend.entropy.id::<FactorId>();
         let name = name.or(initial_name);
-        let added = self.users.update(context, |user, effects| {
-            let authorized_by = self.users.authorize(AccountAction::AddFactor, context, user, effects.now)?;
+        let added = self.editor.update(context, |user, effects| {
+            let authorized_by = self.policy.authorize(AccountAction::AddFactor, context, user, effects.now)?;
             let name = check_new_key(user, &state, name.as_deref())?;
             let handle = context.session.handle;
             let before = Privileges::for_session(user, handle, effects.now);
             let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), effects.now);
-            let needs_level_3 = self.users.needs_level_3(context.session.user, user);
+            let needs_level_3 = self.policy.needs_level_3(context.session.user, user);
             let strength = assurance::add_key(user, key, authorized_by, needs_level_3, handle, effects.now);
             if user.account.is_some() {
                 user.record_proof(handle, Proof::new(id, strength, effects.now));
@@ -182,7 +198,7 @@ impl SecurityKeys {
         rp: RelyingParty,
         context: &SessionContext,
     ) -> Result<RequestChallengeResponse> {
-        self.create_challenge(rp, context, self.users.load_session_state(context).await?.user()).await
+        self.create_challenge(rp, context, self.sessions.load_state(context).await?.user()).await
     }
 
     /// Starts a security key authentication for the pending sign-in.
@@ -190,7 +206,7 @@ impl SecurityKeys {
     /// # Errors
     /// [`Refusal::NoSignIn`] if none is pending; otherwise as [`Self::begin_authentication`].
     pub async fn begin_sign_in_authentication(&self, context: &SessionContext) -> Result<RequestChallengeResponse> {
-        let (user, _) = self.users.account_of_pending_sign_in(context).await?;
+        let (user, _) = self.sessions.account_of_pending_sign_in(context).await?;
         self.create_challenge(self.relying_party(), context, &user).await
     }
 
@@ -234,14 +250,14 @@ impl SecurityKeys {
         // Signatures cannot be guessed. A counter would only let a mailbox or a stolen session lock an account's keys.
         let is_counted = !request.context.is_signed_in();
         let outcome = self.authenticate(request, CeremonyKind::Authentication, response, is_counted).await;
-        self.users.log_verification(request.context, &KIND, outcome)
+        self.verifier.log_verification(request.context, &KIND, outcome)
     }
 
     /// Verifies the `AuthenticationResponseJSON` of a visitor's own attack, which must not lock their keys.
     pub(super) async fn verify_uncounted(&self, context: &SessionContext, answer: &str) -> Result<Passed> {
         let response = AuthenticationResponse::parse(answer).map_err(Refusal::BadAssertion)?;
         let outcome = self.authenticate(context.into(), CeremonyKind::Authentication, &response, false).await;
-        self.users.log_verification(context, &KIND, outcome)
+        self.verifier.log_verification(context, &KIND, outcome)
     }
 
     pub(super) async fn authenticate(
@@ -257,7 +273,7 @@ impl SecurityKeys {
         let hash = response.challenge_hash().map_err(bad_assertion)?;
         let scope = (&*context.session.handle.to_string(), kind);
 
-        let verification = self.users.verification(request);
+        let verification = self.verifier.verification(request);
         let loaded = if is_counted {
             engine::count_attempt(&verification, &KIND, now).await?
         } else {
@@ -270,7 +286,7 @@ impl SecurityKeys {
         let key = key.ok_or(bad_assertion(KeyResponseError::UnknownKey))?;
         let assertion = security_key::verify_assertion(&ceremony, key, response)
             .map_err(|error| UseCaseError::from_key_error(error, bad_assertion))?;
-        self.users.verify_attempt(request, &KIND, &Submission::Assertion(&assertion), counted, now).await
+        self.verifier.verify_attempt(request, &KIND, &Submission::Assertion(&assertion), counted, now).await
     }
 
     /// Starts a usernameless passkey sign-in (WebAuthn §7.2, step 1).
@@ -314,8 +330,8 @@ impl SecurityKeys {
     ) -> Result<(FactorId, SignedIn)> {
         let outcome = self.verify_passkey(context, response, cookie).await;
         if matches!(outcome, Err(UseCaseError::Refused(_))) {
-            let holder = self.users.repository().last_holder(response.credential_id(), self.backend.now()).await?;
-            self.users.audit_failure(context, holder, &KIND, &outcome);
+            let holder = self.repository.last_holder(response.credential_id(), self.backend.now()).await?;
+            self.verifier.audit_failure(context, holder, &KIND, &outcome);
         }
 
         match outcome {
@@ -361,11 +377,12 @@ impl SecurityKeys {
             return Err(bad_assertion(KeyResponseError::UserNotVerified).into());
         }
 
-        let (account_context, new_session) = self.users.prepare_passkey_session(context, &found, now).await?;
+        let (account_context, new_session) = self.sessions.prepare_passkey_session(context, &found, now).await?;
         let request = VerificationRequest::for_sign_in(&account_context, &new_session);
-        let loaded = engine::load_uncounted(&self.users.verification(request), now).await?;
-        let passed = self.users.verify_attempt(request, &KIND, &Submission::Assertion(&assertion), loaded, now).await?;
-        let signed_in = self.users.complete_sign_in(context, &account_context, new_session.device, now).await;
+        let loaded = engine::load_uncounted(&self.verifier.verification(request), now).await?;
+        let passed =
+            self.verifier.verify_attempt(request, &KIND, &Submission::Assertion(&assertion), loaded, now).await?;
+        let signed_in = self.sessions.complete_sign_in(context, &account_context, new_session.device, now).await;
         Ok((account_context, passed.factor, signed_in))
     }
 
@@ -374,8 +391,8 @@ impl SecurityKeys {
         let bad_assertion = Refusal::BadAssertion;
         let id = response.credential_id();
         let user_handle = response.user_handle().ok_or(bad_assertion(KeyResponseError::NoUser))?;
-        let Some(found) = self.users.repository().find_by_credential(id, now).await? else {
-            let is_removed = self.users.repository().is_removed(id, now).await?;
+        let Some(found) = self.repository.find_by_credential(id, now).await? else {
+            let is_removed = self.repository.is_removed(id, now).await?;
             let error = if is_removed { KeyResponseError::RemovedKey } else { KeyResponseError::UnknownKey };
             return Err(bad_assertion(error).into());
         };
@@ -389,7 +406,7 @@ impl SecurityKeys {
         if !context.is_signed_in() {
             return Ok(Vec::new());
         }
-        Ok(security_key::usable_credentials(self.users.load_session_state(context).await?.user())?)
+        Ok(security_key::usable_credentials(self.sessions.load_state(context).await?.user())?)
     }
 
     /// Stores a vault secret encrypted with a security key's PRF output (WebAuthn §10.1.4). Fails with
@@ -400,7 +417,7 @@ impl SecurityKeys {
         credential_id: &[u8],
         wrapped: WrappedVaultId,
     ) -> Result<()> {
-        self.users
+        self.editor
             .update(context, |user, _| {
                 let is_account = user.account.is_some();
                 for factor in user.factors.iter_mut().filter(|factor| is_account && factor.kind == KIND) {
@@ -420,13 +437,13 @@ impl SecurityKeys {
     /// # Errors
     /// Fails if the security key is unknown, the name is invalid, or a step-up is needed.
     pub async fn rename(&self, context: &SessionContext, id: FactorId, name: &str) -> Result<String> {
-        let state = self.users.load_session_state(context).await?;
+        let state = self.sessions.load_state(context).await?;
         // Check this first, so that non-renamable factors report `FixedName` rather than `NotEnrolled`.
-        if state.factors().any(|factor| factor.id == id && !self.users.is_renamable(&factor.kind)) {
+        if state.factors().any(|factor| factor.id == id && !self.factor_editor.is_renamable(&factor.kind)) {
             return Err(Refusal::FixedName.into());
         }
         ensure_key_exists(&state, id)?;
-        self.users.rename_factor(context, id, name).await
+        self.factor_editor.rename_factor(context, id, name).await
     }
 
     /// Removes a security key.
@@ -434,8 +451,8 @@ impl SecurityKeys {
     /// # Errors
     /// Fails if the security key is unknown or a step-up is needed.
     pub async fn remove(&self, context: &SessionContext, id: FactorId) -> Result<()> {
-        ensure_key_exists(&self.users.load_session_state(context).await?, id)?;
-        self.users.remove_factor(context, id).await
+        ensure_key_exists(&self.sessions.load_state(context).await?, id)?;
+        self.factor_editor.remove_factor(context, id).await
     }
 
     /// Returns the user's security keys, oldest first.

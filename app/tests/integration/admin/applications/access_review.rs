@@ -7,8 +7,9 @@ use postern_admin::ReviewFormat;
 use postern_core::model::Language;
 use postern_core::port::Store as _;
 use postern_core::rules::session_timeouts::SessionTimeouts;
+use postern_identity::admission::Invitee;
 use postern_identity::backend::Settings;
-use postern_identity::users::{Invitee, tables};
+use postern_identity::people::tables::rebuild_marker;
 use serde_json::{Value, json};
 
 use super::setup::{
@@ -99,7 +100,7 @@ async fn start_of_a_level_and_end_of_an_account_are_announced_and_then_applied()
     let ends_at = app.now() + MINUTE * 2;
     add(&app, json!({ "paths": [{ "path": "/help", "level": 1 }] })).await.done();
     change_wiki(&app, json!({ "level": 2, "level_from": starts_at })).await.done();
-    let update = app.portal.users.update_account(id, |user, _| {
+    let update = app.portal.identity.editor.update_account(id, |user, _| {
         user.account.as_mut().expect("an account").ends_at = Some(ends_at);
         Ok(())
     });
@@ -203,7 +204,7 @@ async fn damaged_or_unfinished_list_of_people_hides_nobody() {
     app.store.put(row, vec![0; 64], None, app.now()).await.expect("a store");
     assert_eq!(app.access_review(&["email"]).await, [CAROL]);
 
-    app.store.put(tables::rebuild_marker(), vec![1], None, app.now()).await.expect("a store");
+    app.store.put(rebuild_marker(), vec![1], None, app.now()).await.expect("a store");
     assert!(app.portal.admin.access_review().export(None, ReviewFormat::Csv).await.is_err());
 }
 

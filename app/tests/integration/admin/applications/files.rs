@@ -118,7 +118,7 @@ async fn logout_waits_for_an_instance_that_has_its_application_in_a_file() {
     register(&app, &[forge]).await;
     let carol = member(&app, CAROL, &[]).await;
     forge.redeem(&app, &forge.authorize(&carol).await.expect("a code")).await.expect("tokens");
-    app.portal.users.sign_out(&carol.context).await.done();
+    app.portal.identity.sessions.end(&carol.context).await.done();
     assert!(deliver_logouts(&not_reloaded).await.is_empty());
     app.advance(SECOND * 10);
     assert_eq!(deliver_logouts(&app).await.len(), 1);

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use postern_admin::{GroupRefusal, RequestRefusal};
 use postern_core::port::{Key, Store as _};
-use postern_identity::users::tables;
+use postern_identity::accounts::tables;
 use postern_sso::gate::UseCaseError;
 use serde_json::json;
 

@@ -3,7 +3,7 @@
 use postern_admin::{AffectedPeople, ApplicationRefusal, Impact, RequestRefusal};
 use postern_core::model::Language;
 use postern_core::rules::limits::INVITATION_LIFETIME;
-use postern_identity::users::Invitee;
+use postern_identity::admission::Invitee;
 use serde_json::{Value, json};
 
 use super::setup::{CAROL, add, change_wiki, fields, group, member, portal};

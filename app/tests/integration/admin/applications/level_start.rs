@@ -61,7 +61,7 @@ async fn somebody_whose_key_awaits_approval_is_not_asked_for_another() {
     change_wiki(&app, json!({ "level": 3, "level_from": (app.now() + MINUTE * 10).rfc3339() })).await.done();
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     let upcoming_levels = async || {
-        let state = app.portal.users.load_session_state(&ada.context).await.done();
+        let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
         app.portal.accounts.upcoming_levels(&state).await.done().len()
     };
     assert_eq!(upcoming_levels().await, 1);

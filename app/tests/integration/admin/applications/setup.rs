@@ -90,7 +90,7 @@ pub async fn member(app: &TestApp, address: &str, groups: &[&str]) -> Visitor {
 /// Returns the gate cookie that a browser gets on its way to a URL. It is empty if the URL is public.
 pub async fn pass(browser: &Visitor, url: &str) -> gate::Result<String> {
     let portal = &browser.app.portal;
-    let state = portal.users.load_session_state(&browser.context).await.done();
+    let state = portal.identity.sessions.load_state(&browser.context).await.done();
     let target: Target = url.parse().expect(url);
     let cookie = portal.gate.issue_pass(&target, &Method::get(), &state, browser.context.network).await?;
     Ok(cookie.map(|cookie| cookie.value).unwrap_or_default())

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use postern_admin::DirectoryRequest;
 use postern_directory::Entry;
-use postern_identity::users::tables;
+use postern_identity::accounts::tables;
 use postern_testing::MemoryStore;
 
 use super::setup::{Client, Outcome, STEP};

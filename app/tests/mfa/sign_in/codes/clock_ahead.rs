@@ -23,10 +23,7 @@ async fn backoff_keeps_its_duration_after_clock_moves_back() {
     }
     app.clock.set(now + STEP);
     let until = now + STEP + STEP;
-    assert_eq!(
-        app.portal.users.next_attempt(&ada.context, &postern_core::factor::totp::KIND).await.done(),
-        NextAttempt::At(until)
-    );
+    assert_eq!(ada.next_attempt(&postern_core::factor::totp::KIND).await, NextAttempt::At(until));
     assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::Throttled { until });
     app.advance(STEP);
     ada.submit_current_totp(&phone).await.done();

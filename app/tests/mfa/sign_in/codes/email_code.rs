@@ -228,7 +228,7 @@ async fn verifying_new_address_replaces_email_factor_and_its_verifications() {
     assert_ne!(first.factor, second.factor);
     assert_eq!(ada.factor(&email_code::KIND).await, Some(second.factor));
     assert_eq!(ada.enrolled().await, [email_code::KIND]);
-    app.portal.users.remove_factor(&ada.context, second.factor).await.done();
+    app.portal.identity.factor_editor.remove_factor(&ada.context, second.factor).await.done();
     assert_eq!(ada.level().await, 0, "the first address's proof is gone too");
 }
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::hotp::{self, Setting};
 use postern_core::model::{Hint, NextAttempt, Refusal};
-use postern_identity::users::Passed;
+use postern_identity::verification::Passed;
 use postern_sign_in::factors::hotp::HotpStatus;
 
 use crate::harness::{ADA, ResultExt, TestApp, Token, Visitor, code, concurrently};
@@ -119,10 +119,7 @@ async fn resync_counts_as_one_attempt_and_shares_throttle() {
     assert_eq!(ada.resync(&token.press(), &token.press()).await.refusal(), Refusal::Throttled { until });
     app.advance(Duration::from_secs(30));
     ada.resync(&token.press(), &token.press()).await.done();
-    assert_eq!(
-        app.portal.users.next_attempt(&ada.context, &postern_core::factor::hotp::KIND).await.done(),
-        NextAttempt::Left(5)
-    );
+    assert_eq!(ada.next_attempt(&postern_core::factor::hotp::KIND).await, NextAttempt::Left(5));
 }
 
 #[tokio::test]
@@ -279,7 +276,7 @@ async fn unconfirmed_token_is_replaceable_expires_and_leaves_totp_intact() {
     app.portal.hotp.remove(&ada.context).await.done();
     assert_eq!(ada.submit_hotp(&third.press()).await.refusal(), Refusal::NotEnrolled);
     assert!(matches!(
-        app.portal.hotp.status(&app.portal.users.load_session_state(&ada.context).await.done()).done(),
+        app.portal.hotp.status(&app.portal.identity.sessions.load_state(&ada.context).await.done()).done(),
         HotpStatus::None
     ));
 }

@@ -32,10 +32,7 @@ async fn lockout_after_50_failures_does_not_expire() {
     let (app, ada, phone) = with_locked_totp().await;
     for _ in 0..3 {
         assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::Blocked);
-        assert_eq!(
-            app.portal.users.next_attempt(&ada.context, &postern_core::factor::totp::KIND).await.done(),
-            NextAttempt::Never
-        );
+        assert_eq!(ada.next_attempt(&postern_core::factor::totp::KIND).await, NextAttempt::Never);
         app.advance(Duration::from_hours(24));
     }
 }
@@ -51,12 +48,9 @@ async fn locked_factor_is_unlocked_by_later_verification_of_another_factor() {
 
 #[tokio::test]
 async fn unlocked_factor_reports_five_attempts_left() {
-    let (app, ada, _) = with_locked_totp().await;
+    let (_, ada, _) = with_locked_totp().await;
     ada.verify_address(ADA).await;
-    assert_eq!(
-        app.portal.users.next_attempt(&ada.context, &postern_core::factor::totp::KIND).await.done(),
-        NextAttempt::Left(5)
-    );
+    assert_eq!(ada.next_attempt(&postern_core::factor::totp::KIND).await, NextAttempt::Left(5));
 }
 
 #[tokio::test]

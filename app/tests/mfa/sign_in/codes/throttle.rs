@@ -5,7 +5,7 @@ use std::time::Duration;
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::totp::{self, Setting};
 use postern_core::model::{NextAttempt, Refusal};
-use postern_identity::users::Passed;
+use postern_identity::verification::Passed;
 
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, concurrently};
 
@@ -53,10 +53,7 @@ async fn backoff_starts_at_fifth_failure_and_doubles_up_to_15_minutes() {
     for wait in [30, 60, 120, 240, 480, 900, 900, 900] {
         let wait = Duration::from_secs(wait);
         assert_eq!(ada.fail_totp(&phone).await, NextAttempt::At(app.now() + wait));
-        assert_eq!(
-            app.portal.users.next_attempt(&ada.context, &postern_core::factor::totp::KIND).await.done(),
-            NextAttempt::At(app.now() + wait)
-        );
+        assert_eq!(ada.next_attempt(&postern_core::factor::totp::KIND).await, NextAttempt::At(app.now() + wait));
         app.advance(wait);
     }
 }
@@ -147,7 +144,9 @@ async fn verification_retries_on_write_conflict_and_counts_once() {
     let renamings = (0..20).map(|n| {
         let tab = ada.clone();
         let name = format!("name {n}");
-        tokio::spawn(async move { tab.app.portal.users.rename_factor(&tab.context, factor, &name).await.done() })
+        tokio::spawn(async move {
+            tab.app.portal.identity.factor_editor.rename_factor(&tab.context, factor, &name).await.done()
+        })
     });
     let renamings: Vec<_> = renamings.collect();
     let verification = {

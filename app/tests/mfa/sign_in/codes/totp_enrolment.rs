@@ -50,7 +50,7 @@ async fn pending_enrolment_expires_after_ten_minutes() {
     ada.fail_totp(&phone).await;
     app.clock.set(enrolment.expires_at);
     assert_eq!(ada.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
-    let state = app.portal.users.load_session_state(&ada.context).await.done();
+    let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
     assert!(matches!(app.portal.totp.status(&state).done(), TotpStatus::None));
 }
 
@@ -60,8 +60,11 @@ async fn expired_enrolment_cannot_be_renamed_or_removed() {
     let ada = app.visitor().await;
     let id = ada.try_start_totp(Setting::default()).await.done().id;
     app.advance(TEN_MINUTES);
-    assert_eq!(app.portal.users.rename_factor(&ada.context, id, "Phone").await.refusal(), Refusal::NotEnrolled);
-    assert_eq!(app.portal.users.remove_factor(&ada.context, id).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(
+        app.portal.identity.factor_editor.rename_factor(&ada.context, id, "Phone").await.refusal(),
+        Refusal::NotEnrolled
+    );
+    assert_eq!(app.portal.identity.factor_editor.remove_factor(&ada.context, id).await.refusal(), Refusal::NotEnrolled);
     assert_eq!(app.portal.totp.remove(&ada.context).await.refusal(), Refusal::NotEnrolled);
 }
 
@@ -156,12 +159,12 @@ async fn names_have_one_to_forty_characters_and_no_control_characters() {
     let id = ada.factor(&KIND).await.expect("a factor");
     let longest = "\u{e9}".repeat(40);
     for (input, stored) in [("Phone", "Phone"), ("  My phone ", "My phone"), (&longest, &longest)] {
-        app.portal.users.rename_factor(&ada.context, id, input).await.done();
-        let state = app.portal.users.load_session_state(&ada.context).await.done();
+        app.portal.identity.factor_editor.rename_factor(&ada.context, id, input).await.done();
+        let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
         assert_eq!(state.factors().next().expect("a factor").name, stored);
     }
     for bad in ["", "  ", "a\r\nb", "a\0b", &"x".repeat(41)] {
-        let refusal = app.portal.users.rename_factor(&ada.context, id, bad).await.refusal();
+        let refusal = app.portal.identity.factor_editor.rename_factor(&ada.context, id, bad).await.refusal();
         assert_eq!(refusal, Refusal::BadSetting("name".to_owned()), "{bad:?}");
     }
 }
@@ -173,8 +176,11 @@ async fn factor_of_other_user_is_not_found() {
     let eve = app.visitor().await;
     let phone = ada.enrol_totp().await;
     let id = ada.factor(&KIND).await.expect("a factor");
-    assert_eq!(app.portal.users.rename_factor(&eve.context, id, "mine").await.refusal(), Refusal::NotEnrolled);
-    assert_eq!(app.portal.users.remove_factor(&eve.context, id).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(
+        app.portal.identity.factor_editor.rename_factor(&eve.context, id, "mine").await.refusal(),
+        Refusal::NotEnrolled
+    );
+    assert_eq!(app.portal.identity.factor_editor.remove_factor(&eve.context, id).await.refusal(), Refusal::NotEnrolled);
     ada.submit_current_totp(&phone).await.done();
 }
 

@@ -22,7 +22,7 @@ async fn key_of_other_account_cannot_be_registered_until_removed() {
     assert_eq!(taken.refusal(), Refusal::AlreadyEnrolled);
     ada.step_up_with(&mut key).await;
     let id = ada.factor(&KIND).await.expect("a key");
-    app.portal.users.remove_factor(&ada.context, id).await.done();
+    app.portal.identity.factor_editor.remove_factor(&ada.context, id).await.done();
     bob.try_register(&mut cloned_key()).await.done();
 }
 
@@ -55,7 +55,7 @@ async fn first_security_key_raises_session_to_level_3_and_revokes_other_sessions
     ada.verify_address(ADA).await;
     ada.try_register(&mut cloned_key()).await.done();
     assert_eq!(ada.level().await, 3);
-    app.portal.users.touch_session(&ada.context).await.done();
+    app.portal.identity.sessions.touch(&ada.context).await.done();
     // Email-only sessions are revoked.
-    assert_eq!(app.portal.users.touch_session(&other_session.context).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.identity.sessions.touch(&other_session.context).await.refusal(), Refusal::NoSession);
 }

@@ -36,7 +36,7 @@ async fn registration_stores_credential_without_raising_level() {
     assert_eq!(state.transports, ["usb", "nfc"]);
     assert_eq!(Some(data_encoding::BASE64URL_NOPAD.encode(&state.user_handle)), key.user_handle);
     assert_eq!((state.rp_id.as_str(), state.origin.as_str()), ("door.example.org", ORIGIN));
-    let session_state = visitor.app.portal.users.load_session_state(&visitor.context).await.done();
+    let session_state = visitor.app.portal.identity.sessions.load_state(&visitor.context).await.done();
     assert_eq!(session_state.level.number(), 0);
 }
 
@@ -305,7 +305,7 @@ async fn largest_visitor_record_is_under_32_kib() {
         let name = "\u{1f511}".repeat(40);
         visitor.app.portal.security_keys.finish_registration(&visitor.context, &parsed, Some(&name)).await.done();
     }
-    let record_key = postern_identity::users::tables::user(visitor.context.session.user);
+    let record_key = postern_identity::accounts::tables::user(visitor.context.session.user);
     let now = visitor.app.portal.backend.now();
     let stored = postern_core::port::Store::load(&*visitor.app.store, &record_key, now).await.expect("a store");
     let bytes = stored.expect("a record").value.len();

@@ -4,7 +4,7 @@ use postern_core::engine::Result;
 use postern_core::factor::security_key::{AuthenticationResponse, KeyVerificationError, RegistrationResponse};
 use postern_core::model::{FactorId, KeyResponseError, Refusal};
 use postern_core::port::Store;
-use postern_identity::users::Passed;
+use postern_identity::verification::Passed;
 use postern_sign_in::factors::webauthn::{Key, KeyAdded};
 use postern_testing::{AssertionDraft, Authenticator, RegistrationDraft};
 use serde_json::Value;
@@ -61,14 +61,16 @@ impl Visitor {
     }
 
     pub async fn keys(&self) -> Vec<Key> {
-        let state = self.app.portal.users.load_session_state(&self.context).await.done();
+        let state = self.app.portal.identity.sessions.load_state(&self.context).await.done();
         self.app.portal.security_keys.list(&state).done()
     }
 
     /// Returns the number of events in the activity log.
     pub async fn events(&self) -> usize {
-        let log =
-            postern_core::port::Key::new(postern_identity::users::tables::slot(self.context.session.user), "activity");
+        let log = postern_core::port::Key::new(
+            postern_identity::accounts::tables::slot(self.context.session.user),
+            "activity",
+        );
         self.app.store.recent(&log, 100, self.app.portal.backend.now()).await.expect("a store").len()
     }
 

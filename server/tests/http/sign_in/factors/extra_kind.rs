@@ -9,7 +9,10 @@ use postern_admin::Reason;
 use postern_core::engine::Result;
 use postern_core::factor::{Factor, Submission, Unreadable, Verdict};
 use postern_core::model::{FactorKind, FactorState, FactorStrength, NextAttempt, Refusal, Timestamp};
-use postern_identity::users::{ChallengeSender, Delivery, FactorMethod, Recipient, SentCode, Users};
+use postern_identity::accounts::FactorEditor;
+use postern_identity::factor_method::{ChallengeSender, Delivery, FactorMethod, Recipient, SentCode};
+use postern_identity::services::IdentityServices;
+use postern_identity::verification::Verifier;
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
@@ -95,9 +98,9 @@ impl FactorMethod for Sms {
 
 #[async_trait]
 impl ChallengeSender for Sms {
-    async fn send(&self, users: &Users, to: Recipient<'_>) -> Result<()> {
+    async fn send(&self, identity: &IdentityServices, to: Recipient<'_>) -> Result<()> {
         let code = self.next_code();
-        let stored = to.update_state(users, |state, now| {
+        let stored = to.update_state(identity, |state, now| {
             let mut phone = Phone::read(state);
             match phone.code.replace((code.clone(), now)).map(|(_, sent_at)| sent_at + RESEND_INTERVAL) {
                 Some(until) if now < until => Err(Refusal::SendTooSoon { until }.into()),
@@ -109,7 +112,7 @@ impl ChallengeSender for Sms {
         Ok(())
     }
 
-    async fn status(&self, _: &Users, to: Recipient<'_>) -> Result<Delivery> {
+    async fn status(&self, _: &IdentityServices, to: Recipient<'_>) -> Result<Delivery> {
         let Phone { number: to, code } = Phone::read(&to.factor.state);
         let Some((_, sent_at)) = code else { return Ok(Delivery::NotSent { to }) };
         let expires_at = sent_at + TTL;
@@ -139,26 +142,29 @@ impl FactorModule for Sms {
         ChallengeForm { note: note_view.into_any(), form: (verify, send).into_any() }
     }
 
-    fn routes(&self, users: &Users) -> Routes {
+    fn routes(&self, identity: &IdentityServices) -> Routes {
         let forms = Routes::new().form::<Enrol>(Page::ACCOUNT, &[]).form::<Confirm>(Page::ACCOUNT, &[]);
-        forms.provide((self.clone(), users.clone()))
+        forms.provide((self.clone(), identity.factor_editor.clone(), identity.verifier.clone()))
     }
 }
 
+/// What the forms of this kind are provided with.
+type SmsForms = (Sms, Arc<FactorEditor>, Arc<Verifier>);
+
 #[server(prefix = "/forms", endpoint = "sms/enrol", protocol = HtmlForm)]
 async fn enrol(number: Input) -> UiResult {
-    let (request, (sms, users)) = context::<(Sms, Users)>()?;
+    let (request, (sms, factor_editor, _)) = context::<SmsForms>()?;
     let code = sms.next_code();
     let phone = Phone { number: number.required()?.to_owned(), code: Some((code.clone(), request.app.now())) };
-    users.begin_enrolment(&request.context, &KIND, 1, "My phone", |_| Ok(phone.write())).await?;
+    factor_editor.begin_enrolment(&request.context, &KIND, 1, "My phone", |_| Ok(phone.write())).await?;
     sms.deliver(&phone.number, code);
     Ok(Reply::redirect(Page::ACCOUNT))
 }
 
 #[server(prefix = "/forms", endpoint = "sms/confirm", protocol = HtmlForm)]
 async fn confirm(code: Input) -> UiResult {
-    let (request, (sms, users)) = context::<(Sms, Users)>()?;
-    sms.verify_answer(&users, (&request.context).into(), code.required()?).await?;
+    let (request, (_, _, verifier)) = context::<SmsForms>()?;
+    verifier.verify((&request.context).into(), &KIND, &Submission::Code(&code.code()?)).await?;
     Ok(Reply::redirect(Page::ACCOUNT))
 }
 

@@ -3,10 +3,15 @@
 //! The private key is derived from the user's id, so there is nothing to store or delete. Its relying party is that of
 //! the configured origin, because the address at which a browser reaches a demo may allow no WebAuthn.
 
+use std::sync::Arc;
+
 use postern_core::engine::Result;
 use postern_core::factor::security_key::{AuthenticationResponse, RelyingParty, State};
 use postern_core::model::{FactorRecord, Refusal, SessionContext, UserId};
-use postern_identity::users::{Passed, Users};
+use postern_identity::backend::Backend;
+use postern_identity::services::IdentityServices;
+use postern_identity::sessions::UserSessions;
+use postern_identity::verification::Passed;
 
 use super::software_key::{KeyModel, SoftwareKey};
 use crate::factors::attacks::FAKE_SITE;
@@ -23,18 +28,23 @@ pub fn is_demo_key(factor: &FactorRecord) -> bool {
 /// Registers and uses the demo key of a session's user. Only a demo may construct it.
 #[derive(Clone)]
 pub struct DemoKey {
-    users: Users,
+    backend: Arc<Backend>,
+    sessions: Arc<UserSessions>,
     keys: SecurityKeys,
 }
 
 impl DemoKey {
-    pub fn new(users: Users) -> Self {
-        Self { keys: SecurityKeys::new(users.clone()), users }
+    pub fn new(identity: &IdentityServices) -> Self {
+        Self {
+            backend: identity.backend.clone(),
+            sessions: identity.sessions.clone(),
+            keys: SecurityKeys::new(identity),
+        }
     }
 
     /// Returns the origin for which the key signs.
     pub fn origin(&self) -> &str {
-        &self.users.backend().settings.origin
+        &self.backend.settings.origin
     }
 
     /// Registers the key, unless the user has it.
@@ -63,7 +73,7 @@ impl DemoKey {
     /// Like [`Self::answer`], with the key of the account whose sign-in is pending.
     pub(crate) async fn answer_sign_in(&self, context: &SessionContext) -> Result<String> {
         let pending = context.session.pending.as_ref().ok_or(Refusal::NoSignIn)?;
-        let (user, _) = self.users.account_of_pending_sign_in(context).await?;
+        let (user, _) = self.sessions.account_of_pending_sign_in(context).await?;
 
         let options = self.keys.create_challenge(self.relying_party(), context, &user).await?;
         self.key(pending.user)?.get(&options, self.origin(), NO_COUNTER)
@@ -101,17 +111,17 @@ impl DemoKey {
 
     /// Returns the signature counter of the key, if it is registered.
     async fn stored_count(&self, context: &SessionContext, key: &SoftwareKey) -> Result<Option<u32>> {
-        let registered = self.keys.list(&self.users.load_session_state(context).await?)?;
+        let registered = self.keys.list(&self.sessions.load_state(context).await?)?;
         let id = key.credential_id();
         Ok(registered.iter().find(|it| it.state.credential_id == id).map(|it| it.state.count))
     }
 
     fn key(&self, user: UserId) -> Result<SoftwareKey> {
-        let secret = self.users.backend().lookup.hash("demo key", &[user.as_bytes()]);
+        let secret = self.backend.lookup.hash("demo key", &[user.as_bytes()]);
         SoftwareKey::new(KeyModel::Demo, &secret, self.keys.user_handle(user))
     }
 
     fn relying_party(&self) -> RelyingParty {
-        RelyingParty::from_origin(self.users.backend().name(), self.origin())
+        RelyingParty::from_origin(self.backend.name(), self.origin())
     }
 }

@@ -1,0 +1,370 @@
+//! Changes user records. [`AccountEditor::save`] derives what else changes with them.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
+use postern_core::factor::Factors;
+use postern_core::model::{ActivityCategory, EmailAddress, Refusal, SessionContext, Timestamp, User, UserId};
+use postern_core::port::{Expect, Lane, LogEntry, NewJob};
+use strum::IntoEnumIterator as _;
+use tokio::sync::Notify;
+
+use super::edit::{Derived, UserEdit, count_second_factors};
+use super::effects::{Effects, Recorders};
+use super::issuers::complete_enrolment;
+use super::policy::AccountPolicy;
+use super::privileges::{Privileges, check_session};
+use super::records::{ApiKeyFollowUp, FollowUp, last_written};
+use super::repository::UserRepository;
+use super::role_alerts::alert_administrators;
+use super::tables;
+use super::unique::{UniqueIndex, current_address, restorable_until};
+use crate::audit::{Action, AuditEvent};
+use crate::backend::Backend;
+use crate::people;
+
+/// How long a follow-up waits for a worker, which may be the next start of the server.
+const FOLLOW_UP_LIFETIME: Duration = Duration::from_hours(30 * 24);
+
+/// Changes the records of accounts, and those of visitors.
+pub struct AccountEditor {
+    pub(super) backend: Arc<Backend>,
+    pub(super) repository: UserRepository,
+    policy: Arc<AccountPolicy>,
+    factors: Factors,
+    recorders: Recorders,
+    follow_up_queued: Arc<Notify>,
+}
+
+impl AccountEditor {
+    pub(crate) fn new(
+        repository: UserRepository,
+        policy: Arc<AccountPolicy>,
+        factors: Factors,
+        recorders: Recorders,
+    ) -> Self {
+        let backend = Arc::clone(&recorders.backend);
+        Self { backend, repository, policy, factors, recorders, follow_up_queued: Arc::default() }
+    }
+
+    /// Begins a change to an account. Returns `None` if there is none with this id.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the account is unreadable.
+    pub async fn edit(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<Option<UserEdit<'_>>, InternalError> {
+        let user = tx.get(&tables::user(id)).await?.filter(|user| user.account.is_some());
+        Ok(user.map(|user| self.edit_of(id, user, tx.now)))
+    }
+
+    /// Begins a change that a session makes to its own user.
+    ///
+    /// # Errors
+    /// Fails with [`Refusal::NoSession`] if the session has ended. Also fails if the store is unavailable or the record
+    /// is unreadable.
+    pub async fn edit_own(&self, tx: &mut Transaction<'_>, context: &SessionContext) -> Result<UserEdit<'_>> {
+        let session = &context.session;
+        session.check_live(tx.now)?;
+        let stored = tx.get(&tables::user(session.user)).await?;
+        check_session(context, stored.as_ref(), self.backend.settings.session_timeouts, tx.now)?;
+        let edit = self.edit_of(session.user, stored.unwrap_or_default(), tx.now);
+        Ok(UserEdit { session: Some((session.handle, session.expires_at)), ..edit })
+    }
+
+    /// Begins the record of a new account, which the caller fills in.
+    pub fn create(&self, tx: &mut Transaction<'_>, id: UserId) -> UserEdit<'_> {
+        tx.expect(&tables::user(id), Expect::Absent);
+        self.edit_of(id, User::default(), tx.now)
+    }
+
+    /// Begins a change to a record for which the transaction has a condition already. Drops expired enrolments.
+    pub fn edit_of(&self, id: UserId, mut user: User, now: Timestamp) -> UserEdit<'_> {
+        let before = Box::new(Derived::of(&user, now));
+        user.factors.retain(|factor| !factor.has_expired(now));
+        UserEdit { id, user, effects: self.effects(id, now), session: None, before, restored_since: None }
+    }
+
+    pub fn effects(&self, id: UserId, now: Timestamp) -> Effects<'_> {
+        Effects::new(&self.recorders, id, now)
+    }
+
+    /// Adds a changed user to the transaction, with its unique keys, its row in the list of people and its effects.
+    /// Drops the sessions that have timed out.
+    ///
+    /// # Errors
+    /// Refuses an address or a security key of another account, an action that is repeated too often, and a factor that
+    /// rests on a withdrawn invitation or recovery link.
+    pub async fn save(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>) -> Result<()> {
+        edit.count_actions()?;
+        let UserEdit { id, mut user, effects, session, before, restored_since } = edit;
+        if let Some((handle, _)) = session
+            && count_second_factors(&user) > before.second_factors
+        {
+            complete_enrolment(tx, &mut user, handle).await?;
+        }
+
+        let mut expires_at = session.map(|(_, expires_at)| expires_at);
+        if let Some(account) = &mut user.account {
+            self.policy.open_window_for_new_groups(account, &before, tx.now);
+            let opened = effects.audit.iter().filter(|event| event.action == Action::ApplicationOpened);
+            for application_id in opened.filter_map(|event| event.application_id.as_deref()) {
+                account.last_accesses.record(application_id, tx.now);
+            }
+
+            account.last_active_at = Some(tx.time_bounds().latest);
+            expires_at = None;
+            let timeouts = self.backend.settings.session_timeouts;
+            user.sessions.retain(|session| session.origin.as_ref().is_some_and(|it| timeouts.is_live(it, tx.now)));
+        }
+
+        let after = Derived::of(&user, tx.now);
+        self.stage_derived(tx, id, &before, &after).await?;
+        if let Some(gain) = after.role.as_ref().and_then(|role| role.gain_since(before.role.as_ref())) {
+            let actor = effects.audit.last().map(|event| &event.actor);
+            let emails = &self.recorders.emails;
+            Box::pin(alert_administrators(&self.repository, emails, tx, (id, &user), gain, actor)).await?;
+        }
+
+        let only_adds = |event: &AuditEvent| matches!(event.action, Action::SignedIn | Action::ApplicationOpened);
+        let new_proofs = after.proofs_since(&before);
+        let is_locked = after.is_locked_since(&before);
+        let affects_grants = is_locked || !new_proofs.is_empty() || !effects.audit.iter().all(only_adds);
+        let follow_up = FollowUp {
+            account: id,
+            ends_grants: before.has_grants && affects_grants,
+            new_proofs,
+            logs_out_everywhere: before.has_grants && is_locked,
+            withdraws_invitations: before.role.is_some() && after.has_withdrawn_since(&before),
+            api_keys: ApiKeyFollowUp {
+                restored_since,
+                copies_end_date: user.ends_at().is_some() && after.has_gained_address_since(&before),
+                forgotten_address: after.forgotten_address_since(&before),
+            },
+        };
+        self.stage_follow_up(tx, &follow_up)?;
+
+        tx.put(&tables::user(id), &user, expires_at)?;
+        Ok(effects.stage(tx)?)
+    }
+
+    /// Like [`Self::save`], for a change that cannot be refused: it touches no unique key and is no limited action.
+    ///
+    /// # Errors
+    /// Returns the internal errors of [`Self::save`].
+    pub async fn save_without_refusal(
+        &self,
+        tx: &mut Transaction<'_>,
+        edit: UserEdit<'_>,
+    ) -> Result<(), InternalError> {
+        match self.save(tx, edit).await {
+            Err(UseCaseError::InternalError(error)) => Err(error),
+            Ok(()) | Err(UseCaseError::Refused(_)) => Ok(()),
+        }
+    }
+
+    /// Adds the deletion of an account to the transaction. If `releases_address` is set, its address is free afterwards
+    /// even if it had a second factor.
+    pub(crate) async fn delete(
+        &self,
+        tx: &mut Transaction<'_>,
+        edit: UserEdit<'_>,
+        releases_address: bool,
+    ) -> Result<()> {
+        let UserEdit { id, user, effects, before, .. } = edit;
+        let after = Derived { unique_keys: before.unique_keys.after_deletion(), ..Derived::default() };
+        self.stage_derived(tx, id, &before, &after).await?;
+        if let Some(address) = current_address(&user).filter(|_| releases_address) {
+            tx.delete(&tables::address(&self.backend.lookup, &address));
+        }
+
+        let follow_up = FollowUp {
+            account: id,
+            ends_grants: before.has_grants,
+            new_proofs: Vec::new(),
+            logs_out_everywhere: before.has_grants,
+            withdraws_invitations: before.role.is_some(),
+            api_keys: ApiKeyFollowUp::default(),
+        };
+        self.stage_follow_up(tx, &follow_up)?;
+
+        let (retention, capacity) = tables::DELETIONS_LIMITS;
+        let expires_at = Some(tx.time_bounds().latest + retention);
+        tx.append(LogEntry { log: tables::deletions(), value: id.to_string().into_bytes(), capacity, expires_at });
+        effects.stage(tx)?;
+
+        self.purge(tx, id);
+        tx.delete(&tables::last_email(id));
+        Ok(())
+    }
+
+    /// Deletes a user's record, attempt counters and activity logs.
+    pub(crate) fn purge(&self, tx: &mut Transaction<'_>, id: UserId) {
+        self.repository.forget(id);
+        tx.delete(&tables::user(id));
+        for kind in self.factors.kinds() {
+            tx.reset_attempts(tables::attempts(id, &kind));
+        }
+        for category in ActivityCategory::iter() {
+            tx.clear_log(tables::activity(id, category).untyped());
+        }
+    }
+
+    async fn stage_derived(
+        &self,
+        tx: &mut Transaction<'_>,
+        id: UserId,
+        before: &Derived,
+        after: &Derived,
+    ) -> Result<()> {
+        let mut index = UniqueIndex { tx, lookup: &self.backend.lookup, id };
+        index.update(&before.unique_keys, &after.unique_keys).await?;
+        if before.row != after.row {
+            people::stage_row(tx, id, after.row.as_ref())?;
+        }
+        if before.is_administrator != after.is_administrator {
+            update_administrator_list(tx, id, after.is_administrator).await?;
+        }
+        Ok(())
+    }
+
+    fn stage_follow_up(&self, tx: &mut Transaction<'_>, follow_up: &FollowUp) -> Result<(), InternalError> {
+        if follow_up.has_work() {
+            let value = self.backend.records.seal(&tables::follow_up(), follow_up)?;
+            let expires_at = tx.time_bounds().latest + FOLLOW_UP_LIFETIME;
+            tx.enqueue(NewJob { lane: Lane::FollowUp, value, due: tx.now, expires_at });
+            let queued = Arc::clone(&self.follow_up_queued);
+            tx.after_commit(async move { queued.notify_one() });
+        }
+        Ok(())
+    }
+
+    /// Queues the follow-up that a restored account may have been waiting for at `as_of`, as far as its record tells.
+    /// Backups hold no jobs, so this also stands in for logouts that were not delivered yet.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn repeat_follow_up(&self, id: UserId, user: &User, as_of: Timestamp) -> Result<(), InternalError> {
+        let is_recent = last_written(user).is_some_and(|at| as_of < at + FOLLOW_UP_LIFETIME);
+        let Some(account) = user.account.as_ref().filter(|_| is_recent) else { return Ok(()) };
+
+        let changes = &account.changes;
+        let logs_out = account.has_grants && (user.is_disabled() || changes.last_report().is_some());
+        let has_withdrawn = changes.last_withdrawal().is_some() || changes.last_revoked_token().is_some();
+        let follow_up = FollowUp {
+            account: id,
+            ends_grants: logs_out,
+            new_proofs: Vec::new(),
+            logs_out_everywhere: logs_out,
+            withdraws_invitations: has_withdrawn,
+            api_keys: ApiKeyFollowUp { copies_end_date: account.ends_at.is_some(), ..ApiKeyFollowUp::default() },
+        };
+        if !follow_up.has_work() {
+            return Ok(());
+        }
+
+        let mut tx = self.backend.begin();
+        self.stage_follow_up(&mut tx, &follow_up)?;
+        tx.commit_once().await
+    }
+
+    /// Waits until this process has queued a follow-up.
+    pub async fn wait_for_follow_up(&self) {
+        self.follow_up_queued.notified().await;
+    }
+
+    /// Applies `change` to the current user's record, and starts over after a conflict.
+    ///
+    /// # Errors
+    /// Returns the errors of [`Self::edit_own`], `change` and [`Self::save`]. Also fails if the commit fails or keeps
+    /// conflicting.
+    pub async fn update<T>(
+        &self,
+        context: &SessionContext,
+        mut change: impl FnMut(&mut User, &mut Effects<'_>) -> Result<T>,
+    ) -> Result<T> {
+        let handle = context.session.handle;
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.edit_own(&mut tx, context).await?;
+            let before = Privileges::for_session(&edit.user, handle, tx.now);
+            let outcome = change(&mut edit.user, &mut edit.effects)?;
+            let is_elevated = Privileges::for_session(&edit.user, handle, tx.now).exceed(before);
+            if is_elevated {
+                edit.user.advance_generation(handle);
+            }
+            let generation = edit.user.generation(handle);
+
+            self.save(&mut tx, edit).await?;
+            if tx.commit().await?.is_done() {
+                if is_elevated || generation > context.generation() {
+                    context.rotation.request_for_generation(generation);
+                }
+                return Ok(outcome);
+            }
+        }
+    }
+
+    /// Like [`Self::update`], without a session.
+    ///
+    /// # Errors
+    /// Fails with [`Refusal::NotEnrolled`] if the account does not exist, and otherwise like [`Self::update`].
+    pub async fn update_account<T>(
+        &self,
+        id: UserId,
+        mut change: impl FnMut(&mut User, &mut Effects<'_>) -> Result<T>,
+    ) -> Result<T> {
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.edit(&mut tx, id).await?.ok_or(Refusal::NotEnrolled)?;
+            let outcome = change(&mut edit.user, &mut edit.effects)?;
+            self.save(&mut tx, edit).await?;
+            if tx.commit().await?.is_done() {
+                return Ok(outcome);
+            }
+        }
+    }
+
+    /// Releases a former address for sign-up. `owner` is `None` for operators.
+    ///
+    /// # Errors
+    /// [`Refusal::AddressNotReserved`], or for owners [`Refusal::AddressReplaced`] while the change can be undone,
+    /// and [`Refusal::OperatorOnly`] if they have an end date, which they could shed by signing up again.
+    pub async fn release_address(
+        &self,
+        tx: &mut Transaction<'_>,
+        address: &EmailAddress,
+        owner: Option<UserId>,
+    ) -> Result<()> {
+        let address = address.normalized();
+        let key = tables::address(&self.backend.lookup, &address);
+        let entry = tx.get(&key).await?.filter(|entry| owner.is_none_or(|id| id == entry.user));
+        let user = tx.get(&tables::user(entry.ok_or(Refusal::AddressNotReserved)?.user)).await?.unwrap_or_default();
+        if current_address(&user).as_ref() == Some(&address) {
+            return Err(Refusal::AddressNotReserved.into());
+        }
+        if owner.is_some() && user.ends_at().is_some() {
+            return Err(Refusal::OperatorOnly.into());
+        }
+        if let Some(until) = owner.and(restorable_until(&user, &address, tx.now)) {
+            return Err(Refusal::AddressReplaced { until }.into());
+        }
+        tx.delete(&key);
+        Ok(())
+    }
+}
+
+/// Adds an account to the list of administrators, or removes it. Adding one voids the set-up link for good.
+pub(super) async fn update_administrator_list(
+    tx: &mut Transaction<'_>,
+    id: UserId,
+    is_administrator: bool,
+) -> Result<(), InternalError> {
+    let key = tables::administrators();
+    let mut ids = tx.get(&key).await?.unwrap_or_default();
+    ids.retain(|other| *other != id);
+    if is_administrator {
+        ids.push(id);
+        tx.delete(&tables::setup_link());
+    }
+    tx.put(&key, &ids, None)
+}

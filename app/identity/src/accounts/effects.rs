@@ -1,0 +1,242 @@
+//! What accompanies a change to a user: entries in its activity log, audit events and notifications.
+
+use std::sync::Arc;
+
+use postern_core::assurance;
+use postern_core::engine::{InternalError, Result, Transaction};
+use postern_core::factor::email_code;
+use postern_core::model::{
+    BrowserName, Email, EmailAddress, Event, EventKind, EventSource, FactorKind, Network, SessionContext, Timestamp,
+    User, UserId,
+};
+use postern_core::port::{Key, LogEntry};
+
+use super::activity::ActivityLog;
+use super::addresses::{address_of, former_addresses};
+use crate::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog, AuditValue};
+use crate::backend::Backend;
+use crate::email::{AccountChange, ChangeOrigin, EmailQueue, Notification, report_link};
+use crate::i18n;
+
+/// Where the effects of changes go.
+pub(crate) struct Recorders {
+    pub backend: Arc<Backend>,
+    pub activity: ActivityLog,
+    pub audit: AuditLog,
+    pub emails: EmailQueue,
+}
+
+/// Collects the effects of a change to one user. They are committed with it.
+pub struct Effects<'a> {
+    pub now: Timestamp,
+    pub audit: Vec<AuditEvent>,
+    notifications: Vec<Notification>,
+    /// The attempt counters to reset.
+    pub resets: Vec<Key>,
+    activity: Vec<LogEntry>,
+    id: UserId,
+    recorders: &'a Recorders,
+}
+
+impl<'a> Effects<'a> {
+    pub(super) const fn new(recorders: &'a Recorders, id: UserId, now: Timestamp) -> Self {
+        Self {
+            now,
+            audit: Vec::new(),
+            notifications: Vec::new(),
+            resets: Vec::new(),
+            activity: Vec::new(),
+            id,
+            recorders,
+        }
+    }
+
+    /// Returns the audit event for something that a session does to its own account.
+    pub fn session_event(&self, action: Action, user: &User, context: &SessionContext) -> AuditEvent {
+        let id = context.session.user;
+        let level = assurance::level(user, context.session.handle).number();
+        let event =
+            self.recorders.audit.event(action, Actor::account(ActorKind::Session, id, user), Some(context.network));
+        AuditEvent { level: (level > 0).then_some(level), ..event.about(id, user) }
+    }
+
+    /// Adds an entry to the activity log and, for an account, the audit event.
+    ///
+    /// # Errors
+    /// Fails if the entry exceeds its size limit or the account's address is unreadable.
+    pub fn log(
+        &mut self,
+        user: &User,
+        context: &SessionContext,
+        factor: &FactorKind,
+        kind: EventKind,
+    ) -> Result<(), InternalError> {
+        self.activity.push(self.recorders.activity.event(context, kind, factor, self.now)?);
+        if user.account.is_none() {
+            return Ok(());
+        }
+        let mut event = self.session_event(kind.into(), user, context);
+        // The activity log uses the email factor for events that concern no factor.
+        if *factor != email_code::KIND || matches!(kind, EventKind::SignedIn | EventKind::Passed) {
+            event.factor = Some(factor.clone());
+        }
+        if matches!(event.action, Action::AccountCreated | Action::AddressChanged | Action::AddressRestored) {
+            event.address = address_of(user)?;
+        }
+        self.audit.push(event);
+        Ok(())
+    }
+
+    /// Adds an entry to the activity log, for something that none of the account's sessions did.
+    ///
+    /// # Errors
+    /// Fails if the entry exceeds its size limit.
+    pub fn log_external(&mut self, kind: EventKind, source: EventSource) -> Result<(), InternalError> {
+        self.log_event(&Event::new(self.now, kind, email_code::KIND, source))
+    }
+
+    /// Adds an entry to the activity log of an account, without an audit event.
+    ///
+    /// # Errors
+    /// Fails if the entry exceeds its size limit.
+    pub fn log_event(&mut self, event: &Event) -> Result<(), InternalError> {
+        self.activity.push(self.recorders.activity.external_event(self.id, event)?);
+        Ok(())
+    }
+
+    /// Tells the account's current address about a change that a browser made.
+    ///
+    /// # Errors
+    /// Fails if the account's address is unreadable or the "This wasn't me" link cannot be sealed.
+    pub fn notify(
+        &mut self,
+        user: &User,
+        context: &SessionContext,
+        change: &AccountChange,
+    ) -> Result<(), InternalError> {
+        let origin = ChangeOrigin {
+            source: context.network.into(),
+            browser: context.browser.name.clone(),
+            session: Some(context.session.handle),
+            at: self.now,
+        };
+        self.render(user, origin, change)?;
+        if let Some(event) = self.audit.last_mut().filter(|event| event.action == change.kind().into()) {
+            event.detail = change.audit_detail();
+        }
+        Ok(())
+    }
+
+    /// Tells the account's current address about a change that an operator made.
+    ///
+    /// # Errors
+    /// Fails if the account's address is unreadable.
+    pub fn notify_of_operator(&mut self, user: &User, change: &AccountChange) -> Result<(), InternalError> {
+        self.render(user, ChangeOrigin::operator(self.now), change)
+    }
+
+    /// Tells the account's current address about something that was caused from this network, without a session.
+    ///
+    /// # Errors
+    /// Fails if the account's address is unreadable or the "This wasn't me" link cannot be sealed.
+    pub fn notify_of_stranger(
+        &mut self,
+        user: &User,
+        network: Network,
+        change: &AccountChange,
+    ) -> Result<(), InternalError> {
+        let origin =
+            ChangeOrigin { source: network.into(), browser: BrowserName::default(), session: None, at: self.now };
+        self.render(user, origin, change)
+    }
+
+    /// Logs a change and notifies the owner of it.
+    ///
+    /// # Errors
+    /// Fails if [`Self::log`] or [`Self::notify`] does.
+    pub fn record(
+        &mut self,
+        user: &User,
+        context: &SessionContext,
+        factor: &FactorKind,
+        change: &AccountChange,
+    ) -> Result<()> {
+        self.log(user, context, factor, change.kind())?;
+        Ok(self.notify(user, context, change)?)
+    }
+
+    /// Adds values to the audit event of the change that was just recorded. A visitor's change has no such event.
+    pub fn add_values(&mut self, values: impl IntoIterator<Item = AuditValue>) {
+        if let Some(event) = self.audit.last_mut() {
+            event.values.extend(values);
+        }
+    }
+
+    /// Drops the notification about a new browser, for a sign-in that is announced in another way.
+    pub fn drop_new_browser_notification(&mut self) {
+        self.notifications.retain(|notification| notification.kind != EventKind::SignedIn);
+    }
+
+    /// Copies the first notification to the former addresses that can still be restored. An attacker may have changed
+    /// the address, and a deletion voids the link that would undo that.
+    ///
+    /// # Errors
+    /// Fails if a former address is unreadable.
+    pub(crate) fn copy_to_former_addresses(&mut self, user: &User) -> Result<(), InternalError> {
+        for to in former_addresses(user, self.now)? {
+            self.copy_to(to);
+        }
+        Ok(())
+    }
+
+    /// Copies the first notification to another address, unless that gets one already.
+    pub fn copy_to(&mut self, to: EmailAddress) {
+        let is_notified = self.notifications.iter().any(|it| it.email.to.normalized() == to.normalized());
+        if let Some(notification) = self.notifications.first().filter(|_| !is_notified).cloned() {
+            self.notifications.push(Notification { email: Email { to, ..notification.email }, ..notification });
+        }
+    }
+
+    /// Visitors get no notifications, and neither do people who have never signed in.
+    fn render(&mut self, user: &User, origin: ChangeOrigin, change: &AccountChange) -> Result<(), InternalError> {
+        let Recorders { backend, emails, .. } = self.recorders;
+        let Some(account) = user.account.as_ref().filter(|_| !user.is_invited()) else { return Ok(()) };
+        let Some(to) = address_of(user)? else { return Ok(()) };
+        // An attacker with mailbox access must not be able to undo a recovery, and an owner cannot undo what an
+        // operator took away.
+        let is_recovery = origin.session.is_some_and(|session| assurance::is_recovering(user, session, origin.at));
+        let is_reportable = match change {
+            AccountChange::Deleted
+            | AccountChange::ApplicationLocked(_)
+            | AccountChange::Reported(_)
+            | AccountChange::AddressRestored(_) => false,
+            AccountChange::KeyApproved(_) | AccountChange::RoleKeyConfirmed { .. } => true,
+            _ => !is_recovery && origin.source != EventSource::Operator,
+        };
+        let link = if is_reportable { report_link::new(backend, self.id, user, &origin, change.kind())? } else { None };
+        let support = backend.settings.support.as_deref();
+        let render = || Notification::new(emails.sender(), to, change, origin, link, support);
+        self.notifications.push(i18n::with_language(account.language, render));
+        Ok(())
+    }
+
+    /// Adds the effects to a transaction.
+    ///
+    /// # Errors
+    /// Fails if an audit event or a notification exceeds its size limit.
+    pub fn stage(self, tx: &mut Transaction<'_>) -> Result<(), InternalError> {
+        for counter in self.resets {
+            tx.reset_attempts(counter);
+        }
+        for entry in self.activity {
+            tx.append(entry);
+        }
+        for event in self.audit {
+            self.recorders.audit.stage(tx, event)?;
+        }
+        for notification in self.notifications {
+            self.recorders.emails.stage_notification(tx, notification)?;
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,67 @@
+//! Emails the owners of app passwords and admin tokens that expire soon.
+
+use postern_core::engine::InternalError;
+use postern_core::model::{Account, AppPasswordId, UserId};
+
+use super::addresses::address_of;
+use super::rebuild::put_account;
+use super::tables;
+use crate::backend::Backend;
+use crate::email::{self, EmailQueue, ExpiringCredential};
+use crate::i18n;
+
+/// Queues the expiry notices that are due for an account. The same commit marks their credentials, so no other
+/// instance or later call repeats them. This does not count as using the account.
+///
+/// Does nothing until a jump of the clock has settled. If the clock were corrected, the queue would drop the email
+/// or hold it back.
+///
+/// # Errors
+/// Fails if the store is unavailable or the account is unreadable.
+pub async fn announce_expiries(backend: &Backend, emails: &EmailQueue, id: UserId) -> Result<(), InternalError> {
+    let mut tx = backend.begin();
+    let now = tx.now;
+    let time = tx.time_bounds();
+    if time.earliest != time.latest {
+        return Ok(());
+    }
+
+    while let Some(mut user) = tx.get(&tables::user(id)).await? {
+        let due: Vec<_> = ExpiringCredential::all_of(&user).filter(|it| it.needs_notice(now)).collect();
+        if due.is_empty() || user.is_disabled_or_ended(now) {
+            break;
+        }
+        let (Some(address), Some(account)) = (address_of(&user)?, &mut user.account) else { break };
+
+        for credential in due {
+            let expires_at = credential.notice_period.end;
+            let notice = i18n::with_language(account.language, || {
+                email::expiry_notice(
+                    emails.sender(),
+                    address.clone(),
+                    credential.kind,
+                    &credential.name,
+                    expires_at,
+                    now,
+                )
+            });
+            emails.stage(&mut tx, notice)?;
+            mark_announced(account, credential.id);
+        }
+
+        put_account(&mut tx, id, &user)?;
+        if tx.commit().await?.is_done() {
+            break;
+        }
+    }
+    Ok(())
+}
+
+fn mark_announced(account: &mut Account, id: AppPasswordId) {
+    for password in &mut account.app_passwords {
+        password.is_expiry_announced |= password.id == id;
+    }
+    for token in account.role.iter_mut().flat_map(|grant| &mut grant.tokens) {
+        token.is_expiry_announced |= token.id == id;
+    }
+}

@@ -1,0 +1,142 @@
+//! Enrols, renames and removes factors of any kind.
+
+use std::sync::Arc;
+
+use postern_core::assurance::{self, AccountAction};
+use postern_core::engine::Result;
+use postern_core::factor::{Factor, Factors, email_code};
+use postern_core::model::{EventKind, FactorId, FactorKind, FactorRecord, FactorState, Refusal, SessionContext, User};
+
+use super::activity::{AuthEvent, log};
+use super::editor::AccountEditor;
+use super::names::checked_name;
+use super::policy::AccountPolicy;
+use super::tables;
+use crate::audit::AuditValue;
+use crate::backend::Backend;
+use crate::email::AccountChange;
+
+/// Changes the factors of a session's own user.
+pub struct FactorEditor {
+    pub(crate) backend: Arc<Backend>,
+    pub(crate) editor: Arc<AccountEditor>,
+    pub(crate) policy: Arc<AccountPolicy>,
+    pub(crate) factors: Factors,
+}
+
+impl FactorEditor {
+    /// Starts an enrolment with the data from `state`, replacing any pending enrolment of this kind. Fails with
+    /// [`Refusal::AlreadyEnrolled`] if `limit` factors of this kind are already enrolled.
+    ///
+    /// # Errors
+    /// Also fails if step-up is required, or if suspended factors use up the limit.
+    pub async fn begin_enrolment(
+        &self,
+        context: &SessionContext,
+        kind: &FactorKind,
+        limit: usize,
+        name: &str,
+        state: impl Fn(&User) -> Result<FactorState>,
+    ) -> Result<FactorRecord> {
+        let id: FactorId = self.backend.entropy.id();
+        self.editor
+            .update(context, |user, effects| {
+                self.policy.authorize(AccountAction::AddFactor, context, user, effects.now)?;
+                user.factors.retain(|factor| factor.kind != *kind || factor.confirmed_at.is_some());
+                if user.factors.iter().filter(|factor| factor.kind == *kind).count() >= limit {
+                    return Err(Refusal::AlreadyEnrolled.into());
+                }
+                if user.all_factors().filter(|factor| factor.kind == *kind).count() >= limit {
+                    return Err(Refusal::Suspended.into());
+                }
+                let mut record =
+                    FactorRecord::unconfirmed(id, kind.clone(), name.to_owned(), state(user)?, effects.now);
+                record.provenance.started_by = Some(context.session.handle);
+                user.factors.push(record.clone());
+                Ok(record)
+            })
+            .await
+    }
+
+    /// Cancels this session's pending enrolment.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSession`] if the session has ended.
+    pub async fn abandon_enrolment(&self, context: &SessionContext, kind: &FactorKind) -> Result<()> {
+        self.editor
+            .update(context, |user, _| {
+                let is_pending_here = |factor: &FactorRecord| {
+                    factor.confirmed_at.is_none() && factor.is_visible_to(context.session.handle)
+                };
+                user.factors.retain(|factor| factor.kind != *kind || !is_pending_here(factor));
+                Ok(())
+            })
+            .await
+    }
+
+    /// Returns whether users can rename factors of this kind.
+    pub fn is_renamable(&self, kind: &FactorKind) -> bool {
+        self.factors.get(kind).is_some_and(Factor::is_renamable)
+    }
+
+    /// Renames a factor and returns the normalised name.
+    ///
+    /// # Errors
+    /// Fails if the factor is unknown or not renamable, the name is invalid, or step-up is required.
+    pub async fn rename_factor(&self, context: &SessionContext, id: FactorId, name: &str) -> Result<String> {
+        let name = checked_name(name)?;
+        self.editor
+            .update(context, |user, effects| {
+                self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
+                let factor = user.factors.iter_mut().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?;
+                if !self.is_renamable(&factor.kind) {
+                    return Err(Refusal::FixedName.into());
+                }
+                let old_name = std::mem::replace(&mut factor.name, name.clone());
+                let kind = factor.kind.clone();
+                effects.record(user, context, &kind, &AccountChange::FactorRenamed(name.clone()))?;
+                effects.add_values([AuditValue::change("name", Some(&old_name), Some(&name))]);
+                Ok(name.clone())
+            })
+            .await
+    }
+
+    /// Removes a pending, active or suspended factor and revokes all other sessions that verified it.
+    ///
+    /// # Errors
+    /// Fails if the factor is unknown, is the account's email address or last required second factor, or if step-up is
+    /// required.
+    pub async fn remove_factor(&self, context: &SessionContext, id: FactorId) -> Result<()> {
+        let handle = context.session.handle;
+        let removed = self.editor.update(context, |user, effects| {
+            let factor = user.any_factor(id).filter(|factor| factor.is_visible_to(handle));
+            let FactorRecord { kind, name, confirmed_at, .. } = factor.ok_or(Refusal::NotEnrolled)?.clone();
+            if kind == email_code::KIND && user.account.is_some() {
+                // Accounts are looked up by email address, so it cannot be removed.
+                return Err(Refusal::AddressOfAccount.into());
+            }
+
+            if confirmed_at.is_some() && user.account.is_some() {
+                self.policy.authorize(AccountAction::RemoveFactor(id), context, user, effects.now)?;
+                assurance::remove_as_owner(user, id, handle)?;
+                if self.policy.lacks_second_factor(user) {
+                    return Err(Refusal::SecondFactorNeeded.into());
+                }
+                effects.record(user, context, &kind, &AccountChange::FactorRemoved(name))?;
+            } else {
+                user.remove(id, Some(handle));
+                effects.log(user, context, &kind, EventKind::Removed)?;
+            }
+
+            // The attempt counter is shared per factor kind, so reset it only when no such factor remains.
+            if user.find_by_kind(&kind).is_none() {
+                effects.resets.push(tables::attempts(context.session.user, &kind));
+            }
+            Ok(kind)
+        });
+
+        let kind = removed.await?;
+        log(context, &kind, AuthEvent::Removed);
+        Ok(())
+    }
+}

@@ -1,0 +1,107 @@
+//! What became of the last email to each account, so that operators can tell why it did not arrive.
+//!
+//! The result is a record of its own, because anybody can request a code for an address, and that must neither rewrite
+//! the account nor count as using it. Nothing is stored for an address without an account.
+
+use postern_core::engine::{InternalError, Result, Transaction};
+use postern_core::model::{Email, EmailKind, Timestamp, UserId};
+use postern_core::port::DeliveryError;
+
+use super::addresses::is_recipient;
+use super::editor::AccountEditor;
+use super::records::{EmailOutcome, EmailRecord};
+use super::tables;
+
+/// The maximum length of a stored reply, in characters.
+const MAX_REPLY_CHARS: usize = 300;
+
+impl EmailRecord {
+    fn new(email: &Email, outcome: EmailOutcome, now: Timestamp) -> Self {
+        let Email { kind, created_at, expires_at, .. } = *email;
+        Self { to: email.to.clone(), kind, created_at, expires_at, outcome, at: now, is_outdated: false }
+    }
+
+    const fn is_rejected(&self) -> bool {
+        matches!(self.outcome, EmailOutcome::Rejected(_))
+    }
+
+    /// Returns this rejected invitation with what a later email has shown about the mailbox, if that is new.
+    fn followed_by(self, later: &Self) -> Option<Self> {
+        let is_outdated = match later.outcome {
+            EmailOutcome::Sent => true,
+            EmailOutcome::Rejected(_) => false,
+            EmailOutcome::Waiting(_) => return None,
+        };
+        (is_outdated != self.is_outdated).then_some(Self { is_outdated, ..self })
+    }
+
+    /// Returns whether this record takes the place of a stored one. A retry with the same result does not, and neither
+    /// does the result of an older email, unless it is a rejected invitation and no later invitation is stored.
+    fn replaces(&self, stored: &Self) -> bool {
+        if self.to.normalized() != stored.to.normalized() || self.at < stored.created_at {
+            return true;
+        }
+        if self.kind == EmailKind::Invitation && stored.kind != self.kind && self.is_rejected() {
+            return true;
+        }
+        let is_retry = (self.kind, self.created_at, &self.outcome) == (stored.kind, stored.created_at, &stored.outcome);
+        self.created_at >= stored.created_at && !is_retry
+    }
+}
+
+impl AccountEditor {
+    /// Records an attempt to deliver an email, if its recipient is the current address of an account, in the same
+    /// spelling: anybody can request a code for another, and mailboxes may be case-sensitive. A rejected invitation
+    /// stays the last email until it is sent again, accepted or revoked.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn record_delivery(&self, email: &Email, result: Result<(), &DeliveryError>) -> Result<()> {
+        let mut tx = self.backend.begin();
+        let Some(entry) = self.repository.address_entry(&email.to, tx.now).await? else { return Ok(()) };
+        let record = EmailRecord::new(email, outcome(result), tx.now);
+        while self.stage_delivery(&mut tx, entry.user, &record).await? && tx.commit().await?.is_conflict() {}
+        Ok(())
+    }
+
+    /// Returns whether there is anything to commit.
+    async fn stage_delivery(&self, tx: &mut Transaction<'_>, id: UserId, record: &EmailRecord) -> Result<bool> {
+        let Some(mut edit) = self.edit(tx, id).await? else { return Ok(false) };
+        let key = tables::last_email(id);
+        let stored = InternalError::skip_unreadable(tx.get(&key).await)?;
+        if !is_recipient(&edit.user, &record.to)? || stored.as_ref().is_some_and(|stored| !record.replaces(stored)) {
+            return Ok(false);
+        }
+        let invitation = edit.user.account.as_mut().and_then(|account| account.invitation.as_mut());
+        if let Some(invitation) = invitation.filter(|invitation| !invitation.is_revoked) {
+            let is_rejected = record.is_rejected();
+            if record.kind == EmailKind::Invitation && invitation.is_rejected != is_rejected {
+                invitation.is_rejected = is_rejected;
+                self.save(tx, edit).await?;
+            } else if record.kind != EmailKind::Invitation && invitation.is_rejected {
+                let Some(updated) = stored.and_then(|stored| stored.followed_by(record)) else { return Ok(false) };
+                tx.put(&key, &updated, None)?;
+                return Ok(true);
+            }
+        }
+        tx.put(&key, record, None)?;
+        Ok(true)
+    }
+}
+
+/// Records that an email to an account is queued by this transaction.
+///
+/// # Errors
+/// Fails if the record of the email exceeds its size limit.
+pub fn stage_queued_email(tx: &mut Transaction<'_>, id: UserId, email: &Email) -> Result<(), InternalError> {
+    tx.put(&tables::last_email(id), &EmailRecord::new(email, EmailOutcome::Waiting(None), tx.now), None)
+}
+
+fn outcome(result: Result<(), &DeliveryError>) -> EmailOutcome {
+    let Err(error) = result else { return EmailOutcome::Sent };
+    let reply = error.reason().chars().take(MAX_REPLY_CHARS).collect();
+    match error {
+        DeliveryError::Permanent(_) => EmailOutcome::Rejected(reply),
+        _ => EmailOutcome::Waiting(Some(reply)),
+    }
+}

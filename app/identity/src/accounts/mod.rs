@@ -1,0 +1,59 @@
+//! The account itself: its record, how it is read and changed, and what its owner may do. A visitor owns factors too,
+//! and is stored as a `User` without an account.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `repository`, `cache` | [`UserRepository`]: loading users, and finding accounts by their unique keys |
+//! | `editor`, `edit`, `effects` | [`AccountEditor`]: changing a user in one commit, with its events and emails |
+//! | `policy` | [`AccountPolicy`]: what an owner may do, and when a first factor or key needs an operator |
+//! | `factors` | [`FactorEditor`]: enrolling, renaming and removing factors |
+//! | `activity` | [`ActivityLog`], which the owner sees, and the authentication log |
+//! | `privileges` | whether the record still has a session, and what that session has proved |
+//! | `addresses`, `names`, `user_names` | an account's addresses, the names that people choose, and free user names |
+//! | `unique`, `rebuild` | the keys that only one account can have, and their repair after a restore |
+//! | `issuers` | whether an invitation or a recovery link is still upheld |
+//! | `role_alerts`, `expiry_notices` | the emails about a new role, and about a credential that expires |
+//! | `last_email` | what became of the last email to each account |
+//! | `records`, `tables` | what is stored beside the user, and under which keys |
+
+mod activity;
+mod addresses;
+mod cache;
+mod edit;
+mod editor;
+mod effects;
+mod expiry_notices;
+mod factors;
+mod issuers;
+mod last_email;
+mod names;
+mod policy;
+mod privileges;
+mod rebuild;
+pub mod records;
+mod repository;
+mod role_alerts;
+pub mod tables;
+mod unique;
+pub mod user_names;
+
+pub use activity::{ActivityLog, AuthEvent, log, log_result};
+pub use addresses::{address_factor, address_of, has_address, set_address};
+pub use cache::RecordCache;
+pub(crate) use edit::Derived;
+pub use edit::UserEdit;
+pub use editor::AccountEditor;
+pub use effects::Effects;
+pub(crate) use effects::Recorders;
+pub use expiry_notices::announce_expiries;
+pub use factors::FactorEditor;
+pub use issuers::is_upheld;
+pub(crate) use issuers::{is_invitation_upheld, is_withdrawn};
+pub use last_email::stage_queued_email;
+pub use names::{FACTOR_NAME_FIELD, checked_display_name, checked_name};
+pub use policy::{AccountPolicy, Level3Rules};
+pub use privileges::Privileges;
+pub(crate) use privileges::{check_session, is_superseded};
+pub use rebuild::rebuild_derived;
+pub use records::last_written;
+pub use repository::{FoundAccount, UserRepository};

@@ -1,0 +1,37 @@
+//! Checks the names that people choose for themselves and for their factors.
+
+use postern_core::factor::security_key;
+use postern_core::model::Refusal;
+use postern_core::model::typed_text::display_name;
+
+/// The request field reported when a factor name is invalid.
+pub const FACTOR_NAME_FIELD: &str = "name";
+
+/// The maximum length of a factor's name, in characters.
+const MAX_NAME_CHARS: usize = 40;
+
+/// The maximum length of a person's display name, in characters.
+const MAX_DISPLAY_NAME_CHARS: usize = 64;
+
+/// Validates and normalises a factor name: 1 to 40 visible characters on one line, without a key's fingerprint.
+///
+/// # Errors
+/// [`Refusal::BadSetting`] if the name is invalid.
+pub fn checked_name(name: &str) -> Result<String, Refusal> {
+    checked_text(name, MAX_NAME_CHARS).ok_or_else(|| Refusal::BadSetting(FACTOR_NAME_FIELD.to_owned()))
+}
+
+/// Validates and normalises a person's name: up to 64 visible characters on one line. A blank name is `None`.
+///
+/// # Errors
+/// [`Refusal::BadSetting`] if the name is invalid.
+pub fn checked_display_name(name: &str) -> Result<Option<String>, Refusal> {
+    let name = Some(name).filter(|name| !name.trim().is_empty());
+    let invalid = || Refusal::BadSetting("display_name".to_owned());
+    name.map(|name| checked_text(name, MAX_DISPLAY_NAME_CHARS).ok_or_else(invalid)).transpose()
+}
+
+/// A phisher could otherwise show the owner the fingerprint of his key, which she then reads to an operator.
+fn checked_text(text: &str, max_chars: usize) -> Option<String> {
+    display_name(text, max_chars).ok().filter(|text| !security_key::resembles_fingerprint(text))
+}

@@ -1,0 +1,59 @@
+//! What a user's record says about one of its sessions. Every change that a session makes checks this.
+
+use postern_core::assurance;
+use postern_core::model::{FactorStrength, Refusal, SessionContext, SessionHandle, SessionOrigin, Timestamp, User};
+use postern_core::rules::level::Level;
+use postern_core::rules::session_timeouts::SessionTimeouts;
+
+/// Fails with [`Refusal::NoSession`] if the session has ended, has moved to a new id or belongs to another user.
+pub(crate) fn check_session(
+    context: &SessionContext,
+    user: Option<&User>,
+    timeouts: SessionTimeouts,
+    now: Timestamp,
+) -> Result<(), Refusal> {
+    context.session.check_live(now)?;
+    let has_ended = |user: &User| {
+        let handle = context.session.handle;
+        let is_authenticated =
+            || assurance::level(user, handle) > Level::NONE || assurance::is_recovering(user, handle, now);
+        let has_timed_out = |origin: &SessionOrigin| !timeouts.is_live(origin, now) || !is_authenticated();
+        user.has_ended(now) || is_superseded(context, user) || user.session_origin(handle).is_some_and(has_timed_out)
+    };
+    match user {
+        None if !context.is_signed_in() => Ok(()),
+        Some(user) if user.has_session(&context.session) && !has_ended(user) => Ok(()),
+        _ => Err(Refusal::NoSession),
+    }
+}
+
+/// Returns whether another request has given the session more privileges since this request's session id was issued.
+pub(crate) fn is_superseded(context: &SessionContext, user: &User) -> bool {
+    user.session_origin(context.session.handle).is_some_and(|origin| context.generation() < origin.generation)
+}
+
+/// The privileges of a session. An increase rotates the session id, which prevents session fixation.
+#[derive(Clone, Copy)]
+pub struct Privileges {
+    pub level: Level,
+    fresh_strength: Option<FactorStrength>,
+    /// Every proof of an account counts, because roles and access rules ask for the age of particular ones.
+    last_proof_at: Option<Timestamp>,
+}
+
+impl Privileges {
+    pub fn for_session(user: &User, session: SessionHandle, now: Timestamp) -> Self {
+        let is_account = user.account.is_some();
+        Self {
+            level: assurance::level(user, session),
+            fresh_strength: assurance::fresh_strength(user, session, now).filter(|_| is_account),
+            last_proof_at: user.last_proof_at(session).filter(|_| is_account),
+        }
+    }
+
+    pub fn exceed(self, before: Self) -> bool {
+        self.level > before.level
+            || self.fresh_strength > before.fresh_strength
+            || self.last_proof_at > before.last_proof_at
+    }
+}

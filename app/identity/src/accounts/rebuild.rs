@@ -1,0 +1,141 @@
+//! Rebuilds what is derived from an account. A backup of Redis is a scan, which can tear a commit, and a restore merges
+//! record by record. The account's own record is then the truth.
+
+use postern_core::assurance;
+use postern_core::engine::{InternalError, Transaction};
+use postern_core::model::{User, UserId, UserName};
+
+use super::editor::update_administrator_list;
+use super::records::{AddressEntry, CredentialEntry, last_written};
+use super::unique::{credentials, current_address, directory_login_names};
+use super::{tables, user_names};
+use crate::audit::{Action, Actor, AuditLog};
+use crate::backend::Backend;
+use crate::people::{self, PersonRow};
+
+/// Stages the unique keys, the row and the place among the administrators of an account.
+///
+/// If two accounts have one address, the one that was written last keeps it. The other is disabled, and cannot be
+/// enabled until an operator has given it another. If two have one user name, one of them was invited and has given
+/// it up since, so that one gets a new name. If two have one login name, both lose it.
+///
+/// # Errors
+/// Fails if the store is unavailable, an account or a unique key is unreadable, or no free user name is found.
+pub async fn rebuild_derived(
+    backend: &Backend,
+    audit: &AuditLog,
+    tx: &mut Transaction<'_>,
+    id: UserId,
+) -> Result<(), InternalError> {
+    rebuild_address(backend, audit, tx, id).await?;
+    rebuild_user_name(backend, tx, id).await?;
+    rebuild_login_names(backend, tx, id).await?;
+    let Some(user) = load_account(tx, id).await? else { return Ok(()) };
+    let lookup = &backend.lookup;
+    // Whoever has one key in two accounts can use it in both, but as a passkey only in one.
+    let credentials: Vec<Vec<u8>> = credentials(&user).collect();
+    for credential in credentials {
+        tx.put(&tables::credential(lookup, &credential), &CredentialEntry { user: id, is_removed: false }, None)?;
+    }
+    people::stage_row(tx, id, PersonRow::of(&user).as_ref())?;
+    if user.is_administrator() {
+        update_administrator_list(tx, id, true).await?;
+    }
+    Ok(())
+}
+
+async fn rebuild_address(
+    backend: &Backend,
+    audit: &AuditLog,
+    tx: &mut Transaction<'_>,
+    id: UserId,
+) -> Result<(), InternalError> {
+    let Some(user) = load_account(tx, id).await? else { return Ok(()) };
+    let Some(address) = current_address(&user) else { return Ok(()) };
+    let key = tables::address(&backend.lookup, &address);
+    let mut owner = id;
+    if let Some(other_id) = tx.get(&key).await?.map(|entry| entry.user).filter(|other| *other != id)
+        && let Some(other) = load_account(tx, other_id).await?
+        && current_address(&other) == Some(address)
+    {
+        let is_newer = last_written(&user) > last_written(&other);
+        let (loser_id, mut loser) = if is_newer { (other_id, other) } else { (id, user) };
+        owner = if is_newer { id } else { other_id };
+        if !loser.is_disabled() {
+            tracing::warn!(user = %loser_id, "a restored account has the address of a newer one, and is disabled");
+            assurance::disable(&mut loser, tx.now);
+            let event = audit.event(Action::AccountDisabled, Actor::SYSTEM, None).about(loser_id, &loser);
+            audit.stage(tx, event.detail("another account has its address"))?;
+            put_account(tx, loser_id, &loser)?;
+        }
+    }
+    tx.put(&key, &AddressEntry { user: owner, is_reserved: false }, None)
+}
+
+async fn rebuild_login_names(backend: &Backend, tx: &mut Transaction<'_>, id: UserId) -> Result<(), InternalError> {
+    let Some(user) = load_account(tx, id).await? else { return Ok(()) };
+    for name in directory_login_names(&user) {
+        rebuild_login_name(backend, tx, id, &name).await?;
+    }
+    Ok(())
+}
+
+async fn rebuild_login_name(
+    backend: &Backend,
+    tx: &mut Transaction<'_>,
+    id: UserId,
+    name: &str,
+) -> Result<(), InternalError> {
+    let key = tables::login_name(&backend.lookup, name);
+
+    if let Some(other_id) = tx.get(&key).await?.filter(|other| *other != id)
+        && let Some(other) = load_account(tx, other_id).await?
+        && directory_login_names(&other).iter().any(|held| held == name)
+        && let Some(user) = load_account(tx, id).await?
+    {
+        for (id, mut user) in [(id, user), (other_id, other)] {
+            if let Some(link) = user.account.as_mut().and_then(|account| account.directory.as_mut()) {
+                link.drop_login_name(name);
+            }
+            put_account(tx, id, &user)?;
+        }
+        tx.delete(&key);
+        return Ok(());
+    }
+    tx.put(&key, &id, None)
+}
+
+async fn rebuild_user_name(backend: &Backend, tx: &mut Transaction<'_>, id: UserId) -> Result<(), InternalError> {
+    let Some(user) = load_account(tx, id).await? else { return Ok(()) };
+    let Some(name) = user_name(&user) else { return Ok(()) };
+    let key = tables::user_name(&backend.lookup, &name);
+    let mut owner = id;
+    if let Some(other_id) = tx.get(&key).await?.filter(|other| *other != id)
+        && let Some(other) = load_account(tx, other_id).await?
+        && user_name(&other) == Some(name)
+    {
+        let keeps_name = !user.is_invited() && other.is_invited();
+        let (loser_id, mut loser) = if keeps_name { (other_id, other) } else { (id, user) };
+        owner = if keeps_name { id } else { other_id };
+        if let Some(account) = &mut loser.account {
+            account.user_name = user_names::random(backend);
+            tx.put(&tables::user_name(&backend.lookup, &account.user_name), &loser_id, None)?;
+        }
+        put_account(tx, loser_id, &loser)?;
+    }
+    tx.put(&key, &owner, None)
+}
+
+async fn load_account(tx: &mut Transaction<'_>, id: UserId) -> Result<Option<User>, InternalError> {
+    Ok(tx.get(&tables::user(id)).await?.filter(|user| user.account.is_some()))
+}
+
+/// Writes an account without `AccountEditor::save`, which would count as using it, and touch a unique key that it has lost.
+pub(super) fn put_account(tx: &mut Transaction<'_>, id: UserId, user: &User) -> Result<(), InternalError> {
+    tx.put(&tables::user(id), user, None)?;
+    people::stage_row(tx, id, PersonRow::of(user).as_ref())
+}
+
+fn user_name(user: &User) -> Option<UserName> {
+    user.account.as_ref().map(|account| account.user_name.clone())
+}

@@ -1,0 +1,387 @@
+//! Reads visitors and accounts, and the records that accompany them.
+
+use std::collections::HashSet;
+use std::sync::Arc;
+
+use postern_core::engine::{InternalError, RecordKey, Result, Transaction};
+use postern_core::model::{
+    DeviceHandle, DeviceId, Email, EmailAddress, FactorKind, Timestamp, User, UserId, UserName, normalized_login_name,
+};
+use postern_core::port::{LoadedRecord, Revision};
+use postern_core::rules::limits;
+use postern_core::rules::throttle::ThrottleState;
+
+use super::addresses::{address_of, has_address, is_recipient};
+use super::cache::RecordCache;
+use super::records::{AddressEntry, EmailRecord, GrantIndex};
+use super::tables;
+use super::unique::credentials;
+use crate::backend::Backend;
+
+/// The id that is loaded when a lookup finds none, so that its duration does not reveal who has an account.
+const DUMMY_ID: [u8; 16] = [0; 16];
+
+/// How many addresses are looked up in one call to the store.
+const ADDRESS_BATCH: usize = 500;
+
+/// An account and its id.
+pub struct FoundAccount {
+    pub id: UserId,
+    pub user: User,
+}
+
+/// Loads users, and finds accounts by their unique keys. Clones share a cache of decrypted accounts.
+#[derive(Clone)]
+pub struct UserRepository {
+    backend: Arc<Backend>,
+    cache: Arc<RecordCache<User>>,
+}
+
+impl UserRepository {
+    pub fn new(backend: Arc<Backend>) -> Self {
+        // Visitors are not cached, because anonymous requests could otherwise evict accounts.
+        Self { backend, cache: Arc::new(RecordCache::keeping(|user: &User| user.account.is_some())) }
+    }
+
+    /// Loads a user's record and its revision, or returns `None` if there is none.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the user's record is unreadable.
+    pub async fn load(&self, id: UserId, now: Timestamp) -> Result<Option<(User, Revision)>, InternalError> {
+        let key = tables::user(id);
+        let Some(LoadedRecord { value, revision }) = self.backend.store.load(&key, now).await? else {
+            return Ok(None);
+        };
+        Ok(Some((self.decrypt(&key, value)?, revision)))
+    }
+
+    /// Loads a [`User`], defaulting to an empty record.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the user's record is unreadable.
+    pub async fn load_or_default(&self, id: UserId, now: Timestamp) -> Result<User, InternalError> {
+        Ok(self.load(id, now).await?.map(|(user, _)| user).unwrap_or_default())
+    }
+
+    /// Loads accounts in one round trip. Deleted ones are left out, and so are corrupt ones, which are logged.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn load_accounts(&self, ids: &[UserId]) -> Result<Vec<FoundAccount>, InternalError> {
+        let keys: Vec<_> = ids.iter().map(|id| tables::user(*id).untyped()).collect();
+        let mut accounts = Vec::new();
+        for (&id, record) in ids.iter().zip(self.backend.store.load_each(&keys, self.backend.now()).await?) {
+            let user = record.map(|record| self.backend.records.open(&tables::user(id), &record.value)).transpose();
+            let user = InternalError::skip_unreadable(user)?.filter(|user| user.account.is_some());
+            accounts.extend(user.map(|user| FoundAccount { id, user }));
+        }
+        Ok(accounts)
+    }
+
+    /// Loads the index of an account's OpenID grants, which is empty if none is stored.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the account's index of grants is unreadable.
+    pub async fn grant_index(&self, id: UserId) -> Result<GrantIndex, InternalError> {
+        let index = self.backend.records.load(&tables::grant_index(id), self.backend.now()).await?;
+        Ok(index.map(|(index, _)| index).unwrap_or_default())
+    }
+
+    /// Returns whether a device has a session or grants that a sign-out would end.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable, or the account or its index of grants is unreadable.
+    pub async fn is_signed_in_on(&self, id: UserId, device: DeviceHandle) -> Result<bool, InternalError> {
+        // The account is read first: without a session in it, the device can get no further grant.
+        let user = self.load_or_default(id, self.backend.now()).await?;
+        Ok(user.has_session_on(device) || self.has_grants_on(id, &user, device).await?)
+    }
+
+    pub(crate) async fn has_grants_on(
+        &self,
+        id: UserId,
+        user: &User,
+        device: DeviceHandle,
+    ) -> Result<bool, InternalError> {
+        let may_have_grants = user.account.as_ref().is_some_and(|it| it.has_grants) && !user.is_signed_out(device);
+        Ok(may_have_grants && self.grant_index(id).await?.has_device(device))
+    }
+
+    /// Loads the last email to each account in one round trip. One to a former address is left out, and so is a corrupt
+    /// one, which is logged.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn last_emails(&self, accounts: &[FoundAccount]) -> Result<Vec<Option<EmailRecord>>, InternalError> {
+        let keys: Vec<_> = accounts.iter().map(|found| tables::last_email(found.id).untyped()).collect();
+        let loaded = self.backend.store.load_each(&keys, self.backend.now()).await?;
+        let open = |FoundAccount { id, user }: &FoundAccount, sealed: &[u8]| {
+            let record = self.backend.records.open(&tables::last_email(*id), sealed)?;
+            Ok(has_address(user, &record.to)?.then_some(record))
+        };
+        let records = accounts.iter().zip(loaded);
+        records
+            .map(|(found, stored)| stored.map_or(Ok(None), |it| InternalError::skip_unreadable(open(found, &it.value))))
+            .collect()
+    }
+
+    /// Returns the state of a user's attempt counter for a kind of factor.
+    pub(crate) async fn factor_throttle(
+        &self,
+        id: UserId,
+        kind: &FactorKind,
+        now: Timestamp,
+    ) -> Result<ThrottleState, InternalError> {
+        let stored = self.backend.store.throttle_state(&tables::attempts(id, kind), now).await?;
+        Ok(limits::FACTOR.bounded(stored, now))
+    }
+
+    /// Decrypts a record that the caller has loaded.
+    ///
+    /// # Errors
+    /// Fails if the record cannot be decrypted or decoded.
+    pub fn decrypt(&self, key: &RecordKey<User>, ciphertext: Vec<u8>) -> Result<User, InternalError> {
+        self.cache.get_or_open(key, ciphertext, |ciphertext| self.backend.records.open(key, ciphertext))
+    }
+
+    /// Deletes a visitor's record, and returns whether there was one.
+    pub(crate) async fn remove_visitor(&self, id: UserId, now: Timestamp) -> Result<bool, InternalError> {
+        Ok(self.backend.store.remove(&tables::user(id), now).await?)
+    }
+
+    /// Removes a deleted user from memory.
+    pub(super) fn forget(&self, id: UserId) {
+        self.cache.remove(&tables::user(id));
+    }
+
+    pub(super) async fn address_entry(
+        &self,
+        address: &EmailAddress,
+        now: Timestamp,
+    ) -> Result<Option<AddressEntry>, InternalError> {
+        let key = tables::address(&self.backend.lookup, &address.normalized());
+        Ok(self.backend.records.load(&key, now).await?.map(|(entry, _)| entry))
+    }
+
+    /// Returns the account that has an address now. Hits and misses take the same number of round trips.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable, or the address's index entry or account is unreadable.
+    pub async fn find_by_address(
+        &self,
+        address: &EmailAddress,
+        now: Timestamp,
+    ) -> Result<Option<FoundAccount>, InternalError> {
+        let id = self.address_entry(address, now).await?.map_or(UserId::from(DUMMY_ID), |entry| entry.user);
+        let user = self.load_or_default(id, now).await?;
+        Ok((user.account.is_some() && has_address(&user, address)?).then_some(FoundAccount { id, user }))
+    }
+
+    /// Returns an address as its account spells it, or `None` if it has no account. Emails must go to that spelling,
+    /// because a mail server may take another for another mailbox (RFC 5321, section 2.4). Hits and misses take the
+    /// same number of round trips.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable, or the address's index entry or account is unreadable.
+    pub async fn stored_spelling(
+        &self,
+        address: &EmailAddress,
+        now: Timestamp,
+    ) -> Result<Option<EmailAddress>, InternalError> {
+        let Some(found) = self.find_by_address(address, now).await? else { return Ok(None) };
+        Ok(address_of(&found.user)?)
+    }
+
+    /// Returns the account whose current address is the recipient of an email, in the same spelling.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn recipient_account(&self, email: &Email) -> Result<Option<UserId>> {
+        let Some(found) = self.find_by_address(&email.to, self.backend.now()).await? else {
+            return Ok(None);
+        };
+        Ok(is_recipient(&found.user, &email.to)?.then_some(found.id))
+    }
+
+    /// Returns the account that has a security key. Hits and misses take the same number of round trips.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable, or the key's index entry or account is unreadable.
+    pub async fn find_by_credential(
+        &self,
+        credential: &[u8],
+        now: Timestamp,
+    ) -> Result<Option<FoundAccount>, InternalError> {
+        let id = self.last_holder(credential, now).await?.unwrap_or(UserId::from(DUMMY_ID));
+        let user = self.load_or_default(id, now).await?;
+        let has_key = user.account.is_some() && credentials(&user).any(|other| other == credential);
+        Ok(has_key.then_some(FoundAccount { id, user }))
+    }
+
+    /// Returns the account that has this login name or address now, and the revision of its record. It bypasses the
+    /// cache, because a login changes the record.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable, or the index entry or the account is unreadable.
+    pub async fn find_by_login(
+        &self,
+        text: &str,
+        now: Timestamp,
+    ) -> Result<Option<(FoundAccount, Revision)>, InternalError> {
+        let name = normalized_login_name(text);
+        let address = text.parse::<EmailAddress>().ok();
+        let id = if address.is_some() {
+            self.find_by_principal_name_or_address(&name, now).await?
+        } else {
+            self.find_by_login_name(&name, now).await?
+        };
+
+        let Some(id) = id else { return Ok(None) };
+        let Some((user, revision)) = self.backend.records.load(&tables::user(id), now).await? else { return Ok(None) };
+        let is_current = match (&user.account, &address) {
+            (Some(account), _) if account.has_login_name(&name) => true,
+            (Some(_), Some(address)) => has_address(&user, address)?,
+            _ => false,
+        };
+        Ok(is_current.then_some((FoundAccount { id, user }, revision)))
+    }
+
+    /// No account is given another's address as its principal name. If both exist, the name came first, and its holder
+    /// keeps it. Takes one round trip.
+    async fn find_by_principal_name_or_address(
+        &self,
+        name: &str,
+        now: Timestamp,
+    ) -> Result<Option<UserId>, InternalError> {
+        let name_key = tables::login_name(&self.backend.lookup, name);
+        let address_key = tables::address(&self.backend.lookup, name);
+        let keys = [name_key.untyped(), address_key.untyped()];
+        let loaded = self.backend.store.load_each(&keys, now).await?;
+
+        let records = &self.backend.records;
+        match loaded.as_slice() {
+            [Some(holder), _] => Ok(Some(records.open(&name_key, &holder.value)?)),
+            [None, Some(owner)] => Ok(Some(records.open(&address_key, &owner.value)?.user)),
+            _ => Ok(None),
+        }
+    }
+
+    /// A name from the directory takes precedence over a user name. Takes one round trip.
+    async fn find_by_login_name(&self, name: &str, now: Timestamp) -> Result<Option<UserId>, InternalError> {
+        let lookup = &self.backend.lookup;
+        let mut keys = vec![tables::login_name(lookup, name)];
+        keys.extend(name.parse::<UserName>().ok().map(|name| tables::user_name(lookup, &name)));
+
+        Ok(self.backend.records.load_each(&keys, now).await?.into_iter().flatten().next())
+    }
+
+    /// Returns the id of the account that has or had a user name.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the name's index entry is unreadable.
+    pub async fn find_by_name(&self, name: &UserName) -> Result<Option<UserId>, InternalError> {
+        let key = tables::user_name(&self.backend.lookup, name);
+        Ok(self.backend.records.load(&key, self.backend.now()).await?.map(|(id, _)| id))
+    }
+
+    /// Returns the account that has, can restore or reserves an address. It may have been deleted.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the address's index entry is unreadable.
+    pub async fn address_owner(
+        &self,
+        tx: &mut Transaction<'_>,
+        address: &EmailAddress,
+    ) -> Result<Option<UserId>, InternalError> {
+        Ok(tx.get(&tables::address(&self.backend.lookup, &address.normalized())).await?.map(|entry| entry.user))
+    }
+
+    /// Returns whether an address stays taken although its account has given it up or was deleted.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the address's index entry is unreadable.
+    pub async fn is_reserved(&self, address: &EmailAddress) -> Result<bool, InternalError> {
+        Ok(self.address_entry(address, self.backend.now()).await?.is_some_and(|entry| entry.is_reserved))
+    }
+
+    /// Returns those of these normalised addresses that an account has, can restore or reserves.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn in_use(&self, addresses: &[String]) -> Result<HashSet<String>, InternalError> {
+        let mut in_use = HashSet::new();
+        for batch in addresses.chunks(ADDRESS_BATCH) {
+            let keys: Vec<_> = batch.iter().map(|it| tables::address(&self.backend.lookup, it).untyped()).collect();
+            let entries = self.backend.store.load_each(&keys, self.backend.now()).await?;
+            in_use.extend(batch.iter().zip(entries).filter(|(_, entry)| entry.is_some()).map(|(it, _)| it.clone()));
+        }
+        Ok(in_use)
+    }
+
+    /// Returns whether an address belongs to an account, or is reserved for one.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable, or the address's index entry or account is unreadable.
+    pub async fn has_account(&self, address: &EmailAddress, now: Timestamp) -> Result<bool, InternalError> {
+        Ok(self.find_by_address(address, now).await?.is_some() || self.is_reserved(address).await?)
+    }
+
+    /// Returns whether an address belongs to a disabled account, or is reserved for one.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable, or the address's index entry or account is unreadable.
+    pub async fn is_disabled(&self, address: &EmailAddress, now: Timestamp) -> Result<bool, InternalError> {
+        let Some(entry) = self.address_entry(address, now).await? else { return Ok(false) };
+        Ok(self.load_or_default(entry.user, now).await?.is_disabled_or_ended(now))
+    }
+
+    /// Returns whether an address such as `ada+x@example.org` reaches the mailbox of a disabled account.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable, or the address's index entry or account is unreadable.
+    pub async fn is_subaddress_of_disabled_account(&self, address: &EmailAddress) -> Result<bool, InternalError> {
+        match address.without_subaddress().parse() {
+            Ok(mailbox) if address.without_subaddress() != address.normalized() => {
+                self.is_disabled(&mailbox, self.backend.now()).await
+            }
+            _ => Ok(false),
+        }
+    }
+
+    /// Returns whether the store remembers the removal of a security key.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the key's index entry is unreadable.
+    pub async fn is_removed(&self, credential: &[u8], now: Timestamp) -> Result<bool, InternalError> {
+        let entry = self.backend.records.load(&tables::credential(&self.backend.lookup, credential), now).await?;
+        Ok(entry.is_some_and(|(entry, _)| entry.is_removed))
+    }
+
+    /// Returns the account that has a credential, or had it until a removal that the store remembers.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable, or the credential's index entry is unreadable.
+    pub async fn last_holder(&self, credential: &[u8], now: Timestamp) -> Result<Option<UserId>, InternalError> {
+        let entry = self.backend.records.load(&tables::credential(&self.backend.lookup, credential), now).await?;
+        Ok(entry.map(|(entry, _)| entry.user))
+    }
+
+    /// Returns the first id from the device cookie that is known to the account with this address.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable, or the address's index entry or account is unreadable.
+    pub async fn known_device(
+        &self,
+        address: &EmailAddress,
+        devices: &[DeviceId],
+        now: Timestamp,
+    ) -> Result<Option<DeviceId>, InternalError> {
+        let account = self.find_by_address(address, now).await?.and_then(|found| found.user.account);
+        Ok(account.and_then(|account| devices.iter().copied().find(|device| account.is_known_device(*device))))
+    }
+
+    /// Returns whether an invitation was sent so recently that it may still be valid.
+    pub(crate) async fn has_recent_invitations(&self) -> Result<bool, InternalError> {
+        Ok(self.backend.store.load(&tables::last_invitation(), self.backend.now()).await?.is_some())
+    }
+}

@@ -1,0 +1,74 @@
+//! Emails all administrators when somebody gains the use of a role, whichever use case has caused that.
+
+use postern_core::assurance;
+use postern_core::engine::{InternalError, Transaction};
+use postern_core::model::{FactorId, Role, Timestamp, User, UserId};
+
+use super::addresses::address_of;
+use super::repository::UserRepository;
+use super::tables;
+use crate::audit::{Actor, ActorKind};
+use crate::email::{self, EmailQueue, RoleAlert, RoleGain};
+use crate::i18n;
+
+/// How far an account can use its role, so that a change can be compared with what it had before.
+pub(super) struct RoleAccess {
+    role: Role,
+    keys: Vec<FactorId>,
+    is_disabled: bool,
+    ends_at: Option<Timestamp>,
+}
+
+impl RoleAccess {
+    /// Returns `None` if the account has no role.
+    pub fn of(user: &User) -> Option<Self> {
+        Some(Self {
+            role: user.role()?.role,
+            keys: assurance::role_keys(user).map(|key| key.id).collect(),
+            is_disabled: user.is_disabled(),
+            ends_at: user.ends_at(),
+        })
+    }
+
+    /// Returns the most important thing that the account has gained since `before`.
+    pub fn gain_since(&self, before: Option<&Self>) -> Option<RoleGain> {
+        let Some(before) = before.filter(|before| before.role == self.role) else { return Some(RoleGain::Granted) };
+
+        if before.is_disabled && !self.is_disabled {
+            Some(RoleGain::Enabled)
+        } else if Timestamp::is_extension(before.ends_at, self.ends_at) {
+            Some(RoleGain::Extended)
+        } else {
+            self.keys.iter().any(|key| !before.keys.contains(key)).then_some(RoleGain::KeyConfirmed)
+        }
+    }
+}
+
+/// Queues an email to each active administrator, except the account itself. `user` is its record after the change.
+pub(super) async fn alert_administrators(
+    repository: &UserRepository,
+    emails: &EmailQueue,
+    tx: &mut Transaction<'_>,
+    (id, user): (UserId, &User),
+    gain: RoleGain,
+    actor: Option<&Actor>,
+) -> Result<(), InternalError> {
+    // The people of the sample company have no mailboxes.
+    if actor.is_some_and(|actor| actor.kind == ActorKind::Demo) {
+        return Ok(());
+    }
+    let (Some(grant), Some(address)) = (user.role(), address_of(user)?) else { return Ok(()) };
+    let actor = actor.and_then(|actor| actor.name.as_deref());
+    let alert = RoleAlert { gain, account: id, address: &address, role: grant.role, actor, at: tx.now };
+
+    let administrators = tx.get(&tables::administrators()).await?.unwrap_or_default();
+    for other in administrators.into_iter().filter(|other| *other != id) {
+        let found = InternalError::skip_unreadable(repository.load(other, tx.now).await)?;
+        let Some((other, _)) = found.filter(|(other, _)| !other.is_disabled_or_ended(tx.now)) else { continue };
+        let (Some(account), Some(to)) = (&other.account, address_of(&other)?) else { continue };
+
+        let render = || email::role_alert(emails.sender(), to, &alert);
+        emails.stage_alert(tx, i18n::with_language(account.language, render))?;
+    }
+    Ok(())
+}

@@ -1,0 +1,229 @@
+//! Who gets an account: people who sign up, and people who are invited. An invited account exists from its invitation.
+
+use postern_core::assurance;
+use postern_core::engine::{InternalError, Result, Transaction};
+use postern_core::model::{
+    Account, EmailAddress, GroupName, Language, PendingInvitation, Refusal, Timestamp, User, UserId, UserName,
+};
+
+use crate::accounts::records::InvitationTicket;
+use crate::accounts::{UserEdit, UserRepository, address_of, is_invitation_upheld, is_withdrawn, tables, user_names};
+use crate::audit::{Action, Actor, AuditLog};
+use crate::backend::Backend;
+
+/// The path of the link in an invitation.
+pub const INVITATION: &str = "/invitation";
+
+/// A person to invite.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Invitee {
+    pub address: EmailAddress,
+    pub display_name: Option<String>,
+    /// `None` lets the portal choose one.
+    pub user_name: Option<UserName>,
+    /// Sorted, without duplicates.
+    pub groups: Vec<GroupName>,
+    /// The language of the invitation email. With `None`, somebody who was invited before keeps theirs.
+    pub language: Option<Language>,
+    /// The language of a new account if `language` is `None`.
+    pub default_language: Language,
+    /// The end date of the account. With `None`, somebody who was invited before keeps theirs.
+    pub ends_at: Option<Timestamp>,
+}
+
+impl Invitee {
+    pub const fn new(address: EmailAddress, language: Language) -> Self {
+        Self {
+            address,
+            display_name: None,
+            user_name: None,
+            groups: Vec::new(),
+            language: Some(language),
+            default_language: language,
+            ends_at: None,
+        }
+    }
+
+    /// Returns whether the invitation gives something that applications trust: a user name or groups.
+    pub const fn needs_administrator(&self) -> bool {
+        self.user_name.is_some() || !self.groups.is_empty()
+    }
+}
+
+/// Returns the account for somebody who signs up.
+///
+/// # Errors
+/// Fails with [`Refusal::SignUpClosed`] unless `sign_up` admits the address, and with [`Refusal::AccountDisabled`]
+/// if it reaches the mailbox of a disabled account. Also fails if the store is unavailable.
+pub async fn admit(
+    backend: &Backend,
+    repository: &UserRepository,
+    tx: &mut Transaction<'_>,
+    id: UserId,
+    address: &EmailAddress,
+    language: Language,
+) -> Result<Account> {
+    if !backend.settings.sign_up.allows(address) {
+        return Err(Refusal::SignUpClosed.into());
+    }
+    if repository.is_subaddress_of_disabled_account(address).await? {
+        return Err(Refusal::AccountDisabled.into());
+    }
+    let user_name = user_names::generate(backend, tx, id, address).await?;
+    Ok(Account::new(user_name, language, tx.now))
+}
+
+/// Revokes an account's invitation, with the groups and the user name that it gave. What is from the directory stays.
+///
+/// # Errors
+/// Fails if the store is unavailable, the account's address is unreadable, or no free user name is found.
+pub async fn revoke_invitation(
+    backend: &Backend,
+    tx: &mut Transaction<'_>,
+    edit: &mut UserEdit<'_>,
+) -> Result<(), InternalError> {
+    let (Some(address), Some(account)) = (address_of(&edit.user)?, &mut edit.user.account) else { return Ok(()) };
+    let Some(invitation) = &mut account.invitation else { return Ok(()) };
+    invitation.is_revoked = true;
+    invitation.is_from_administrator = false;
+    invitation.issuer = None;
+    invitation.resent_by = None;
+    account.replace_operator_groups(&[]);
+    if account.directory.is_none() {
+        account.user_name = user_names::generate(backend, tx, edit.id, &address).await?;
+    }
+    Ok(())
+}
+
+/// Revokes an account's invitation if its issuer has withdrawn it, or ends it if whoever resent it has. Returns
+/// whether either was so.
+///
+/// # Errors
+/// Fails if the store is unavailable, a sender's account is unreadable, or the invitation cannot be revoked.
+pub async fn end_withdrawn_invitation(
+    backend: &Backend,
+    tx: &mut Transaction<'_>,
+    edit: &mut UserEdit<'_>,
+) -> Result<bool, InternalError> {
+    let invitation = edit.user.account.as_mut().and_then(|account| account.invitation.as_mut());
+    let Some(invitation) = invitation else { return Ok(false) };
+    if is_withdrawn(tx, invitation.issuer).await? {
+        revoke_invitation(backend, tx, edit).await?;
+        return Ok(true);
+    }
+    if is_withdrawn(tx, invitation.resent_by).await? {
+        invitation.expires_at = invitation.expires_at.min(tx.now);
+        invitation.resent_by = None;
+        return Ok(true);
+    }
+    Ok(false)
+}
+
+/// Ends the session of a withdrawn recovery link, and disables the account of a withdrawn invitation, unless they
+/// have led to a factor. Returns whether the account has changed.
+///
+/// # Errors
+/// Fails if the store is unavailable or an issuer's account is unreadable.
+pub async fn end_withdrawn_enrolment(
+    backend: &Backend,
+    audit: &AuditLog,
+    tx: &mut Transaction<'_>,
+    edit: &mut UserEdit<'_>,
+) -> Result<bool, InternalError> {
+    let UserEdit { id, user, effects, .. } = edit;
+    let event = |action, detail: &str| audit.event(action, Actor::SYSTEM, None).detail(detail);
+    let mut has_changed = false;
+
+    // There is at most one, because redeeming a link ends all other sessions.
+    let recovery = user.sessions.iter().find_map(|it| Some((it.origin.as_ref()?.device, it.recovery_issuer()?)));
+    if let Some((device, issuer)) = recovery
+        && is_withdrawn(tx, Some(issuer)).await?
+    {
+        assurance::revoke_device(user, device);
+        effects.audit.push(event(Action::SessionsEnded, "recovery link withdrawn").about(*id, user));
+        has_changed = true;
+    }
+
+    if let Some(account) = &mut user.account
+        && let Some(invitation) = account.accepted_invitation.as_deref().copied()
+        && (is_withdrawn(tx, invitation.issuer).await? || is_withdrawn(tx, invitation.resent_by).await?)
+    {
+        account.accepted_invitation = None;
+        // Where a second factor is optional, people must not depend on their inviter for years.
+        let is_enrolling = backend.settings.require_second_factor || invitation.is_open(tx.now);
+        if is_enrolling && !assurance::requires_second_factor(user) {
+            assurance::disable(user, tx.now);
+            effects.audit.push(event(Action::AccountDisabled, "invitation withdrawn").about(*id, user));
+        }
+        has_changed = true;
+    }
+    Ok(has_changed)
+}
+
+/// Returns whether an invitation admits its person now.
+///
+/// # Errors
+/// Fails if the store is unavailable, or the account that issued or resent it is unreadable.
+pub async fn is_valid_invitation(
+    tx: &mut Transaction<'_>,
+    invitation: PendingInvitation,
+) -> Result<bool, InternalError> {
+    Ok(invitation.is_open(tx.now) && is_invitation_upheld(tx, invitation).await?)
+}
+
+/// Returns the invitation of `user` if this is its latest link and it admits its person now.
+///
+/// # Errors
+/// [`Refusal::LinkUsed`] if the account is active, and [`Refusal::LinkExpired`] for any other void link.
+pub async fn check_invitation_link(
+    tx: &mut Transaction<'_>,
+    ticket: &InvitationTicket,
+    user: &User,
+) -> Result<PendingInvitation> {
+    let account = user.account.as_ref().filter(|_| !user.is_disabled_or_ended(tx.now)).ok_or(Refusal::LinkExpired)?;
+    let invitation = account.invitation.ok_or(Refusal::LinkUsed)?;
+    let is_latest = invitation.link_nonce == Some(ticket.nonce);
+    // The link proves only the mailbox.
+    if !is_latest || assurance::requires_second_factor(user) || !is_valid_invitation(tx, invitation).await? {
+        return Err(Refusal::LinkExpired.into());
+    }
+    Ok(invitation)
+}
+
+/// Returns the address of whoever has issued an invitation. `None` for the command line. The invited person is shown
+/// this, because a display name is free text and could pass for a message from the portal.
+///
+/// # Errors
+/// Fails if the store is unavailable or the inviter's account is unreadable.
+pub async fn inviter_address(
+    tx: &mut Transaction<'_>,
+    invitation: PendingInvitation,
+) -> Result<Option<String>, InternalError> {
+    let Some(issuer) = invitation.issuer else { return Ok(None) };
+    let inviter = tx.get(&tables::user(issuer.account)).await?.unwrap_or_default();
+    Ok(address_of(&inviter)?.map(|address| address.to_string()))
+}
+
+/// Returns the inviter's display name, or else their address, for operators. `None` for the command line.
+///
+/// # Errors
+/// Fails if the store is unavailable or the inviter's account is unreadable.
+pub async fn inviter_name(
+    tx: &mut Transaction<'_>,
+    invitation: PendingInvitation,
+) -> Result<Option<String>, InternalError> {
+    let Some(issuer) = invitation.issuer else { return Ok(None) };
+    let inviter = tx.get(&tables::user(issuer.account)).await?.unwrap_or_default();
+    let address = address_of(&inviter)?.map(|address| address.to_string());
+    Ok(inviter.account.and_then(|account| account.display_name).or(address))
+}
+
+/// Makes an invited account active, at its first sign-in. Returns whether it was invited.
+///
+/// # Errors
+/// [`Refusal::InvitationExpired`] unless the invitation is valid, even if `sign_up` would admit the address.
+pub async fn accept_invitation(tx: &mut Transaction<'_>, account: &mut Account) -> Result<bool> {
+    let Some(invitation) = account.invitation.take() else { return Ok(false) };
+    account.accepted_invitation = Some(Box::new(invitation));
+    if is_valid_invitation(tx, invitation).await? { Ok(true) } else { Err(Refusal::InvitationExpired.into()) }
+}

@@ -1,0 +1,73 @@
+//! When the owner of an app password or an admin token is told that it expires.
+
+use std::ops::Range;
+use std::time::Duration;
+
+use postern_core::assurance;
+use postern_core::model::{AdminToken, AppPassword, AppPasswordId, Timestamp, User};
+
+use super::template::ExpiringKind;
+
+/// How long before the expiry a notice is sent, unless a quarter of the lifetime is shorter.
+const NOTICE_PERIOD: Duration = Duration::from_hours(14 * 24);
+
+/// How long a credential counts as in use after its last use. It covers a job that runs once a quarter.
+const IN_USE_PERIOD: Duration = Duration::from_hours(100 * 24);
+
+/// A credential that has been used, and whose expiry has not been announced.
+pub(crate) struct ExpiringCredential {
+    pub kind: ExpiringKind,
+    pub id: AppPasswordId,
+    pub name: String,
+    /// Ends when the credential expires.
+    pub notice_period: Range<Timestamp>,
+    /// `None` if it is unknown.
+    last_used_at: Option<Timestamp>,
+}
+
+impl ExpiringCredential {
+    pub fn all_of(user: &User) -> impl Iterator<Item = Self> {
+        let passwords = user.account.iter().flat_map(|account| &account.app_passwords);
+        let passwords = passwords.filter(|password| !password.is_expiry_announced);
+
+        let tokens = user.admin_tokens().iter().filter(|token| !token.is_expiry_announced);
+        let tokens = tokens.filter(|token| assurance::is_confirmed_for_role(user, token.key));
+
+        passwords.filter_map(Self::of_app_password).chain(tokens.filter_map(Self::of_admin_token))
+    }
+
+    fn of_app_password(password: &AppPassword) -> Option<Self> {
+        let expires_at = password.expires_at?;
+        let last_use = password.last_use.as_ref()?;
+
+        Some(Self {
+            kind: ExpiringKind::AppPassword,
+            id: password.id,
+            name: password.name.clone(),
+            notice_period: notice_period(Some(password.created_at), expires_at),
+            last_used_at: Some(last_use.at),
+        })
+    }
+
+    fn of_admin_token(token: &AdminToken) -> Option<Self> {
+        // Version 0.2.0 recorded neither the creation nor the use.
+        let may_have_been_used = token.last_used_at.is_some() || token.created_at.is_none();
+
+        may_have_been_used.then(|| Self {
+            kind: ExpiringKind::AdminToken,
+            id: token.id,
+            name: token.name.clone(),
+            notice_period: notice_period(token.created_at, token.expires_at),
+            last_used_at: token.last_used_at,
+        })
+    }
+
+    pub fn needs_notice(&self, now: Timestamp) -> bool {
+        self.notice_period.contains(&now) && self.last_used_at.is_none_or(|at| now < at + IN_USE_PERIOD)
+    }
+}
+
+fn notice_period(created_at: Option<Timestamp>, expires_at: Timestamp) -> Range<Timestamp> {
+    let length = created_at.map_or(NOTICE_PERIOD, |at| NOTICE_PERIOD.min(at.until(expires_at) / 4));
+    expires_at - length..expires_at
+}

@@ -1,0 +1,125 @@
+//! What a kind of factor implements to verify an answer and, like email or SMS, to send a code.
+//!
+//! Kinds are constructed before the store is opened, so each call hands them the [`IdentityServices`].
+
+use async_trait::async_trait;
+use postern_core::engine::Result;
+use postern_core::factor::{Factor, Submission};
+use postern_core::model::{
+    Code, FactorKind, FactorRecord, FactorState, NextAttempt, Refusal, Secret, SessionContext, Timestamp, UserId,
+};
+
+use crate::services::IdentityServices;
+use crate::verification::{Passed, VerificationRequest};
+
+/// A factor kind that can parse and verify challenge responses.
+#[async_trait]
+pub trait FactorMethod: Factor {
+    /// Returns the code sender for out-of-band factors such as email.
+    fn sender(&self) -> Option<&dyn ChallengeSender> {
+        None
+    }
+
+    /// Parses and verifies a challenge response. Malformed input does not count as an attempt.
+    ///
+    /// # Errors
+    /// Fails if the response is malformed, wrong or replayed, or the factor is throttled or locked.
+    async fn verify_answer(
+        &self,
+        identity: &IdentityServices,
+        request: VerificationRequest<'_>,
+        answer: &str,
+    ) -> Result<Passed> {
+        let code: Code = answer.parse().map_err(|_| Refusal::NotACode)?;
+        identity.verifier.verify(request, &self.kind(), &Submission::Code(&code)).await
+    }
+}
+
+/// A challenge response, such as a one-time code or WebAuthn assertion.
+#[derive(Debug)]
+pub struct FactorAnswer {
+    pub kind: FactorKind,
+    pub text: Secret<String>,
+}
+
+impl FactorAnswer {
+    pub fn new(kind: FactorKind, text: impl Into<String>) -> Self {
+        Self { kind, text: Secret::new(text.into()) }
+    }
+}
+
+/// A factor offered at sign-in or step-up.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Choice {
+    pub kind: FactorKind,
+    /// The user-assigned name, if the account has exactly one factor of this kind.
+    pub name: Option<String>,
+    /// The code length, if it is the same for all the user's factors of this kind.
+    pub digits: Option<u8>,
+    /// Present if the kind has a [`ChallengeSender`].
+    pub delivery: Option<Delivery>,
+    pub next_attempt: NextAttempt,
+}
+
+/// Delivers one-time codes for sign-in and step-up.
+#[async_trait]
+pub trait ChallengeSender: Send + Sync {
+    /// Sends a new code, which replaces the previous one.
+    ///
+    /// # Errors
+    /// Rejects requests over a rate limit, which the implementation must enforce.
+    async fn send(&self, identity: &IdentityServices, to: Recipient<'_>) -> Result<()>;
+
+    /// Returns the destination and delivery status of the current code.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is corrupt.
+    async fn status(&self, identity: &IdentityServices, to: Recipient<'_>) -> Result<Delivery>;
+}
+
+/// The enrolled factor to send a code to, and the requesting session.
+#[derive(Clone, Copy)]
+pub struct Recipient<'a> {
+    /// The requesting session, which is still anonymous during sign-in.
+    pub context: &'a SessionContext,
+    pub factor: &'a FactorRecord,
+    pub account: UserId,
+}
+
+impl Recipient<'_> {
+    /// Updates the factor's state by compare-and-set. A code that is stored there is verified, throttled and consumed
+    /// by the engine like any other.
+    ///
+    /// # Errors
+    /// Returns the error from `update`, or [`Refusal::NotEnrolled`] if the factor was removed or suspended.
+    pub async fn update_state(
+        self,
+        identity: &IdentityServices,
+        update: impl Fn(&FactorState, Timestamp) -> Result<FactorState>,
+    ) -> Result<()> {
+        let updated = identity.editor.update_account(self.account, |user, effects| {
+            let factor =
+                user.factors.iter_mut().find(|factor| factor.id == self.factor.id).ok_or(Refusal::NotEnrolled)?;
+            factor.state = update(&factor.state, effects.now)?;
+            Ok(())
+        });
+        updated.await
+    }
+}
+
+/// Whether a code was sent. The destination is formatted for display.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Delivery {
+    NotSent { to: String },
+    Sent(SentCode<String>),
+}
+
+/// A code that was sent and not accepted yet. It may have expired.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SentCode<To> {
+    pub to: To,
+    pub digits: u8,
+    pub expires_at: Timestamp,
+    pub resend_at: Timestamp,
+    pub next_attempt: NextAttempt,
+}

@@ -1,0 +1,215 @@
+//! Which accounts a list has, and in which order.
+
+use std::cmp::Ordering;
+use std::fmt;
+use std::time::Duration;
+
+use postern_core::model::{EmailAddress, FactorStrength, GroupId, Timestamp, UserId};
+use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
+
+use super::records::PersonRow;
+use super::repository::Entry;
+use super::status::{AccountStatus, LifecycleState, Standing};
+use crate::search::fold;
+
+/// How long before its end date an account needs attention.
+const END_DATE_NOTICE: Duration = Duration::from_hours(14 * 24);
+
+/// What the `status` of a list selects: the accounts in a state, or those that may need attention.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StatusFilter {
+    State(AccountStatus),
+    /// Active, and without a usable second factor.
+    NotEnrolled,
+    HasRole,
+    /// Invited, and the mail server has rejected the invitation.
+    Rejected,
+    /// Active, and with a security key that is waiting for approval.
+    KeyWaiting,
+    /// Not disabled, and with an end date within the next 14 days.
+    EndingSoon,
+}
+
+impl StatusFilter {
+    pub const INVITED: Self = Self::State(AccountStatus::Invited);
+    pub const INVITATION_EXPIRED: Self = Self::State(AccountStatus::InvitationExpired);
+    pub const INVITATION_REVOKED: Self = Self::State(AccountStatus::InvitationRevoked);
+    pub const ACTIVE: Self = Self::State(AccountStatus::Active);
+    pub const DISABLED: Self = Self::State(AccountStatus::Disabled);
+
+    pub const ALL: [Self; 10] = [
+        Self::INVITED,
+        Self::ACTIVE,
+        Self::NotEnrolled,
+        Self::DISABLED,
+        Self::HasRole,
+        Self::Rejected,
+        Self::INVITATION_EXPIRED,
+        Self::INVITATION_REVOKED,
+        Self::KeyWaiting,
+        Self::EndingSoon,
+    ];
+
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::State(status) => status.name(),
+            Self::NotEnrolled => "not-enrolled",
+            Self::HasRole => "has-role",
+            Self::Rejected => "rejected",
+            Self::KeyWaiting => "key-waiting",
+            Self::EndingSoon => "ending-soon",
+        }
+    }
+
+    pub(super) fn applies_to(self, row: &PersonRow, now: Timestamp) -> bool {
+        let Standing { state, strongest } = row.standing;
+        match self {
+            Self::State(wanted) => row.status(now) == wanted,
+            Self::NotEnrolled => state == LifecycleState::Active && strongest == FactorStrength::Mail,
+            Self::HasRole => row.has_role,
+            Self::Rejected => state == LifecycleState::Invited && row.is_rejected,
+            Self::KeyWaiting => state == LifecycleState::Active && row.has_unapproved_key,
+            Self::EndingSoon => row.has_ended(now + END_DATE_NOTICE) && row.status(now) != AccountStatus::Disabled,
+        }
+    }
+}
+
+/// How many accounts a filter would select with each status, or without one.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct StatusCounts {
+    pub all: usize,
+    /// In the order of [`StatusFilter::ALL`].
+    pub by_status: [usize; StatusFilter::ALL.len()],
+}
+
+impl StatusCounts {
+    pub fn of(&self, status: StatusFilter) -> usize {
+        let mut counts = StatusFilter::ALL.into_iter().zip(self.by_status);
+        counts.find(|(other, _)| *other == status).map_or(0, |(_, count)| count)
+    }
+
+    pub(super) fn add(&mut self, row: &PersonRow, now: Timestamp) {
+        self.all += 1;
+        for (count, status) in self.by_status.iter_mut().zip(StatusFilter::ALL) {
+            *count += usize::from(status.applies_to(row, now));
+        }
+    }
+}
+
+/// Selects accounts. All conditions must hold.
+#[derive(Clone, Debug, Default)]
+pub struct AccountFilter {
+    /// An id, or words that are each a part of the name, the user name, or a current or former address.
+    pub search: Option<String>,
+    pub group: Option<GroupId>,
+    pub status: Option<StatusFilter>,
+    /// Selects the active accounts whose best factor gives this level.
+    pub level: Option<u8>,
+    /// Whether to select only accounts with an invitation that was neither accepted nor revoked.
+    pub has_invitation: bool,
+}
+
+/// The search text of an [`AccountFilter`], prepared once for all rows.
+pub(super) struct Search {
+    id: Option<UserId>,
+    words: Vec<String>,
+}
+
+impl Search {
+    pub(super) fn new(text: &str) -> Self {
+        // A whole address is found however its domain is spelled.
+        let prepare = |word: &str| {
+            let address = word.parse::<EmailAddress>().map(|address| address.normalized());
+            fold(address.as_deref().unwrap_or(word)).into_owned()
+        };
+        Self { id: text.trim().parse().ok(), words: text.split_whitespace().map(prepare).collect() }
+    }
+
+    pub(super) fn matches(&self, id: UserId, entry: &Entry) -> bool {
+        self.id == Some(id) || self.words.iter().all(|word| entry.searchable.contains(word.as_str()))
+    }
+}
+
+/// The order of a list of accounts.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, IntoStaticStr, EnumIter)]
+#[strum(serialize_all = "kebab-case")]
+pub enum AccountOrder {
+    #[default]
+    Newest,
+    /// By the person's name, or else the user name.
+    Name,
+    Address,
+    /// By the day of the last sign-in, the latest first.
+    LastSignIn,
+    /// Active accounts, then invited ones, then disabled ones.
+    Status,
+    /// Active accounts from the lowest level to the highest, then invited ones, then disabled ones.
+    Level,
+}
+
+impl AccountOrder {
+    pub fn name(self) -> &'static str {
+        self.into()
+    }
+
+    pub(super) fn key(self, id: UserId, entry: &Entry) -> SortKey<'_> {
+        let row = &entry.row;
+        let (number, text) = match self {
+            Self::Newest => (-row.created_at.as_millis(), ""),
+            Self::Address => (0, entry.address()),
+            Self::LastSignIn if row.standing.state == LifecycleState::Invited => (i64::MAX, entry.name()),
+            Self::LastSignIn => (-row.last_sign_in.as_millis(), entry.name()),
+            Self::Status | Self::Level if row.standing.state == LifecycleState::Disabled => (i64::MAX, entry.name()),
+            Self::Status | Self::Level if row.standing.state == LifecycleState::Invited => (i64::MAX - 1, entry.name()),
+            Self::Name | Self::Status => (0, entry.name()),
+            Self::Level => (level(row).map_or(0, i64::from), entry.name()),
+        };
+        sort_key(number, text, id)
+    }
+}
+
+/// An order, or its reverse.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct AccountSort {
+    pub order: AccountOrder,
+    pub is_reversed: bool,
+}
+
+impl AccountSort {
+    /// Parses the name of an order. A `-` before it reverses the order.
+    pub fn parse(text: &str) -> Option<Self> {
+        let name = text.strip_prefix('-').unwrap_or(text);
+        let order = AccountOrder::iter().find(|order| order.name() == name)?;
+        Some(Self { order, is_reversed: name != text })
+    }
+
+    pub(super) fn compare(self, a: &SortKey<'_>, b: &SortKey<'_>) -> Ordering {
+        if self.is_reversed { b.cmp(a) } else { a.cmp(b) }
+    }
+}
+
+impl From<AccountOrder> for AccountSort {
+    fn from(order: AccountOrder) -> Self {
+        Self { order, is_reversed: false }
+    }
+}
+
+impl fmt::Display for AccountSort {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}{}", if self.is_reversed { "-" } else { "" }, self.order.name())
+    }
+}
+
+/// Rows are sorted by a number, then a text, then their id.
+pub(super) type SortKey<'a> = (i64, Option<&'a str>, UserId);
+
+/// Leaves out an empty text. Comparing `""` passes a dangling pointer to `memcmp`, which makes sorting ten times slower
+/// on some processors.
+pub(super) fn sort_key(number: i64, text: &str, id: UserId) -> SortKey<'_> {
+    (number, (!text.is_empty()).then_some(text), id)
+}
+
+/// Returns the level that an active account can reach, 1 to 3.
+pub(super) fn level(row: &PersonRow) -> Option<u8> {
+    (row.standing.state == LifecycleState::Active).then(|| row.standing.strongest.level())
+}

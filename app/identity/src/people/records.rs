@@ -1,0 +1,158 @@
+//! An account's row in the list of people, and the cursor of a page.
+
+use std::ops::Range;
+
+use postern_core::assurance;
+use postern_core::factor::email_code::{self, address_of};
+use postern_core::factor::has_second_factor;
+use postern_core::model::{
+    EmailAddress, FactorRecord, FactorStrength, GroupId, PendingInvitation, SourceEntry, Timestamp, User, UserId,
+};
+use postern_core::rules::limits;
+use serde::{Deserialize, Serialize};
+
+use super::status::{AccountStatus, LifecycleState, Standing};
+use crate::email::ExpiringCredential;
+
+const MILLIS_PER_DAY: i64 = 24 * 60 * 60 * 1_000;
+
+/// What an account is searched, filtered and sorted by. Texts are in lower case.
+#[derive(PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts to filter by")]
+pub struct PersonRow {
+    pub display_name: Option<String>,
+    pub user_name: String,
+    pub address: String,
+    /// The current and former addresses, normalised.
+    pub addresses: Vec<String>,
+    pub groups: Vec<GroupId>,
+    pub standing: Standing,
+    /// The end date. `standing` follows it only once the upkeep has disabled the account.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ends_at: Option<Timestamp>,
+    pub has_role: bool,
+    /// Whether a security key is waiting for approval.
+    #[serde(default)]
+    pub has_unapproved_key: bool,
+    /// Whether the account has an invitation that was neither accepted nor revoked.
+    pub has_invitation: bool,
+    /// When that invitation expires, if it was sent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub invitation_expires_at: Option<Timestamp>,
+    /// Whether the mail server has rejected that invitation.
+    #[serde(default)]
+    pub is_rejected: bool,
+    /// The accounts that have issued and resent that invitation, and the [`User::enrolment_issuers`].
+    #[serde(rename = "invited_by")]
+    pub link_issuers: Vec<UserId>,
+    /// The periods in which the expiry of an app password or an admin token may need to be announced.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub notice_periods: Vec<Range<Timestamp>>,
+    pub created_at: Timestamp,
+    /// The start of the day (UTC) of the last sign-in, so that further sign-ins leave the row as it is.
+    pub last_sign_in: Timestamp,
+    /// See [`has_unverified_address`].
+    #[serde(default)]
+    pub has_unverified_address: bool,
+    /// Whether its entry is back, and no operator has enabled or disabled the account.
+    #[serde(default)]
+    pub has_undecided_return: bool,
+    /// The entry of the directory that the account follows. Its texts keep their case.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub entry: Option<Box<SourceEntry>>,
+    /// The login name that the directory gives.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub login_name: Option<String>,
+    /// The principal name that the directory gives.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub principal_name: Option<String>,
+}
+
+impl PersonRow {
+    /// Returns `None` unless the user is an account.
+    pub fn of(user: &User) -> Option<Self> {
+        let account = user.account.as_ref()?;
+        // An account with an unreadable address is still listed.
+        let address = address_of(user).ok().flatten();
+        let invitation = account.invitation.filter(|invitation| !invitation.is_revoked);
+        let last_sign_in = account.last_sign_in.as_millis();
+
+        Some(Self {
+            display_name: account.display_name.as_deref().map(str::to_lowercase),
+            user_name: account.user_name.to_string(),
+            address: address.as_ref().map(|address| address.to_string().to_lowercase()).unwrap_or_default(),
+            addresses: address.iter().chain(account.address_history()).map(EmailAddress::normalized).collect(),
+            groups: account.groups.clone(),
+            standing: standing(user),
+            ends_at: account.ends_at,
+            has_role: account.role.is_some(),
+            has_unapproved_key: user.has_unapproved_key(),
+            has_invitation: invitation.is_some(),
+            invitation_expires_at: invitation.filter(|it| !it.is_unsent).map(|it| it.expires_at),
+            is_rejected: invitation.is_some_and(|invitation| invitation.is_rejected),
+            link_issuers: invitation
+                .into_iter()
+                .flat_map(PendingInvitation::issuers)
+                .chain(user.enrolment_issuers())
+                .map(|it| it.account)
+                .collect(),
+            notice_periods: ExpiringCredential::all_of(user).map(|it| it.notice_period).collect(),
+            created_at: account.created_at,
+            last_sign_in: Timestamp::from_millis(last_sign_in - last_sign_in.rem_euclid(MILLIS_PER_DAY)),
+            has_unverified_address: has_unverified_address(user),
+            has_undecided_return: account.awaits_enabling() && account.disabled_at.is_none(),
+            entry: account.source_entry().cloned().map(Box::new),
+            login_name: account.directory_login_name().map(str::to_owned),
+            principal_name: account.principal_name().map(str::to_owned),
+        })
+    }
+
+    /// Returns the same as [`AccountStatus::of`] for the row's account.
+    pub fn status(&self, now: Timestamp) -> AccountStatus {
+        let is_valid = |expires_at| now.is_within_last(limits::INVITATION_LIFETIME, expires_at);
+        match self.standing.state {
+            _ if self.has_ended(now) => AccountStatus::Disabled,
+            LifecycleState::Active => AccountStatus::Active,
+            LifecycleState::Disabled => AccountStatus::Disabled,
+            LifecycleState::Invited if !self.has_invitation => AccountStatus::InvitationRevoked,
+            LifecycleState::Invited if self.invitation_expires_at.is_none_or(is_valid) => AccountStatus::Invited,
+            LifecycleState::Invited => AccountStatus::InvitationExpired,
+        }
+    }
+
+    /// Returns whether the account's end date has passed.
+    pub fn has_ended(&self, now: Timestamp) -> bool {
+        now.has_reached(self.ends_at)
+    }
+}
+
+/// Returns whether somebody uses the account who has not shown that they can read its mailbox. Nobody uses an invited one.
+pub fn has_unverified_address(user: &User) -> bool {
+    let is_unverified = |factor: &FactorRecord| factor.kind == email_code::KIND && factor.last_used_at.is_none();
+    !user.is_invited() && user.factors.iter().any(is_unverified)
+}
+
+fn standing(user: &User) -> Standing {
+    let state = LifecycleState::of(user);
+    let strongest = if state == LifecycleState::Active { strongest_factor(user) } else { FactorStrength::Mail };
+    Standing { state, strongest }
+}
+
+/// Returns the strength of the best factor that the account can use.
+pub fn strongest_factor(user: &User) -> FactorStrength {
+    if !assurance::kinds_with_strength(user, FactorStrength::Key).is_empty() {
+        FactorStrength::Key
+    } else if has_second_factor(user) {
+        FactorStrength::Code
+    } else {
+        FactorStrength::Mail
+    }
+}
+
+/// A position in a sorted list of people: the sort key of the last row of a page.
+#[derive(Serialize, Deserialize)]
+pub struct PeopleCursor {
+    pub number: i64,
+    pub text: String,
+    pub id: UserId,
+}

@@ -1,0 +1,122 @@
+//! Recognises a browser at sign-in, and signs devices out, which works without a session.
+
+use postern_core::engine::{InternalError, UseCaseError};
+use postern_core::model::{
+    Browser, DeviceHandle, DeviceId, EventKind, Network, SessionContext, SessionOrigin, User, UserId,
+};
+
+use super::device_id;
+use super::service::UserSessions;
+use crate::audit::{Action, Actor, AuditedApplication};
+
+/// How many sign-ins the accounts cookie lists.
+const MAX_SIGN_INS: usize = 8;
+
+/// What a browser is called after a sign-in.
+#[derive(Clone, Copy)]
+pub struct SignInDevice {
+    /// The new id for the device cookie.
+    pub id: DeviceId,
+    pub handle: DeviceHandle,
+}
+
+impl UserSessions {
+    /// Names the browser that signs in to an account. It keeps its handle only if the account knows its current id, so
+    /// that a copy of its cookies becomes another device once either has signed in again. The handle must also still
+    /// have a live session or grants, so that a copy of the accounts cookie ends nothing that follows a sign-out.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn new_device(&self, id: UserId, user: &User, browser: &Browser) -> Result<SignInDevice, InternalError> {
+        let device_id = device_id::issue(&self.backend.lookup, id, self.backend.entropy.id());
+
+        let is_known = user.account.as_ref().is_some_and(|it| browser.devices.iter().any(|id| it.is_known_device(*id)));
+        let last = browser.accounts.iter().find(|(account, _)| *account == id).map(|(_, handle)| *handle);
+        let handle = match last {
+            Some(handle) if is_known && self.is_in_use(id, user, handle).await? => handle,
+            _ => self.backend.entropy.id(),
+        };
+        Ok(SignInDevice { id: device_id, handle })
+    }
+
+    /// Returns whether a device has a live session or grants. A corrupt list of grants counts as empty.
+    async fn is_in_use(&self, id: UserId, user: &User, device: DeviceHandle) -> Result<bool, InternalError> {
+        let timeouts = self.backend.settings.session_timeouts;
+        let now = self.backend.now();
+        let is_live = |origin: &SessionOrigin| origin.device == device && timeouts.is_live(origin, now);
+        if user.sessions.iter().any(|session| session.origin.as_ref().is_some_and(is_live)) {
+            return Ok(true);
+        }
+
+        let has_grants = self.repository.has_grants_on(id, user, device).await;
+        Ok(InternalError::skip_unreadable(has_grants.map(Some))? == Some(true))
+    }
+
+    /// Returns where the browser is still signed in, apart from its current session. Corrupt accounts are skipped.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the current user's record is unreadable.
+    pub async fn earlier_sign_ins(
+        &self,
+        context: &SessionContext,
+    ) -> Result<Vec<(UserId, DeviceHandle)>, InternalError> {
+        if context.browser.accounts.is_empty() {
+            return Ok(Vec::new());
+        }
+        let user = self.repository.load_or_default(context.session.user, self.backend.now()).await?;
+        let current = user.session_origin(context.session.handle).map(|origin| (context.session.user, origin.device));
+        let mut found = Vec::new();
+        for &(id, device) in &context.browser.accounts {
+            if current == Some((id, device)) {
+                continue;
+            }
+            let is_signed_in = self.repository.is_signed_in_on(id, device).await;
+            if InternalError::skip_unreadable(is_signed_in.map(Some))? == Some(true) {
+                found.push((id, device));
+            }
+        }
+        Ok(found)
+    }
+
+    /// Returns the [earlier sign-ins](Self::earlier_sign_ins) that fit into the accounts cookie beside the current one.
+    /// Signs the older ones out, because the browser could not do so later.
+    pub(super) async fn trim_earlier_sign_ins(
+        &self,
+        context: &SessionContext,
+    ) -> Result<Vec<(UserId, DeviceHandle)>, InternalError> {
+        let mut kept = self.earlier_sign_ins(context).await?;
+        let evicted = kept.split_off(kept.len().min(MAX_SIGN_INS - 1));
+        for (id, device) in evicted {
+            self.sign_out_without_session(id, device, context.network, None).await?;
+        }
+        Ok(kept)
+    }
+
+    /// Signs a device out at the request of somebody who has no session on it. `application` has asked for it.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the account cannot be read or saved. A deleted account is not an error.
+    pub async fn sign_out_without_session(
+        &self,
+        id: UserId,
+        device: DeviceHandle,
+        network: Network,
+        application: Option<&AuditedApplication>,
+    ) -> Result<(), InternalError> {
+        let ended = self.editor.update_account(id, |user, effects| {
+            user.sign_out_device(device);
+            let event = self.audit.event(Action::SignedOut, Actor::ANONYMOUS, Some(network)).about(id, user);
+            effects.audit.push(match application {
+                Some(application) => event.application(application.clone()),
+                None => event,
+            });
+            effects.log_external(EventKind::SignedOut, network.into())?;
+            Ok(())
+        });
+        match ended.await {
+            Err(UseCaseError::InternalError(error)) => Err(error),
+            // The account was deleted meanwhile.
+            Ok(()) | Err(UseCaseError::Refused(_)) => Ok(()),
+        }
+    }
+}

@@ -1,0 +1,25 @@
+//! The sessions of visitors and accounts, as a user's record lists them. Their cookies and ids belong to `postern-web`.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `service` | [`UserSessions`]: beginning, loading and ending a session |
+//! | `sign_in` | a pending sign-in, and the session that it opens |
+//! | `devices`, `device_id` | recognising a browser, and signing it out without a session |
+//! | `access` | auditing the first access to an application |
+//! | `state` | what a session knows about its user |
+//! | `repository`, `tables` | the rate limits on new sessions, and the records that end with a session |
+
+mod access;
+mod device_id;
+mod devices;
+mod repository;
+mod service;
+mod sign_in;
+mod state;
+pub mod tables;
+
+pub use access::ApplicationAccess;
+pub use devices::SignInDevice;
+pub use service::UserSessions;
+pub use sign_in::{NewAccountSession, RECOVER, SignedIn, restored_address, session_origin};
+pub use state::SessionState;

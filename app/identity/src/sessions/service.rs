@@ -1,0 +1,229 @@
+//! Begins, validates and ends sessions.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::assurance::level;
+use postern_core::engine::{InternalError, Result, Transaction};
+use postern_core::factor::email_code::KIND as EMAIL;
+use postern_core::metrics;
+use postern_core::model::{
+    DeviceId, EventKind, Network, Refusal, Session, SessionContext, SessionHandle, SessionKind, Timestamp,
+    TrustedBrowser, User, UserId,
+};
+use postern_core::port::{Count, Expect, Revision, WriteOutcome};
+use postern_core::rules::level::Level;
+use postern_core::rules::limits;
+
+use super::repository::SessionRepository;
+use super::state::SessionState;
+use crate::accounts::{
+    AccountEditor, AccountPolicy, AuthEvent, UserRepository, check_session, is_superseded, log, tables,
+};
+use crate::audit::AuditLog;
+use crate::backend::Backend;
+
+/// Begins, loads and ends the sessions of visitors and accounts.
+pub struct UserSessions {
+    pub(super) backend: Arc<Backend>,
+    pub(super) repository: UserRepository,
+    pub(super) editor: Arc<AccountEditor>,
+    pub(super) audit: AuditLog,
+    policy: Arc<AccountPolicy>,
+    session_repository: SessionRepository,
+}
+
+impl UserSessions {
+    pub(crate) fn new(
+        backend: Arc<Backend>,
+        repository: UserRepository,
+        editor: Arc<AccountEditor>,
+        audit: AuditLog,
+        policy: Arc<AccountPolicy>,
+    ) -> Self {
+        let session_repository = SessionRepository { backend: Arc::clone(&backend) };
+        Self { backend, repository, editor, audit, policy, session_repository }
+    }
+
+    /// Creates an anonymous session. `devices` are the ids in the browser's device cookie.
+    ///
+    /// # Errors
+    /// [`Refusal::TooManySessions`] if the network is over its rate limit, and a browser that has signed in before is
+    /// over that of its account too.
+    pub async fn begin(&self, network: Network, devices: &[DeviceId]) -> Result<Session> {
+        let now = self.backend.now();
+        match self.session_repository.count_new(network, devices, now).await? {
+            Count::Within(_) => Ok(self.visitor_session(now)),
+            Count::Over(until) => Err(Refusal::TooManySessions { until }.into()),
+        }
+    }
+
+    /// Returns when a network that is over its limit may begin the next session.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn new_sessions_limited_until(&self, network: Network) -> Result<Option<Timestamp>, InternalError> {
+        self.session_repository.limited_until(network, self.backend.now()).await
+    }
+
+    /// Returns an anonymous session that no rate limit has counted.
+    pub fn visitor_session(&self, now: Timestamp) -> Session {
+        let entropy = &*self.backend.entropy;
+        let handle = entropy.id();
+        let user = entropy.id();
+        let kind = SessionKind::Visitor;
+        let ends_at = now + limits::VISITOR_SESSION_LIFETIME;
+        Session { handle, user, kind, started_at: now, expires_at: ends_at, pending: None, generation: 0 }
+    }
+
+    /// Loads the current user's record.
+    ///
+    /// # Errors
+    /// Fails with [`Refusal::NoSession`] if the session has ended. Also fails if the store is unavailable or the record
+    /// is unreadable.
+    pub async fn load_user(&self, context: &SessionContext, now: Timestamp) -> Result<Option<(User, Revision)>> {
+        let stored = self.repository.load(context.session.user, now).await?;
+        check_session(context, stored.as_ref().map(|(user, _)| user), self.backend.settings.session_timeouts, now)?;
+        Ok(stored)
+    }
+
+    /// Loads the current session and user state.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSession`] if the session has ended.
+    pub async fn load_state(&self, context: &SessionContext) -> Result<SessionState> {
+        let now = self.backend.now();
+        let user = self.load_user(context, now).await?.map(|(user, _)| user).unwrap_or_default();
+        Ok(self.session_state(context, user, now))
+    }
+
+    /// Like [`Self::load_state`], but uses an already loaded record.
+    fn session_state(&self, context: &SessionContext, user: User, now: Timestamp) -> SessionState {
+        let level = level(&user, context.session.handle);
+        let must_enrol = user.account.is_some() && (level == Level::NONE || self.policy.lacks_second_factor(&user));
+        SessionState {
+            session: context.session.clone(),
+            now,
+            level,
+            must_enrol,
+            timeouts: self.backend.settings.session_timeouts,
+            user,
+        }
+    }
+
+    /// Validates a signed-in session and updates its last-seen time, at most once a minute. Returns `None` for
+    /// anonymous sessions.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSession`] if the session has ended.
+    pub async fn touch(&self, context: &SessionContext) -> Result<Option<SessionState>> {
+        self.touch_as_of(context, context.generation()).await
+    }
+
+    /// Like [`Self::touch`], for a credential that was issued in this generation of the session.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSession`] if the session has ended, or has revoked the credential.
+    pub async fn touch_as_of(&self, context: &SessionContext, generation: u32) -> Result<Option<SessionState>> {
+        if !context.is_signed_in() {
+            return Ok(None);
+        }
+        let now = self.backend.now();
+        let (mut user, revision) = self.load_user(context, now).await?.ok_or(Refusal::NoSession)?;
+        if user.session_origin(context.session.handle).is_some_and(|origin| generation < origin.first_generation) {
+            return Err(Refusal::NoSession.into());
+        }
+
+        let mut sessions = user.sessions.iter_mut().filter(|session| session.handle == context.session.handle);
+        if let Some(origin) = sessions.next().and_then(|session| session.origin.as_mut())
+            && origin.seen_at + limits::LAST_SEEN_PRECISION <= now
+        {
+            origin.seen_at = now;
+            origin.network = context.network.to_string();
+            // If this write fails or is lost, a later request updates the time. The session can only end sooner.
+            let id = context.session.user;
+            let mut tx = Transaction::new(&self.backend.records, now);
+            tx.defer();
+            tx.expect(&tables::user(id), Expect::Revision(revision));
+            Box::pin(self.editor.save_without_refusal(&mut tx, self.editor.edit_of(id, user.clone(), now))).await?;
+            let written = tx.commit().await.map(WriteOutcome::ignore_conflict);
+            self.backend.check_last_use_write(written)?;
+        }
+        Ok(Some(self.session_state(context, user, now)))
+    }
+
+    /// Returns whether a verification within the last `period` has invalidated this request's session id.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the user's record is unreadable.
+    pub async fn was_just_superseded(&self, context: &SessionContext, period: Duration) -> Result<bool, InternalError> {
+        let now = self.backend.now();
+        let user = self.repository.load_or_default(context.session.user, now).await?;
+        let is_recent = user.last_proof_at(context.session.handle).is_some_and(|at| now < at + period);
+        Ok(is_recent && is_superseded(context, &user))
+    }
+
+    pub fn trusted_browsers<'h>(&self, user: &'h User, now: Timestamp) -> Vec<&'h TrustedBrowser> {
+        let Some((account, ttl)) = user.account.as_ref().zip(self.backend.settings.trust_browser_for) else {
+            return Vec::new();
+        };
+        account.trusted_browsers.live(ttl, now).collect()
+    }
+
+    /// Ends the session at the user's request, with the grants of its browser. An anonymous user's data is deleted too.
+    /// The caller deletes the session's own record.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSession`] if the session has ended.
+    pub async fn end(&self, context: &SessionContext) -> Result<()> {
+        if context.is_signed_in() {
+            self.leave(context, true).await?;
+        } else {
+            let now = self.backend.now();
+            self.purge_visitor(context.session.user).await?;
+            self.session_repository.purge(&[context.session.handle], now).await;
+        }
+        metrics::count_session_end(context.session.kind);
+        Ok(())
+    }
+
+    /// Ends this session so that another account can sign in. Applications stay signed in.
+    ///
+    /// # Errors
+    /// Fails with [`Refusal::NoSession`] if the session has already ended. Also fails if the store is unavailable.
+    pub async fn switch_account(&self, context: &SessionContext) -> Result<()> {
+        self.leave(context, false).await?;
+        metrics::count_session_end(context.session.kind);
+        Ok(())
+    }
+
+    async fn leave(&self, context: &SessionContext, ends_grants: bool) -> Result<()> {
+        let now = self.backend.now();
+        let handle = context.session.handle;
+        self.editor
+            .update(context, |user, effects| {
+                match user.session_origin(handle).map(|origin| origin.device) {
+                    Some(device) if ends_grants => user.sign_out_device(device),
+                    _ => user.sessions.retain(|session| session.handle != handle),
+                }
+                Ok(effects.log(user, context, &EMAIL, EventKind::SignedOut)?)
+            })
+            .await?;
+        self.session_repository.purge(&[context.session.handle], now).await;
+        log(context, &EMAIL, AuthEvent::SignedOut);
+        Ok(())
+    }
+
+    pub(super) async fn purge_visitor(&self, id: UserId) -> Result<(), InternalError> {
+        let mut tx = self.backend.begin();
+        self.editor.purge(&mut tx, id);
+        tx.commit_once().await
+    }
+
+    /// Deletes what these sessions have left, once the transaction has ended them.
+    pub(crate) fn purge_after_commit(&self, tx: &mut Transaction<'_>, handles: Vec<SessionHandle>) {
+        let repository = self.session_repository.clone();
+        let now = tx.now;
+        tx.after_commit(async move { repository.purge(&handles, now).await });
+    }
+}

@@ -1,0 +1,285 @@
+//! A pending sign-in, and the session that it opens in an account's record.
+
+use postern_core::engine::{InternalError, Result};
+use postern_core::factor::email_code::KIND as EMAIL;
+use postern_core::metrics;
+use postern_core::model::{
+    ActionCounts, DeviceHandle, DeviceId, EmailAddress, FactorStrength, FormerAddress, OpenedApplications,
+    PendingSignIn, Proof, Refusal, Session, SessionContext, SessionEntry, SessionKind, SessionOrigin, Timestamp,
+    TrustedBrowser, User, UserId,
+};
+use postern_core::rules::limits;
+
+use super::devices::SignInDevice;
+use super::service::UserSessions;
+use crate::accounts::{Effects, FoundAccount, has_address};
+use crate::email::AccountChange;
+
+/// The path of recovery links. Also names the session note that holds the token until the email code is verified.
+pub const RECOVER: &str = "/recover";
+
+/// Parameters for creating a signed-in session.
+pub struct NewAccountSession {
+    pub entry: SessionEntry,
+    /// The account's `sign_in_epoch` when the email code was verified. If it has changed, the session is not opened.
+    pub epoch: u64,
+    pub device: SignInDevice,
+    /// Whether this is a passkey-only sign-in.
+    pub by_passkey: bool,
+    /// Whether to trust this browser, so that later sign-ins skip the second factor.
+    pub trusts_browser: bool,
+    /// Whether a passkey is offered after this sign-in.
+    pub offers_passkey: bool,
+    /// The former email address to restore on sign-in.
+    pub restored_address: Option<FormerAddress>,
+}
+
+impl NewAccountSession {
+    /// Returns a session for a sign-in by email code, with or without a second factor.
+    pub const fn new(entry: SessionEntry, epoch: u64, device: SignInDevice) -> Self {
+        Self {
+            entry,
+            epoch,
+            device,
+            by_passkey: false,
+            trusts_browser: false,
+            offers_passkey: false,
+            restored_address: None,
+        }
+    }
+
+    /// Returns `false` if the sign-in was revoked, its device signed out, or a factor it verified removed.
+    pub fn is_valid(&self, user: &User) -> bool {
+        let epoch = user.sign_in_epoch();
+        let restored = self.restored_address.as_ref().map(|former| former.record.id);
+        let has_factor = |proof: &Proof| user.factor(proof.factor).is_some() || Some(proof.factor) == restored;
+        epoch == Some(self.epoch) && !user.is_signed_out(self.device.handle) && self.entry.proofs.iter().all(has_factor)
+    }
+}
+
+/// A completed sign-in.
+#[derive(Clone, Debug)]
+pub struct SignedIn {
+    /// The browser's new session, to be stored under a new id.
+    pub session: Session,
+    /// IDs for the device cookie, with this account's ID first.
+    pub devices: Vec<DeviceId>,
+    /// The entries for the accounts cookie, with this sign-in first.
+    pub accounts: Vec<(UserId, DeviceHandle)>,
+    /// The address that the user entered, for the browser to remember. `None` after a sign-in with a passkey.
+    pub address: Option<EmailAddress>,
+    /// Whether the sign-in created the account.
+    pub is_new: bool,
+    /// Whether to offer a passkey before the user continues.
+    pub offers_passkey: bool,
+}
+
+impl UserSessions {
+    /// Returns `context` with a session that outlasts an email code and a second factor. The caller must save it.
+    ///
+    /// A visitor's session is never extended, because its factors would be too. If it ends too soon, it begins again
+    /// without them, which the sign-in would delete anyway. It keeps its handle, and so its rate limits and notes.
+    pub fn with_time_to_sign_in(&self, context: &SessionContext) -> SessionContext {
+        let now = self.backend.now();
+        let needed_until = now + limits::EMAIL_CODE_LIFETIME + limits::PENDING_SIGN_IN_LIFETIME;
+        if context.is_signed_in() || needed_until <= context.session.expires_at {
+            return context.clone();
+        }
+        let session = Session {
+            user: self.backend.entropy.id(),
+            started_at: now,
+            expires_at: now + limits::VISITOR_SESSION_LIFETIME,
+            ..context.session.clone()
+        };
+        SessionContext { session, ..context.clone() }
+    }
+
+    /// Returns the pending sign-in and its account, or `None` if it expired, was revoked or the email address changed.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the account is unreadable.
+    pub async fn pending_sign_in<'v>(
+        &self,
+        context: &'v SessionContext,
+        now: Timestamp,
+    ) -> Result<Option<(&'v PendingSignIn, User)>, InternalError> {
+        let pending = context.session.pending.as_ref().filter(|pending| now < pending.expires_at);
+        let Some(pending) = pending else { return Ok(None) };
+        let Some((user, _)) = self.repository.load(pending.user, now).await? else { return Ok(None) };
+        let epoch = user.sign_in_epoch();
+        let owns_address = match pending.restores {
+            Some(_) => restored_address(pending, &user, now).is_some(),
+            None => has_address(&user, &pending.address)?,
+        };
+        let is_valid = epoch == Some(pending.epoch) && owns_address && !user.has_ended(now);
+        Ok(is_valid.then_some((pending, user)))
+    }
+
+    /// Returns the account targeted by the pending sign-in, and the current time.
+    ///
+    /// # Errors
+    /// Fails with [`Refusal::NoSignIn`] if no valid sign-in is pending. Also fails if the store is unavailable.
+    pub async fn account_of_pending_sign_in(&self, context: &SessionContext) -> Result<(User, Timestamp)> {
+        let now = self.backend.now();
+        let (_, user) = self.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
+        Ok((user, now))
+    }
+
+    /// Returns a copy of `context` that is signed in to the given account.
+    pub fn account_context(&self, context: &SessionContext, user: UserId, now: Timestamp) -> SessionContext {
+        let session = Session {
+            handle: context.session.handle,
+            user,
+            kind: SessionKind::Account,
+            started_at: now,
+            expires_at: now + self.backend.settings.session_timeouts.max_lifetime,
+            pending: None,
+            // The handle stays, and the session may have been signed in to this account before.
+            generation: context.generation() + 1,
+        };
+        SessionContext { session, ..context.clone() }
+    }
+
+    /// Prepares the session for a passkey sign-in. Also returns the post-sign-in [`SessionContext`].
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn prepare_passkey_session(
+        &self,
+        context: &SessionContext,
+        found: &FoundAccount,
+        now: Timestamp,
+    ) -> Result<(SessionContext, NewAccountSession), InternalError> {
+        let signed_in_context = self.account_context(context, found.id, now);
+        let device = self.new_device(found.id, &found.user, &context.browser).await?;
+        let entry = SessionEntry {
+            handle: signed_in_context.session.handle,
+            proofs: Vec::new(),
+            origin: Some(session_origin(&signed_in_context, device.handle)),
+        };
+        let epoch = found.user.sign_in_epoch().unwrap_or_default();
+        let new_session = NewAccountSession::new(entry, epoch, device);
+        Ok((signed_in_context, NewAccountSession { by_passkey: true, ..new_session }))
+    }
+
+    /// Adds a session to an account's record and remembers its browser. Notifies the owner if the browser is new.
+    ///
+    /// # Errors
+    /// Fails if the account is disabled or still only invited, or the notification cannot be prepared.
+    pub fn open(
+        &self,
+        user: &mut User,
+        signed_in_context: &SessionContext,
+        new_session: &NewAccountSession,
+        effects: &mut Effects<'_>,
+    ) -> Result<()> {
+        if user.is_disabled_or_ended(effects.now) {
+            return Err(Refusal::AccountDisabled.into());
+        }
+        if user.is_invited() {
+            return Err(Refusal::InvitationExpired.into());
+        }
+        if let Some(proof) = new_session.entry.proofs.iter().find(|proof| proof.strength == FactorStrength::Mail)
+            && let Some(email) = user.find_by_kind_mut(&EMAIL)
+        {
+            email.last_used_at = email.last_used_at.max(Some(proof.at));
+        }
+
+        let now = effects.now;
+        let timeouts = self.backend.settings.session_timeouts;
+        let device = new_session.device;
+        // A device has one session, so that somebody with a copy of its cookies cannot hide in the owner's entry.
+        let is_kept = |origin: &SessionOrigin| timeouts.is_live(origin, now) && origin.device != device.handle;
+        user.sessions.retain(|session| session.origin.as_ref().is_some_and(is_kept));
+        user.add_session(new_session.entry.clone());
+        let surplus = user.sessions.len().saturating_sub(limits::MAX_SESSIONS);
+        user.sessions.sort_by_key(|session| session.origin.as_ref().map(|origin| origin.seen_at));
+        user.sessions.drain(..surplus);
+
+        let Some(account) = &mut user.account else { return Ok(()) };
+        account.last_sign_in = now;
+        account.was_offered_passkey |= new_session.offers_passkey;
+        account.trusted_browsers.renew(&signed_in_context.browser.devices, device.id, device.handle, now);
+        if let Some(ttl) = self.backend.settings.trust_browser_for.filter(|_| new_session.trusts_browser) {
+            account.trusted_browsers.add(TrustedBrowser {
+                session: new_session.entry.handle,
+                device: device.id,
+                handle: Some(device.handle),
+                browser: signed_in_context.browser.name.clone(),
+                since: now,
+                last_used: now,
+                expires_at: now + ttl,
+            });
+        }
+
+        let is_new = account.renew_device(&signed_in_context.browser.devices, device.id);
+        if is_new {
+            effects.notify(user, signed_in_context, &AccountChange::SignedIn)?;
+        }
+        Ok(())
+    }
+
+    /// Deletes the pre-sign-in anonymous record, and returns the new session and device cookie IDs.
+    pub async fn complete_sign_in(
+        &self,
+        context: &SessionContext,
+        signed_in_context: &SessionContext,
+        device: SignInDevice,
+        now: Timestamp,
+    ) -> SignedIn {
+        if context.session.user != signed_in_context.session.user && !context.is_signed_in() {
+            // Most anonymous users have no record, in which case there is nothing else to purge.
+            let visitor = context.session.user;
+            let purged = match self.repository.remove_visitor(visitor, now).await {
+                Ok(true) => self.purge_visitor(visitor).await,
+                Ok(false) => Ok(()),
+                Err(error) => Err(error),
+            };
+            metrics::best_effort("visitor cleanup", purged);
+        }
+
+        let others = signed_in_context.browser.devices.iter().filter(|other| !other.has_same_account(&device.id));
+        let devices = std::iter::once(device.id).chain(others.copied()).collect();
+        let current = (signed_in_context.session.user, device.handle);
+        // Boxed, because it contains a whole account update.
+        let trimmed = Box::pin(self.trim_earlier_sign_ins(signed_in_context)).await;
+        // After a failure the cookie keeps every entry, and the next sign-in trims it.
+        let earlier = metrics::best_effort("earlier sign-ins", trimmed);
+        let earlier = earlier.unwrap_or_else(|| signed_in_context.browser.accounts.clone());
+
+        SignedIn {
+            session: signed_in_context.session.clone(),
+            devices,
+            accounts: std::iter::once(current).chain(earlier.into_iter().filter(|other| *other != current)).collect(),
+            address: None,
+            is_new: false,
+            offers_passkey: false,
+        }
+    }
+}
+
+/// Returns the former email address that a pending sign-in restores.
+pub fn restored_address(pending: &PendingSignIn, user: &User, now: Timestamp) -> Option<FormerAddress> {
+    user.account.as_ref()?.former_address(pending.restores?, now).cloned()
+}
+
+/// Returns the start time, browser and network of a session, for the account's record.
+pub fn session_origin(signed_in_context: &SessionContext, device: DeviceHandle) -> SessionOrigin {
+    let at = signed_in_context.session.started_at;
+    let browser = signed_in_context.browser.name.clone();
+    let network = signed_in_context.network.to_string();
+    SessionOrigin {
+        at,
+        seen_at: at,
+        browser,
+        network,
+        is_remembered: false,
+        is_recovery: false,
+        recovery_issuer: None,
+        opened: OpenedApplications::default(),
+        device,
+        generation: signed_in_context.session.generation,
+        first_generation: signed_in_context.session.generation,
+        actions: ActionCounts::default(),
+    }
+}

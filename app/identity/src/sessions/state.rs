@@ -1,0 +1,131 @@
+//! What a session knows about its user.
+
+use postern_core::assurance;
+use postern_core::engine::{InternalError, Result};
+use postern_core::factor::email_code::address_of;
+use postern_core::factor::{recovery_codes, security_key};
+use postern_core::model::{
+    Account, DeviceHandle, EmailAddress, FactorId, FactorKind, FactorRecord, FactorStrength, Refusal, Session,
+    SessionEntry, SessionOrigin, Timestamp, User,
+};
+use postern_core::rules::level::Level;
+use postern_core::rules::session_timeouts::SessionTimeouts;
+
+/// Snapshot of the current session and its user record.
+#[derive(Debug)]
+pub struct SessionState {
+    pub session: Session,
+    /// When the snapshot was taken.
+    pub now: Timestamp,
+    pub level: Level,
+    /// Whether the user must enrol a second factor first, due to portal policy or account recovery.
+    pub must_enrol: bool,
+    pub timeouts: SessionTimeouts,
+    pub user: User,
+}
+
+impl SessionState {
+    /// Returns enrolled factors and this session's unexpired pending enrolments, oldest first.
+    pub fn factors(&self) -> impl Iterator<Item = &FactorRecord> {
+        self.user
+            .factors
+            .iter()
+            .filter(|factor| !factor.has_expired(self.now) && factor.is_visible_to(self.session.handle))
+    }
+
+    /// Confirmed factors, oldest first.
+    pub fn enrolled(&self) -> impl Iterator<Item = &FactorRecord> {
+        self.factors().filter(|factor| factor.confirmed_at.is_some())
+    }
+
+    /// Returns the first enrolled or pending factor of this kind.
+    pub fn factor_by_kind(&self, kind: &FactorKind) -> Option<&FactorRecord> {
+        self.factors().find(|factor| factor.kind == *kind)
+    }
+
+    /// Returns the name of the usable or suspended factor whose id is given as text.
+    ///
+    /// # Errors
+    /// Fails with [`Refusal::NotEnrolled`] if `id` is malformed or the user has no such factor.
+    pub fn factor_name(&self, id: &str) -> Result<String, Refusal> {
+        let factor = id.parse().ok().and_then(|id| self.user.any_factor(id));
+        factor.map(|factor| factor.name.clone()).ok_or(Refusal::NotEnrolled)
+    }
+
+    /// The confirmed email address.
+    ///
+    /// # Errors
+    /// Fails if the stored state of the factor is unreadable.
+    pub fn address(&self) -> Result<Option<EmailAddress>, InternalError> {
+        Ok(address_of(&self.user)?)
+    }
+
+    /// Returns the account's email address.
+    ///
+    /// # Errors
+    /// Fails with [`Refusal::NoSession`] if nobody is signed in. Also fails if the stored address is unreadable.
+    pub fn account_address(&self) -> Result<EmailAddress> {
+        Ok(self.account().and(self.address()?).ok_or(Refusal::NoSession)?)
+    }
+
+    pub const fn user(&self) -> &User {
+        &self.user
+    }
+
+    /// The account that the session is signed in to.
+    pub const fn account(&self) -> Option<&Account> {
+        self.user.account.as_ref()
+    }
+
+    /// Returns the factors suspended through a "This wasn't me" link.
+    pub fn suspended(&self) -> impl Iterator<Item = &FactorRecord> {
+        self.user.suspended()
+    }
+
+    /// Returns whether sign-in requires a second factor. Stays `true` if all are suspended.
+    pub fn has_second_factor(&self) -> bool {
+        assurance::requires_second_factor(&self.user)
+    }
+
+    /// Returns the `(remaining, total)` recovery code counts, or `None` if none were generated.
+    ///
+    /// # Errors
+    /// Fails if the stored state of the factor is unreadable.
+    pub fn recovery_codes_left(&self) -> Result<Option<(usize, usize)>, InternalError> {
+        let record = self.factor_by_kind(&recovery_codes::KIND);
+        let set = record.map(|record| recovery_codes::State::read(&record.state)).transpose()?;
+        Ok(set.map(|set| (set.remaining(), set.entries.len())))
+    }
+
+    /// When this session last verified a factor.
+    pub fn verified_at(&self, factor: FactorId) -> Option<Timestamp> {
+        let proofs = self.user.proofs(self.session.handle).iter();
+        proofs.filter(|proof| proof.factor == factor).map(|proof| proof.at).max()
+    }
+
+    /// Returns the fingerprint of a security key, if this session has registered or verified it. People read a
+    /// fingerprint to an operator, so they must never see that of a key which somebody else has added.
+    pub fn fingerprint(&self, key: &FactorRecord) -> Option<String> {
+        self.verified_at(key.id).and_then(|_| security_key::fingerprint(key))
+    }
+
+    /// Returns whether this is the only second factor that the session has verified.
+    pub fn relies_only_on(&self, factor: FactorId) -> bool {
+        let mut second_factors =
+            self.user.proofs(self.session.handle).iter().filter(|proof| proof.strength > FactorStrength::Mail);
+        second_factors.all(|proof| proof.factor == factor) && self.verified_at(factor).is_some()
+    }
+
+    /// Returns the browser of a signed-in session.
+    pub fn device(&self) -> Option<DeviceHandle> {
+        self.user.session_origin(self.session.handle).map(|origin| origin.device)
+    }
+
+    /// Returns the account's live sessions, most recently used first.
+    pub fn sessions(&self) -> Vec<(&SessionEntry, &SessionOrigin)> {
+        let entries = self.user.sessions.iter().filter_map(|session| Some((session, session.origin.as_ref()?)));
+        let mut listed: Vec<_> = entries.filter(|(_, origin)| self.timeouts.is_live(origin, self.now)).collect();
+        listed.sort_by_key(|(_, origin)| std::cmp::Reverse(origin.seen_at));
+        listed
+    }
+}

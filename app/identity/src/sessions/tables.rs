@@ -1,0 +1,38 @@
+//! The store keys of sessions and of their email codes.
+
+use postern_core::engine::{KIB, RecordKey};
+use postern_core::factor::email_code::{PendingEmailCode, Purpose};
+use postern_core::model::{EmailAddress, Network, SessionHandle};
+use postern_core::port::Key;
+use postern_core::seal::LookupKey;
+
+/// The window of the sessions that an account's browsers begin in a network. `account` is the hash in their device ids.
+pub(super) fn known_browser_sessions(lookup: &LookupKey, account: u32, network: Network) -> Key {
+    Key::new(lookup.name("account and network", &format!("{account} {network}")), "beginnings")
+}
+
+/// A session's latest email code for `purpose`.
+pub fn email_code(session: SessionHandle, purpose: Purpose) -> RecordKey<PendingEmailCode> {
+    RecordKey::new(session, format_args!("mail-code/{}", purpose.name()), 2 * KIB)
+}
+
+/// The attempt counter of that code.
+pub fn email_code_attempts(session: SessionHandle, purpose: Purpose) -> Key {
+    Key::new(session, format_args!("tries/mail-code/{}", purpose.name()))
+}
+
+/// The window of the email codes that a session has requested.
+pub fn email_code_sends(session: SessionHandle) -> Key {
+    Key::new(session, "sends")
+}
+
+/// The consecutive wrong email codes for an address, from all sessions.
+pub fn email_code_failures(lookup: &LookupKey, address: &EmailAddress) -> Key {
+    Key::new(lookup.name("address", &address.normalized()), "guesses")
+}
+
+/// The attacks that a visitor has tried in the walkthrough, which defines the type. It is deleted with the session.
+pub fn attack_log<T>(session: SessionHandle) -> RecordKey<T> {
+    // Room for an assertion of 6 KiB, an email code, and the outcomes.
+    RecordKey::new(session, "attack-log", 8 * KIB)
+}

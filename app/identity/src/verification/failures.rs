@@ -1,0 +1,96 @@
+//! Logs and audits failed verifications, and tells the owner about repeated ones.
+
+use postern_core::engine::{InternalError, Result, UseCaseError};
+use postern_core::model::{EmailAddress, FactorKind, NextAttempt, Refusal, SessionContext, User, UserId};
+use postern_core::rules::limits;
+
+use super::verifier::Verifier;
+use crate::accounts::{AuthEvent, log, log_result};
+use crate::audit::{Action, Actor, AuditEvent, Subject};
+use crate::email::AccountChange;
+
+impl Verifier {
+    /// Logs the outcome of a verification and passes it through. A failure for an account is also audited.
+    ///
+    /// # Errors
+    /// Returns the error of `outcome` unchanged.
+    pub fn log_verification<T>(&self, context: &SessionContext, kind: &FactorKind, outcome: Result<T>) -> Result<T> {
+        if context.is_signed_in() {
+            self.audit_failure(context, Some(context.session.user), kind, &outcome);
+        }
+        log_result(context, kind, AuthEvent::Verified, outcome)
+    }
+
+    /// Counts a failed attempt to sign in. Failures are aggregated, because anybody can cause them.
+    pub fn audit_failure<T>(
+        &self,
+        context: &SessionContext,
+        account: Option<UserId>,
+        kind: &FactorKind,
+        outcome: &Result<T>,
+    ) {
+        use Refusal::{AccountDisabled, BadAssertion, Cloned, Replayed, Suspended, Wrong};
+        if let Err(UseCaseError::Refused(
+            Wrong { .. } | Replayed { .. } | BadAssertion(_) | Cloned { .. } | AccountDisabled | Suspended,
+        )) = outcome
+        {
+            self.audit.count_failure(self.failure_event(context, account, kind));
+        }
+    }
+
+    /// Counts a failure for the account that has `address`, or else for that of a signed-in session. The address is
+    /// looked up later, so that a wrong code takes no further round trip and as long for everybody.
+    pub fn count_failure(&self, context: &SessionContext, kind: &FactorKind, address: Option<&EmailAddress>) {
+        let account = (context.is_signed_in() && address.is_none()).then_some(context.session.user);
+        let event = self.failure_event(context, account, kind);
+        self.audit.count_failure(AuditEvent { address: address.cloned(), ..event });
+    }
+
+    fn failure_event(&self, context: &SessionContext, account: Option<UserId>, kind: &FactorKind) -> AuditEvent {
+        let event = self.audit.event(Action::SignInFailed, Actor::ANONYMOUS, Some(context.network));
+        let subject = account.map(|id| Subject { id, user_name: String::new() });
+        AuditEvent { subject, factor: Some(kind.clone()), ..event }
+    }
+
+    /// Alerts the owner when backoff begins and on lockout, since the attacker has already passed email verification.
+    pub(super) async fn notify_of_failures(
+        &self,
+        context: &SessionContext,
+        kind: &FactorKind,
+        attempt: u32,
+        next: NextAttempt,
+    ) -> Result<(), InternalError> {
+        let (change, event): (fn(String) -> AccountChange, _) = match next {
+            NextAttempt::At(_) if attempt == limits::FACTOR.free_attempts => {
+                (AccountChange::FactorThrottled, AuthEvent::Throttled)
+            }
+            NextAttempt::Never => (AccountChange::FactorLocked, AuthEvent::Locked),
+            _ => return Ok(()),
+        };
+        let user = self.repository.load_or_default(context.session.user, self.backend.now()).await?;
+        if user.account.is_none() {
+            return Ok(());
+        }
+        // Attempts are counted by kind, and an account may have several security keys.
+        let factors = user.factors.iter().filter(|factor| factor.kind == *kind);
+        let name = factors.map(|factor| factor.name.as_str()).collect::<Vec<_>>().join(", ");
+        log(context, kind, event);
+        self.record(&user, context, kind, &change(name)).await
+    }
+
+    /// Logs an event and notifies the owner, without changing the user record.
+    pub(super) async fn record(
+        &self,
+        user: &User,
+        context: &SessionContext,
+        factor: &FactorKind,
+        change: &AccountChange,
+    ) -> Result<(), InternalError> {
+        let mut tx = self.backend.begin();
+        let mut effects = self.editor.effects(context.session.user, tx.now);
+        effects.log(user, context, factor, change.kind())?;
+        effects.notify(user, context, change)?;
+        effects.stage(&mut tx)?;
+        tx.commit_once().await
+    }
+}

@@ -1,0 +1,19 @@
+//! Verifies the factors of visitors and accounts with the engine in `postern-core`.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `verifier` | [`Verifier`]: counting an attempt, and the commit that accepts a correct answer |
+//! | `request` | who asks for a verification, and its result |
+//! | `failures` | logging and auditing failures, and telling the owner about them |
+//! | `code_limits` | which rate limits the email code of a sign-in counts against |
+//!
+//! Verifying a second factor takes two round trips to the store. One counts the attempt and loads the user; the other
+//! is a commit that consumes the code, records the proof, resets the count and appends the event.
+
+mod code_limits;
+mod failures;
+mod request;
+mod verifier;
+
+pub use request::{Passed, VerificationRequest};
+pub use verifier::Verifier;

@@ -1,0 +1,54 @@
+//! The input and the result of a verification.
+
+use postern_core::model::{FactorId, Refusal, SessionContext, Timestamp, User};
+use postern_core::rules::level::Level;
+use postern_core::rules::session_timeouts::SessionTimeouts;
+
+use crate::accounts::check_session;
+use crate::sessions::NewAccountSession;
+
+/// The requesting session and, for a sign-in, the account session to create on success.
+#[derive(Clone, Copy)]
+pub struct VerificationRequest<'a> {
+    /// The current session or, during sign-in, the prospective signed-in session.
+    pub context: &'a SessionContext,
+    pub new_session: Option<&'a NewAccountSession>,
+}
+
+impl<'a> From<&'a SessionContext> for VerificationRequest<'a> {
+    fn from(context: &'a SessionContext) -> Self {
+        Self { context, new_session: None }
+    }
+}
+
+impl<'a> VerificationRequest<'a> {
+    /// Returns a request that creates an account session on success.
+    pub const fn for_sign_in(signed_in_context: &'a SessionContext, opens: &'a NewAccountSession) -> Self {
+        Self { context: signed_in_context, new_session: Some(opens) }
+    }
+
+    /// Returns whether this is a passkey sign-in, which requires user verification.
+    pub(super) fn is_by_passkey(&self) -> bool {
+        self.new_session.is_some_and(|new_session| new_session.by_passkey)
+    }
+
+    /// Checks that the session or pending sign-in is still valid for this user.
+    pub(super) fn check(self, user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Result<(), Refusal> {
+        match self.new_session {
+            None => check_session(self.context, Some(user), timeouts, now),
+            Some(new_session) if new_session.is_valid(user) => Ok(()),
+            Some(_) => Err(Refusal::NoSignIn),
+        }
+    }
+}
+
+/// The result of a successful verification.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Passed {
+    pub factor: FactorId,
+    /// Whether this verification completed a pending enrolment.
+    pub confirmed_now: bool,
+    pub level: Level,
+    /// Whether the session gained privileges, which requires rotating its ID.
+    pub elevated: bool,
+}

@@ -1,0 +1,328 @@
+//! Factor verification for anonymous sessions, signed-in sessions and pending sign-ins.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use async_trait::async_trait;
+use postern_core::assurance::{self, AccountAction};
+use postern_core::engine::{
+    self, CountedAttempt, InternalError, RecordKey, Records, Result, Transaction, UseCaseError, VerificationContext,
+    Verified,
+};
+use postern_core::factor::{Factors, Notice, Submission, recovery_codes};
+use postern_core::metrics;
+use postern_core::model::{
+    EventKind, FactorKind, FactorRecord, FactorStrength, NextAttempt, Proof, Refusal, SessionContext, Timestamp, User,
+    UserId,
+};
+use postern_core::rules::limits;
+use postern_core::rules::throttle::{Policy, ThrottleState};
+
+use super::request::{Passed, VerificationRequest};
+use crate::accounts::{
+    AccountEditor, AccountPolicy, ActivityLog, AuthEvent, Derived, Privileges, UserEdit, UserRepository, log, tables,
+};
+use crate::audit::AuditLog;
+use crate::backend::Backend;
+use crate::email::{AccountChange, EmailQueue};
+use crate::sessions::{NewAccountSession, UserSessions};
+
+/// Verifies the factors of a session's user, or of the account to which it signs in.
+pub struct Verifier {
+    pub(crate) backend: Arc<Backend>,
+    pub(crate) repository: UserRepository,
+    pub(crate) editor: Arc<AccountEditor>,
+    pub(crate) policy: Arc<AccountPolicy>,
+    pub(crate) sessions: Arc<UserSessions>,
+    pub(crate) activity: ActivityLog,
+    pub(crate) audit: AuditLog,
+    pub(crate) emails: EmailQueue,
+    pub(crate) factors: Factors,
+}
+
+impl Verifier {
+    /// Builds the verification engine's context. Used directly by factors that do extra work between counting and
+    /// verifying an attempt.
+    pub fn verification<'a>(&'a self, request: VerificationRequest<'a>) -> UserVerification<'a> {
+        UserVerification { verifier: self, request, key: tables::user(request.context.session.user) }
+    }
+
+    /// Counts an attempt, then verifies the submission.
+    ///
+    /// # Errors
+    /// Fails if the answer is wrong or replayed, the factor is throttled or locked, or the store is unavailable.
+    pub async fn verify(
+        &self,
+        request: VerificationRequest<'_>,
+        kind: &FactorKind,
+        submission: &Submission<'_>,
+    ) -> Result<Passed> {
+        let now = self.backend.now();
+        let outcome = match engine::count_attempt(&self.verification(request), kind, now).await {
+            Ok(counted) => self.verify_attempt(request, kind, submission, counted, now).await,
+            Err(error) => Err(error),
+        };
+        self.log_verification(request.context, kind, outcome)
+    }
+
+    /// Verifies an attempt that was already counted.
+    ///
+    /// # Errors
+    /// Fails if the answer is wrong or replayed, the factor is throttled or locked, or the store is unavailable.
+    pub async fn verify_attempt(
+        &self,
+        request: VerificationRequest<'_>,
+        kind: &FactorKind,
+        submission: &Submission<'_>,
+        counted: CountedAttempt,
+        now: Timestamp,
+    ) -> Result<Passed> {
+        let attempt = counted.attempt();
+        match engine::verify(&self.verification(request), kind, submission, counted, now).await {
+            Ok(Accepted { passed, generation }) => {
+                if passed.elevated {
+                    request.context.rotation.request();
+                }
+                if generation > request.context.generation() {
+                    request.context.rotation.request_for_generation(generation);
+                }
+                Ok(passed)
+            }
+            Err(error) => {
+                if let UseCaseError::Refused(Refusal::Wrong { next, .. }) = error {
+                    metrics::best_effort(
+                        "failed attempts notification",
+                        self.notify_of_failures(request.context, kind, attempt, next).await,
+                    );
+                }
+                Err(error)
+            }
+        }
+    }
+
+    /// Returns when the user `id` may next try this factor kind. Does not count as an attempt.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable, or the factor is locked and the user's record is unreadable.
+    pub async fn next_attempt(
+        &self,
+        id: UserId,
+        kind: &FactorKind,
+        now: Timestamp,
+    ) -> Result<NextAttempt, InternalError> {
+        let throttle = self.repository.factor_throttle(id, kind, now).await?;
+        Ok(if throttle.failures >= limits::FACTOR.blocked_at {
+            let user = self.repository.load_or_default(id, now).await?;
+            let is_unlocked = other_factor_verified_since_failure(&user, kind, throttle);
+            if is_unlocked { NextAttempt::Left(limits::FACTOR.free_attempts) } else { NextAttempt::Never }
+        } else if now < throttle.not_before {
+            NextAttempt::At(throttle.not_before)
+        } else {
+            NextAttempt::Left(limits::FACTOR.free_attempts.saturating_sub(throttle.failures).max(1))
+        })
+    }
+}
+
+/// What the write of a successful verification leaves to do.
+pub struct Accepted {
+    passed: Passed,
+    /// The session's generation after the write.
+    generation: u32,
+}
+
+/// Verification context for portal users, as opposed to API clients' users.
+pub struct UserVerification<'a> {
+    verifier: &'a Verifier,
+    request: VerificationRequest<'a>,
+    key: RecordKey<User>,
+}
+
+impl<'a> UserVerification<'a> {
+    fn edit(&self, user: User, before: Derived, now: Timestamp) -> UserEdit<'a> {
+        let session = &self.request.context.session;
+        UserEdit::of_session(session, user, before, self.verifier.editor.effects(session.user, now))
+    }
+}
+
+/// What was true before a verification.
+pub struct PriorState {
+    privileges: Privileges,
+    /// The strength with which the session could authorise a new factor.
+    may_add: Result<FactorStrength, Refusal>,
+    derived: Derived,
+}
+
+#[async_trait]
+impl VerificationContext for UserVerification<'_> {
+    type PriorState = PriorState;
+    type Output = Accepted;
+    type Refusal = Refusal;
+
+    fn records(&self) -> &Records {
+        &self.verifier.backend.records
+    }
+
+    fn factors(&self) -> &Factors {
+        &self.verifier.factors
+    }
+
+    fn user_key(&self) -> &RecordKey<User> {
+        &self.key
+    }
+
+    fn policy(&self, now: Timestamp) -> Policy {
+        policy(self.request.context, now)
+    }
+
+    /// Lifts a lockout if another factor has been verified since. The reset is a compare-and-set on the record loaded
+    /// *before* the counter, so concurrent requests cannot unlock twice with one verification.
+    async fn try_unlock(&self, kind: &FactorKind, now: Timestamp) -> Result<bool> {
+        let mut tx = Transaction::new(self.records(), now);
+        let Some(user) = tx.get(&self.key).await? else { return Ok(false) };
+        let throttle = self.verifier.repository.factor_throttle(self.request.context.session.user, kind, now).await?;
+        if throttle.failures < limits::FACTOR.blocked_at {
+            return Ok(true);
+        }
+        if !other_factor_verified_since_failure(&user, kind, throttle) {
+            return Ok(false);
+        }
+        tx.reset_attempts(engine::attempts_key(&self.key, kind));
+        let before = Derived::of(&user, now);
+        self.verifier.editor.save(&mut tx, self.edit(user, before, now)).await?;
+        // After a conflict, the repeated attempt meets the lockout again, unless the other request has lifted it.
+        tx.commit().await?.ignore_conflict();
+        Ok(true)
+    }
+
+    fn admit(&self, user: &User, now: Timestamp) -> Result<Self::PriorState, Refusal> {
+        self.request.check(user, self.verifier.backend.settings.session_timeouts, now)?;
+        let context = self.request.context;
+        let may_add = self.verifier.policy.authorize(AccountAction::AddFactor, context, user, now);
+        let privileges = Privileges::for_session(user, context.session.handle, now);
+        Ok(PriorState { privileges, may_add, derived: Derived::of(user, now) })
+    }
+
+    /// Pending enrolments are eligible only in the session that started them, never at sign-in.
+    fn is_eligible(&self, record: &FactorRecord) -> bool {
+        match self.request.new_session {
+            None => record.is_visible_to(self.request.context.session.handle),
+            Some(NewAccountSession { restored_address: Some(former), .. }) => assurance::can_restore(record, former),
+            Some(_) => record.confirmed_at.is_some(),
+        }
+    }
+
+    async fn on_cloned_key(&self, user: &User, kind: &FactorKind, name: &str, _: Timestamp) -> Result<()> {
+        Ok(self.verifier.record(user, self.request.context, kind, &AccountChange::KeyCloned(name.to_owned())).await?)
+    }
+
+    /// Logs a security key anomaly. A failure here does not undo the verification.
+    async fn on_notice(
+        &self,
+        Verified { kind, .. }: &Verified,
+        notice: Notice,
+        now: Timestamp,
+    ) -> Result<(), InternalError> {
+        let Self { verifier, request: VerificationRequest { context, .. }, .. } = self;
+        log(context, kind, AuthEvent::KeyNotice(notice));
+        match notice {
+            // Recorded with the verification.
+            Notice::BecameSynced => Ok(()),
+            Notice::CounterNotIncreased => {
+                verifier.activity.append_own(context, EventKind::CountNotRisen, kind, now).await
+            }
+        }
+    }
+
+    async fn accept(
+        &self,
+        user: User,
+        PriorState { privileges: before, may_add, derived }: PriorState,
+        verified: &Verified,
+        tx: &mut Transaction<'_>,
+    ) -> Result<Accepted> {
+        let now = tx.now;
+        let mut edit = self.edit(user, derived, now);
+        if let Some(NewAccountSession { restored_address: Some(former), .. }) = self.request.new_session {
+            edit.restore_address(former.record.id, self.request.context)?;
+        }
+
+        let UserEdit { user, effects, .. } = &mut edit;
+        let Self { verifier, request: VerificationRequest { context, new_session: opens }, .. } = self;
+        let Verified { id, name, kind, confirmed_now, .. } = verified;
+        let handle = context.session.handle;
+
+        let event = match opens {
+            Some(new_session) if new_session.restored_address.is_some() => EventKind::AddressRestored,
+            Some(_) => EventKind::SignedIn,
+            None if *confirmed_now => EventKind::Enrolled,
+            None => EventKind::Passed,
+        };
+        let factor = user.factor(*id).ok_or(Refusal::NotEnrolled)?;
+        let strength = if *confirmed_now {
+            let factor = factor.clone();
+            assurance::add_factor(user, factor, may_add?, handle, now)
+        } else {
+            assurance::strength(factor)
+        };
+
+        if let Some(new_session) = opens {
+            verifier.sessions.open(user, context, new_session, effects)?;
+        }
+        if *kind == recovery_codes::KIND
+            && let Some(account) = &mut user.account
+        {
+            // Recovery code use suggests a lost device or stolen codes.
+            account.trusted_browsers.clear();
+        }
+
+        let proof = Proof { is_passkey_sign_in: self.request.is_by_passkey(), ..Proof::new(*id, strength, now) };
+        user.record_proof(handle, proof);
+        assurance::record_user_verification(user, *id, handle)?;
+        user.save_token_state(*id);
+
+        effects.log(user, context, kind, event)?;
+        if let Some(codes) = user.factor(*id).filter(|record| record.kind == recovery_codes::KIND) {
+            let remaining = recovery_codes::State::read(&codes.state)?.remaining();
+            effects.drop_new_browser_notification();
+            effects.notify(user, context, &AccountChange::RecoveryCodeUsed(remaining))?;
+        } else if event == EventKind::Enrolled {
+            effects.notify(user, context, &AccountChange::enrolment(user, name.clone(), None))?;
+        }
+        if verified.notice == Some(Notice::BecameSynced) {
+            effects.record(user, context, kind, &AccountChange::KeySynced(name.clone()))?;
+        }
+
+        let after = Privileges::for_session(user, handle, now);
+        let passed =
+            Passed { factor: *id, confirmed_now: *confirmed_now, level: after.level, elevated: after.exceed(before) };
+        if passed.elevated && opens.is_none() {
+            user.advance_generation(handle);
+        }
+        let generation = user.generation(handle);
+
+        verifier.editor.save(tx, edit).await?;
+        Ok(Accepted { passed, generation })
+    }
+}
+
+/// Returns whether another factor kind was verified after the last failure. For accounts, email codes do not count,
+/// because an attacker guessing the second factor has already passed that step.
+fn other_factor_verified_since_failure(user: &User, kind: &FactorKind, throttle: ThrottleState) -> bool {
+    let last_failure = throttle.not_before - limits::FACTOR.wait_after(throttle.failures);
+    let is_other_kind = |proof: &Proof| user.factor(proof.factor).is_some_and(|factor| factor.kind != *kind);
+    let mut proofs = user.sessions.iter().flat_map(|session| &session.proofs);
+    proofs.any(|proof| {
+        proof.at > last_failure
+            && is_other_kind(proof)
+            && (user.account.is_none() || proof.strength > FactorStrength::Mail)
+    })
+}
+
+/// Returns the throttling policy. Anonymous users' attempt counters expire with the session.
+fn policy(context: &SessionContext, now: Timestamp) -> Policy {
+    if context.is_signed_in() {
+        return limits::FACTOR;
+    }
+    let session_ttl = now.until(context.session.expires_at).max(Duration::from_secs(1));
+    Policy { ttl: session_ttl.min(limits::FACTOR.ttl), ..limits::FACTOR }
+}
