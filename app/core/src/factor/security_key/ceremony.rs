@@ -8,8 +8,8 @@ use data_encoding::BASE64URL_NOPAD;
 use serde::{Deserialize, Serialize};
 use webauthn_rs::prelude::{
     AttestationFormat, AuthenticationState, Credential, DiscoverableAuthentication, ParsedAttestation,
-    PublicKeyCredential, RegisterPublicKeyCredential, RequestChallengeResponse, SecurityKeyAuthentication,
-    SecurityKeyRegistration, Url, Uuid, Webauthn, WebauthnBuilder, WebauthnError, WebauthnResult,
+    PublicKeyCredential, RegisterPublicKeyCredential, RequestChallengeResponse, SecurityKeyRegistration, Url, Uuid,
+    Webauthn, WebauthnBuilder, WebauthnError, WebauthnResult,
 };
 use webauthn_rs_core::WebauthnCore;
 use webauthn_rs_proto::{
@@ -129,14 +129,14 @@ impl RegistrationCeremony {
             })
             .map_err(|error| LibraryError::new("starting a registration", &error))?;
 
-        // These options only affect the browser, so changing them leaves the library's state valid.
+        // These options only affect the browser, so changing them leaves the library's state valid. Its extensions
+        // include a `credProtect` policy that would require user verification.
         let mut options = PublicKeyCredentialCreationOptions { hints: None, extensions: None, ..creation.public_key };
         options.user.id.clone_from(&user.handle);
         options.exclude_credentials = Some(registered.iter().map(exclude_descriptor).collect());
         options.pub_key_cred_params.retain(|offered| cose::ALGORITHMS.iter().any(|alg| *alg as i64 == offered.alg));
         if let Some(selection) = &mut options.authenticator_selection {
             selection.resident_key = Some(ResidentKeyRequirement::Preferred);
-            selection.user_verification = UserVerificationPolicy::Preferred;
         }
         let extensions = shared_app_id(registered).map(|appid_exclude| CreationExtensions { appid_exclude });
 
@@ -225,10 +225,16 @@ pub struct AuthenticationCeremony {
     state: LibraryState,
 }
 
+/// The library's part of a ceremony. It never holds a credential, because an anonymous visitor could otherwise fill the
+/// store with copies of public keys by requesting challenges.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 enum LibraryState {
-    SecurityKey(SecurityKeyAuthentication),
+    SecurityKey {
+        #[serde(rename = "ast")]
+        state: AuthenticationState,
+    },
     Discoverable(DiscoverableAuthentication),
+    /// The form in which 0.3.0 stores a ceremony with the `appid` extension.
     AppId(AuthenticationState),
 }
 
@@ -239,15 +245,12 @@ impl AuthenticationCeremony {
     /// Fails if `rp` is invalid.
     pub fn begin(rp: RelyingParty, keys: &[State]) -> Result<(Self, RequestChallengeResponse), LibraryError> {
         let app_id = shared_app_id(keys);
-        let (mut options, state) = match &app_id {
-            Some(app_id) => start_with_app_id(&rp, app_id),
-            None => start_security_key(&rp),
-        }
-        .map_err(|error| LibraryError::new("starting an authentication", &error))?;
+        let (mut options, state) = start_authentication(&rp, app_id.as_ref())
+            .map_err(|error| LibraryError::new("starting an authentication", &error))?;
         options.public_key.allow_credentials = keys.iter().map(allow_descriptor).collect();
-        options.public_key.user_verification = UserVerificationPolicy::Preferred;
-        options.public_key.hints = None;
-        Ok((Self { challenge: BASE64URL_NOPAD.encode(&options.public_key.challenge), rp, app_id, state }, options))
+
+        let challenge = BASE64URL_NOPAD.encode(&options.public_key.challenge);
+        Ok((Self { challenge, rp, app_id, state: LibraryState::SecurityKey { state } }, options))
     }
 
     /// Begins a sign-in with any discoverable credential. User verification is required.
@@ -270,33 +273,19 @@ impl AuthenticationCeremony {
     }
 }
 
-/// Starts a ceremony without credentials. The library would copy every public key into the stored state, which lets an
-/// anonymous visitor fill the store by requesting challenges.
-fn start_security_key(rp: &RelyingParty) -> WebauthnResult<(RequestChallengeResponse, LibraryState)> {
-    let (options, state) = webauthn(rp)?.start_securitykey_authentication(&[])?;
-    Ok((options, LibraryState::SecurityKey(state)))
-}
+fn start_authentication(
+    rp: &RelyingParty,
+    app_id: Option<&AppId>,
+) -> WebauthnResult<(RequestChallengeResponse, AuthenticationState)> {
+    let extensions = app_id.map(|app_id| RequestAuthenticationExtensions {
+        appid: Some(app_id.to_string()),
+        uvm: None,
+        hmac_get_secret: None,
+    });
 
-/// Adds `credential` to the allowed credentials in `state`. The library has no setter, so this edits the serialised
-/// state. If its format changes, verification fails closed.
-fn with_credential(
-    state: &SecurityKeyAuthentication,
-    credential: &Credential,
-) -> serde_json::Result<SecurityKeyAuthentication> {
-    let mut state = serde_json::to_value(state)?;
-    if let Some(credentials) = state.pointer_mut("/ast/credentials") {
-        *credentials = serde_json::to_value([credential])?;
-    }
-    serde_json::from_value(state)
-}
-
-fn start_with_app_id(rp: &RelyingParty, app_id: &AppId) -> WebauthnResult<(RequestChallengeResponse, LibraryState)> {
     let core = webauthn_core(rp)?;
-    let extensions =
-        RequestAuthenticationExtensions { appid: Some(app_id.to_string()), uvm: None, hmac_get_secret: None };
-    let builder = core.new_challenge_authenticate_builder(Vec::new(), Some(PRESENCE_ONLY))?;
-    let (options, state) = core.generate_challenge_authenticate(builder.extensions(Some(extensions)))?;
-    Ok((options, LibraryState::AppId(state)))
+    let builder = core.new_challenge_authenticate_builder(Vec::new(), Some(UserVerificationPolicy::Preferred))?;
+    core.generate_challenge_authenticate(builder.extensions(extensions))
 }
 
 /// Verifies an authentication (WebAuthn §7.2) except for the signature counter, which the engine compares when it
@@ -326,13 +315,12 @@ pub fn verify_assertion(
 
     let rp = &ceremony.rp;
     let finish = || match &ceremony.state {
-        LibraryState::SecurityKey(state) => {
-            webauthn(rp)?.finish_securitykey_authentication(&assertion, &with_credential(state, &credential)?)
+        LibraryState::SecurityKey { state } | LibraryState::AppId(state) => {
+            webauthn_core(rp)?.authenticate_single_credential(&assertion, state, &credential)
         }
         LibraryState::Discoverable(state) => {
             webauthn(rp)?.finish_discoverable_authentication_v2(&assertion, state.clone(), &credential)
         }
-        LibraryState::AppId(state) => webauthn_core(rp)?.authenticate_single_credential(&assertion, state, &credential),
     };
     let result = finish().map_err(|error| classify(&error, None))?;
 
@@ -383,13 +371,13 @@ fn webauthn(rp: &RelyingParty) -> WebauthnResult<Webauthn> {
         .append_allowed_origin(&origin)
         .rp_name(&rp.name)
         .timeout(CEREMONY_LIFETIME)
-        .danger_set_user_presence_only_security_keys(true)
         .build()
 }
 
-/// Returns the low-level API, for the `appid` extension, which `webauthn-rs` cannot request.
+/// Returns the low-level API with the settings of [`webauthn`]. Only it can request the `appid` extension, and take the
+/// credential of a second factor at the end of the ceremony.
 fn webauthn_core(rp: &RelyingParty) -> WebauthnResult<WebauthnCore> {
-    let origins = vec![parse_origin(&rp.origin)?];
+    let origins = webauthn(rp)?.get_allowed_origins().to_vec();
     let subdomains = Some(false);
     let any_port = Some(false);
     Ok(WebauthnCore::new_unsafe_experts_only(&rp.name, &rp.id, origins, CEREMONY_LIFETIME, subdomains, any_port))
@@ -399,7 +387,8 @@ fn parse_origin(origin: &str) -> WebauthnResult<Url> {
     Url::parse(origin).map_err(|_| WebauthnError::Configuration)
 }
 
-/// Converts a stored key for the library, with counter 0 so that the library accepts every counter.
+/// Converts a stored key for the library. With counter 0 the library accepts every counter, and with this registration
+/// policy it requires user verification only if the ceremony does.
 ///
 /// `backup_eligible` is the flag of the response, because the library rejects any change. See [`check_assertion`].
 fn to_credential(key: &State, backup_eligible: bool) -> Result<Credential, LibraryError> {
