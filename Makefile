@@ -120,11 +120,12 @@ mutants: ## Runs mutation tests of the verification engine and the access rules;
 	$(call step,mutants,cargo mutants --package postern-core)
 
 RELEASE := $(TARGET)/release/postern
-BUILD_RELEASE := cargo build --locked --release --bin postern
+BUILD_RELEASE := cargo build-release
 BUILD_IMAGE := $(BUILD_RELEASE); deploy/image/context $(RELEASE) target/image; docker build --tag postern target/image
 
 release: ## Builds a Debian package, a tarball, an SBOM and checksums in target/package
 	$(call step,release binary,$(BUILD_RELEASE))
+	$(call step,nothing from the tests,deploy/package/check-features)
 	$(call step,size,echo "The binary has $$(wc -c <$(RELEASE)) bytes.")
 	$(call step,packages,deploy/package/build $(RELEASE) target/package)
 

@@ -4,7 +4,7 @@ use postern_identity::i18n::SLOT;
 use postern_web::ui::prelude::*;
 
 const IMAGE_COMMANDS: [&str; 3] = [
-    "cargo build --release --locked",
+    "cargo build-release",
     "deploy/image/context target/release/postern target/image",
     "docker build --tag postern target/image",
 ];
