@@ -1,27 +1,28 @@
 //! Sibling modules do not import each other, directly or through other siblings.
 //!
 //! An import counts at the level where the two paths part: if `oidc/page.rs` imports `crate::gate::api`, then `oidc`
-//! imports `gate`. Only the `use` declarations at the top level of a file are read.
+//! imports `gate`. A path in an expression or a type counts like a `use` declaration.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::product_code;
+use super::{is_identifier_char, product_code};
 
 /// The siblings that each module imports. Modules are named by their path, such as `app/vault/src/page`.
 type Imports = BTreeMap<String, BTreeSet<String>>;
 
-/// Returns what follows `use` in each declaration that is not indented.
-fn use_trees(code: &str) -> Vec<&str> {
-    let mut trees = Vec::new();
-    for visibility in ["", "pub ", "pub(crate) ", "pub(super) "] {
-        let start = format!("{visibility}use ");
-        for (offset, _) in code.match_indices(start.as_str()) {
-            if offset == 0 || code[..offset].ends_with('\n') {
-                trees.extend(code[offset + start.len()..].split(';').next());
-            }
+/// Returns every path that begins with `crate` or `super`.
+fn paths(code: &str) -> Vec<String> {
+    let is_path_char = |c: char| is_identifier_char(c) || c == ':' || c == '$';
+    let mut paths = Vec::new();
+    for (offset, _) in code.match_indices("crate::").chain(code.match_indices("super::")) {
+        let (before, rest) = code.split_at(offset);
+        if before.ends_with("use ") {
+            paths.extend(rest.split(';').take(1).flat_map(expand));
+        } else if !before.ends_with(is_path_char) {
+            paths.extend(rest.split(|c| !is_path_char(c)).next().map(str::to_owned));
         }
     }
-    trees
+    paths
 }
 
 /// Expands a tree such as `a::{b, c::{d as e}}` to `a::b` and `a::c::d`.
@@ -44,14 +45,14 @@ fn expand(tree: &str) -> Vec<String> {
     paths
 }
 
-/// Returns the segments of `path` from the crate's root, or `None` unless it begins with `crate` or `super`.
-fn resolve<'a>(module: &[&'a str], path: &'a str) -> Option<Vec<&'a str>> {
+/// Returns the segments of `path` from the crate's root.
+fn resolve<'a>(module: &[&'a str], path: &'a str) -> Vec<&'a str> {
     let segments: Vec<&str> = path.split("::").collect();
     if segments[0] == "crate" {
-        return Some(segments[1..].to_vec());
+        return segments[1..].to_vec();
     }
     let levels = segments.iter().take_while(|segment| **segment == "super").count();
-    (levels > 0).then(|| [&module[..module.len() - levels], &segments[levels..]].concat())
+    [&module[..module.len().saturating_sub(levels)], &segments[levels..]].concat()
 }
 
 fn read_imports(files: &[(String, String)]) -> Imports {
@@ -59,8 +60,8 @@ fn read_imports(files: &[(String, String)]) -> Imports {
     for (file, code) in files {
         let (package, module) = file.split_once("/src/").expect("a source file");
         let module: Vec<&str> = module.trim_end_matches(".rs").trim_end_matches("/mod").split('/').collect();
-        for path in use_trees(code).into_iter().flat_map(expand) {
-            let Some(target) = resolve(&module, &path) else { continue };
+        for path in paths(code) {
+            let target = resolve(&module, &path);
             let Some(depth) = module.iter().zip(&target).position(|(own, other)| own != other) else { continue };
             let name = |segments: &[&str]| format!("{package}/src/{}", segments[..=depth].join("/"));
             imports.entry(name(&module)).or_default().insert(name(&target));
@@ -124,6 +125,14 @@ fn scanner_finds_cycles_between_files_and_between_folders() {
     assert_eq!(cycles_in(&files), ["x/src/f/a, x/src/f/b, x/src/f/c"]);
     let folders = [("f/mod.rs", "use super::g::G;"), ("g/deep/a.rs", "use super::super::super::f::F;")];
     assert_eq!(cycles_in(&folders), ["x/src/f, x/src/g"]);
+}
+
+#[test]
+fn scanner_finds_cycles_through_paths_inside_functions() {
+    for body in ["super::a::run();", "use crate::a::{run, stop};"] {
+        let code = format!("fn f() {{\n    {body}\n}}");
+        assert_eq!(cycles_in(&[("a.rs", "use super::b::f;"), ("b.rs", code.as_str())]), ["x/src/a, x/src/b"], "{body}");
+    }
 }
 
 #[test]
