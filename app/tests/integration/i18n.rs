@@ -5,7 +5,10 @@ use std::fs;
 use std::path::Path;
 
 use fluent_syntax::ast::{Entry, Expression, InlineExpression, Message, Pattern, PatternElement};
-use postern_core::model::Language;
+use postern_core::factor::{hotp, totp};
+use postern_core::model::{Code, Language};
+use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
+use postern_core::rules::step_up::MAX_PROOF_AGE;
 
 const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
@@ -121,6 +124,46 @@ fn message_that_several_crates_have_is_the_same_in_each() {
         for message in crates().iter().flat_map(|name| parse(name, language)) {
             if let Some(other) = seen.insert(message.id.name.clone(), message.clone()) {
                 assert_eq!(message, other, "{language:?}");
+            }
+        }
+    }
+}
+
+/// Returns the numbers that are written out in a message and its attributes.
+fn numbers(message: &Message<String>) -> BTreeSet<u64> {
+    let patterns = message.value.iter().chain(message.attributes.iter().map(|attribute| &attribute.value));
+    let mut found = BTreeSet::new();
+    for element in patterns.flat_map(|pattern| &pattern.elements) {
+        if let PatternElement::TextElement { value } = element {
+            found.extend(value.split(|c: char| !c.is_ascii_digit()).filter_map(|digits| digits.parse::<u64>().ok()));
+        }
+    }
+    found
+}
+
+#[test]
+fn limits_that_messages_write_out_are_those_of_the_code() {
+    let session = [VISITOR_SESSION_LIFETIME.as_secs() / 60];
+    let step_up = [MAX_PROOF_AGE.as_secs() / 60];
+    let lengths = [Code::SHORT, Code::LONG].map(u64::from);
+    let periods = [*totp::PERIODS.start(), *totp::PERIODS.end()];
+    let look_aheads = [*hotp::LOOK_AHEADS.start(), *hotp::LOOK_AHEADS.end()];
+    let limits: [(&[u64], &[&str]); 7] = [
+        (&session, &["walkthrough-intro", "walkthrough-start"]),
+        (&step_up, &["step-up-reason", "step-up-confirmed", "clients-again-intro"]),
+        (&step_up, &["save-account-address-stale", "save-account-factor-stale"]),
+        (&step_up, &["recovery-enrol-intro", "recovery-have-factor-ready"]),
+        (&lengths, &["refusal-malformed", "oath-bad-setting", "totp-bad-setting", "hotp-bad-setting"]),
+        (&periods, &["totp-interval-hint", "totp-bad-setting"]),
+        (&look_aheads, &["hotp-look-ahead-hint", "hotp-bad-setting"]),
+    ];
+
+    for language in Language::ALL {
+        let messages: Vec<_> = crates().iter().flat_map(|name| parse(name, language)).collect();
+        for (expected, ids) in limits {
+            for id in ids {
+                let written = numbers(messages.iter().find(|message| message.id.name == *id).expect(id));
+                assert!(expected.iter().all(|number| written.contains(number)), "{id}, {language:?}: {written:?}");
             }
         }
     }

@@ -1,6 +1,7 @@
 //! HOTP, counter-based one-time codes (RFC 4226).
 
 use std::iter;
+use std::ops::RangeInclusive;
 
 use serde::{Deserialize, Serialize};
 use strum::IntoEnumIterator as _;
@@ -17,12 +18,15 @@ pub const INITIAL_COUNT: &str = "initial_count";
 /// The field name in validation errors for [`Setting::resync_threshold`].
 pub const RESYNC_THRESHOLD: &str = "resync_threshold";
 
+/// The look-aheads that can be chosen. The largest is the default.
+pub const LOOK_AHEADS: RangeInclusive<u64> = 5..=10;
+
 /// The number of counter values searched during resynchronisation (RFC 4226 §7.4).
 pub(crate) const RESYNC_WINDOW: u64 = 100;
 
 /// The number of past counter values checked for replays: the maximum look-ahead plus one. This keeps a code single-use
 /// even if two counters in the window produce it.
-const REPLAY_WINDOW: u64 = 11;
+const REPLAY_WINDOW: u64 = *LOOK_AHEADS.end() + 1;
 
 /// The largest initial counter: apps store it in a signed 64-bit number.
 const MAX_INITIAL_COUNTER: u64 = i64::MAX as u64;
@@ -36,14 +40,14 @@ pub struct Setting {
     pub digits: u8,
     /// The counter of the first code (C of RFC 4226 §5.1), below 2^63.
     pub initial_count: u64,
-    /// The look-ahead: how many codes may be skipped (s of RFC 4226 §7.4), 5 to 10.
+    /// The look-ahead: how many codes may be skipped (s of RFC 4226 §7.4), within [`LOOK_AHEADS`].
     pub resync_threshold: u64,
 }
 
 /// The parameters that every authenticator app supports.
 impl Default for Setting {
     fn default() -> Self {
-        Self { algorithm: Algorithm::SHA1, digits: 6, initial_count: 0, resync_threshold: 10 }
+        Self { algorithm: Algorithm::SHA1, digits: Code::SHORT, initial_count: 0, resync_threshold: *LOOK_AHEADS.end() }
     }
 }
 
@@ -68,7 +72,7 @@ impl Setting {
         if setting.initial_count > MAX_INITIAL_COUNTER {
             return Err(Refusal::BadSetting(INITIAL_COUNT.to_owned()));
         }
-        if !(5..=10).contains(&setting.resync_threshold) {
+        if !LOOK_AHEADS.contains(&setting.resync_threshold) {
             return Err(Refusal::BadSetting(RESYNC_THRESHOLD.to_owned()));
         }
         Ok(setting)

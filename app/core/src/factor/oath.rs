@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 use subtle::ConstantTimeEq;
 
-use crate::model::{Refusal, Secret, secret};
+use crate::model::{Code, Refusal, Secret, secret};
 
 /// The hash function of the HMAC (RFC 6238 §1.2). SHA1 is the default, because some apps ignore other settings.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, EnumIter)]
@@ -68,8 +68,8 @@ impl Algorithm {
 /// # Errors
 /// [`Refusal::BadSetting`] for other numbers.
 pub fn checked_digits(requested: Option<u8>) -> Result<u8, Refusal> {
-    let digits = requested.unwrap_or(6);
-    if matches!(digits, 6 | 8) { Ok(digits) } else { Err(Refusal::BadSetting("digits".to_owned())) }
+    let digits = requested.unwrap_or(Code::SHORT);
+    if matches!(digits, Code::SHORT | Code::LONG) { Ok(digits) } else { Err(Refusal::BadSetting("digits".to_owned())) }
 }
 
 /// A shared secret and the parameters of its codes.

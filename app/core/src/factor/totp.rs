@@ -1,5 +1,6 @@
 //! TOTP, time-based one-time codes (RFC 6238).
 
+use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
@@ -14,6 +15,9 @@ pub use super::oath::Algorithm;
 /// The identifier of this factor kind.
 pub const KIND: FactorKind = FactorKind::new("totp");
 
+/// The lengths of a time step that can be chosen, in seconds.
+pub const PERIODS: RangeInclusive<u64> = 30..=60;
+
 /// The maximum authenticator clock drift that is diagnosed during enrolment.
 const MAX_DIAGNOSED_DRIFT: Duration = Duration::from_hours(1);
 
@@ -27,19 +31,19 @@ pub struct Setting {
     pub algorithm: Algorithm,
     /// The length of a code: 6 or 8.
     pub digits: u8,
-    /// The lifetime of a code in seconds: 30 to 60.
+    /// The lifetime of a code in seconds, within [`PERIODS`].
     pub period: u64,
 }
 
 /// The parameters that every authenticator app supports.
 impl Default for Setting {
     fn default() -> Self {
-        Self { algorithm: Algorithm::SHA1, digits: 6, period: 30 }
+        Self { algorithm: Algorithm::SHA1, digits: Code::SHORT, period: 30 }
     }
 }
 
 impl Setting {
-    /// Validates parameters: 6 or 8 digits, and a period of 30 to 60 seconds. Missing ones get their default.
+    /// Validates parameters; missing ones get their default.
     ///
     /// # Errors
     /// [`Refusal::BadSetting`] if a value is out of range.
@@ -59,7 +63,7 @@ impl Setting {
         let algorithm = Algorithm::parse_or_default(algorithm)?;
         let digits = checked_digits(digits)?;
         let period = period.unwrap_or(Self::default().period);
-        if !(30..=60).contains(&period) {
+        if !PERIODS.contains(&period) {
             return Err(Refusal::BadSetting(field.to_owned()));
         }
         Ok(Self { algorithm, digits, period })

@@ -8,9 +8,7 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq as _;
 
-use super::{
-    AppPasswordId, EmailAddress, GroupId, IdError, OpenedApplications, Secret, Session, Timestamp, UserId, secret,
-};
+use super::{AppPasswordId, EmailAddress, GroupId, IdError, OpenedApplications, Secret, Timestamp, UserId, secret};
 
 /// What the rules of the gate know about an account.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -89,7 +87,7 @@ impl AppPassword {
     /// Returns whether the password is valid at `now`. A future creation time indicates clock skew and is rejected, as
     /// it would extend the lifetime.
     pub fn is_live(&self, now: Timestamp) -> bool {
-        self.created_at <= now + Session::SKEW && self.expires_at.is_none_or(|expires_at| now < expires_at)
+        self.created_at <= now + Timestamp::MAX_SKEW && self.expires_at.is_none_or(|expires_at| now < expires_at)
     }
 }
 

@@ -15,10 +15,15 @@ const MAX_INPUT_CHARS: usize = 64;
 
 /// Error returned when the input is not a one-time code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a code must have 6 or 8 digits")]
+#[error("a code must have {} or {} digits", Code::SHORT, Code::LONG)]
 pub struct CodeError;
 
 impl Code {
+    /// The usual number of digits.
+    pub const SHORT: u8 = 6;
+    /// The only other number of digits.
+    pub const LONG: u8 = 8;
+
     /// Returns the 6 or 8 ASCII digits.
     pub fn digits(&self) -> &str {
         self.0.expose()
@@ -30,7 +35,9 @@ impl FromStr for Code {
 
     fn from_str(input: &str) -> Result<Self, CodeError> {
         let digits = Secret::new(code_chars(input, MAX_INPUT_CHARS).ok_or(CodeError)?.collect::<String>());
-        let is_valid = matches!(digits.expose().len(), 6 | 8) && digits.expose().bytes().all(|b| b.is_ascii_digit());
+        let length = u8::try_from(digits.expose().len());
+        let is_valid =
+            matches!(length, Ok(Self::SHORT | Self::LONG)) && digits.expose().bytes().all(|b| b.is_ascii_digit());
         if is_valid { Ok(Self(digits)) } else { Err(CodeError) }
     }
 }

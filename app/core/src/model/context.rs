@@ -5,7 +5,6 @@ use std::fmt;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
-use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
@@ -60,9 +59,6 @@ pub enum SessionKind {
 }
 
 impl Session {
-    /// The maximum tolerated clock skew between instances.
-    pub(crate) const SKEW: Duration = Timestamp::MAX_SKEW;
-
     /// The generation of a credential that survives id rotation, because it gains nothing from later verifications.
     pub const ANY_GENERATION: u32 = u32::MAX;
 
@@ -71,7 +67,7 @@ impl Session {
     /// # Errors
     /// [`Refusal::NoSession`] if the session has expired, or starts in the future because of clock skew.
     pub fn check_live(&self, now: Timestamp) -> Result<(), Refusal> {
-        let has_started = self.started_at <= now + Self::SKEW;
+        let has_started = self.started_at <= now + Timestamp::MAX_SKEW;
         if has_started && now < self.expires_at { Ok(()) } else { Err(Refusal::NoSession) }
     }
 }

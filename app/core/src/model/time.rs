@@ -21,7 +21,7 @@ pub struct Timestamp(i64);
 
 impl Timestamp {
     /// How far the clocks of instances may differ.
-    pub(super) const MAX_SKEW: Duration = Duration::from_mins(1);
+    pub(crate) const MAX_SKEW: Duration = Duration::from_mins(1);
 
     /// Returns the time that is this many milliseconds after the epoch.
     pub const fn from_millis(millis: i64) -> Self {

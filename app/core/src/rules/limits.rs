@@ -4,16 +4,17 @@
 use std::time::Duration;
 
 use super::throttle::Policy;
-use crate::model::{PendingInvitation, Session};
+use crate::model::{PendingInvitation, Timestamp};
 
-/// Lifetime of a visitor's session and of all factors enrolled in it.
+/// Lifetime of a visitor's session and of all factors enrolled in it. It is also the default idle timeout of an
+/// account's session: see [`SessionTimeouts`](super::session_timeouts::SessionTimeouts).
 pub const VISITOR_SESSION_LIFETIME: Duration = Duration::from_hours(1);
 
 /// Precision with which the last use of a session is recorded, so that not every request causes a write.
 pub const LAST_SEEN_PRECISION: Duration = Duration::from_mins(1);
 
 /// Maximum tolerated clock skew between instances. Records dated further in the future are ignored.
-pub const CLOCK_SKEW: Duration = Session::SKEW;
+pub const CLOCK_SKEW: Duration = Timestamp::MAX_SKEW;
 
 /// Lifetime of a pending sign-in: the time to pass the second factor.
 pub const PENDING_SIGN_IN_LIFETIME: Duration = Duration::from_mins(10);

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use super::limits::VISITOR_SESSION_LIFETIME;
 use crate::model::{SessionOrigin, Timestamp};
 
 /// The timeouts of signed-in sessions.
@@ -13,9 +14,10 @@ pub struct SessionTimeouts {
     pub max_lifetime: Duration,
 }
 
+/// The defaults of the settings `session.idle_timeout` and `session.max_lifetime`.
 impl Default for SessionTimeouts {
     fn default() -> Self {
-        Self { idle: Duration::from_hours(1), max_lifetime: Duration::from_hours(12) }
+        Self { idle: VISITOR_SESSION_LIFETIME, max_lifetime: Duration::from_hours(12) }
     }
 }
 

@@ -1,5 +1,6 @@
 //! The timeouts of signed-in sessions.
 
+use std::sync::LazyLock;
 use std::time::Duration;
 
 use postern_core::rules::session_timeouts::SessionTimeouts;
@@ -12,13 +13,18 @@ use crate::settings;
 const IDLE_TIMEOUT: &str = "session.idle_timeout";
 const MAX_LIFETIME: &str = "session.max_lifetime";
 
+static DEFAULT_IDLE_TIMEOUT: LazyLock<String> =
+    LazyLock::new(|| format!("{}m", SessionTimeouts::default().idle.as_secs() / 60));
+static DEFAULT_MAX_LIFETIME: LazyLock<String> =
+    LazyLock::new(|| format!("{}h", SessionTimeouts::default().max_lifetime.as_secs() / 3600));
+
 settings! {
     struct SessionSection {
         /// Time without a request after which a signed-in session ends: 5m to 30d, at most `session.max_lifetime`.
         /// Requests to applications behind the gate count.
-        idle: Duration = setting(IDLE_TIMEOUT, "60m", timeout),
+        idle: Duration = setting(IDLE_TIMEOUT, &DEFAULT_IDLE_TIMEOUT, timeout),
         /// Time since sign-in after which a session ends, even if it is in use: 5m to 30d.
-        max_lifetime: Duration = setting(MAX_LIFETIME, "12h", timeout),
+        max_lifetime: Duration = setting(MAX_LIFETIME, &DEFAULT_MAX_LIFETIME, timeout),
     }
 }
 

@@ -116,7 +116,7 @@ email-code-no-code = Geben Sie den Code ein.
 email-code-malformed = Das ist kein Code aus der E-Mail.
     .text = Der Code besteht aus { $digits } Ziffern.
 email-code-wrong = Dieser Code ist nicht richtig.
-    .text = Vergleichen Sie ihn mit der neuesten E-Mail. Nach 5 falschen Versuchen brauchen Sie einen neuen Code.
+    .text = Vergleichen Sie ihn mit der neuesten E-Mail. Nach { $attempts } falschen Versuchen brauchen Sie einen neuen Code.
 
 ## TOTP and HOTP
 
@@ -189,7 +189,7 @@ oath-throttled = Zu viele falsche Codes.
 oath-throttled-wait = Warten Sie { $time }. Geben Sie dann den Code ein, den Ihre App zeigt.
     .elapsed = Sie können es noch einmal versuchen. Geben Sie den Code ein, den Ihre App jetzt zeigt.
 oath-gone = Diesen Schlüssel gibt es nicht mehr.
-    .text = Er ist nach 10 Minuten ohne Code abgelaufen, oder Sie haben ihn in einem anderen Tab entfernt. Lassen Sie sich einen neuen QR-Code anzeigen und löschen Sie den alten Eintrag in Ihrer App.
+    .text = Er ist nach { $lifetime } ohne Code abgelaufen, oder Sie haben ihn in einem anderen Tab entfernt. Lassen Sie sich einen neuen QR-Code anzeigen und löschen Sie den alten Eintrag in Ihrer App.
 oath-count-digits = { $count } Ziffern
 oath-count-seconds = { $count } Sekunden
 oath-setting-ignored = Ihre App unterstützt diese Einstellungen nicht: { $ignored }.

@@ -116,7 +116,7 @@ email-code-no-code = Enter the code.
 email-code-malformed = That is not a code from the email.
     .text = The code has { $digits } digits and nothing else.
 email-code-wrong = That code is not correct.
-    .text = Compare it with the newest email. After 5 wrong attempts, you need a new code.
+    .text = Compare it with the newest email. After { $attempts } wrong attempts, you need a new code.
 
 ## TOTP and HOTP
 
@@ -189,7 +189,7 @@ oath-throttled = Too many wrong codes.
 oath-throttled-wait = Wait { $time }, then enter the code that your app shows.
     .elapsed = You can try again. Enter the code that your app shows now.
 oath-gone = That key is no longer here.
-    .text = It expired after 10 minutes without a code, or you removed it in another tab. Show a new QR code, and delete the old entry from your app.
+    .text = It expired after { $lifetime } without a code, or you removed it in another tab. Show a new QR code, and delete the old entry from your app.
 oath-count-digits = { $count } digits
 oath-count-seconds = { $count } seconds
 oath-setting-ignored = Your app does not support these settings: { $ignored }.

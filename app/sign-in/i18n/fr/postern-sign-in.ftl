@@ -116,7 +116,7 @@ email-code-no-code = Saisissez le code.
 email-code-malformed = Ce n’est pas un code reçu par e-mail.
     .text = Le code se compose uniquement de { $digits } chiffres.
 email-code-wrong = Ce code est incorrect.
-    .text = Comparez-le à celui du dernier e-mail. Après 5 erreurs, il vous faudra un nouveau code.
+    .text = Comparez-le à celui du dernier e-mail. Après { $attempts } erreurs, il vous faudra un nouveau code.
 
 ## TOTP and HOTP
 
@@ -189,7 +189,7 @@ oath-throttled = Trop de codes incorrects.
 oath-throttled-wait = Patientez { $time }, puis saisissez le code affiché par votre application.
     .elapsed = Vous pouvez réessayer. Saisissez le code que votre application affiche maintenant.
 oath-gone = Cette clé n’existe plus.
-    .text = Elle a expiré après 10 minutes sans code, ou vous l’avez supprimée dans un autre onglet. Affichez un nouveau code QR et supprimez l’ancienne entrée dans votre application.
+    .text = Elle a expiré après { $lifetime } sans code, ou vous l’avez supprimée dans un autre onglet. Affichez un nouveau code QR et supprimez l’ancienne entrée dans votre application.
 oath-count-digits = { $count } chiffres
 oath-count-seconds = { $count } secondes
 oath-setting-ignored = Votre application ne prend pas en charge ces paramètres : { $ignored }.

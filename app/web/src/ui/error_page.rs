@@ -4,6 +4,7 @@ use http::{StatusCode, header};
 use leptos::prelude::*;
 use postern_core::engine::UseCaseError;
 use postern_core::model::Refusal;
+use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 use postern_core::rules::session_timeouts::SessionTimeouts;
 use postern_identity::i18n::{Message, SLOT, time};
 
@@ -63,11 +64,13 @@ impl ErrorPage {
             Self::TooLarge => message!("error-too-large"),
             Self::AlreadySubmitted => message!("error-already-submitted"),
             Self::PageTooOld => message!("error-page-too-old"),
-            Self::SessionExpired => message!("error-session-expired"),
+            Self::SessionExpired => {
+                message!("error-session-expired", lifetime = time::timeout(VISITOR_SESSION_LIFETIME))
+            }
             Self::SignedOut => {
                 let idle = time::timeout(timeouts.idle);
                 let lifetime = time::timeout(timeouts.max_lifetime);
-                Message::new(t!("error-signed-out"), t!("error-signed-out", "text", idle = idle, lifetime = lifetime))
+                message!("error-signed-out", idle = idle, lifetime = lifetime)
             }
             Self::Ended => message!("error-ended"),
             Self::RateLimited { .. } | Self::TooManySessions { .. } => message!("error-rate-limited"),

@@ -2,6 +2,7 @@
 #![warn(clippy::wildcard_enum_match_arm)]
 
 use postern_core::model::{AddressError, FactorId, Hint, KeyResponseError, Refusal, SendLimit, Timestamp};
+use postern_core::rules::limits;
 use postern_identity::i18n::{CountdownMessage, Message, time};
 
 use super::components::{NoteText, NoteView};
@@ -119,7 +120,9 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
         Refusal::NotEnrolled => NoteView::wait(wording.gone()),
         Refusal::AlreadyEnrolled => NoteView::refused(wording.exists()),
         Refusal::NoPendingCode => NoteView::refused(message!("email-code-expired")),
-        Refusal::CodeVoid { .. } => NoteView::refused(message!("email-code-invalidated")),
+        Refusal::CodeVoid { .. } => {
+            NoteView::refused(message!("email-code-invalidated", attempts = limits::EMAIL_CODE.blocked_at))
+        }
         Refusal::SendTooSoon { until } => NoteView::wait(resend_cooldown_message(secs(until))),
         Refusal::TooManySends { until, limit } => NoteView::wait(email_rate_limit_message(*limit, secs(until))),
         Refusal::BadRegistration(error) | Refusal::BadAssertion(error) => {
@@ -152,7 +155,9 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
         Refusal::AccountDisabled => NoteView::refused(message!("refusal-account-disabled", contact = contact())),
         Refusal::AccountRequired => NoteView::refused(message!("refusal-account-required")),
         Refusal::OperatorOnly => NoteView::refused(message!("refusal-operator-only", contact = contact())),
-        Refusal::NoSignIn => NoteView::wait(message!("sign-in-expired")),
+        Refusal::NoSignIn => {
+            NoteView::wait(message!("sign-in-expired", lifetime = time::timeout(limits::PENDING_SIGN_IN_LIFETIME)))
+        }
         Refusal::LinkExpired => NoteView::refused(message!("report-expired")),
         Refusal::LinkUsed => NoteView::refused(message!("report-used")),
         Refusal::AddressReplaced { until } => NoteView::wait(Message::new(
@@ -170,7 +175,9 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
 /// Returns the message for an invalid WebAuthn response.
 fn key_error_message(error: KeyResponseError, wording: &dyn Wording) -> Message {
     match error {
-        KeyResponseError::NoCeremony => message!("refusal-key-too-late"),
+        KeyResponseError::NoCeremony => {
+            message!("refusal-key-too-late", lifetime = time::timeout(limits::CEREMONY_LIFETIME))
+        }
         KeyResponseError::OriginMismatch | KeyResponseError::RpIdMismatch | KeyResponseError::CrossOrigin => {
             message!("refusal-key-of-other-site")
         }

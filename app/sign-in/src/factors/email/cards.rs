@@ -3,6 +3,7 @@
 use std::fmt::Display;
 
 use postern_core::model::{Hint, NextAttempt, Refusal, Timestamp};
+use postern_core::rules::limits;
 use postern_identity::factor_method::{Delivery, SentCode};
 use postern_identity::i18n::Message;
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest};
@@ -212,6 +213,6 @@ impl Wording for CodeWording {
     }
 
     fn wrong(&self, _hint: Option<&Hint>) -> Message {
-        message!("email-code-wrong")
+        message!("email-code-wrong", attempts = limits::EMAIL_CODE.blocked_at)
     }
 }

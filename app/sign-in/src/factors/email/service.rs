@@ -26,10 +26,6 @@ use postern_identity::verification::{Passed, Verifier};
 /// Limits a session to one email every 30 seconds.
 const RESEND_LIMIT: Window = Window::new(1, Duration::from_secs(30)).deferred();
 
-/// The default code length. [`LONG_DIGITS`] applies after many failed attempts for an email address.
-const SHORT_DIGITS: u8 = 6;
-const LONG_DIGITS: u8 = 8;
-
 /// Details of a newly sent email code.
 #[derive(Clone, Debug)]
 pub struct SendReceipt {
@@ -136,7 +132,7 @@ impl EmailCodes {
     ) -> Result<(Secret<String>, PendingEmailCode)> {
         let guesses_key = tables::email_code_failures(&self.backend.lookup, to);
         let guesses = self.backend.store.throttle_state(&guesses_key, now).await?;
-        let digits = if guesses.failures >= limits::FAILURES_FOR_LONG_CODES { LONG_DIGITS } else { SHORT_DIGITS };
+        let digits = if guesses.failures >= limits::FAILURES_FOR_LONG_CODES { Code::LONG } else { Code::SHORT };
         let code = generate(digits, || self.random_u32());
 
         let expires_at = context.session.expires_at.min(now + limits::EMAIL_CODE_LIFETIME);
@@ -379,7 +375,7 @@ impl EmailCodes {
 
 /// Returns whether a short code is no longer acceptable because its email address has too many failed attempts.
 const fn is_too_short(pending: &PendingEmailCode, guesses: u32) -> bool {
-    guesses >= limits::FAILURES_FOR_LONG_CODES && pending.digits < LONG_DIGITS
+    guesses >= limits::FAILURES_FOR_LONG_CODES && pending.digits < Code::LONG
 }
 
 /// Returns when the resend cooldown ends. A future `sent_at`, caused by clock skew, is clamped to `now`.

@@ -2,6 +2,7 @@
 
 use postern_core::factor::hotp;
 use postern_core::model::{FactorKind, Hint};
+use postern_core::rules::limits::ENROLMENT_LIFETIME;
 use postern_identity::i18n::{CountdownMessage, Message, time};
 use postern_web::ui::components::NoteText;
 use postern_web::ui::refusals::Wording;
@@ -80,7 +81,7 @@ impl Wording for CodeWording {
     }
 
     fn gone(&self) -> Message {
-        message!("oath-gone")
+        message!("oath-gone", lifetime = time::timeout(ENROLMENT_LIFETIME))
     }
 
     fn bad_setting(&self, member: &str) -> Message {
