@@ -10,6 +10,7 @@
 //! | `access` | [`Authorizer`] | authenticating sessions and admin tokens |
 //! | `access_review` | [`AccessReviewService`] | exporting who can open what |
 //! | `accounts` | [`AccountService`] | changes to accounts |
+//! | `actions` | [`Administration::apply`] | the list of what can be done to an account |
 //! | `api_keys` | [`ApiKeyService`] | the keys of the MFA API |
 //! | `api_tokens` | [`ApiTokenService`] | admin tokens |
 //! | `applications` | [`ApplicationService`] | applications |
@@ -36,6 +37,7 @@ extern crate postern_identity;
 mod access;
 mod access_review;
 mod accounts;
+mod actions;
 mod administration;
 mod api;
 mod api_keys;
@@ -55,7 +57,6 @@ mod hardware_tokens;
 mod import_report;
 mod inspection;
 mod invitations;
-mod operation;
 mod operator;
 mod overview;
 mod people;
@@ -74,6 +75,7 @@ use std::sync::Arc;
 pub use access::{AccessRefusal, Authorizer};
 pub use access_review::{AccessReview, AccessReviewService, ReviewFormat};
 pub use accounts::{AccountRefusal, AccountService, IssuedRecoveryLink};
+pub use actions::{AccountAction, AccountOperation, ActionOutcome, Skip};
 pub use administration::{Administration, Dependencies};
 pub use api_keys::{ApiKeyFilter, ApiKeyRefusal, ApiKeyService, ApiKeyStatus, ApiKeyView};
 pub use api_tokens::{ApiTokenRefusal, ApiTokenService, NewAdminToken};
@@ -106,13 +108,9 @@ pub use invitations::{
     ImportPreview, Invitation, InvitationRefusal, InvitationReport, InvitationService, InviteeFields,
     PlannedInvitation, parse_groups,
 };
-pub use operation::{AccountOperation, OperationKind};
 pub use operator::Operator;
 pub use overview::{Administrators, NamedPeople, Overview, OverviewService, RejectedInvitations, Totals};
-pub use people::{
-    BulkAction, BulkEntry, BulkPreview, BulkRefusal, BulkResults, ListedPerson, MAX_BULK, PeopleList, PeopleService,
-    Selection, Skip,
-};
+pub use people::{BulkEntry, BulkPreview, BulkResults, ListedPerson, MAX_BULK, PeopleList, PeopleService, Selection};
 pub use refusal::{AdminRefusal, Result};
 pub use status_api::{Admin, AdminAuthenticator, LogFilter, LogFilters, Login};
 pub use targets::{AccountRef, has_confirmed_key};
@@ -147,7 +145,7 @@ fn api_routes(process: Arc<dyn status_api::Process>) -> ApiRouter<Authorizer> {
     let accounts = ApiRouter::tagged(api::ACCOUNTS_TAG)
         .merge(inspection::api::routes())
         .merge(diagnosis::api::routes(process))
-        .merge(operation::routes())
+        .merge(actions::api::routes())
         .merge(accounts::api::routes());
 
     ApiRouter::new()

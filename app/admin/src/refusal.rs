@@ -17,7 +17,6 @@ use super::error::{AdminError, RequestRefusal, wraps};
 use super::groups::GroupRefusal;
 use super::hardware_tokens::HardwareTokenRefusal;
 use super::invitations::InvitationRefusal;
-use super::people::BulkRefusal;
 
 /// Declares [`AdminRefusal`] with one variant for each area.
 macro_rules! areas {
@@ -65,7 +64,6 @@ areas! {
     ApiToken(ApiTokenRefusal),
     Application(ApplicationRefusal),
     Audit(AuditRefusal),
-    Bulk(BulkRefusal),
     Directory(DirectoryRefusal),
     Email(EmailRefusal),
     Group(GroupRefusal),

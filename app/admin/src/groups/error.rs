@@ -1,6 +1,7 @@
 //! The refusals of the use cases for groups.
 
 use postern_core::model::GroupName;
+use postern_web::api::problem_kind::BAD_SETTING;
 use postern_web::api::{Problem, ToProblem};
 use serde::{Deserialize, Serialize};
 
@@ -29,6 +30,8 @@ pub enum GroupRefusal {
     FromDirectory(GroupName),
     /// The account has the maximum number of groups.
     TooManyMemberships,
+    /// An action on several people needs a group.
+    NoneChosen,
 }
 
 wraps!(GroupRefusal);
@@ -48,6 +51,7 @@ impl GroupRefusal {
             Self::TooMany => t!("admin-refusal-too-many-groups", count = MAX_GROUPS),
             Self::FromDirectory(name) => t!("admin-refusal-group-from-directory", name = name.as_str()),
             Self::TooManyMemberships => t!("admin-refusal-too-many"),
+            Self::NoneChosen => t!("admin-refusal-no-group-chosen"),
         }
     }
 }
@@ -63,6 +67,7 @@ impl ToProblem for GroupRefusal {
             Self::TooMany => TOO_MANY_GROUPS,
             Self::FromDirectory(_) => GROUP_FROM_DIRECTORY,
             Self::TooManyMemberships => TOO_MANY_MEMBERSHIPS,
+            Self::NoneChosen => BAD_SETTING,
         };
         Problem::new(kind, self.message())
     }

@@ -3,62 +3,21 @@
 
 use std::collections::{HashMap, HashSet};
 
-use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::model::Permission::{self, ManageAccounts, ManageRoles, ReadAccounts, SupportAccounts};
-use postern_core::model::{FactorStrength, Group, GroupName, Timestamp, User, UserId};
+use postern_core::model::Permission::{ManageAccounts, ManageRoles, ReadAccounts};
+use postern_core::model::{Group, GroupName, User, UserId};
 use postern_identity::accounts::{FoundAccount, address_of};
-use serde::{Deserialize, Serialize};
-use strum::{EnumIter, IntoEnumIterator as _};
 
-use super::error::{BulkRefusal, Result};
 use super::service::PeopleService;
-use crate::email::Reminder;
+use crate::actions::{AccountAction, AccountOperation, Skip};
 use crate::error::{AdminError, RequestRefusal};
 use crate::groups::GroupRefusal;
 use crate::inspection::AccountQuery;
 use crate::invitations::{InvitationRefusal, has_administrators_grants};
+use crate::refusal::Result;
 
 /// The most people whom one request changes. A form has a field for each, and a flash message a result.
 pub const MAX_BULK: usize = 500;
-
-/// An action on several people. The console offers them in the order of the variants.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumIter)]
-pub enum BulkAction {
-    AddToGroup,
-    /// Asks for a second factor.
-    Remind,
-    Disable,
-    RemoveFromGroup,
-    /// Sends the first invitation to joiners from the directory.
-    SendInvitation,
-    ResendInvitation,
-    RevokeInvitation,
-    OpenEnrolment,
-}
-
-impl BulkAction {
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::AddToGroup => "add-group",
-            Self::RemoveFromGroup => "remove-group",
-            Self::SendInvitation => "send-invitation",
-            Self::ResendInvitation => "resend-invitation",
-            Self::RevokeInvitation => "revoke-invitation",
-            Self::Remind => "remind",
-            Self::Disable => "disable",
-            Self::OpenEnrolment => "open-enrolment",
-        }
-    }
-
-    pub const fn needs_group(self) -> bool {
-        matches!(self, Self::AddToGroup | Self::RemoveFromGroup)
-    }
-
-    pub const fn permission(self) -> Permission {
-        if self.needs_group() || matches!(self, Self::OpenEnrolment) { ManageAccounts } else { SupportAccounts }
-    }
-}
 
 /// The people whom an operator has chosen.
 #[derive(Clone, Debug)]
@@ -67,33 +26,6 @@ pub enum Selection {
     People(Vec<UserId>),
     /// The next [`MAX_BULK`] accounts of a list.
     Matching { query: AccountQuery, cursor: Option<String> },
-}
-
-/// Why an action leaves a person as they are.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Skip {
-    AlreadyMember,
-    NotMember,
-    /// The directory gives the person this group.
-    GroupFromDirectory,
-    AlreadyDisabled,
-    /// The person has signed in, so there is no invitation any more.
-    Accepted,
-    /// The person has never signed in.
-    NotAccepted,
-    /// The invitation was revoked, or has ended with its sender's role.
-    Revoked,
-    /// The person has been sent an invitation before.
-    AlreadySent,
-    /// The person has never been sent an invitation.
-    NotSent,
-    /// The person has had an approved key, so an enrolment window would allow nothing.
-    HasHadKey,
-    /// Operators who disabled themselves could not finish the action.
-    OwnAccount,
-    /// The account has a role, and the operator may not manage roles.
-    HasRole,
-    Refused(BulkRefusal),
 }
 
 /// A chosen person, and what an action does or did to them.
@@ -143,14 +75,14 @@ impl PeopleService {
     /// # Errors
     ///
     /// Fails if the operator lacks the action's permission or needs a step-up, if the group does not exist, or if the
-    /// selection is invalid or too large.
+    /// action or the selection is invalid.
     pub async fn preview_bulk_action(
         &self,
-        action: BulkAction,
+        action: AccountAction,
         group: Option<&GroupName>,
         selection: Selection,
     ) -> Result<BulkPreview> {
-        self.operator.require(action.permission())?;
+        self.require_bulk_action(action)?;
         let group = self.existing_group(group).await?;
 
         let mut preview = BulkPreview::default();
@@ -169,7 +101,7 @@ impl PeopleService {
             let user = users.get(&id);
             let skip = match user {
                 Some(user) => self.predict_skip(action, group.as_ref(), id, user),
-                None => Some(Skip::Refused(BulkRefusal::Request(RequestRefusal::NoAccount))),
+                None => Some(Skip::Refused(RequestRefusal::NoAccount.into())),
             };
             preview.entries.push(BulkEntry::new(id, user, skip));
         }
@@ -184,14 +116,14 @@ impl PeopleService {
     /// and keeps what was done before.
     pub async fn apply_bulk_action(
         &self,
-        action: BulkAction,
+        action: AccountAction,
         group: Option<&GroupName>,
         people: &[UserId],
     ) -> Result<BulkResults> {
-        self.operator.require(action.permission())?;
+        self.require_bulk_action(action)?;
         let group = self.existing_group(group).await?;
         if action.needs_group() && group.is_none() {
-            return Err(BulkRefusal::NoGroupChosen.into());
+            return Err(GroupRefusal::NoneChosen.into());
         }
         let ids = distinct(people)?;
         let users = self.load_users(&ids).await?;
@@ -219,79 +151,53 @@ impl PeopleService {
         Ok(results.into_iter().map(|(id, skip)| BulkEntry::new(id, users.get(&id), skip)).collect())
     }
 
+    /// Checks that the action is one for several people, and that the operator may use it now.
+    fn require_bulk_action(&self, action: AccountAction) -> Result<(), RequestRefusal> {
+        if !AccountAction::BULK.contains(&action) {
+            return Err(RequestRefusal::invalid("action"));
+        }
+        self.operator.require(action.permission())
+    }
+
     async fn apply_to_person(
         &self,
-        action: BulkAction,
+        action: AccountAction,
         group: Option<&Group>,
         id: UserId,
         user: Option<&User>,
     ) -> Result<Option<Skip>> {
         let user = user.ok_or(RequestRefusal::NoAccount)?;
-        if let Some(skip) = self.skip(action, group, id, user) {
+        if let Some(skip) = self.admin.skip(action, group, id, user) {
             return Ok(Some(skip));
         }
-        let group = group.map(|group| &group.name).ok_or(BulkRefusal::NoGroupChosen);
-        let address = address_of(user)?.ok_or(RequestRefusal::NoAccount);
-        match action {
-            BulkAction::AddToGroup => self.groups.change_memberships(&id, std::slice::from_ref(group?), &[]).await?,
-            BulkAction::RemoveFromGroup => self.groups.remove_member(&id, group?).await?,
-            BulkAction::SendInvitation | BulkAction::ResendInvitation => {
-                self.invitations.resend(&address?).await.map(drop)?;
-            }
-            BulkAction::RevokeInvitation => self.invitations.revoke(&address?).await?,
-            BulkAction::Remind => self.email_service.remind(&id, &Reminder::SECOND_FACTOR).await?,
-            BulkAction::OpenEnrolment => self.accounts.open_enrolment_window(&id).await?,
-            BulkAction::Disable => self.accounts.disable(&id).await?,
-        }
+
+        let operation = AccountOperation::new(action, group.map_or("", |group| group.name.as_str()));
+        Box::pin(self.admin.apply(&id, &operation)).await?;
         Ok(None)
     }
 
     /// Returns the actions that this operator may apply to a person, and that would not skip them.
-    pub(super) fn applicable_actions(&self, FoundAccount { id, user }: &FoundAccount) -> Vec<BulkAction> {
-        let applies = |action: &BulkAction| self.predict_skip(*action, None, *id, user).is_none();
-        BulkAction::iter().filter(|action| self.operator.has(action.permission())).filter(applies).collect()
+    pub(super) fn applicable_actions(&self, FoundAccount { id, user }: &FoundAccount) -> Vec<AccountAction> {
+        let applies = |action: &AccountAction| self.predict_skip(*action, None, *id, user).is_none();
+        AccountAction::BULK
+            .into_iter()
+            .filter(|action| self.operator.has(action.permission()))
+            .filter(applies)
+            .collect()
     }
 
-    fn predict_skip(&self, action: BulkAction, group: Option<&Group>, id: UserId, user: &User) -> Option<Skip> {
-        self.forbidden(action, user).or_else(|| self.skip(action, group, id, user))
+    fn predict_skip(&self, action: AccountAction, group: Option<&Group>, id: UserId, user: &User) -> Option<Skip> {
+        self.forbidden(action, user).or_else(|| self.admin.skip(action, group, id, user))
     }
 
     /// Predicts that the use case will refuse this operator. Unlike the use case, it records no refusal.
-    fn forbidden(&self, action: BulkAction, user: &User) -> Option<Skip> {
+    fn forbidden(&self, action: AccountAction, user: &User) -> Option<Skip> {
         if user.role().is_some() && !self.operator.has(ManageRoles) {
             return Some(Skip::HasRole);
         }
-        let revokes = action == BulkAction::RevokeInvitation && user.invitation().is_some_and(|it| !it.is_revoked);
+        let revokes = action == AccountAction::RevokeInvitation && user.invitation().is_some_and(|it| !it.is_revoked);
         let is_forbidden = revokes && has_administrators_grants(user) && !self.operator.has(ManageAccounts);
-        is_forbidden.then_some(Skip::Refused(BulkRefusal::Invitation(InvitationRefusal::FromAdministrator)))
-    }
-
-    /// Returns why the action makes no sense for a person.
-    fn skip(&self, action: BulkAction, group: Option<&Group>, id: UserId, user: &User) -> Option<Skip> {
-        let account = user.account.as_ref()?;
-        let is_member = group.map(|group| account.groups.contains(&group.id));
-        match action {
-            BulkAction::AddToGroup => is_member?.then_some(Skip::AlreadyMember),
-            BulkAction::RemoveFromGroup if account.has_group_from_directory(group?.id) => {
-                Some(Skip::GroupFromDirectory)
-            }
-            BulkAction::RemoveFromGroup => (!is_member?).then_some(Skip::NotMember),
-            BulkAction::SendInvitation | BulkAction::ResendInvitation | BulkAction::RevokeInvitation => {
-                skip_invitation(action, user, self.backend.now())
-            }
-            BulkAction::Remind => {
-                let refusal = self.email_service.check_reminder(user, &Reminder::SECOND_FACTOR).err()?;
-                Some(Skip::Refused(refusal.into()))
-            }
-            BulkAction::OpenEnrolment if user.is_disabled() => Some(Skip::AlreadyDisabled),
-            BulkAction::OpenEnrolment if user.is_invited() => Some(Skip::NotAccepted),
-            BulkAction::OpenEnrolment => {
-                (assurance::required_strength(user) == FactorStrength::Key).then_some(Skip::HasHadKey)
-            }
-            // An account that only the directory has disabled would be enabled again with its entry.
-            BulkAction::Disable if account.disabled_at.is_some() => Some(Skip::AlreadyDisabled),
-            BulkAction::Disable => (self.operator.actor().id == Some(id)).then_some(Skip::OwnAccount),
-        }
+        is_forbidden.then_some(Skip::Refused(InvitationRefusal::FromAdministrator.into()))
     }
 
     async fn existing_group(&self, name: Option<&GroupName>) -> Result<Option<Group>> {
@@ -303,19 +209,6 @@ impl PeopleService {
     async fn load_users(&self, ids: &[UserId]) -> Result<HashMap<UserId, User>, InternalError> {
         let accounts = self.repository.load_accounts(ids).await?;
         Ok(accounts.into_iter().map(|FoundAccount { id, user }| (id, user)).collect())
-    }
-}
-
-/// Returns why an action on invitations makes no sense for a person.
-fn skip_invitation(action: BulkAction, user: &User, now: Timestamp) -> Option<Skip> {
-    match user.invitation() {
-        _ if user.is_disabled_or_ended(now) => Some(Skip::AlreadyDisabled),
-        None => Some(Skip::Accepted),
-        Some(invitation) if invitation.is_revoked => Some(Skip::Revoked),
-        Some(invitation) if action == BulkAction::SendInvitation => {
-            (!invitation.is_unsent).then_some(Skip::AlreadySent)
-        }
-        Some(invitation) => invitation.is_unsent.then_some(Skip::NotSent),
     }
 }
 

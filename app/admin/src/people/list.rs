@@ -9,10 +9,10 @@ use postern_core::model::{GroupName, Role, Timestamp, UserId};
 use postern_identity::accounts::FoundAccount;
 use postern_identity::people::{AccountOrder, StatusCounts, strongest_factor};
 
-use super::bulk::BulkAction;
-use super::error::Result;
 use super::service::PeopleService;
+use crate::actions::AccountAction;
 use crate::inspection::{AccountQuery, AccountSummary};
+use crate::refusal::Result;
 use crate::spreadsheet::csv_lines;
 use crate::views::PAGE_SIZE;
 
@@ -44,7 +44,7 @@ pub struct ListedPerson {
     /// `None` if the invitation was accepted or revoked.
     pub invitation_expires_at: Option<Timestamp>,
     /// What the operator can do to this person.
-    pub actions: Vec<BulkAction>,
+    pub actions: Vec<AccountAction>,
 }
 
 impl PeopleService {
@@ -91,9 +91,9 @@ impl PeopleService {
 }
 
 impl ListedPerson {
-    fn new(account: AccountSummary, FoundAccount { user, .. }: &FoundAccount, mut actions: Vec<BulkAction>) -> Self {
+    fn new(account: AccountSummary, FoundAccount { user, .. }: &FoundAccount, mut actions: Vec<AccountAction>) -> Self {
         let can_leave_a_group = account.groups.iter().any(|group| !account.has_group_from_directory(group));
-        actions.retain(|action| *action != BulkAction::RemoveFromGroup || can_leave_a_group);
+        actions.retain(|action| *action != AccountAction::RemoveGroup || can_leave_a_group);
         let active = user.account.as_ref().filter(|_| !user.is_invited());
         Self {
             account,

@@ -2,20 +2,19 @@
 //! has begun to match the list's filters since.
 
 use postern_admin::{
-    AdminError, AdminRefusal, Administration, ApiKeyView, BulkAction, BulkEntry, BulkPreview, GroupView,
-    RequestRefusal, Result, Selection, parse,
+    AccountAction, AdminError, Administration, ApiKeyView, BulkEntry, BulkPreview, GroupView, RequestRefusal, Result,
+    Selection, parse,
 };
 use postern_core::model::{GroupName, UserId};
 use postern_identity::i18n;
 use postern_web::ui::prelude::*;
-use strum::IntoEnumIterator as _;
 use url::form_urlencoded;
 
 use super::bulk_result::{self, BulkReport};
-use super::bulk_texts;
 use super::list_query::{ListQuery, parameter};
 use crate::api_keys::stopping_services;
 use crate::components::{Confirmation, ConsolePage, EmptyState, Panel, SCRIPTS, Section, Select, ticked_ids};
+use crate::person::actions::{bulk_texts, button_kind, label, skip_reason};
 use crate::{Frame, authorize, load, paths, query_string};
 
 const PAGE: Page = paths::BULK_ACTION;
@@ -26,7 +25,7 @@ pub fn routes() -> Routes {
 
 /// An action that waits for confirmation.
 pub struct Proposal {
-    pub action: BulkAction,
+    pub action: AccountAction,
     pub group: Option<GroupName>,
     /// The groups to choose from, if the action needs one and has none.
     pub groups: Vec<GroupView>,
@@ -53,7 +52,7 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
 /// Returns `None` if nobody is selected.
 async fn propose(admin: &Administration, list_query: &ListQuery) -> Result<Option<Proposal>> {
     let Some(action) = query("action") else { return Ok(None) };
-    let action = parse_action(&action)?;
+    let action = parse(&action, "action")?;
     let group = parse_group(action, &query("to").unwrap_or_default())?;
     let selection = if query("all").is_some() {
         Selection::Matching { query: list_query.to_account_query(), cursor: query("cursor") }
@@ -62,7 +61,7 @@ async fn propose(admin: &Administration, list_query: &ListQuery) -> Result<Optio
     };
     let preview = admin.people().preview_bulk_action(action, group.as_ref(), selection).await?;
     let groups = if action.needs_group() && group.is_none() { admin.groups().list().await? } else { Vec::new() };
-    let keys = if action == BulkAction::Disable {
+    let keys = if action == AccountAction::Disable {
         let leavers: Vec<_> = preview.entries.iter().filter(|it| it.skip.is_none()).map(|it| it.id).collect();
         admin.api_keys().depending_on(&leavers).await?
     } else {
@@ -72,13 +71,7 @@ async fn propose(admin: &Administration, list_query: &ListQuery) -> Result<Optio
     Ok((!preview.entries.is_empty()).then(|| Proposal { action, group, groups, preview, keys, query: query_string() }))
 }
 
-fn parse_action(name: &str) -> Result<BulkAction, AdminRefusal> {
-    BulkAction::iter()
-        .find(|action| action.name() == name)
-        .ok_or_else(|| AdminRefusal::Request(RequestRefusal::invalid("action")))
-}
-
-fn parse_group(action: BulkAction, name: &str) -> Result<Option<GroupName>, RequestRefusal> {
+fn parse_group(action: AccountAction, name: &str) -> Result<Option<GroupName>, RequestRefusal> {
     (action.needs_group() && !name.is_empty()).then(|| parse(name, "to")).transpose()
 }
 
@@ -111,17 +104,17 @@ async fn change_people(
 }
 
 async fn apply(admin: &Administration, action: &str, group: &str, people: &[String]) -> Result<BulkReport> {
-    let action = parse_action(action)?;
+    let action = parse(action, "action")?;
     let group = parse_group(action, group)?;
     let people: Vec<UserId> = people.iter().map(|id| parse(id, "person")).collect::<Result<_, _>>()?;
     let results = admin.people().apply_bulk_action(action, group.as_ref(), &people).await?;
-    Ok(BulkReport { action, group: group.map(String::from).unwrap_or_default(), results })
+    Ok(BulkReport { action: action.name().to_owned(), group: group.map(String::from).unwrap_or_default(), results })
 }
 
 pub fn title(Proposal { action, group, preview, .. }: &Proposal) -> String {
     match preview.entries.iter().filter(|entry| entry.skip.is_none()).count() {
-        0 => bulk_texts::label(*action),
-        count => bulk_texts::question(*action, group.as_ref().map_or("", GroupName::as_str), count),
+        0 => label(*action),
+        count => bulk_texts(*action, group.as_ref().map_or("", GroupName::as_str), count).question,
     }
 }
 
@@ -147,22 +140,17 @@ pub fn content(frame: &Frame, Proposal { action, group, groups, preview, keys, q
     hidden.extend(next.map(|next| (field!(ChangePeople.next), next)));
     hidden.extend(affected.iter().map(|entry| (field!(ChangePeople.person), entry.id.to_string())));
 
-    let kind = match action {
-        BulkAction::AddToGroup
-        | BulkAction::SendInvitation
-        | BulkAction::ResendInvitation
-        | BulkAction::Remind
-        | BulkAction::OpenEnrolment => Kind::Filled,
-        BulkAction::RemoveFromGroup | BulkAction::RevokeInvitation | BulkAction::Disable => Kind::Danger,
-    };
+    let label = label(action);
+    let kind = button_kind(action);
+    let consequence = bulk_texts(action, "", affected.len()).consequence;
     let services = stopping_services(frame, &keys);
     let choice = needs_choice.then(|| group_field(action, groups, &list_query));
     let remaining = (remaining > 0)
         .then(|| view! { <p class="hint">{t!("console-bulk-remaining", count = i18n::number(remaining))}</p> });
 
     view! {
-        <Confirmation action=ChangePeople::PATH hidden label=bulk_texts::label(action) kind cancel>
-            <p>{bulk_texts::consequence(action)}</p>
+        <Confirmation action=ChangePeople::PATH hidden label kind cancel>
+            <p>{consequence}</p>
             {choice}
             {names(t!("console-bulk-affected"), affected)}
             {services}
@@ -174,22 +162,22 @@ pub fn content(frame: &Frame, Proposal { action, group, groups, preview, keys, q
 }
 
 /// Returns the URL of the page on which the people in `query` were chosen, where they are still ticked.
-fn cancel_url(action: BulkAction, list_query: &ListQuery, query: &str) -> String {
+fn cancel_url(action: AccountAction, list_query: &ListQuery, query: &str) -> String {
     let ids = ticked_ids(query);
     match list_query.from.as_str() {
         "" if parameter(query, "all").is_some() => list_query.with("select", "all"),
         "" => list_query.url_with_people(paths::PEOPLE, &[], &ids),
-        group if action == BulkAction::AddToGroup => {
+        group if action == AccountAction::AddGroup => {
             list_query.url_with_people(paths::ADD_MEMBERS, &[("id", group)], &ids)
         }
         _ => list_query.back_url(),
     }
 }
 
-fn group_field(action: BulkAction, groups: Vec<GroupView>, list_query: &ListQuery) -> AnyView {
+fn group_field(action: AccountAction, groups: Vec<GroupView>, list_query: &ListQuery) -> AnyView {
     let mut options = vec![(String::new(), t!("console-bulk-choose-group"))];
     options.extend(groups.into_iter().map(|group| (group.name.clone(), group.name)));
-    let chosen = if action == BulkAction::RemoveFromGroup { list_query.group.clone() } else { String::new() };
+    let chosen = if action == AccountAction::RemoveGroup { list_query.group.clone() } else { String::new() };
     view! { <Select name=field!(ChangePeople.to) label=t!("console-group") options chosen /> }.into_any()
 }
 
@@ -201,7 +189,7 @@ fn names(label: String, entries: Vec<BulkEntry>) -> AnyView {
             <li>
                 <span class="named" class:invited=is_invited>{avatar}<bdi>{name}</bdi></span>
                 " "<bdi class="quiet">{address}</bdi>
-                {skip.map(|skip| view! { " "<span class="hint">{bulk_texts::reason(&skip)}</span> })}
+                {skip.map(|skip| view! { " "<span class="hint">{skip_reason(&skip)}</span> })}
             </li>
         }
     };

@@ -1,13 +1,13 @@
 //! What an action has done to each of several people.
 
-use postern_admin::{Administration, BulkAction, BulkEntry, BulkResults, Result};
+use postern_admin::{AccountAction, Administration, BulkEntry, BulkResults, Result, parse};
 use postern_identity::i18n::Message;
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
-use super::bulk_texts;
 use super::list_query::ListQuery;
 use crate::components::{Column, ConsolePage, Panel, PersonLink, Place, SCRIPTS, Status, Table};
+use crate::person::actions::{BulkTexts, bulk_texts, label, skip_reason};
 use crate::{Frame, load, paths, query_string};
 
 const PAGE: Page = paths::BULK_RESULT;
@@ -19,7 +19,8 @@ pub fn routes() -> Routes {
 /// The flash message of the page. It has no names, which would not fit.
 #[derive(Serialize, Deserialize)]
 pub struct BulkReport {
-    pub action: BulkAction,
+    /// The name of the action. Only the actions of the API could be deserialised as such.
+    pub action: String,
     /// Empty unless the action needs a group.
     pub group: String,
     pub results: BulkResults,
@@ -36,14 +37,15 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let Some(BulkReport { action, group, results }) = frame.flash.get() else {
         return Ok(Reply::redirect_to(&list_query.back_url()));
     };
+    let action = parse(&action, "action")?;
     let entries = admin.people().name_bulk_results(results).await?;
     let next = query("cursor").map(|cursor| next_url(&list_query, action, &group, &cursor));
     let view = view(frame, action, &group, entries, onward_links(&list_query, next));
-    Ok(Reply::page(bulk_texts::label(action), SCRIPTS, view))
+    Ok(Reply::page(label(action), SCRIPTS, view))
 }
 
 /// Returns the URL that confirms the same action for the people of a list who come after `cursor`.
-pub fn next_url(list_query: &ListQuery, action: BulkAction, group: &str, cursor: &str) -> String {
+pub fn next_url(list_query: &ListQuery, action: AccountAction, group: &str, cursor: &str) -> String {
     let parameters = [("action", action.name()), ("to", group), ("all", "yes"), ("cursor", cursor)];
     list_query.url(paths::BULK_ACTION, &parameters)
 }
@@ -57,9 +59,16 @@ pub fn onward_links(list_query: &ListQuery, next: Option<String>) -> AnyView {
     .into_any()
 }
 
-pub fn view(frame: Frame, action: BulkAction, group: &str, mut entries: Vec<BulkEntry>, actions: AnyView) -> AnyView {
+pub fn view(
+    frame: Frame,
+    action: AccountAction,
+    group: &str,
+    mut entries: Vec<BulkEntry>,
+    actions: AnyView,
+) -> AnyView {
     let changed = entries.iter().filter(|entry| entry.skip.is_none()).count();
-    let summary = bulk_texts::summary(action, group, changed);
+    let BulkTexts { summary, result, .. } = bulk_texts(action, group, changed);
+    let summary = if changed == 0 { t!("console-bulk-nothing-changed") } else { summary };
     let note = match entries.len() - changed {
         0 => NoteView::done(Message::new(t!("admin-done"), summary)),
         count => NoteView::wait(Message::new(t_count!("console-bulk-skipped", count = count), summary)),
@@ -68,8 +77,8 @@ pub fn view(frame: Frame, action: BulkAction, group: &str, mut entries: Vec<Bulk
     entries.sort_by_key(|entry| entry.skip.is_none());
     let row = |BulkEntry { id, name, address, is_invited, skip }| {
         let (tone, icon, text) = match skip {
-            Some(skip) => (Tone::Warning, IconName::Alert, bulk_texts::reason(&skip)),
-            None => (Tone::Positive, IconName::Check, bulk_texts::result(action)),
+            Some(skip) => (Tone::Warning, IconName::Alert, skip_reason(&skip)),
+            None => (Tone::Positive, IconName::Check, result.clone()),
         };
         vec![
             view! { <PersonLink id=id.to_string() name is_invited /> }.into_any(),
@@ -85,7 +94,7 @@ pub fn view(frame: Frame, action: BulkAction, group: &str, mut entries: Vec<Bulk
     ];
 
     view! {
-        <ConsolePage frame title=bulk_texts::label(action) actions>
+        <ConsolePage frame title=label(action) actions>
             <Note note />
             <Panel><Table columns rows /></Panel>
         </ConsolePage>

@@ -7,16 +7,17 @@ use postern_identity::i18n::{self, time};
 use postern_identity::people::{AccountOrder, AccountSort, LifecycleState};
 use postern_web::ui::prelude::*;
 
+use super::export;
 use super::filters::{filters, sort_bar};
 use super::list_query::{ListQuery, parameter};
 use super::selection::{self, Preselection};
-use super::{bulk_texts, export};
 use crate::components::{
     AccountStatusBadge, Banner, Column, ConsolePage, Direction, EmptyState, Menu, NavLink, Pager, PersonLink, Place,
     SCRIPTS, Status, Table, TickedPeople, Trigger, VIEW_FIELD, names_in_cell, person_url,
 };
 use crate::email::LastEmailStatus;
 use crate::end_date::last_moment;
+use crate::person::actions::label;
 use crate::{Frame, load, paths, query_string};
 
 const PAGE: Page = paths::PEOPLE;
@@ -181,7 +182,7 @@ fn row_menu(query: &ListQuery, person: &ListedPerson) -> AnyView {
     let mut links = vec![NavLink::new(t!("console-people-open"), person_url(&account.id))];
     links.extend(person.actions.iter().map(|action| {
         let href = query.url(paths::BULK_ACTION, &[("action", action.name()), ("person", &account.id)]);
-        NavLink::new(bulk_texts::label(*action), href)
+        NavLink::new(label(*action), href)
     }));
     let label = t!("console-people-actions-for", name = account.name());
     view! { <Menu id=format!("actions-{}", account.id) label trigger=Trigger::Dots links /> }.into_any()

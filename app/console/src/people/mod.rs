@@ -2,7 +2,6 @@
 
 mod bulk;
 mod bulk_result;
-mod bulk_texts;
 mod export;
 mod filters;
 mod import;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use postern_admin::{
-    AccountSummary, AdminRefusal, BulkAction, BulkEntry, BulkPreview, EmailStatus, GroupView, ImportPreview,
+    AccountAction, AccountSummary, AdminRefusal, BulkEntry, BulkPreview, EmailStatus, GroupView, ImportPreview,
     Invitation, InvitationReport, LastEmail, ListedPerson, PeopleList, PlannedInvitation, Skip,
 };
 use postern_core::model::{DisplayAddress, EmailAddress, EmailKind, Role};
@@ -39,7 +39,7 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     add("-confirm", paths::BULK_ACTION, admin, &confirmation);
     add("-results", paths::BULK_RESULT, admin, &|frame| {
         let links = bulk_result::onward_links(&ListQuery::default(), None);
-        bulk_result::view(frame, BulkAction::AddToGroup, "staff", entries(), links)
+        bulk_result::view(frame, AccountAction::AddGroup, "staff", entries(), links)
     });
 
     add("-invite", paths::INVITE, admin, &|frame| invite::view(frame, groups()));
@@ -98,8 +98,8 @@ fn person(number: u8, name: &str, state: LifecycleState) -> ListedPerson {
     };
 
     let actions = match state {
-        LifecycleState::Invited => vec![BulkAction::Disable, BulkAction::ResendInvitation],
-        LifecycleState::Active => vec![BulkAction::Remind, BulkAction::Disable],
+        LifecycleState::Invited => vec![AccountAction::Disable, AccountAction::ResendInvitation],
+        LifecycleState::Active => vec![AccountAction::Remind, AccountAction::Disable],
         LifecycleState::Disabled => Vec::new(),
     };
     ListedPerson {
@@ -148,7 +148,7 @@ fn entries() -> Vec<BulkEntry> {
 
 fn confirmation(frame: Frame) -> AnyView {
     let proposal = Proposal {
-        action: BulkAction::AddToGroup,
+        action: AccountAction::AddGroup,
         group: None,
         groups: groups(),
         preview: BulkPreview { entries: entries(), remaining: 50, next: Some("cursor".to_owned()) },

@@ -1,15 +1,14 @@
 //! Choosing people in the list. The filters, the table and the bar of actions are one form, and an action leads to a
 //! confirmation. The stylesheet shows the bar and counts the checkboxes.
 
-use postern_admin::{AccountSummary, BulkAction, ListedPerson, PeopleList};
+use postern_admin::{AccountAction, AccountSummary, ListedPerson, PeopleList};
 use postern_identity::i18n::{self, SLOT};
 use postern_identity::people::StatusFilter;
 use postern_web::ui::prelude::*;
-use strum::IntoEnumIterator as _;
 
-use super::bulk_texts;
 use super::list_query::ListQuery;
 use crate::components::{Hidden, Menu, NavLink, PERSON_FIELD, TickedPeople};
+use crate::person::actions::label;
 use crate::{Frame, paths};
 
 /// How many actions have a button of their own on a wide screen.
@@ -48,11 +47,11 @@ impl Preselection {
 }
 
 /// Returns the actions that the operator may use on a list that shows these people.
-pub fn actions(frame: &Frame, people: &[ListedPerson], selected: &Preselection) -> Vec<BulkAction> {
+pub fn actions(frame: &Frame, people: &[ListedPerson], selected: &Preselection) -> Vec<AccountAction> {
     let mut accounts = people.iter().map(|person| &person.account).chain(selected.people());
     let has_joiners = accounts.any(|account| account.directory.is_some() || account.has_unsent_invitation);
-    let is_useful = |action: &BulkAction| *action != BulkAction::SendInvitation || has_joiners;
-    BulkAction::iter().filter(|action| frame.has(action.permission())).filter(is_useful).collect()
+    let is_useful = |action: &AccountAction| *action != AccountAction::SendInvitation || has_joiners;
+    AccountAction::BULK.into_iter().filter(|action| frame.has(action.permission())).filter(is_useful).collect()
 }
 
 pub fn checkbox(id: &str, name: &str, selected: &Preselection) -> AnyView {
@@ -87,7 +86,7 @@ fn skip_link() -> AnyView {
 pub fn form(
     query: &ListQuery,
     list: &PeopleList,
-    actions: &[BulkAction],
+    actions: &[AccountAction],
     selected: &Preselection,
     filters: AnyView,
     rows: AnyView,
@@ -116,10 +115,11 @@ pub fn form(
     .into_any()
 }
 
-fn bar(query: &ListQuery, list: &PeopleList, actions: &[BulkAction], selected: &Preselection) -> AnyView {
+fn bar(query: &ListQuery, list: &PeopleList, actions: &[AccountAction], selected: &Preselection) -> AnyView {
     let mut actions = actions.to_vec();
     if query.status == StatusFilter::INVITATION_EXPIRED.name() {
-        actions.sort_by_key(|action| !matches!(action, BulkAction::ResendInvitation | BulkAction::RevokeInvitation));
+        actions
+            .sort_by_key(|action| !matches!(action, AccountAction::ResendInvitation | AccountAction::RevokeInvitation));
     }
 
     view! {
@@ -153,10 +153,10 @@ fn count(selected: &Preselection, total: usize) -> AnyView {
     view! { <p>{before}<span class="selected-count"></span>{after}</p> }.into_any()
 }
 
-fn buttons(actions: &[BulkAction]) -> AnyView {
-    let buttons = |actions: &[BulkAction]| {
-        let button = |action: &BulkAction| {
-            let label = bulk_texts::label(*action);
+fn buttons(actions: &[AccountAction]) -> AnyView {
+    let buttons = |actions: &[AccountAction]| {
+        let button = |action: &AccountAction| {
+            let label = label(*action);
             view! { <button type="submit" formaction=paths::BULK_ACTION.path() name="action" value=action.name()>{label}</button> }
         };
         actions.iter().map(button).collect_view().into_any()

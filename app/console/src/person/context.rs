@@ -136,6 +136,11 @@ pub fn factor_name(factor: &FactorView) -> String {
     if is_recovery_codes(factor) { t!("console-person-recovery-codes") } else { factor.name.clone() }
 }
 
+/// Adds the Punycode form if it differs, which exposes a look-alike domain.
+pub fn with_punycode(DisplayAddress { address, ascii_address }: &DisplayAddress) -> String {
+    if address.is_ascii() { address.clone() } else { format!("{address} ({ascii_address})") }
+}
+
 /// Returns to a person's page, which says what a form has done.
 pub fn changed(account: &AccountView, text: String) -> Reply {
     done(paths::PERSON, text).for_id(&account.id)

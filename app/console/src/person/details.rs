@@ -1,11 +1,12 @@
 //! Changes a person's name and email address.
 
-use postern_admin::{AccountRefusal, AdminRefusal, Administration, RequestRefusal, Result, parse};
+use postern_admin::{AccountAction, AccountRefusal, AdminRefusal, Administration, RequestRefusal, Result, parse};
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_core::model::Refusal;
 use postern_identity::people::LifecycleState;
 use postern_web::ui::prelude::*;
 
+use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::components::{FormPanel, Hidden, Panel};
 use crate::{Frame, authorize, load, paths};
@@ -118,8 +119,8 @@ fn edited_name<'a>(name: &'a Input, shown: &Input) -> Option<&'a str> {
 
 async fn summarize_details(form: SetDetails) -> UiResult<ActionSummary> {
     let address = form.address.optional();
-    let action = if address.is_some() { t!("console-person-set-address") } else { t!("console-person-set-name") };
-    let (mut summary, account) = summarize(&form.id, action).await?;
+    let action = if address.is_some() { AccountAction::SetAddress } else { AccountAction::SetName };
+    let (mut summary, account) = summarize(&form.id, label(action)).await?;
 
     if let Some(name) = edited_name(&form.name, &form.shown_name) {
         summary = summary.detail(t!("console-name"), if name.is_empty() { account.user_name.as_str() } else { name });

@@ -1,11 +1,11 @@
 //! Where a person is signed in, and what else acts in their name.
 
-use postern_admin::AdminTokenView;
+use postern_admin::{AccountAction, AdminTokenView};
 use postern_identity::i18n::SLOT;
 use postern_sso::oidc::Device;
 use postern_web::ui::prelude::*;
 
-use super::action::PersonAction;
+use super::change;
 use super::context::PersonContext;
 use crate::components::{EmptyLine, Item, Items, Panel, in_one_line, quiet_link, section_link};
 
@@ -31,7 +31,7 @@ pub fn tab(context: &PersonContext) -> AnyView {
 fn list(context: &PersonContext, limit: usize) -> AnyView {
     let title = t!("console-person-devices");
     let devices = &context.person.devices;
-    let end = PersonAction::EndSessions.link(context).map(|link| quiet_link(link.label, link.href));
+    let end = change::link(AccountAction::EndSessions, context).map(|link| quiet_link(link.label, link.href));
     let all = (devices.len() > limit).then(|| section_link(t!("console-show-all"), &title, context.tab_url("devices")));
     let rows: Vec<_> = devices.iter().take(limit).map(|device| device_row(context, device)).collect();
     let content = if rows.is_empty() {
@@ -45,12 +45,8 @@ fn list(context: &PersonContext, limit: usize) -> AnyView {
 
 fn device_row(context: &PersonContext, device: &Device) -> AnyView {
     let name = device.heading();
-    let sign_out = PersonAction::SignOutDevice.is_offered(context).then(|| {
-        let label = PersonAction::SignOutDevice.label();
-        let described = t!("console-action-on", action = label.as_str(), name = format!("{name}, {}", device.network));
-        let href = PersonAction::SignOutDevice.confirmation_url(context, &device.handle.to_string());
-        view! { <ButtonLink label href described kind=Kind::Outlined /> }
-    });
+    let full_name = format!("{name}, {}", device.network);
+    let sign_out = change::item_button(AccountAction::SignOutDevice, context, &device.handle.to_string(), &full_name);
     let applications = (!device.applications.is_empty()).then(|| device.applications.join(", ").into_any());
     let time = view! { <RelativeTime at=device.last_used_at now=context.frame.now /> };
     let active = embed(&t!("account-last-active", time = SLOT), time);

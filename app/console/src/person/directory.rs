@@ -1,11 +1,11 @@
 //! What a person's page shows about their entry in the directory.
 
-use postern_core::model::DisplayAddress;
+use postern_admin::AccountAction;
 use postern_directory::LinkStatus;
 use postern_web::ui::prelude::*;
 
-use super::action::PersonAction;
-use super::context::PersonContext;
+use super::change;
+use super::context::{PersonContext, with_punycode};
 use crate::components::{Banner, Section, distinguished_name, quiet_link};
 
 /// Returns `None` unless the person is from the directory.
@@ -37,15 +37,8 @@ pub fn section(context: &PersonContext) -> Option<AnyView> {
 /// Returns `None` unless the directory has another address than the account.
 pub fn proposal_banner(context: &PersonContext) -> Option<AnyView> {
     let proposed = context.proposed_address()?;
-    let confirm = PersonAction::ConfirmAddress;
-    let review =
-        || quiet_link(t!("console-person-proposal", "review"), confirm.confirmation_url(context, &proposed.address));
-    let action = confirm.is_offered(context).then(review).into_any();
+    let review = change::item_link(AccountAction::ConfirmAddress, context, &proposed.address);
+    let action = review.map(|link| quiet_link(t!("console-person-proposal", "review"), link.href)).into_any();
     let text = with_addresses(&t!("console-person-proposal", address = with_punycode(proposed)));
     Some(view! { <Banner tone=Tone::Neutral action>{text}</Banner> }.into_any())
-}
-
-/// Adds the Punycode form if it differs, which exposes a look-alike domain.
-pub fn with_punycode(DisplayAddress { address, ascii_address }: &DisplayAddress) -> String {
-    if address.is_ascii() { address.clone() } else { format!("{address} ({ascii_address})") }
 }

@@ -1,13 +1,14 @@
 //! Sets and removes the date on which a person's access ends. Removing has a form of its own, because browsers submit
 //! an incomplete date as an empty one.
 
-use postern_admin::{Administration, Result, parse_end_date};
+use postern_admin::{AccountAction, Administration, Result, parse_end_date};
 use postern_core::model::Permission::SupportAccounts;
 use postern_core::model::Timestamp;
 use postern_identity::i18n::{self, time};
 use postern_identity::people::LifecycleState;
 use postern_web::ui::prelude::*;
 
+use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::components::FormPanel;
 use crate::end_date::{end_date_field, last_moment};
@@ -109,7 +110,7 @@ async fn save(admin: &Administration, id: &str, ends_at: Option<Timestamp>) -> U
 }
 
 async fn summarize_date(form: SetEndDate) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&form.id, t!("console-end-date", "save")).await?;
+    let (summary, _) = summarize(&form.id, label(AccountAction::SetEndDate)).await?;
     Ok(summary.detail(t!("console-end-date"), form.end_date.text()))
 }
 

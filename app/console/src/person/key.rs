@@ -1,9 +1,10 @@
 //! Approves a person's passkey by its fingerprint, which no page of the console shows.
 
-use postern_admin::{Administration, Result};
+use postern_admin::{AccountAction, Administration, Result};
 use postern_core::model::Permission::SupportAccounts;
 use postern_web::ui::prelude::*;
 
+use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, is_key, summarize};
 use crate::components::FormPanel;
 use crate::{Frame, authorize, load, paths};
@@ -60,6 +61,6 @@ async fn approve_person_key(id: Input, fingerprint: Input) -> UiResult {
 }
 
 async fn summarize_key(form: ApprovePersonKey) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&form.id, t!("console-person-approve-key")).await?;
+    let (summary, _) = summarize(&form.id, label(AccountAction::ApproveKey)).await?;
     Ok(summary.detail(t!("admin-fingerprint"), form.fingerprint.text()))
 }

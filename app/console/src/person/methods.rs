@@ -1,13 +1,14 @@
 //! A person's second factors and recovery codes.
 
-use postern_admin::FactorView;
+use postern_admin::{AccountAction, FactorView};
 use postern_core::factor::{hotp, totp};
 use postern_core::model::Permission::SupportAccounts;
 use postern_identity::i18n::SLOT;
 use postern_identity::people::LifecycleState;
 use postern_web::ui::prelude::*;
 
-use super::action::PersonAction;
+use super::actions::label;
+use super::change;
 use super::context::{PersonContext, factor_name, is_key, is_recovery_codes};
 use crate::components::{EmptyLine, Item, Items, Panel, TimeOrNever, in_one_line, quiet_link, url};
 use crate::paths;
@@ -15,7 +16,7 @@ use crate::paths;
 pub fn panel(context: &PersonContext) -> AnyView {
     let account = context.account();
     let actions = (context.may(SupportAccounts) && account.state != LifecycleState::Disabled)
-        .then(|| quiet_link(t!("console-person-assign-token"), url(paths::ASSIGN_TOKEN, &[("person", &account.id)])));
+        .then(|| quiet_link(label(AccountAction::AssignToken), url(paths::ASSIGN_TOKEN, &[("person", &account.id)])));
     let mut rows: Vec<_> = account.factors.iter().map(|factor| factor_row(context, factor)).collect();
     rows.extend(account.unconfirmed_tokens.iter().map(|serial| token_row(serial)));
     let content = if rows.is_empty() {
@@ -28,12 +29,7 @@ pub fn panel(context: &PersonContext) -> AnyView {
 
 fn factor_row(context: &PersonContext, factor: &FactorView) -> AnyView {
     let name = factor_name(factor);
-    let remove = PersonAction::RemoveFactor.is_offered(context).then(|| {
-        let label = PersonAction::RemoveFactor.label();
-        let described = t!("console-action-on", action = label.as_str(), name = name.as_str());
-        let href = PersonAction::RemoveFactor.confirmation_url(context, &factor.id);
-        view! { <ButtonLink label href described kind=Kind::Outlined /> }
-    });
+    let remove = change::item_button(AccountAction::RemoveFactor, context, &factor.id, &name);
     let is_role_key = context.account().role.is_some() && is_key(factor);
     let badges = [
         factor.suspended.then(|| (t!("console-person-factor", "suspended"), Tone::Negative)),

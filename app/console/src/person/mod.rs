@@ -4,13 +4,16 @@
 //! |---|---|
 //! | `context` | the person as all of these pages get them, and who may change them |
 //! | `page`, `status`, `methods`, `applications`, `devices`, `activity`, `directory` | the page and its tabs |
-//! | `action`, `confirm`, `recovery` | the changes that take no input, and the pages that ask first |
+//! | `actions`, `consequences` | the words for each action, and when it is offered |
+//! | `change`, `confirm`, `recovery` | the changes that take no input, and the pages that ask first |
 //! | `details`, `end_date`, `groups`, `role`, `key` | the changes that do |
 
-mod action;
+pub(crate) mod actions;
 mod activity;
 mod applications;
+mod change;
 mod confirm;
+mod consequences;
 mod context;
 mod details;
 mod devices;
@@ -34,7 +37,7 @@ use postern_web::ui::Routes;
 pub fn routes() -> Routes {
     Routes::from_iter([
         page::routes(),
-        action::routes(),
+        change::routes(),
         confirm::routes(),
         recovery::routes(),
         details::routes(),

@@ -1,16 +1,16 @@
 //! A person's page: its header, its tabs and the overview.
 
-use postern_admin::{Administration, Result};
+use postern_admin::{AccountAction, Administration, Result};
 use postern_core::model::Permission::{ManageAccounts, ManageRoles, SupportAccounts};
 use postern_identity::i18n::{self, SLOT};
 use postern_identity::people::LifecycleState;
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;
 
-use super::action::PersonAction;
+use super::actions::MENU;
 use super::applications::{self, CheckedUrl};
 use super::context::PersonContext;
-use super::{activity, devices, directory, end_date, key, methods, recovery, role, status};
+use super::{activity, change, devices, directory, end_date, key, methods, recovery, role, status};
 use crate::components::{
     AccountStatusBadge, Chips, Columns, ConsolePage, EmptyLine, Menu, NavLink, SCRIPTS, Section, TimeOrNever,
     directory_badge, group_url, in_one_line, section_link,
@@ -98,34 +98,29 @@ fn actions(context: &PersonContext) -> AnyView {
     let recovery = NavLink::new(t!("console-person-recovery"), context.url(paths::PERSON_RECOVERY));
     let primary = recovery::is_offered(context)
         .then(|| button(recovery, Kind::Filled))
-        .or_else(|| PersonAction::SendInvitation.button(context, Kind::Filled))
-        .or_else(|| PersonAction::ResendInvitation.button(context, Kind::Filled))
-        .or_else(|| PersonAction::InviteAgain.button(context, Kind::Filled))
-        .or_else(|| PersonAction::Enable.link(context).map(|link| button(link, Kind::Filled)));
+        .or_else(|| change::button(AccountAction::SendInvitation, context, Kind::Filled))
+        .or_else(|| change::button(AccountAction::ResendInvitation, context, Kind::Filled))
+        .or_else(|| change::button(AccountAction::InviteAgain, context, Kind::Filled))
+        .or_else(|| change::link(AccountAction::Enable, context).map(|link| button(link, Kind::Filled)));
 
-    let revoke = PersonAction::RevokeInvitation.link(context);
-    let mut disable = PersonAction::Disable.link(context);
     // Disabling what the directory has disabled already is rare, and stays in the menu.
     let is_enabled = context.account().state != LifecycleState::Disabled;
-    let secondary = revoke.or_else(|| disable.take_if(|_| is_enabled)).map(|link| button(link, Kind::Danger));
+    let disable = change::link(AccountAction::Disable, context).filter(|_| is_enabled);
+    let secondary = change::link(AccountAction::RevokeInvitation, context).or(disable);
 
     let more = [
         context
             .may(SupportAccounts)
             .then(|| NavLink::new(end_date::title(context), context.url(paths::PERSON_END_DATE))),
         context.may(ManageRoles).then(|| NavLink::new(role::role_label(context), context.url(paths::PERSON_ROLE))),
-        PersonAction::RevokeRole.link(context),
+        change::link(AccountAction::RevokeRole, context),
         key::offers_approval(context)
             .then(|| NavLink::new(t!("console-person-approve-key"), context.url(paths::PERSON_KEY))),
-        PersonAction::OpenEnrolment.link(context),
-        PersonAction::ResetFactors.link(context),
-        disable,
-        PersonAction::Unlink.link(context),
-        PersonAction::Delete.link(context),
     ];
-    let links: Vec<_> = more.into_iter().flatten().collect();
+    let more = more.into_iter().chain(MENU.map(|action| change::link(action, context))).flatten();
+    let links: Vec<_> = more.filter(|link| secondary.as_ref().is_none_or(|shown| shown.href != link.href)).collect();
     let menu = (!links.is_empty()).then(|| view! { <Menu id="more" label=t!("console-more") links /> });
-    (primary, secondary, menu).into_any()
+    (primary, secondary.map(|link| button(link, Kind::Danger)), menu).into_any()
 }
 
 fn overview(context: &PersonContext, catalog: &FactorCatalog) -> AnyView {

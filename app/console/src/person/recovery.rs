@@ -1,11 +1,12 @@
 //! Helps somebody who has lost a device: removes what was on it, and issues a recovery link.
 
-use postern_admin::{Administration, IssuedRecoveryLink, Result, parse};
+use postern_admin::{AccountAction, Administration, IssuedRecoveryLink, Result, parse};
 use postern_core::model::Permission::SupportAccounts;
 use postern_core::rules::limits::RECOVERY_LINK_LIFETIME;
 use postern_identity::people::LifecycleState;
 use postern_web::ui::prelude::*;
 
+use super::actions::label;
 use super::context::{PersonContext, Subpage, factor_name, summarize};
 use crate::components::{Banner, Checkbox, Confirmation, Panel};
 use crate::{Frame, authorize, load, paths};
@@ -79,7 +80,7 @@ async fn recover(id: Input, #[server(default)] lost: Vec<String>) -> UiResult {
 }
 
 async fn summarize_recovery(form: Recover) -> UiResult<ActionSummary> {
-    let (summary, account) = summarize(&form.id, t!("console-person-recovery")).await?;
+    let (summary, account) = summarize(&form.id, label(AccountAction::RecoveryLink)).await?;
     let lost: Vec<_> = account.factors.iter().filter(|it| form.lost.contains(&it.id)).map(factor_name).collect();
     Ok(summary.detail(t!("console-person-recovery", "lost"), lost.join(", ")))
 }

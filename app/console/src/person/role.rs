@@ -1,11 +1,12 @@
 //! Grants a role to a person. It takes the fingerprint of their passkey, which no page of the console shows.
 
-use postern_admin::{Administration, Result, parse};
+use postern_admin::{AccountAction, Administration, Result, parse};
 use postern_core::model::Permission::ManageRoles;
 use postern_core::model::Role;
 use postern_identity::i18n;
 use postern_web::ui::prelude::*;
 
+use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::components::{Fieldset, FormPanel, RadioCard};
 use crate::{Frame, authorize, load, paths};
@@ -78,7 +79,7 @@ async fn grant_role(id: Input, role: Input, fingerprint: Input) -> UiResult {
 }
 
 async fn summarize_role(form: GrantRole) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&form.id, t!("console-person-grant-role")).await?;
+    let (summary, _) = summarize(&form.id, label(AccountAction::GrantRole)).await?;
     Ok(summary
         .detail(t!("console-person-role"), i18n::role(parse(form.role.text(), "role")?))
         .detail(t!("admin-fingerprint"), form.fingerprint.text()))

@@ -1,8 +1,8 @@
 //! The pages about a person, with fixture data.
 
 use postern_admin::{
-    AccountView, AdminTokenView, DisabledBy, FactorView, Findings, GroupView, IssuedRecoveryLink, Person, Reason,
-    SignInMethod,
+    AccountAction, AccountView, AdminTokenView, DisabledBy, FactorView, Findings, GroupView, IssuedRecoveryLink,
+    Person, Reason, SignInMethod,
 };
 use postern_core::factor::{email_code, recovery_codes, security_key, totp};
 use postern_core::model::{BrowserName, EmailAddress, Event, EventKind, EventSource, Role, Secret};
@@ -14,7 +14,6 @@ use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
-use super::action::PersonAction;
 use super::applications::CheckedUrl;
 use super::context::PersonContext;
 use super::page::{self, Tab};
@@ -46,9 +45,9 @@ pub fn samples(samples: &mut Samples, catalog: &FactorCatalog, frame: &dyn Fn(Pa
         groups::view(it, bruno().groups).view
     });
     for (name, action, item) in [
-        ("-synced-address", PersonAction::ConfirmAddress, PROPOSED),
-        ("-synced-unlink", PersonAction::Unlink, ""),
-        ("-synced-delete", PersonAction::Delete, ""),
+        ("-synced-address", AccountAction::ConfirmAddress, PROPOSED),
+        ("-synced-unlink", AccountAction::Unlink, ""),
+        ("-synced-delete", AccountAction::Delete, ""),
     ] {
         add(name, paths::PERSON_CONFIRM, Role::Administrator, synced, &|it| {
             confirm::view(it, action, item, &[]).expect(name).view
@@ -62,10 +61,10 @@ pub fn samples(samples: &mut Samples, catalog: &FactorCatalog, frame: &dyn Fn(Pa
     add("-devices", paths::PERSON, Role::Administrator, locked_operator, &|it| page::view(it, Tab::Devices, catalog));
     add("-activity", paths::PERSON, Role::Administrator, bruno, &|it| page::view(it, Tab::Activity, catalog));
     for (name, action, item) in
-        [("-remove-factor", PersonAction::RemoveFactor, "app"), ("-disable", PersonAction::Disable, "")]
+        [("-remove-factor", AccountAction::RemoveFactor, "app"), ("-disable", AccountAction::Disable, "")]
     {
         add(name, paths::PERSON_CONFIRM, Role::HelpDesk, bruno, &|it| {
-            let key = (action == PersonAction::Disable).then(crate::samples::api_key);
+            let key = (action == AccountAction::Disable).then(crate::samples::api_key);
             confirm::view(it, action, item, key.as_slice()).expect(name).view
         });
     }

@@ -1,6 +1,6 @@
 //! The first thing on a person's page: whether they can sign in.
 
-use postern_admin::{DisabledBy, Reason, SignInMethod};
+use postern_admin::{AccountAction, DisabledBy, Reason, SignInMethod};
 use postern_core::model::Permission::ManageAccounts;
 use postern_core::model::{FAILURES_FOR_LOCKOUT, SendLimit};
 use postern_core::rules::limits;
@@ -8,7 +8,7 @@ use postern_directory::LinkStatus;
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 
-use super::action::PersonAction;
+use super::change;
 use super::context::{PersonContext, factor_name};
 use super::end_date;
 use super::key::offers_approval;
@@ -106,14 +106,13 @@ fn remedy(context: &PersonContext) -> Option<AnyView> {
     let has_ended = context.has_reason(|reason| matches!(reason, Reason::Ended { .. }));
     let new_end_date = || quiet_link(end_date::title(context), context.url(paths::PERSON_END_DATE));
 
-    PersonAction::Unblock
-        .button(context, Kind::Quiet)
+    change::button(AccountAction::Unblock, context, Kind::Quiet)
         .or_else(|| (has_ended && end_date::may_extend(context)).then(new_end_date))
         .or_else(|| is_mail_down.then(|| quiet_link(t!("console-check-mail-server"), paths::SETTINGS.to_string())))
         .or_else(|| (is_rejected && context.may(ManageAccounts)).then(new_address))
         .or_else(|| offers_approval(context).then(approval))
-        .or_else(|| PersonAction::RemindOfFactor.button(context, Kind::Quiet))
-        .or_else(|| PersonAction::RemindOfPasskey.button(context, Kind::Quiet))
+        .or_else(|| change::button(AccountAction::Remind, context, Kind::Quiet))
+        .or_else(|| change::button(AccountAction::RemindPasskey, context, Kind::Quiet))
 }
 
 fn describe(reason: &Reason, context: &PersonContext) -> String {

@@ -1,13 +1,12 @@
 //! Actions on several people, and reminders.
 
 use postern_admin::{
-    AccountQuery, BulkAction, EmailRefusal, GroupRefusal, InvitationRefusal, MAX_BULK, Reminder, RequestRefusal,
+    AccountAction, AccountQuery, EmailRefusal, GroupRefusal, InvitationRefusal, MAX_BULK, Reminder, RequestRefusal,
     Selection, Skip,
 };
 use postern_core::model::{GroupName, Language, Refusal, UserId};
 use postern_identity::admission::Invitee;
 use postern_identity::backend::Settings;
-use strum::IntoEnumIterator as _;
 
 use crate::harness::accounts::{BOB, HOUR, email_account, invitation_token, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp};
@@ -29,7 +28,7 @@ async fn invite(app: &TestApp, address: &str) -> UserId {
 #[tokio::test]
 async fn preview_predicts_the_result_of_every_action_for_every_person() {
     // Only a directory adds people without sending their invitation.
-    for action in BulkAction::iter().filter(|action| *action != BulkAction::SendInvitation) {
+    for action in AccountAction::BULK.into_iter().filter(|action| *action != AccountAction::SendInvitation) {
         let app = TestApp::open().await;
         let admin = &app.portal.admin;
         let staff: GroupName = "staff".parse().expect("a group");
@@ -55,11 +54,21 @@ async fn preview_predicts_the_result_of_every_action_for_every_person() {
 }
 
 #[tokio::test]
+async fn action_that_is_not_for_several_people_is_refused() {
+    let app = TestApp::open().await;
+    let bob = invite(&app, BOB).await;
+
+    let refused = app.portal.admin.people().apply_bulk_action(AccountAction::Delete, None, &[bob]).await;
+
+    assert_eq!(refused.refusal(), RequestRefusal::invalid("action").into());
+}
+
+#[tokio::test]
 async fn person_who_is_selected_twice_gets_one_email() {
     let app = TestApp::open().await;
     let bob = invite(&app, BOB).await;
     let results =
-        app.portal.admin.people().apply_bulk_action(BulkAction::ResendInvitation, None, &[bob, bob]).await.done();
+        app.portal.admin.people().apply_bulk_action(AccountAction::ResendInvitation, None, &[bob, bob]).await.done();
     assert_eq!(results, [(bob, None)]);
     assert_eq!(app.emails().await.len(), 2, "the invitation, and one more");
 }
@@ -74,16 +83,16 @@ async fn slow_long_list_is_changed_in_steps_that_miss_nobody() {
     let mut cursor = None;
     for expected in [(MAX_BULK, 2), (2, 0)] {
         let selection = Selection::Matching { query: query.clone(), cursor };
-        let preview = admin.people().preview_bulk_action(BulkAction::Disable, None, selection).await.done();
+        let preview = admin.people().preview_bulk_action(AccountAction::Disable, None, selection).await.done();
         assert_eq!((preview.entries.len(), preview.remaining), expected);
         let people: Vec<_> = preview.entries.iter().map(|entry| entry.id).collect();
-        admin.people().apply_bulk_action(BulkAction::Disable, None, &people).await.done();
+        admin.people().apply_bulk_action(AccountAction::Disable, None, &people).await.done();
         cursor = preview.next;
     }
     assert_eq!((cursor, admin.inspection().accounts(&query, None).await.done().total), (None, 0));
 
     let too_many = vec![UserId::from([1; 16]); MAX_BULK + 1];
-    let refused = admin.people().apply_bulk_action(BulkAction::Disable, None, &too_many).await;
+    let refused = admin.people().apply_bulk_action(AccountAction::Disable, None, &too_many).await;
     assert_eq!(refused.refusal(), RequestRefusal::Invalid("person".to_owned()).into());
 }
 
@@ -92,7 +101,7 @@ async fn unknown_group_is_refused_and_not_created() {
     let app = TestApp::open().await;
     let bob = invite(&app, BOB).await;
     let group: GroupName = "admins".parse().expect("a group");
-    let refused = app.portal.admin.people().apply_bulk_action(BulkAction::AddToGroup, Some(&group), &[bob]).await;
+    let refused = app.portal.admin.people().apply_bulk_action(AccountAction::AddGroup, Some(&group), &[bob]).await;
     assert_eq!(refused.refusal(), GroupRefusal::NotFound(group).into());
     assert_eq!(app.portal.admin.groups().list().await.done(), []);
 }
@@ -128,7 +137,7 @@ async fn person_who_has_missed_enrolment_is_reminded_only_in_a_new_window() {
     app.advance(HOUR * 24 * 7);
 
     let selection = Selection::People(vec![ada]);
-    let preview = admin.people().preview_bulk_action(BulkAction::Remind, None, selection).await.done();
+    let preview = admin.people().preview_bulk_action(AccountAction::Remind, None, selection).await.done();
     assert_eq!(preview.entries[0].skip, Some(Skip::Refused(EmailRefusal::EnrolmentMissed.into())));
     assert_eq!(admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal(), EmailRefusal::EnrolmentMissed);
 
@@ -152,7 +161,7 @@ async fn eleventh_invitation_to_a_mailbox_in_a_day_is_refused_for_that_person_on
     let refusal = InvitationRefusal::Email(EmailRefusal::TooManyEmails { until: app.now() + HOUR * 24 });
     let subaddress = Invitee::new("ada.byron+1@example.org".parse().expect("an address"), Language::English);
     assert_eq!(admin.invitations().invite(subaddress).await.refusal(), refusal);
-    let results = admin.people().apply_bulk_action(BulkAction::ResendInvitation, None, &[ada, bob]).await.done();
+    let results = admin.people().apply_bulk_action(AccountAction::ResendInvitation, None, &[ada, bob]).await.done();
     assert_eq!(results, [(ada, Some(Skip::Refused(refusal.into()))), (bob, None)]);
     assert_eq!(app.emails().await.iter().filter(|email| email.to.to_string() != BOB).count(), 10);
 

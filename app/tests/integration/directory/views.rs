@@ -1,6 +1,6 @@
 //! What operators are shown of accounts and groups that follow the directory, and what bulk actions do to them.
 
-use postern_admin::{BulkAction, DisabledBy, Reason, Selection, Skip};
+use postern_admin::{AccountAction, DisabledBy, Reason, Selection, Skip};
 use postern_core::model::{GroupName, UserId};
 use postern_directory::{DirectorySettings, LinkStatus};
 
@@ -20,7 +20,7 @@ async fn reasons(app: &TestApp) -> Vec<Reason> {
 }
 
 /// Applies an action to Bob, and checks that the preview has predicted the result.
-async fn apply(app: &TestApp, action: BulkAction, group: Option<&GroupName>) -> Option<Skip> {
+async fn apply(app: &TestApp, action: AccountAction, group: Option<&GroupName>) -> Option<Skip> {
     let admin = &app.portal.admin;
     let bob: UserId = account(app, BOB).await.id.parse().expect("an id");
     let preview = admin.people().preview_bulk_action(action, group, Selection::People(vec![bob])).await.done();
@@ -44,10 +44,10 @@ async fn unsent_invitation_is_not_reported_as_expired() {
 async fn only_sending_applies_to_an_unsent_invitation_and_only_once() {
     let app = TestApp::open().await;
     add_bob_without_invitation(&app).await;
-    assert_eq!(apply(&app, BulkAction::ResendInvitation, None).await, Some(Skip::NotSent));
-    assert_eq!(apply(&app, BulkAction::RevokeInvitation, None).await, Some(Skip::NotSent));
-    assert_eq!(apply(&app, BulkAction::SendInvitation, None).await, None);
-    assert_eq!(apply(&app, BulkAction::SendInvitation, None).await, Some(Skip::AlreadySent));
+    assert_eq!(apply(&app, AccountAction::ResendInvitation, None).await, Some(Skip::NotSent));
+    assert_eq!(apply(&app, AccountAction::RevokeInvitation, None).await, Some(Skip::NotSent));
+    assert_eq!(apply(&app, AccountAction::SendInvitation, None).await, None);
+    assert_eq!(apply(&app, AccountAction::SendInvitation, None).await, Some(Skip::AlreadySent));
     assert_eq!(app.emails().await.len(), 1);
 }
 
@@ -63,8 +63,8 @@ async fn only_the_groups_from_the_directory_are_marked_and_skipped() {
     let groups = admin.groups().list().await.done();
     let dn_of = |name: &str| groups.iter().find(|group| group.name == name).expect("a group").directory_dn.as_deref();
     assert_eq!((dn_of("local"), dn_of("staff")), (None, Some("cn=staff,ou=groups,dc=example,dc=org")));
-    assert_eq!(apply(&app, BulkAction::RemoveFromGroup, Some(&staff)).await, Some(Skip::GroupFromDirectory));
-    assert_eq!(apply(&app, BulkAction::RemoveFromGroup, Some(&local)).await, None);
+    assert_eq!(apply(&app, AccountAction::RemoveGroup, Some(&staff)).await, Some(Skip::GroupFromDirectory));
+    assert_eq!(apply(&app, AccountAction::RemoveGroup, Some(&local)).await, None);
 }
 
 #[tokio::test]
@@ -78,8 +78,8 @@ async fn account_and_diagnosis_say_who_has_disabled_it() {
     assert_eq!(bob.directory.expect("a link").status, LinkStatus::Missing);
     assert_eq!(reasons(&app).await, [Reason::DisabledByDirectory]);
 
-    assert_eq!(apply(&app, BulkAction::Disable, None).await, None);
+    assert_eq!(apply(&app, AccountAction::Disable, None).await, None);
     assert_eq!(account(&app, BOB).await.disabled_by, [DisabledBy::Operator, DisabledBy::Directory]);
     assert_eq!(reasons(&app).await, [Reason::Disabled, Reason::DisabledByDirectory]);
-    assert_eq!(apply(&app, BulkAction::Disable, None).await, Some(Skip::AlreadyDisabled));
+    assert_eq!(apply(&app, AccountAction::Disable, None).await, Some(Skip::AlreadyDisabled));
 }

@@ -3,10 +3,12 @@
 //!
 //! Only one process can open the embedded store, so `client` sends a request through the `socket` of the running
 //! portal. If there is none, it opens the store itself. A new command is a variant in `protocol` and an arm in
-//! `execute`.
+//! `execute`, or for an action on an account an arm in `actions`.
 
+mod actions;
 mod apps;
 mod apps_text;
+mod arguments;
 mod backup;
 mod client;
 pub(super) mod directory;
@@ -29,13 +31,14 @@ use postern_core::model::{ApiKey, EmailAddress};
 use serde_json::json;
 
 use self::apps::GroupsCommand;
+use self::arguments::Confirmed;
 
 pub use self::apps::AppsCommand;
 pub use self::backup::backup;
 pub(super) use self::client::Connection;
 pub use self::protocol::Request;
 use self::protocol::{
-    AccountsCommand, ApiKeysCommand, AuditCommand, Confirmed, DirectoryCommand, DirectorySummary, Failure, GateCommand,
+    AccountsCommand, ApiKeysCommand, AuditCommand, DirectoryCommand, DirectorySummary, Failure, GateCommand,
     HardwareTokensCommand, InvitationsCommand, Output, Reply,
 };
 pub use self::recipes::print_recipes;
@@ -171,8 +174,10 @@ fn confirm(request: &Request, terminal: Option<impl BufRead>) -> Result<()> {
         Ok(())
     };
     let (effect, account) = match request {
-        Request::Accounts(AccountsCommand::ResetFactors(args)) if !args.yes => ("remove all second factors", args),
-        Request::Accounts(AccountsCommand::Delete(args)) if !args.yes => ("permanently delete the account", args),
+        Request::Accounts(AccountsCommand::Action(command)) if !command.is_confirmed => {
+            let Some(effect) = actions::irreversible_effect(command.operation.action) else { return Ok(()) };
+            (effect, &command.account)
+        }
         Request::ApiKeys(ApiKeysCommand::Delete(Confirmed { target, yes: false })) => {
             let matches = |input: &str| input.parse::<ApiKey>().is_ok_and(|key| key == target.key);
             return prompt("permanently delete the key, with all records of its users", "key", &matches);
@@ -180,7 +185,7 @@ fn confirm(request: &Request, terminal: Option<impl BufRead>) -> Result<()> {
         _ => return Ok(()),
     };
     let normalize = |name: &str| name.parse::<EmailAddress>().map_or_else(|_| name.to_owned(), |it| it.normalized());
-    prompt(effect, "account", &|input| normalize(input) == normalize(&account.target.name))
+    prompt(effect, "account", &|input| normalize(input) == normalize(&account.name))
 }
 
 #[cfg(test)]
@@ -217,11 +222,6 @@ mod tests {
             ("accounts show", ADA, json!(ADA)),
             ("accounts why", ADA, json!({ "account": ADA, "from": null })),
             ("accounts why", "ada@example.org --from 192.0.2.7", json!({ "account": ADA, "from": "192.0.2.7" })),
-            ("accounts unblock", ADA, json!(ADA)),
-            ("accounts open-enrolment", ADA, json!(ADA)),
-            ("accounts reset-factors", ADA, json!(ADA)),
-            ("accounts end-sessions", ADA, json!(ADA)),
-            ("accounts delete", ADA, json!(ADA)),
             (
                 "accounts invite",
                 ADA,
@@ -245,6 +245,25 @@ mod tests {
             let request: Request = serde_json::from_str(&line).expect(name);
             assert_eq!((request.name().as_str(), line.lines().count()), (name, 1));
             assert_eq!(name.split(' ').fold(json!(request), |level, _| level["args"].clone()), expected, "{name}");
+        }
+    }
+
+    #[test]
+    fn action_reaches_the_portal_with_its_account_and_value() {
+        for (name, value) in [
+            ("unblock", None),
+            ("open-enrolment", None),
+            ("delete", None),
+            ("remove-factor", Some("p9Qmdm3yT0mXcJ9mUuVZ1g")),
+            ("set-address", Some("Lovelace@example.org")),
+        ] {
+            let command = format!("accounts {name} {ADA} {}", value.unwrap_or_default());
+            let line = text::json_line(&parse(&command).expect(name).0);
+            let request: Request = serde_json::from_str(&line).expect(name);
+
+            let operation = json!({ "action": name, "value": value, "fingerprint": null });
+            assert_eq!(json!(request)["args"]["args"], json!({ "account": ADA, "operation": operation }));
+            assert_eq!(request.name(), format!("accounts {name}"));
         }
     }
 
@@ -283,9 +302,10 @@ mod tests {
         for (command, args) in [
             ("drop", json!(null)),
             ("accounts", json!({})),
-            ("accounts", json!({ "command": "delete" })),
-            ("accounts", json!({ "command": "delete", "args": [ADA] })),
-            ("accounts", json!({ "command": "delete", "args": ADA, "yes": true })),
+            ("accounts", json!({ "command": "show" })),
+            ("accounts", json!({ "command": "show", "args": [ADA] })),
+            ("accounts", json!({ "command": "show", "args": ADA, "yes": true })),
+            ("accounts", json!({ "command": "action", "args": { "account": ADA } })),
             ("api-keys", json!({ "command": "delete", "args": "abab" })),
         ] {
             assert!(serde_json::from_value::<Request>(json!({ "command": command, "args": args })).is_err(), "{args}");
@@ -298,6 +318,9 @@ mod tests {
             "accounts",
             "accounts drop",
             "accounts show",
+            "accounts remind ada",
+            "accounts set-name ada",
+            "accounts set-address ada nobody",
             "accounts invite",
             "accounts invite nobody",
             "accounts role grant ada king",

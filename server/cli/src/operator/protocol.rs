@@ -4,7 +4,7 @@ use std::net::IpAddr;
 
 use clap::{Args, Subcommand};
 use postern_admin::{AccountSummary, DirectoryRequest, RunResult};
-use postern_core::model::{ApiKey, DeviceHandle, EmailAddress, FactorId, GroupName, Language, Role, Secret};
+use postern_core::model::{ApiKey, EmailAddress, GroupName, Language, Role, Secret};
 use postern_directory::Progress;
 use postern_identity::settings::parse::from_str;
 use postern_mfa_api::{PortableClient, PortableUser};
@@ -12,7 +12,9 @@ use postern_web::ui::decode_text;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use super::actions::{self, ActionCommand};
 use super::apps::{AppsCommand, GroupsCommand};
+use super::arguments::{Account, Confirmed};
 use crate::examples;
 use crate::output::{self, outln};
 
@@ -92,43 +94,8 @@ pub enum AccountsCommand {
         #[arg(long, value_name = "IP", value_parser = from_str::<IpAddr>("an IP address such as 192.0.2.7"))]
         from: Option<IpAddr>,
     },
-    /// Clears failed attempts, and unlocks factors and RADIUS applications
-    #[command(after_help = examples(&["accounts unblock ada@example.org"]))]
-    Unblock(Account),
-    /// Removes all second factors, app passwords and sessions
-    #[command(after_help = examples(&["accounts reset-factors ada@example.org"]))]
-    ResetFactors(Confirmed<Account>),
-    /// Prints a link and an access code for enrolling new factors
-    #[command(after_help = examples(&["accounts recovery-link ada@example.org"]))]
-    RecoveryLink(Account),
-    /// Approves a security key for level 3 and the account's role
-    #[command(after_help = examples(&["accounts approve-key ada@example.org 1A2B-3C4D-5E6F-7A8B-9C0D"]))]
-    ApproveKey {
-        #[command(flatten)]
-        account: Account,
-        /// The key's fingerprint, as shown on the user's Security page
-        fingerprint: String,
-    },
-    /// Gives 7 days to add a first factor or key without approval
-    #[command(after_help = examples(&["accounts open-enrolment ada@example.org"]))]
-    OpenEnrolment(Account),
-    /// Removes one second factor and ends the sessions that used it
-    #[command(after_help = examples(&["accounts remove-factor ada@example.org p9Qmdm3yT0mXcJ9mUuVZ1g"]))]
-    RemoveFactor {
-        #[command(flatten)]
-        account: Account,
-        /// The factor's id, from `accounts show`
-        #[arg(allow_hyphen_values = true, value_parser = from_str::<FactorId>(LISTED_ID))]
-        id: FactorId,
-    },
-    /// Changes an account's email address and ends its sessions
-    #[command(after_help = examples(&["accounts set-address ada@example.org lovelace@example.org"]))]
-    SetAddress {
-        #[command(flatten)]
-        account: Account,
-        /// The new email address
-        new_address: EmailAddress,
-    },
+    #[command(flatten)]
+    Action(ActionCommand),
     /// Allows sign-up with an account's reserved former address
     #[command(after_help = examples(&["accounts release-address ada@example.org"]))]
     ReleaseAddress {
@@ -136,43 +103,6 @@ pub enum AccountsCommand {
         #[arg(value_name = "ADDRESS")]
         former_address: EmailAddress,
     },
-    /// Sets an account's display name
-    #[command(after_help = examples(&["accounts set-name ada@example.org Ada"]))]
-    SetName {
-        #[command(flatten)]
-        account: Account,
-        /// The new name. An empty one removes it
-        name: String,
-    },
-    /// Sets or removes the date on which an account's access ends
-    #[command(after_help = examples(&["accounts set-end-date ada 2030-03-31", "accounts set-end-date ada never"]))]
-    SetEndDate {
-        #[command(flatten)]
-        account: Account,
-        /// The last day of access in the portal's time zone, an RFC 3339 time, or never
-        date: String,
-    },
-    /// Ends all access of an account, but keeps its history
-    #[command(after_help = examples(&["accounts disable ada@example.org"]))]
-    Disable(Account),
-    /// Lets a disabled account sign in again
-    #[command(after_help = examples(&["accounts enable ada@example.org"]))]
-    Enable(Account),
-    /// Signs an account out everywhere
-    #[command(after_help = examples(&["accounts end-sessions ada@example.org"]))]
-    EndSessions(Account),
-    /// Ends the session and the tokens of one browser or program
-    #[command(after_help = examples(&["accounts sign-out-device ada@example.org p9Qmdm3yT0mXcJ9mUuVZ1g"]))]
-    SignOutDevice {
-        #[command(flatten)]
-        account: Account,
-        /// The device's id, from `accounts show`
-        #[arg(allow_hyphen_values = true, value_parser = from_str::<DeviceHandle>(LISTED_ID))]
-        id: DeviceHandle,
-    },
-    /// Deletes an account permanently
-    #[command(after_help = examples(&["accounts delete ada@example.org"]))]
-    Delete(Confirmed<Account>),
     /// Emails invitations, which work even if sign-up is closed
     #[command(after_help = examples(&["accounts invite ada@example.org", "accounts invite --file staff.csv --group staff"]))]
     Invite(InviteArgs),
@@ -368,9 +298,6 @@ pub enum GateCommand {
     },
 }
 
-/// Describes the id of a factor or a device in an error.
-const LISTED_ID: &str = "an id from `accounts show`, such as p9Qmdm3yT0mXcJ9mUuVZ1g";
-
 pub(super) fn parse_api_key(text: &str) -> Result<ApiKey, String> {
     from_str("a key from `api-keys list`, such as 3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2")(text)
 }
@@ -430,36 +357,19 @@ pub enum ApiKeysCommand {
 
 #[derive(Debug, Args, Serialize, Deserialize)]
 #[serde(transparent)]
-pub struct Account {
-    /// An email address, a user name or an id. A former address works only to show, disable or delete the account
-    #[arg(id = "account", value_name = "ACCOUNT", allow_hyphen_values = true)]
-    pub name: String,
-}
-
-#[derive(Debug, Args, Serialize, Deserialize)]
-#[serde(transparent)]
 pub struct ApiKeyArg {
     /// The API key, 40 hex digits or a UUID
     #[arg(value_name = "KEY", value_parser = parse_api_key)]
     pub key: ApiKey,
 }
 
-/// The target of a command that cannot be undone, which asks for confirmation.
-#[derive(Debug, Args, Serialize, Deserialize)]
-#[serde(transparent)]
-pub struct Confirmed<T: Args> {
-    #[command(flatten)]
-    pub target: T,
-    /// Skips the confirmation prompt
-    #[arg(long)]
-    #[serde(skip)]
-    pub yes: bool,
-}
-
 impl Request {
     /// Returns the command without its arguments, such as `accounts group add`.
     pub(super) fn name(&self) -> String {
         let request = match self {
+            Self::Accounts(AccountsCommand::Action(command)) => {
+                return format!("accounts {}", command.operation.action.name());
+            }
             Self::Import { .. } => return "api-keys import".to_owned(),
             Self::Export { .. } => return "api-keys export".to_owned(),
             _ => json!(self),
@@ -490,19 +400,10 @@ impl Request {
     }
 
     pub(super) const fn sends_email(&self) -> bool {
-        use AccountsCommand::{Disable, Enable, Group, List, ReleaseAddress, SetEndDate, SetName, Show, Why};
+        use AccountsCommand::{Action, Group, List, ReleaseAddress, Show, Why};
         match self {
-            Self::Accounts(
-                List { .. }
-                | Show(_)
-                | Why { .. }
-                | ReleaseAddress { .. }
-                | Group(_)
-                | SetName { .. }
-                | SetEndDate { .. }
-                | Disable(_)
-                | Enable(_),
-            ) => false,
+            Self::Accounts(Action(command)) => actions::sends_email(command.operation.action),
+            Self::Accounts(List { .. } | Show(_) | Why { .. } | ReleaseAddress { .. } | Group(_)) => false,
             Self::Accounts(_)
             | Self::Invitations(InvitationsCommand::Resend(_))
             | Self::Directory(DirectoryCommand::Sync { dry_run: false, .. } | DirectoryCommand::Link { .. })

@@ -47,6 +47,7 @@ async fn problem_type_names_the_cause_of_a_refusal() {
         (INVITED, "grant-role", "auditor", 403, "not-with-token"),
         (INVITED, "add-group", "staff", 404, "no-group"),
         (INVITED, "assign-token", "TK1", 404, "no-hardware-token"),
+        (INVITED, "revoke-invitation", "", 400, "malformed"),
         ("nobody", "unblock", "", 404, "no-account"),
     ] {
         let response = post(&format!("/accounts/{account}/actions"), json!({ "action": action, "value": value })).await;

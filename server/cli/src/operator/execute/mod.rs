@@ -11,8 +11,8 @@ use futures::stream::BoxStream;
 use futures::{Stream, TryStreamExt as _, stream};
 use postern_admin::status_api::Process;
 use postern_admin::{
-    AccountQuery, AdminError, AdminRefusal, Administration, ApplicationCredentials, AuditQuery, ExportFormat,
-    GroupFields, RequestRefusal, ReviewFormat, parse_end_date, parse_end_date_or_never,
+    AccountAction, AccountOperation, AccountQuery, ActionOutcome, AdminError, AdminRefusal, Administration,
+    ApplicationCredentials, AuditQuery, ExportFormat, GroupFields, RequestRefusal, ReviewFormat, parse_end_date,
 };
 use postern_backup_files::Export;
 use postern_core::engine::{InternalError, Paged, UseCaseError};
@@ -196,39 +196,8 @@ async fn accounts(
         Command::Why { account, from } => {
             Output::new(&admin.diagnosis().diagnose(&account.name, from, mail_failure).await?, text::diagnosis)
         }
-        Command::Unblock(account) => done(admin.accounts().unblock(&account.name).await?),
-        Command::ResetFactors(account) => done(admin.accounts().reset_factors(&account.target.name).await?),
-        Command::RecoveryLink(account) => {
-            Output::new(&admin.accounts().issue_recovery_link(&account.name).await?, text::recovery_link)
-        }
-        Command::OpenEnrolment(account) => done(admin.accounts().open_enrolment_window(&account.name).await?),
-        Command::ApproveKey { account, fingerprint } => {
-            done(admin.accounts().approve_key(&account.name, &fingerprint).await?)
-        }
-        Command::RemoveFactor { account, id } => done(admin.accounts().remove_factor(&account.name, id).await?),
-        Command::SetAddress { account, new_address } => {
-            done(admin.accounts().set_address(&account.name, &new_address).await?)
-        }
+        Command::Action(command) => Box::pin(apply(admin, &command.account.name, &command.operation)).await?,
         Command::ReleaseAddress { former_address } => done(admin.accounts().release_address(&former_address).await?),
-        Command::SetName { account, name } => done(admin.accounts().set_display_name(&account.name, &name).await?),
-        Command::SetEndDate { account, date } => {
-            let ends_at = parse_end_date_or_never(&date, admin.time_zone())?;
-            account_state(admin.accounts().set_end_date(&account.name, ends_at).await?, "run `postern accounts enable`")
-        }
-        Command::Disable(account) => {
-            admin.accounts().disable(&account.name).await?;
-            access_ended(admin.diagnosis().applications_without_logout(&account.name).await)
-        }
-        Command::Enable(account) => {
-            account_state(admin.accounts().enable(&account.name).await?, "enable the person in the directory")
-        }
-        Command::EndSessions(account) => done(admin.accounts().end_all_sessions(&account.name).await?),
-        Command::SignOutDevice { account, id } => done(admin.accounts().sign_out_device(&account.name, id).await?),
-        Command::Delete(account) => {
-            let lookup = admin.diagnosis().applications_without_logout(&account.target.name).await;
-            admin.accounts().delete(&account.target.name).await?;
-            access_ended(lookup)
-        }
         Command::Invite(args) => invite(admin, args).await?,
         Command::Group(GroupCommand::Add(member)) => {
             let is_created = admin.groups().add_member(&member.account.name, &member.group).await?;
@@ -255,6 +224,27 @@ async fn accounts(
             done(admin.accounts().grant_role(&account.name, role, key.as_deref()).await?)
         }
         Command::Role(RoleCommand::Revoke(account)) => done(admin.accounts().revoke_role(&account.name).await?),
+    })
+}
+
+async fn apply(admin: &Administration, account: &str, operation: &AccountOperation) -> postern_admin::Result<Output> {
+    let action = operation.action;
+    if action == AccountAction::Delete {
+        let lookup = admin.diagnosis().applications_without_logout(&account).await;
+        admin.apply(&account, operation).await?;
+        return Ok(access_ended(lookup));
+    }
+
+    Ok(match admin.apply(&account, operation).await? {
+        ActionOutcome::Done if action == AccountAction::Disable => {
+            access_ended(admin.diagnosis().applications_without_logout(&account).await)
+        }
+        ActionOutcome::Done => Output::done(),
+        ActionOutcome::State(state) if action == AccountAction::Enable => {
+            account_state(state, "enable the person in the directory")
+        }
+        ActionOutcome::State(state) => account_state(state, "run `postern accounts enable`"),
+        ActionOutcome::RecoveryLink(link) => Output::new(&link, text::recovery_link),
     })
 }
 

@@ -1,0 +1,283 @@
+//! The actions on an account: their names, their permissions and their use cases.
+//!
+//! The API takes every [`AccountAction`] that can be deserialised, and its OpenAPI document lists the same ones.
+
+use postern_core::assurance;
+use postern_core::model::Permission::{self, ManageAccounts, ManageRoles, SupportAccounts};
+use postern_core::model::{EmailAddress, FactorStrength, Group, Timestamp, User, UserId};
+use postern_identity::accounts::address_of;
+use postern_identity::import::non_blank;
+use postern_identity::people::LifecycleState;
+use serde::{Deserialize, Serialize};
+use strum::{EnumIter, EnumString, IntoStaticStr};
+use utoipa::ToSchema;
+
+use crate::accounts::IssuedRecoveryLink;
+use crate::administration::Administration;
+use crate::email::Reminder;
+use crate::end_date::parse_end_date_or_never;
+use crate::error::{RequestRefusal, parse};
+use crate::refusal::{AdminRefusal, Result};
+use crate::targets::AccountRef;
+
+/// What to do. `accounts:support` allows all actions except these: `set-address`, `add-group`, `remove-group`,
+/// `open-enrolment` and `delete` need `accounts:manage`, and the role actions `roles:manage`.
+/// Changing an account that has a role needs `roles:manage` as well. An admin token cannot `grant-role`, nor
+/// `approve-key` or `enable` for an account with a role. `enable` also needs `accounts:manage` for an account with a
+/// group or an outside address, and `applications:manage` for one that an access rule names. `set-end-date` needs
+/// the same as `enable` to extend or remove a date.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema, EnumIter, EnumString, IntoStaticStr)]
+#[serde(rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
+#[schema(as = OperationKind)]
+pub enum AccountAction {
+    Unblock,
+    EndSessions,
+    SignOutDevice,
+    ResetFactors,
+    RemoveFactor,
+    ApproveKey,
+    OpenEnrolment,
+    RecoveryLink,
+    AssignToken,
+    SetName,
+    SetAddress,
+    SetEndDate,
+    AddGroup,
+    RemoveGroup,
+    GrantRole,
+    RevokeRole,
+    Disable,
+    Enable,
+    Delete,
+    /// Asks for a second factor.
+    #[serde(skip_deserializing)]
+    Remind,
+    #[serde(skip_deserializing)]
+    RemindPasskey,
+    /// Sends the first invitation to a joiner from the directory.
+    #[serde(skip_deserializing)]
+    SendInvitation,
+    #[serde(skip_deserializing)]
+    ResendInvitation,
+    /// Replaces an invitation that was revoked.
+    #[serde(skip_deserializing)]
+    InviteAgain,
+    #[serde(skip_deserializing)]
+    RevokeInvitation,
+    /// Sets the address that the directory proposes.
+    #[serde(skip_deserializing)]
+    ConfirmAddress,
+    #[serde(skip_deserializing)]
+    Unlink,
+}
+
+impl AccountAction {
+    /// The actions that can be applied to several people at once, in the order in which the console offers them.
+    pub const BULK: [Self; 8] = [
+        Self::AddGroup,
+        Self::Remind,
+        Self::Disable,
+        Self::RemoveGroup,
+        Self::SendInvitation,
+        Self::ResendInvitation,
+        Self::RevokeInvitation,
+        Self::OpenEnrolment,
+    ];
+
+    /// Returns the name that the action has in JSON, in forms and on the command line.
+    pub fn name(self) -> &'static str {
+        self.into()
+    }
+
+    /// Returns the permission for which the action is offered. Its use case checks that again, and may need more.
+    pub const fn permission(self) -> Permission {
+        match self {
+            Self::GrantRole | Self::RevokeRole => ManageRoles,
+            Self::OpenEnrolment
+            | Self::SetAddress
+            | Self::ConfirmAddress
+            | Self::AddGroup
+            | Self::RemoveGroup
+            | Self::Unlink
+            | Self::Delete => ManageAccounts,
+            _ => SupportAccounts,
+        }
+    }
+
+    /// Returns the name of the field in which the operator enters the action's value, if there is one.
+    pub const fn input(self) -> Option<&'static str> {
+        match self {
+            Self::ApproveKey => Some("fingerprint"),
+            Self::AssignToken => Some("serial"),
+            Self::SetName => Some("name"),
+            Self::SetAddress => Some("address"),
+            Self::SetEndDate => Some("end_date"),
+            Self::AddGroup | Self::RemoveGroup => Some("group"),
+            Self::GrantRole => Some("role"),
+            _ => None,
+        }
+    }
+
+    pub const fn needs_group(self) -> bool {
+        matches!(self, Self::AddGroup | Self::RemoveGroup)
+    }
+}
+
+/// A change to an account.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct AccountOperation {
+    pub action: AccountAction,
+    /// The factor id for `remove-factor`, the device id for `sign-out-device`, the fingerprint for `approve-key`, the
+    /// serial number for `assign-token`, the new name or address, the name of an existing group, or the role:
+    /// `administrator`, `help-desk` or `auditor`. For `set-end-date`: the last day of access in the portal's time zone,
+    /// such as `2030-03-31`, an RFC 3339 time, or `never`.
+    #[schema(example = "staff")]
+    pub value: Option<String>,
+    /// For `grant-role`: the fingerprint of the key to confirm for the role.
+    #[schema(example = "1A2B-3C4D-5E6F-7A8B-9C0D")]
+    pub fingerprint: Option<String>,
+}
+
+impl AccountOperation {
+    /// `value` is empty for an action that takes none.
+    pub fn new(action: AccountAction, value: &str) -> Self {
+        Self { action, value: Some(value.to_owned()), fingerprint: None }
+    }
+}
+
+/// What an action has to report.
+#[derive(Debug)]
+pub enum ActionOutcome {
+    Done,
+    /// The state of an account that may still be disabled after the action.
+    State(LifecycleState),
+    RecoveryLink(IssuedRecoveryLink),
+}
+
+/// Why an action on several people leaves one of them unchanged.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Skip {
+    AlreadyMember,
+    NotMember,
+    /// The directory gives the person this group.
+    GroupFromDirectory,
+    AlreadyDisabled,
+    /// The person has signed in, so there is no invitation any more.
+    Accepted,
+    /// The person has never signed in.
+    NotAccepted,
+    /// The invitation was revoked, or has ended with its sender's role.
+    Revoked,
+    /// The person has been sent an invitation before.
+    AlreadySent,
+    /// The person has never been sent an invitation.
+    NotSent,
+    /// The person has had an approved key, so an enrolment window would allow nothing.
+    HasHadKey,
+    /// Operators who disabled themselves could not finish the action.
+    OwnAccount,
+    /// The account has a role, and the operator may not manage roles.
+    HasRole,
+    Refused(AdminRefusal),
+}
+
+impl Administration {
+    /// Runs the use case of an action, which checks the operator's permissions.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator lacks the permission or needs a step-up, if no account or more than one matches, if a
+    /// value is invalid or taken, or if the change would remove the last administrator.
+    pub async fn apply(&self, account: AccountRef<'_>, operation: &AccountOperation) -> Result<ActionOutcome> {
+        let value = operation.value.as_deref().unwrap_or_default().trim();
+        let fingerprint = non_blank(operation.fingerprint.as_ref());
+
+        match operation.action {
+            AccountAction::Unblock => self.accounts().unblock(account).await?,
+            AccountAction::EndSessions => self.accounts().end_all_sessions(account).await?,
+            AccountAction::SignOutDevice => self.accounts().sign_out_device(account, parse(value, "device")?).await?,
+            AccountAction::ResetFactors => self.accounts().reset_factors(account).await?,
+            AccountAction::RemoveFactor => self.accounts().remove_factor(account, parse(value, "factor")?).await?,
+            AccountAction::ApproveKey => self.accounts().approve_key(account, value).await?,
+            AccountAction::OpenEnrolment => self.accounts().open_enrolment_window(account).await?,
+            AccountAction::RecoveryLink => {
+                return Ok(ActionOutcome::RecoveryLink(self.accounts().issue_recovery_link(account).await?));
+            }
+            AccountAction::AssignToken => self.hardware_tokens().assign(value, Some(account)).await?,
+            AccountAction::SetName => self.accounts().set_display_name(account, value).await?,
+            AccountAction::SetAddress | AccountAction::ConfirmAddress => {
+                self.accounts().set_address(account, &parse(value, "address")?).await?;
+            }
+            AccountAction::SetEndDate => {
+                let ends_at = parse_end_date_or_never(value, self.time_zone())?;
+                return Ok(ActionOutcome::State(self.accounts().set_end_date(account, ends_at).await?));
+            }
+            AccountAction::AddGroup => {
+                self.groups().change_memberships(account, &[parse(value, "group")?], &[]).await?;
+            }
+            AccountAction::RemoveGroup => self.groups().remove_member(account, &parse(value, "group")?).await?,
+            AccountAction::GrantRole => self.accounts().grant_role(account, parse(value, "role")?, fingerprint).await?,
+            AccountAction::RevokeRole => self.accounts().revoke_role(account).await?,
+            AccountAction::Disable => self.accounts().disable(account).await?,
+            AccountAction::Enable => return Ok(ActionOutcome::State(self.accounts().enable(account).await?)),
+            AccountAction::Delete => self.accounts().delete(account).await?,
+            AccountAction::Remind => self.email().remind(account, &Reminder::SECOND_FACTOR).await?,
+            AccountAction::RemindPasskey => self.email().remind(account, &Reminder::PASSKEY).await?,
+            AccountAction::SendInvitation | AccountAction::ResendInvitation => {
+                self.invitations().resend(&self.invited_address(account).await?).await?;
+            }
+            AccountAction::InviteAgain => self.invitations().invite_again(account).await.map(drop)?,
+            AccountAction::RevokeInvitation => self.invitations().revoke(&self.invited_address(account).await?).await?,
+            AccountAction::Unlink => self.directory().unlink(account).await?,
+        }
+        Ok(ActionOutcome::Done)
+    }
+
+    /// Returns the address by which the use cases for invitations find an account.
+    async fn invited_address(&self, account: AccountRef<'_>) -> Result<EmailAddress> {
+        self.operator().require(SupportAccounts)?;
+        let found = self.targets().find_account(account).await?;
+        Ok(address_of(&found.user)?.ok_or(RequestRefusal::NoAccount)?)
+    }
+
+    /// Returns why an action on several people makes no sense for one of them.
+    pub(crate) fn skip(&self, action: AccountAction, group: Option<&Group>, id: UserId, user: &User) -> Option<Skip> {
+        let account = user.account.as_ref()?;
+        let is_member = group.map(|group| account.groups.contains(&group.id));
+        match action {
+            AccountAction::AddGroup => is_member?.then_some(Skip::AlreadyMember),
+            AccountAction::RemoveGroup if account.has_group_from_directory(group?.id) => Some(Skip::GroupFromDirectory),
+            AccountAction::RemoveGroup => (!is_member?).then_some(Skip::NotMember),
+            AccountAction::SendInvitation | AccountAction::ResendInvitation | AccountAction::RevokeInvitation => {
+                skip_invitation(action, user, self.dependencies.backend.now())
+            }
+            AccountAction::Remind => {
+                let refusal = self.email().check_reminder(user, &Reminder::SECOND_FACTOR).err()?;
+                Some(Skip::Refused(refusal.into()))
+            }
+            AccountAction::OpenEnrolment if user.is_disabled() => Some(Skip::AlreadyDisabled),
+            AccountAction::OpenEnrolment if user.is_invited() => Some(Skip::NotAccepted),
+            AccountAction::OpenEnrolment => {
+                (assurance::required_strength(user) == FactorStrength::Key).then_some(Skip::HasHadKey)
+            }
+            // An account that only the directory has disabled would be enabled again with its entry.
+            AccountAction::Disable if account.disabled_at.is_some() => Some(Skip::AlreadyDisabled),
+            AccountAction::Disable => (self.operator().actor().id == Some(id)).then_some(Skip::OwnAccount),
+            _ => None,
+        }
+    }
+}
+
+/// Returns why an action on invitations makes no sense for a person.
+fn skip_invitation(action: AccountAction, user: &User, now: Timestamp) -> Option<Skip> {
+    match user.invitation() {
+        _ if user.is_disabled_or_ended(now) => Some(Skip::AlreadyDisabled),
+        None => Some(Skip::Accepted),
+        Some(invitation) if invitation.is_revoked => Some(Skip::Revoked),
+        Some(invitation) if action == AccountAction::SendInvitation => {
+            (!invitation.is_unsent).then_some(Skip::AlreadySent)
+        }
+        Some(invitation) => invitation.is_unsent.then_some(Skip::NotSent),
+    }
+}

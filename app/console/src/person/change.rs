@@ -1,0 +1,100 @@
+//! The form for the actions on a person that take no input, and the links and buttons that lead to it.
+
+use postern_admin::{AccountAction, AccountOperation};
+use postern_web::ui::prelude::*;
+
+use super::actions::{button_kind, describe_item, is_offered, label, report};
+use super::context::{PersonContext, changed, summarize};
+use crate::components::{NavLink, url};
+use crate::{authorize, done, paths, require_to_change};
+
+pub fn routes() -> Routes {
+    let echoed = [field!(ChangePerson.id), field!(ChangePerson.action), field!(ChangePerson.item)];
+    Routes::new().form::<ChangePerson>(paths::PERSON, &echoed).with_summary(summarize_change)
+}
+
+/// Returns `None` for an action that has a form of its own. The step-up of this form would not show its input, and the
+/// response has no place for a recovery link.
+pub fn parse_action(name: &str) -> Option<AccountAction> {
+    let action: AccountAction = name.parse().ok()?;
+    (action.input().is_none() && action != AccountAction::RecoveryLink).then_some(action)
+}
+
+/// `item` is the id of a factor, the handle of a device, the address that the directory proposes, or empty.
+pub fn fields(action: AccountAction, context: &PersonContext, item: &str) -> Vec<(&'static str, String)> {
+    let mut fields = context.id_field();
+    fields.push((field!(ChangePerson.action), action.name().to_owned()));
+    fields.extend((!item.is_empty()).then(|| (field!(ChangePerson.item), item.to_owned())));
+    fields
+}
+
+/// Returns the link to the confirmation of an action on this item, if the action is offered.
+pub fn item_link(action: AccountAction, context: &PersonContext, item: &str) -> Option<NavLink> {
+    let href = url(paths::PERSON_CONFIRM, &[("id", &context.account().id), ("action", action.name()), ("item", item)]);
+    is_offered(action, context).then(|| NavLink::new(label(action), href))
+}
+
+/// Like [`item_link`], for an action on the whole account.
+pub fn link(action: AccountAction, context: &PersonContext) -> Option<NavLink> {
+    item_link(action, context, "")
+}
+
+/// Renders [`item_link`] as the button in the row of an item. `name` tells the rows apart for screen readers.
+pub fn item_button(action: AccountAction, context: &PersonContext, item: &str, name: &str) -> Option<AnyView> {
+    let NavLink { label, href, .. } = item_link(action, context, item)?;
+    let described = t!("console-action-on", action = label.as_str(), name = name);
+    Some(view! { <ButtonLink label href described kind=Kind::Outlined /> }.into_any())
+}
+
+/// Renders a button that acts without asking, if the action is offered.
+pub fn button(action: AccountAction, context: &PersonContext, kind: Kind) -> Option<AnyView> {
+    is_offered(action, context).then(|| {
+        let hidden = fields(action, context, "");
+        let label = label(action);
+        view! { <ButtonForm once=true action=ChangePerson::PATH label kind hidden /> }.into_any()
+    })
+}
+
+#[server(prefix = "/forms", endpoint = "admin/person/change", protocol = HtmlForm)]
+pub async fn change_person(id: Input, action: Input, item: Input) -> UiResult {
+    let admin = authorize().await?;
+    let action = parse_action(action.text()).ok_or(UiError::BadRequest)?;
+    admin.operator().require(action.permission())?;
+    let account = admin.inspection().account(&id.text()).await?;
+    require_to_change(&admin, account.role.is_some(), action.permission())?;
+
+    admin.apply(&id.text(), &AccountOperation::new(action, item.text())).await?;
+    let report = report(action, &account, item.text());
+    Ok(if action == AccountAction::Delete { done(paths::PEOPLE, report) } else { changed(&account, report) })
+}
+
+async fn summarize_change(form: ChangePerson) -> UiResult<ActionSummary> {
+    let action = parse_action(form.action.text()).ok_or(UiError::BadRequest)?;
+    let (summary, account) = summarize(&form.id, label(action)).await?;
+    let item = || describe_item(&account, form.item.text()).ok_or(UiError::BadRequest);
+    let summary = match action {
+        AccountAction::RemoveFactor => summary.detail(t!("step-up-factor"), item()?),
+        AccountAction::SignOutDevice => summary.detail(t!("step-up-device"), item()?),
+        AccountAction::ConfirmAddress => summary.detail(t!("console-person-set-address", "label"), form.item.text()),
+        AccountAction::EndSessions => {
+            let tokens: Vec<_> = account.admin_tokens.iter().map(|token| token.name.as_str()).collect();
+            summary.detail(t!("console-person-end-sessions", "tokens"), tokens.join(", "))
+        }
+        _ => summary,
+    };
+    Ok(if button_kind(action) == Kind::Danger { summary.destructive() } else { summary })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn action_with_a_form_of_its_own_is_refused() {
+        let names = "approve-key recovery-link assign-token set-name set-address set-end-date add-group remove-group \
+                     grant-role";
+        for name in names.split(' ') {
+            assert!(name.parse::<AccountAction>().is_ok() && parse_action(name).is_none(), "{name}");
+        }
+    }
+}

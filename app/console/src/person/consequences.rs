@@ -1,0 +1,105 @@
+//! What a change would do to a person, in the words of its confirmation.
+
+use postern_admin::{DisabledBy, FactorView};
+use postern_directory::LinkStatus;
+use postern_identity::people::LifecycleState;
+
+use super::context::{PersonContext, factor_name, is_key, is_recovery_codes, with_punycode};
+use crate::components::names_in_sentence;
+
+/// How many applications a sentence names.
+const MAX_NAMED: usize = 10;
+
+pub struct Question {
+    pub title: String,
+    /// What must not be overlooked.
+    pub warning: Option<String>,
+    pub consequences: Vec<Option<String>>,
+}
+
+/// Returns `None` unless `address`, which the form posts, is the one that the directory proposes.
+pub fn address_confirmation(context: &PersonContext, address: &str) -> Option<Question> {
+    let proposed = with_punycode(context.proposed_address().filter(|proposed| proposed.address == address)?);
+    let name = context.name();
+    let access = if context.person.requires_second_factor {
+        t!("console-person-proposal", "second-factor")
+    } else {
+        t!("console-person-proposal", "no-second-factor", name = name)
+    };
+    let effect = match context.account().state {
+        LifecycleState::Invited => t!("console-person-set-address", "invited"),
+        _ => t!("console-person-set-address", "hint", name = name),
+    };
+    let new_address = t!("console-person-proposal", "new-address", address = proposed);
+    Some(Question {
+        title: t!("console-person-proposal", "question", name = name),
+        warning: Some(t!("console-person-proposal", "warning")),
+        consequences: vec![Some(new_address), Some(access), Some(effect)],
+    })
+}
+
+pub fn unlinking(context: &PersonContext) -> Question {
+    let is_disabled = context.is_disabled_by(DisabledBy::Directory);
+    let has_entry = context.link().is_some_and(|link| link.status != LinkStatus::Missing);
+    Question {
+        title: t!("console-person-unlink", "question", name = context.name()),
+        warning: (!is_disabled).then(|| t!("console-person-unlink", "warning")),
+        consequences: vec![
+            Some(t!("console-person-unlink", "text")),
+            is_disabled.then(|| t!("console-person-unlink", "disabled")),
+            has_entry.then(|| t!("console-person-unlink", "entry")),
+        ],
+    }
+}
+
+pub fn factor_removal(context: &PersonContext, factor: &FactorView) -> Question {
+    let name = context.name();
+    let others: Vec<_> = context.second_factors().filter(|other| other.id != factor.id).collect();
+    let has_codes =
+        |codes: &FactorView| codes.id != factor.id && !codes.suspended && codes.left.is_some_and(|left| left > 0);
+    let keeps_codes = context.account().factors.iter().any(has_codes);
+    let warning = if factor.suspended || !others.is_empty() {
+        None
+    } else if is_recovery_codes(factor) {
+        Some(t!("console-person-locked-out", name = name))
+    } else if keeps_codes {
+        Some(t!("console-person-only-factor", "with-codes", name = name))
+    } else {
+        Some(t!("console-person-only-factor", name = name))
+    };
+
+    let is_last = |has_property: fn(&FactorView) -> bool| {
+        !factor.suspended && has_property(factor) && !others.iter().any(|other| has_property(other))
+    };
+    let kept = (!others.is_empty()).then(|| list(others.iter().map(|other| other.name.clone())));
+    let consequences = vec![
+        kept.map(|methods| t!("console-person-remove-factor", "kept", methods = methods)),
+        is_last(|key| is_key(key) && !key.needs_approval).then(|| t!("console-person-remove-factor", "last-key")),
+        is_last(|key| key.confirmed_for_role).then(|| t!("console-person-remove-factor", "role")),
+        Some(t!("console-person-remove-factor", "text")),
+    ];
+
+    let title = t!("console-person-remove-factor", "question", name = name, method = factor_name(factor));
+    Question { title, warning, consequences }
+}
+
+pub fn lost_applications(context: &PersonContext) -> Option<String> {
+    let allowed = context.person.applications.iter().filter(|it| it.admitted_as.is_some() && it.verdict.is_allowed());
+    let names: Vec<_> = allowed.map(|application| application.name.clone()).collect();
+    (!names.is_empty()).then(|| t!("console-person-loses-applications", names = list(names)))
+}
+
+pub fn open_sessions(context: &PersonContext) -> Option<String> {
+    let names = &context.person.applications_without_logout;
+    (!names.is_empty()).then(|| t!("console-person-stays-signed-in", names = names_in_sentence(names, names.len())))
+}
+
+pub fn lost_groups(context: &PersonContext) -> Option<String> {
+    let groups: Vec<_> = context.account().operator_groups().map(ToString::to_string).collect();
+    (!groups.is_empty()).then(|| t!("console-person-loses-groups", names = list(groups)))
+}
+
+pub fn list(names: impl IntoIterator<Item = String>) -> String {
+    let names: Vec<_> = names.into_iter().collect();
+    names_in_sentence(&names[..names.len().min(MAX_NAMED)], names.len())
+}

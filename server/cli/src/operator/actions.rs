@@ -1,0 +1,154 @@
+//! The actions on an account as commands, such as `postern accounts unblock`.
+
+use std::str::FromStr;
+
+use clap::error::ErrorKind;
+use clap::{Arg, ArgMatches, Args as _, Command, FromArgMatches, Subcommand};
+use postern_admin::{AccountAction, AccountOperation};
+use postern_core::model::{DeviceHandle, EmailAddress, FactorId};
+use postern_identity::settings::parse::from_str;
+use serde::{Deserialize, Serialize};
+use strum::IntoEnumIterator as _;
+
+use super::arguments::{Account, Confirmed};
+use crate::examples;
+
+/// The id of the argument that follows the account.
+const VALUE: &str = "value";
+
+/// A command that takes one action on one account.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ActionCommand {
+    pub account: Account,
+    pub operation: AccountOperation,
+    /// Whether `--yes` was given.
+    #[serde(skip)]
+    pub is_confirmed: bool,
+}
+
+/// Returns the command for an action, or `None` if `accounts` has none of this name.
+fn define(action: AccountAction) -> Option<Command> {
+    let base = match irreversible_effect(action) {
+        Some(_) => Confirmed::<Account>::augment_args(Command::new(action.name())),
+        None => Account::augment_args(Command::new(action.name())),
+    };
+    let command = |about: &'static str, lines: &[&str]| base.about(about).after_help(examples(lines));
+
+    Some(match action {
+        AccountAction::Unblock => command(
+            "Clears failed attempts, and unlocks factors and RADIUS applications",
+            &["accounts unblock ada@example.org"],
+        ),
+        AccountAction::EndSessions => {
+            command("Signs an account out everywhere", &["accounts end-sessions ada@example.org"])
+        }
+        AccountAction::SignOutDevice => command(
+            "Ends the session and the tokens of one browser or program",
+            &["accounts sign-out-device ada@example.org p9Qmdm3yT0mXcJ9mUuVZ1g"],
+        )
+        .arg(id::<DeviceHandle>("The device's id, from `accounts show`")),
+        AccountAction::ResetFactors => command(
+            "Removes all second factors, app passwords and sessions",
+            &["accounts reset-factors ada@example.org"],
+        ),
+        AccountAction::RemoveFactor => command(
+            "Removes one second factor and ends the sessions that used it",
+            &["accounts remove-factor ada@example.org p9Qmdm3yT0mXcJ9mUuVZ1g"],
+        )
+        .arg(id::<FactorId>("The factor's id, from `accounts show`")),
+        AccountAction::ApproveKey => command(
+            "Approves a security key for level 3 and the account's role",
+            &["accounts approve-key ada@example.org 1A2B-3C4D-5E6F-7A8B-9C0D"],
+        )
+        .arg(value("FINGERPRINT", "The key's fingerprint, as shown on the user's Security page")),
+        AccountAction::OpenEnrolment => command(
+            "Gives 7 days to add a first factor or key without approval",
+            &["accounts open-enrolment ada@example.org"],
+        ),
+        AccountAction::RecoveryLink => command(
+            "Prints a link and an access code for enrolling new factors",
+            &["accounts recovery-link ada@example.org"],
+        ),
+        AccountAction::SetName => command("Sets an account's display name", &["accounts set-name ada@example.org Ada"])
+            .arg(value("NAME", "The new name. An empty one removes it")),
+        AccountAction::SetAddress => command(
+            "Changes an account's email address and ends its sessions",
+            &["accounts set-address ada@example.org lovelace@example.org"],
+        )
+        .arg(
+            value("NEW_ADDRESS", "The new email address")
+                .value_parser(|text: &str| text.parse::<EmailAddress>().map(String::from)),
+        ),
+        AccountAction::SetEndDate => command(
+            "Sets or removes the date on which an account's access ends",
+            &["accounts set-end-date ada 2030-03-31", "accounts set-end-date ada never"],
+        )
+        .arg(value("DATE", "The last day of access in the portal's time zone, an RFC 3339 time, or never")),
+        AccountAction::Disable => {
+            command("Ends all access of an account, but keeps its history", &["accounts disable ada@example.org"])
+        }
+        AccountAction::Enable => command("Lets a disabled account sign in again", &["accounts enable ada@example.org"]),
+        AccountAction::Delete => command("Deletes an account permanently", &["accounts delete ada@example.org"]),
+        _ => return None,
+    })
+}
+
+fn value(name: &'static str, help: &'static str) -> Arg {
+    Arg::new(VALUE).value_name(name).required(true).help(help)
+}
+
+/// Returns a [`value`] for which anything but an id of type `T` is a usage error.
+fn id<T: FromStr + 'static>(help: &'static str) -> Arg {
+    let parse = from_str::<T>("an id from `accounts show`, such as p9Qmdm3yT0mXcJ9mUuVZ1g");
+    value("ID", help).allow_hyphen_values(true).value_parser(move |text: &str| parse(text).map(|_| text.to_owned()))
+}
+
+/// Describes an action that cannot be undone, and so asks for confirmation. Returns `None` for the others.
+pub const fn irreversible_effect(action: AccountAction) -> Option<&'static str> {
+    match action {
+        AccountAction::ResetFactors => Some("remove all second factors"),
+        AccountAction::Delete => Some("permanently delete the account"),
+        _ => None,
+    }
+}
+
+pub const fn sends_email(action: AccountAction) -> bool {
+    !matches!(
+        action,
+        AccountAction::SetName | AccountAction::SetEndDate | AccountAction::Disable | AccountAction::Enable
+    )
+}
+
+impl Subcommand for ActionCommand {
+    fn augment_subcommands(command: Command) -> Command {
+        command.subcommands(AccountAction::iter().filter_map(define))
+    }
+
+    fn augment_subcommands_for_update(command: Command) -> Command {
+        Self::augment_subcommands(command)
+    }
+
+    fn has_subcommand(name: &str) -> bool {
+        name.parse().ok().and_then(define).is_some()
+    }
+}
+
+impl FromArgMatches for ActionCommand {
+    fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
+        let (name, arguments) = matches.subcommand().ok_or_else(|| clap::Error::new(ErrorKind::MissingSubcommand))?;
+        let action = name.parse().map_err(|_| clap::Error::new(ErrorKind::InvalidSubcommand))?;
+
+        // Not every command has these two arguments.
+        let value = arguments.try_get_one::<String>(VALUE).unwrap_or_default();
+        let is_confirmed = matches!(arguments.try_get_one::<bool>("yes"), Ok(Some(true)));
+
+        let operation = AccountOperation { action, value: value.cloned(), fingerprint: None };
+        Ok(Self { account: Account::from_arg_matches(arguments)?, operation, is_confirmed })
+    }
+
+    fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {
+        *self = Self::from_arg_matches(matches)?;
+        Ok(())
+    }
+}
