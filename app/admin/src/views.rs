@@ -23,13 +23,19 @@ pub struct NamedPerson {
     pub id: UserId,
     pub display_name: Option<String>,
     pub user_name: String,
+    pub is_invited: bool,
 }
 
 impl NamedPerson {
     /// Returns `None` if the user has no account.
     pub fn of(FoundAccount { id, user }: &FoundAccount) -> Option<Self> {
         let account = user.account.as_ref()?;
-        Some(Self { id: *id, display_name: account.display_name.clone(), user_name: account.user_name.to_string() })
+        Some(Self {
+            id: *id,
+            display_name: account.display_name.clone(),
+            user_name: account.user_name.to_string(),
+            is_invited: user.is_invited(),
+        })
     }
 
     /// Returns the display name, or else the user name.

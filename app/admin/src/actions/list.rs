@@ -4,8 +4,8 @@
 
 use postern_core::assurance;
 use postern_core::model::Permission::{self, ManageAccounts, ManageRoles, SupportAccounts};
-use postern_core::model::{EmailAddress, FactorStrength, Group, Timestamp, User, UserId};
-use postern_identity::accounts::address_of;
+use postern_core::model::{EmailAddress, FactorStrength, Group, Timestamp, User};
+use postern_identity::accounts::{FoundAccount, address_of};
 use postern_identity::import::non_blank;
 use postern_identity::people::LifecycleState;
 use serde::{Deserialize, Serialize};
@@ -242,7 +242,8 @@ impl Administration {
     }
 
     /// Returns why an action on several people makes no sense for one of them.
-    pub(crate) fn skip(&self, action: AccountAction, group: Option<&Group>, id: UserId, user: &User) -> Option<Skip> {
+    pub(crate) fn skip(&self, action: AccountAction, group: Option<&Group>, found: &FoundAccount) -> Option<Skip> {
+        let user = &found.user;
         let account = user.account.as_ref()?;
         let is_member = group.map(|group| account.groups.contains(&group.id));
         match action {
@@ -263,7 +264,7 @@ impl Administration {
             }
             // An account that only the directory has disabled would be enabled again with its entry.
             AccountAction::Disable if account.disabled_at.is_some() => Some(Skip::AlreadyDisabled),
-            AccountAction::Disable => (self.operator().actor().id == Some(id)).then_some(Skip::OwnAccount),
+            AccountAction::Disable => (self.operator().actor().id == Some(found.id)).then_some(Skip::OwnAccount),
             _ => None,
         }
     }

@@ -1,6 +1,5 @@
 //! What the use cases for hardware tokens return. Times are RFC 3339.
 
-use postern_core::model::{User, UserId};
 use postern_identity::accounts::FoundAccount;
 use postern_identity::hardware_tokens::InventoryRecord;
 use postern_identity::import::FileProblem;
@@ -9,6 +8,7 @@ use utoipa::ToSchema;
 
 use crate::import_report::describe_omissions;
 use crate::targets::second_factors;
+use crate::views::NamedPerson;
 
 /// A token in the inventory.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,14 +23,8 @@ pub struct InventoryToken {
 
 /// The person to whom a token is assigned.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[expect(clippy::struct_excessive_bools, reason = "independent facts about a person")]
 pub struct TokenAssignee {
-    /// The id of the account.
-    pub id: String,
-    pub user_name: String,
-    /// The display name, or else the user name.
-    pub name: String,
-    pub is_invited: bool,
+    pub person: NamedPerson,
     pub has_role: bool,
     /// Whether they have confirmed the token, so that it is a factor of their account.
     pub has_confirmed: bool,
@@ -42,21 +36,18 @@ impl InventoryToken {
     /// `accounts` include the one that the record names, unless that is gone.
     pub(super) fn new(record: InventoryRecord, accounts: &[FoundAccount]) -> Self {
         let account = accounts.iter().find(|found| Some(found.id) == record.user);
-        let assignee = account.and_then(|found| TokenAssignee::new(found.id, &found.user, &record.serial));
+        let assignee = account.and_then(|found| TokenAssignee::new(found, &record.serial));
         let was_used = record.was_used || (assignee.is_none() && record.user.is_some());
         Self { kind: record.state.kind().to_string(), serial: record.serial, was_used, assignee }
     }
 }
 
 impl TokenAssignee {
-    fn new(id: UserId, user: &User, serial: &str) -> Option<Self> {
-        let account = user.account.as_ref()?;
-        let token = account.hardware_tokens.iter().find(|token| token.serial == serial)?;
+    fn new(found: &FoundAccount, serial: &str) -> Option<Self> {
+        let user = &found.user;
+        let token = user.account.as_ref()?.hardware_tokens.iter().find(|token| token.serial == serial)?;
         Some(Self {
-            id: id.to_string(),
-            user_name: account.user_name.to_string(),
-            name: account.name().to_owned(),
-            is_invited: user.is_invited(),
+            person: NamedPerson::of(found)?,
             has_role: user.role().is_some(),
             has_confirmed: user.any_factor(token.factor).is_some(),
             has_other_factor: second_factors(user).any(|factor| factor.id != token.factor),
@@ -81,7 +72,7 @@ pub struct HardwareTokenView {
 impl From<InventoryToken> for HardwareTokenView {
     fn from(InventoryToken { serial, kind, assignee, .. }: InventoryToken) -> Self {
         let confirmed = assignee.as_ref().is_some_and(|assignee| assignee.has_confirmed);
-        Self { serial, kind, user: assignee.map(|assignee| assignee.user_name), confirmed }
+        Self { serial, kind, user: assignee.map(|assignee| assignee.person.user_name), confirmed }
     }
 }
 

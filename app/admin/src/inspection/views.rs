@@ -41,48 +41,68 @@ pub struct AccountPage {
     pub total: usize,
 }
 
-/// An account in a list.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct AccountSummary {
-    /// The id, which never changes.
-    pub id: String,
-    /// The unique name. From the first sign-in on, it never changes and is never reused.
-    pub user_name: String,
-    /// Whether the account is invited, active or disabled.
-    pub state: LifecycleState,
-    /// Like `state`, but tells expired and revoked invitations from valid ones.
-    pub status: AccountStatus,
-    /// The name of the person.
-    pub display_name: Option<String>,
-    #[serde(flatten)]
-    #[schema(value_type = AddressMembers, inline)]
-    pub address: DisplayAddress,
-    /// When the account was created.
-    pub created_at: String,
-    /// When the account was last used, or null if the person has never signed in.
-    pub last_used_at: Option<String>,
-    /// When the account was disabled, or null if it is enabled.
-    pub disabled_at: Option<String>,
-    /// When the account's access ends, or null if it has no end date.
-    pub ends_at: Option<String>,
-    /// `administrator`, `help-desk`, `auditor` or null.
-    #[schema(value_type = Option<String>)]
-    pub role: Option<Role>,
-    /// Enrolled factor kinds other than email, oldest first.
-    pub factors: Vec<String>,
-    /// The number of live sessions.
-    pub sessions: usize,
-    /// The number of app passwords.
-    pub app_passwords: usize,
-    /// The groups, sorted.
-    #[schema(value_type = Vec<String>)]
-    pub groups: Vec<GroupName>,
-    /// The last email to the current address, or null if there was none.
-    pub last_email: Option<LastEmail>,
-    /// The entry of the directory that the account follows, or null.
-    pub directory: Option<LinkView>,
-    /// Whether the person is a joiner from the directory whose invitation has not been sent yet.
-    pub has_unsent_invitation: bool,
+/// Declares a view with the members that a list and the details of an account share. Unlike a flattened struct, it
+/// gives each view a schema that lists all its members.
+macro_rules! account_view {
+    (#[$description:meta] $view:ident { $($own_members:tt)* }) => {
+        #[$description]
+        #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+        pub struct $view {
+            /// The id, which never changes.
+            pub id: String,
+            /// The unique name. From the first sign-in on, it never changes and is never reused.
+            pub user_name: String,
+            /// Whether the account is invited, active or disabled.
+            pub state: LifecycleState,
+            /// Like `state`, but tells expired and revoked invitations from valid ones.
+            pub status: AccountStatus,
+            /// The name of the person.
+            pub display_name: Option<String>,
+            #[serde(flatten)]
+            #[schema(value_type = AddressMembers, inline)]
+            pub address: DisplayAddress,
+            /// When the account was created.
+            pub created_at: String,
+            /// When the account was last used, or null if the person has never signed in.
+            pub last_used_at: Option<String>,
+            /// When the account was disabled, or null if it is enabled.
+            pub disabled_at: Option<String>,
+            /// When the account's access ends, or null if it has no end date.
+            pub ends_at: Option<String>,
+            /// `administrator`, `help-desk`, `auditor` or null.
+            #[schema(value_type = Option<String>)]
+            pub role: Option<Role>,
+            /// The number of app passwords.
+            pub app_passwords: usize,
+            /// The groups, sorted.
+            #[schema(value_type = Vec<String>)]
+            pub groups: Vec<GroupName>,
+            /// The last email to the current address, or null if there was none.
+            pub last_email: Option<LastEmail>,
+            /// The entry of the directory that the account follows, or null.
+            pub directory: Option<LinkView>,
+            /// Whether the person is a joiner from the directory whose invitation has not been sent yet.
+            pub has_unsent_invitation: bool,
+            $($own_members)*
+        }
+
+        impl $view {
+            /// Returns the display name, or else the user name.
+            pub fn name(&self) -> &str {
+                self.display_name.as_deref().unwrap_or(&self.user_name)
+            }
+        }
+    };
+}
+
+account_view! {
+    /// An account in a list.
+    AccountSummary {
+        /// Enrolled factor kinds other than email, oldest first.
+        pub factors: Vec<String>,
+        /// The number of live sessions.
+        pub sessions: usize,
+    }
 }
 
 impl AccountSummary {
@@ -90,71 +110,32 @@ impl AccountSummary {
     pub fn has_group_from_directory(&self, group: &GroupName) -> bool {
         self.directory.as_ref().is_some_and(|link| link.groups.contains(group))
     }
-
-    /// Returns the display name, or else the user name.
-    pub fn name(&self) -> &str {
-        self.display_name.as_deref().unwrap_or(&self.user_name)
-    }
 }
 
-/// The details of an account.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct AccountView {
-    /// The id, which never changes.
-    pub id: String,
-    /// The unique name. From the first sign-in on, it never changes and is never reused.
-    pub user_name: String,
-    /// Whether the account is invited, active or disabled.
-    pub state: LifecycleState,
-    /// Like `state`, but tells expired and revoked invitations from valid ones.
-    pub status: AccountStatus,
-    /// The name of the person.
-    pub display_name: Option<String>,
-    #[serde(flatten)]
-    #[schema(value_type = AddressMembers, inline)]
-    pub address: DisplayAddress,
-    /// The addresses that the account had before, oldest first.
-    pub former_addresses: Vec<String>,
-    /// When the account was created.
-    pub created_at: String,
-    /// When the account was last used, or null if the person has never signed in.
-    pub last_used_at: Option<String>,
-    /// When the account was disabled, or null if it is enabled.
-    pub disabled_at: Option<String>,
-    /// When the account's access ends, or null if it has no end date.
-    pub ends_at: Option<String>,
-    /// `administrator`, `help-desk`, `auditor` or null.
-    #[schema(value_type = Option<String>)]
-    pub role: Option<Role>,
-    /// The groups, sorted.
-    #[schema(value_type = Vec<String>)]
-    pub groups: Vec<GroupName>,
-    /// The second factors, including suspended ones.
-    pub factors: Vec<FactorView>,
-    /// The serial numbers of assigned hardware tokens that the owner has not confirmed.
-    pub unconfirmed_tokens: Vec<String>,
-    /// Active sessions, most recently used first.
-    pub sessions: Vec<SessionView>,
-    /// The browsers and programs that have a session or tokens, most recently used first.
-    pub devices: Vec<DeviceView>,
-    /// The number of app passwords.
-    pub app_passwords: usize,
-    /// The names of the RADIUS applications that failed attempts have locked. `unblock` unlocks them.
-    pub locked_applications: Vec<String>,
-    /// The account's tokens for the admin API that work, oldest first.
-    pub admin_tokens: Vec<AdminTokenView>,
-    /// The most recent events that the owner sees, newest first.
-    pub activity: Vec<EventView>,
-    /// How many older events `activity` leaves out. The audit log has all of them.
-    pub older_events: usize,
-    /// The last email to the current address, or null if there was none.
-    pub last_email: Option<LastEmail>,
-    /// What keeps the account disabled. Empty if it is enabled.
-    pub disabled_by: Vec<DisabledBy>,
-    /// The entry of the directory that the account follows, or null.
-    pub directory: Option<LinkView>,
-    /// Whether the person is a joiner from the directory whose invitation has not been sent yet.
-    pub has_unsent_invitation: bool,
+account_view! {
+    /// The details of an account.
+    AccountView {
+        /// The addresses that the account had before, oldest first.
+        pub former_addresses: Vec<String>,
+        /// The second factors, including suspended ones.
+        pub factors: Vec<FactorView>,
+        /// The serial numbers of assigned hardware tokens that the owner has not confirmed.
+        pub unconfirmed_tokens: Vec<String>,
+        /// Active sessions, most recently used first.
+        pub sessions: Vec<SessionView>,
+        /// The browsers and programs that have a session or tokens, most recently used first.
+        pub devices: Vec<DeviceView>,
+        /// The names of the RADIUS applications that failed attempts have locked. `unblock` unlocks them.
+        pub locked_applications: Vec<String>,
+        /// The account's tokens for the admin API that work, oldest first.
+        pub admin_tokens: Vec<AdminTokenView>,
+        /// The most recent events that the owner sees, newest first.
+        pub activity: Vec<EventView>,
+        /// How many older events `activity` leaves out. The audit log has all of them.
+        pub older_events: usize,
+        /// What keeps the account disabled. Empty if it is enabled.
+        pub disabled_by: Vec<DisabledBy>,
+    }
 }
 
 impl AccountView {
@@ -171,11 +152,6 @@ impl AccountView {
     /// Returns the groups that operators have given, and can take away.
     pub fn operator_groups(&self) -> impl Iterator<Item = &GroupName> {
         self.groups.iter().filter(|group| self.directory.as_ref().is_none_or(|link| !link.groups.contains(group)))
-    }
-
-    /// Returns the display name, or else the user name.
-    pub fn name(&self) -> &str {
-        self.display_name.as_deref().unwrap_or(&self.user_name)
     }
 }
 

@@ -15,6 +15,7 @@ use crate::groups::GroupRefusal;
 use crate::inspection::AccountQuery;
 use crate::invitations::{InvitationRefusal, has_administrators_grants};
 use crate::refusal::Result;
+use crate::views::NamedPerson;
 
 /// The most people whom one request changes. A form has a field for each, and a flash message a result.
 pub const MAX_BULK: usize = 500;
@@ -31,26 +32,21 @@ pub enum Selection {
 /// A chosen person, and what an action does or did to them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BulkEntry {
-    pub id: UserId,
-    /// The person's name, or else the user name. For a deleted account, it is the id.
-    pub name: String,
+    /// The id of a deleted account stands for its name.
+    pub person: NamedPerson,
     /// The address with its domain in Punycode. Empty for a deleted account.
     pub address: String,
-    pub is_invited: bool,
     /// `None` if the action applies.
     pub skip: Option<Skip>,
 }
 
 impl BulkEntry {
-    fn new(id: UserId, user: Option<&User>, skip: Option<Skip>) -> Self {
-        let account = user.and_then(|user| user.account.as_ref());
-        let name = account.map(|it| it.name().to_owned());
-        let address = user.and_then(|user| address_of(user).ok().flatten());
+    fn new(id: UserId, found: Option<&FoundAccount>, skip: Option<Skip>) -> Self {
+        let deleted = || NamedPerson { id, display_name: None, user_name: id.to_string(), is_invited: false };
+        let address = found.and_then(|found| address_of(&found.user).ok().flatten());
         Self {
-            id,
-            name: name.unwrap_or_else(|| id.to_string()),
+            person: found.and_then(NamedPerson::of).unwrap_or_else(deleted),
             address: address.map(|address| address.to_punycode()).unwrap_or_default(),
-            is_invited: user.is_some_and(User::is_invited),
             skip,
         }
     }
@@ -96,14 +92,14 @@ impl PeopleService {
             }
         };
 
-        let users = self.load_users(&ids).await?;
+        let accounts = self.load_accounts(&ids).await?;
         for id in ids {
-            let user = users.get(&id);
-            let skip = match user {
-                Some(user) => self.predict_skip(action, group.as_ref(), id, user),
+            let found = accounts.get(&id);
+            let skip = match found {
+                Some(found) => self.predict_skip(action, group.as_ref(), found),
                 None => Some(Skip::Refused(RequestRefusal::NoAccount.into())),
             };
-            preview.entries.push(BulkEntry::new(id, user, skip));
+            preview.entries.push(BulkEntry::new(id, found, skip));
         }
         Ok(preview)
     }
@@ -126,10 +122,10 @@ impl PeopleService {
             return Err(GroupRefusal::NoneChosen.into());
         }
         let ids = distinct(people)?;
-        let users = self.load_users(&ids).await?;
+        let accounts = self.load_accounts(&ids).await?;
         let mut results = BulkResults::new();
         for id in ids {
-            let skip = match self.apply_to_person(action, group.as_ref(), id, users.get(&id)).await {
+            let skip = match self.apply_to_person(action, group.as_ref(), accounts.get(&id)).await {
                 Ok(skip) => skip,
                 Err(AdminError::Refused(refusal)) => Some(Skip::Refused(refusal)),
                 Err(error) => return Err(error),
@@ -147,8 +143,8 @@ impl PeopleService {
     pub async fn name_bulk_results(&self, results: BulkResults) -> Result<Vec<BulkEntry>> {
         self.operator.require(ReadAccounts)?;
         let ids: Vec<UserId> = results.iter().map(|(id, _)| *id).collect();
-        let users = self.load_users(&ids).await?;
-        Ok(results.into_iter().map(|(id, skip)| BulkEntry::new(id, users.get(&id), skip)).collect())
+        let accounts = self.load_accounts(&ids).await?;
+        Ok(results.into_iter().map(|(id, skip)| BulkEntry::new(id, accounts.get(&id), skip)).collect())
     }
 
     /// Checks that the action is one for several people, and that the operator may use it now.
@@ -163,22 +159,21 @@ impl PeopleService {
         &self,
         action: AccountAction,
         group: Option<&Group>,
-        id: UserId,
-        user: Option<&User>,
+        found: Option<&FoundAccount>,
     ) -> Result<Option<Skip>> {
-        let user = user.ok_or(RequestRefusal::NoAccount)?;
-        if let Some(skip) = self.admin.skip(action, group, id, user) {
+        let found = found.ok_or(RequestRefusal::NoAccount)?;
+        if let Some(skip) = self.admin.skip(action, group, found) {
             return Ok(Some(skip));
         }
 
         let operation = AccountOperation::new(action, group.map_or("", |group| group.name.as_str()));
-        Box::pin(self.admin.apply(&id, &operation)).await?;
+        Box::pin(self.admin.apply(&found.id, &operation)).await?;
         Ok(None)
     }
 
     /// Returns the actions that this operator may apply to a person, and that would not skip them.
-    pub(super) fn applicable_actions(&self, FoundAccount { id, user }: &FoundAccount) -> Vec<AccountAction> {
-        let applies = |action: &AccountAction| self.predict_skip(*action, None, *id, user).is_none();
+    pub(super) fn applicable_actions(&self, found: &FoundAccount) -> Vec<AccountAction> {
+        let applies = |action: &AccountAction| self.predict_skip(*action, None, found).is_none();
         AccountAction::BULK
             .into_iter()
             .filter(|action| self.operator.has(action.permission()))
@@ -186,8 +181,8 @@ impl PeopleService {
             .collect()
     }
 
-    fn predict_skip(&self, action: AccountAction, group: Option<&Group>, id: UserId, user: &User) -> Option<Skip> {
-        self.forbidden(action, user).or_else(|| self.admin.skip(action, group, id, user))
+    fn predict_skip(&self, action: AccountAction, group: Option<&Group>, found: &FoundAccount) -> Option<Skip> {
+        self.forbidden(action, &found.user).or_else(|| self.admin.skip(action, group, found))
     }
 
     /// Predicts that the use case will refuse this operator. Unlike the use case, it records no refusal.
@@ -206,9 +201,9 @@ impl PeopleService {
         Ok(Some(catalog.groups().find(name).ok_or_else(|| GroupRefusal::NotFound(name.clone()))?.clone()))
     }
 
-    async fn load_users(&self, ids: &[UserId]) -> Result<HashMap<UserId, User>, InternalError> {
+    async fn load_accounts(&self, ids: &[UserId]) -> Result<HashMap<UserId, FoundAccount>, InternalError> {
         let accounts = self.repository.load_accounts(ids).await?;
-        Ok(accounts.into_iter().map(|FoundAccount { id, user }| (id, user)).collect())
+        Ok(accounts.into_iter().map(|found| (found.id, found)).collect())
     }
 }
 

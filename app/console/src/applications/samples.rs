@@ -224,7 +224,12 @@ fn bastion() -> ApplicationView {
 }
 
 fn ada() -> NamedPerson {
-    NamedPerson { id: [1; 16].into(), display_name: Some("Ada Lovelace".into()), user_name: "ada".into() }
+    NamedPerson {
+        id: [1; 16].into(),
+        display_name: Some("Ada Lovelace".into()),
+        user_name: "ada".into(),
+        is_invited: false,
+    }
 }
 
 fn admitted() -> AdmittedPeople {

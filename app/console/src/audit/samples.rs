@@ -60,11 +60,16 @@ pub(super) fn entry(action: Action, hours_ago: u64, detail: &str) -> AuditEntry 
 }
 
 fn ada() -> NamedPerson {
-    NamedPerson { id: [1; 16].into(), display_name: Some("Ada Okafor".to_owned()), user_name: "ada".to_owned() }
+    NamedPerson {
+        id: [1; 16].into(),
+        display_name: Some("Ada Okafor".to_owned()),
+        user_name: "ada".to_owned(),
+        is_invited: false,
+    }
 }
 
 fn bruno() -> NamedPerson {
-    NamedPerson { id: [2; 16].into(), display_name: None, user_name: "bruno".to_owned() }
+    NamedPerson { id: [2; 16].into(), display_name: None, user_name: "bruno".to_owned(), is_invited: false }
 }
 
 fn wiki() -> NamedApplication {

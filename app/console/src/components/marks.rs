@@ -1,9 +1,9 @@
 //! Small things that stand in a line of text or in a cell.
 
-use postern_admin::NamedPerson;
+use postern_admin::{AccountSummary, NamedPerson};
 use postern_core::model::Timestamp;
 use postern_identity::i18n;
-use postern_identity::people::AccountStatus;
+use postern_identity::people::{AccountStatus, LifecycleState};
 use postern_web::ui::prelude::*;
 
 use super::urls::{application_url, person_url};
@@ -78,6 +78,18 @@ pub fn PersonLink(
 ) -> impl IntoView {
     let avatar = view! { <Avatar name=name.clone() /> };
     view! { <a class="named" class:invited=is_invited href=person_url(&id)>{avatar}<bdi>{name}</bdi></a> }.into_any()
+}
+
+/// Renders the [`PersonLink`] of a person whom a page mentions.
+pub fn person_link(person: &NamedPerson) -> AnyView {
+    view! { <PersonLink id=person.id.to_string() name=person.name().to_owned() is_invited=person.is_invited /> }
+        .into_any()
+}
+
+/// Renders the [`PersonLink`] of an account in a list.
+pub fn account_link(account: &AccountSummary) -> AnyView {
+    let is_invited = account.state == LifecycleState::Invited;
+    view! { <PersonLink id=account.id.clone() name=account.name().to_owned() is_invited /> }.into_any()
 }
 
 /// Links to a person within a sentence. People choose their display name, so it is followed by their user name.

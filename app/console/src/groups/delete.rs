@@ -2,11 +2,10 @@
 
 use postern_admin::{AccountSummary, Administration, GroupDetails, GroupView, Result};
 use postern_core::model::Permission::ManageAccounts;
-use postern_identity::people::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::{application_list, explain_in_file, members_of, parents, requested_group};
-use crate::components::{Banner, Confirmation, ConsolePage, Panel, PersonLink, SCRIPTS, group_url, url};
+use crate::components::{Banner, Confirmation, ConsolePage, Panel, SCRIPTS, account_link, group_url, url};
 use crate::{Frame, action_summary, authorize, done, load, paths};
 
 const PAGE: Page = paths::DELETE_GROUP;
@@ -75,9 +74,8 @@ fn confirmation(group: GroupView, members: Vec<AccountSummary>) -> AnyView {
         view! { <li><a href=href>{t_count!("console-group-more-members", count = omitted)}</a></li> }
     });
     let member = |person: AccountSummary| {
-        let name = person.name().to_owned();
-        let is_invited = person.state == LifecycleState::Invited;
-        view! { <li><PersonLink id=person.id name is_invited />" "<span class="quiet">{person.user_name}</span></li> }
+        let link = account_link(&person);
+        view! { <li>{link}" "<span class="quiet">{person.user_name}</span></li> }
     };
     let effects = if members.is_empty() {
         view! { <p>{t!("console-delete-group", "unused")}</p> }.into_any()

@@ -2,13 +2,12 @@
 
 use postern_admin::{AccountPage, AccountSummary, Administration, GroupApplication, GroupDetails, GroupView, Result};
 use postern_core::model::Permission::ManageAccounts;
-use postern_identity::people::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::{application_list, members_of, requested_group};
 use crate::components::{
-    AccountStatusBadge, Column, Columns, ConsolePage, EmptyLine, EmptyState, Filters, NavLink, Pager, Panel,
-    PersonLink, Place, SCRIPTS, Search, Table, directory_badge, distinguished_name, quiet_link, url,
+    AccountStatusBadge, Column, Columns, ConsolePage, EmptyLine, EmptyState, Filters, NavLink, Pager, Panel, Place,
+    SCRIPTS, Search, Table, account_link, directory_badge, distinguished_name, quiet_link, url,
 };
 use crate::{Frame, load, paths};
 
@@ -114,20 +113,18 @@ fn member_list(frame: &Frame, group: &GroupView, Members { search, is_first_page
 }
 
 fn row(frame: &Frame, group: &GroupView, person: AccountSummary) -> Vec<AnyView> {
-    let name = person.name().to_owned();
     let is_synced = group.name.parse().is_ok_and(|name| person.has_group_from_directory(&name));
     let may_remove = !is_synced && frame.may_change(person.role.is_some(), ManageAccounts);
     let remove = may_remove.then(|| {
         let parameters = [("action", "remove-group"), ("to", &group.name), ("person", &person.id), ("from", &group.id)];
         let href = url(paths::BULK_ACTION, &parameters);
-        let described = t!("console-group-remove", "described", name = name.as_str());
+        let described = t!("console-group-remove", "described", name = person.name());
         view! { <ButtonLink label=t!("console-group-remove") href described kind=Kind::Quiet /> }
     });
     let status = view! { <AccountStatusBadge status=person.status is_in_list=true /> }.into_any();
-    let is_invited = person.state == LifecycleState::Invited;
     let origin = is_synced.then(|| (" ", directory_badge()));
     let mut cells = vec![
-        view! { <PersonLink id=person.id name is_invited />{origin} }.into_any(),
+        (account_link(&person), origin).into_any(),
         view! { <bdi>{person.address.address}</bdi> }.into_any(),
         status,
     ];

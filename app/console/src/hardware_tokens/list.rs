@@ -6,8 +6,8 @@ use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_web::ui::prelude::*;
 
 use crate::components::{
-    Chips, Column, ConsolePage, EmptyState, Filters, NavLink, Pager, PersonLink, Place, SCRIPTS, Search, Status, Table,
-    url,
+    Chips, Column, ConsolePage, EmptyState, Filters, NavLink, Pager, Place, SCRIPTS, Search, Status, Table,
+    person_link, url,
 };
 use crate::{Frame, load, paths};
 
@@ -115,7 +115,7 @@ fn row(frame: &Frame, token: InventoryToken) -> Vec<AnyView> {
         }
         Some(_) => view! { <Badge text=t!("console-token-unconfirmed") tone=Tone::Warning /> }.into_any(),
     };
-    let assignee = token.assignee.map(|it| view! { <PersonLink id=it.id name=it.name is_invited=it.is_invited /> });
+    let assignee = token.assignee.map(|it| person_link(&it.person));
     let mut cells = vec![
         view! { <code>{token.serial}</code> }.into_any(),
         token.kind.to_uppercase().into_any(),

@@ -4,7 +4,7 @@ use postern_admin::{Administration, Result, TokenAssignee};
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_web::ui::prelude::*;
 
-use crate::components::{Banner, Confirmation, ConsolePage, PersonLink, SCRIPTS, url};
+use crate::components::{Banner, Confirmation, ConsolePage, SCRIPTS, person_link, url};
 use crate::{Frame, action_summary, authorize, describe_account, done, load, paths, requested_id, require_to_change};
 
 const LIST: Page = paths::HARDWARE_TOKENS;
@@ -73,7 +73,7 @@ async fn summarize_delete(form: DeleteToken) -> UiResult<ActionSummary> {
 }
 
 pub fn take_back_view(frame: Frame, serial: String, assignee: TokenAssignee) -> AnyView {
-    let TokenAssignee { id, user_name, name, is_invited, has_confirmed, has_other_factor, .. } = assignee;
+    let TokenAssignee { person, has_confirmed, has_other_factor, .. } = assignee;
     let title = t!("console-take-back-token", "question", serial = serial.as_str());
     let effect = if has_confirmed {
         t!("console-take-back-token", "confirmed")
@@ -82,12 +82,14 @@ pub fn take_back_view(frame: Frame, serial: String, assignee: TokenAssignee) -> 
     };
     let warning = (has_confirmed && !has_other_factor)
         .then(|| view! { <Banner tone=Tone::Warning>{t!("console-take-back-token", "only")}</Banner> });
-    let hidden = vec![(field!(TakeBack.serial), serial), (field!(TakeBack.account), id.clone())];
+    let hidden = vec![(field!(TakeBack.serial), serial), (field!(TakeBack.account), person.id.to_string())];
     let label = t!("console-take-back-token", "submit");
+    let link = person_link(&person);
+    let user_name = person.user_name;
     view! {
         <ConsolePage frame title>
             <Confirmation action=TakeBack::PATH hidden label cancel=LIST.path()>
-                <p><PersonLink id name is_invited />" "<span class="quiet">{user_name}</span></p>
+                <p>{link}" "<span class="quiet">{user_name}</span></p>
                 <p>{effect}</p>
                 {warning}
             </Confirmation>

@@ -1,6 +1,6 @@
 //! The pages of hardware tokens with fixture data.
 
-use postern_admin::{AccountPage, InventoryToken, TokenAssignee, TokenFilter};
+use postern_admin::{AccountPage, InventoryToken, NamedPerson, TokenAssignee, TokenFilter};
 use postern_core::engine::Paged;
 use postern_core::model::Role::{self, Administrator, Auditor};
 use postern_web::ui::prelude::*;
@@ -47,13 +47,11 @@ fn token(serial: &str, assignee: Option<TokenAssignee>) -> InventoryToken {
 }
 
 fn assignee(has_confirmed: bool) -> TokenAssignee {
-    TokenAssignee {
-        id: summary().id,
+    let person = NamedPerson {
+        id: [1; 16].into(),
+        display_name: Some("Ada Lovelace".into()),
         user_name: "ada".into(),
-        name: "Ada Lovelace".into(),
         is_invited: false,
-        has_role: false,
-        has_confirmed,
-        has_other_factor: false,
-    }
+    };
+    TokenAssignee { person, has_role: false, has_confirmed, has_other_factor: false }
 }

@@ -62,7 +62,7 @@ async fn propose(admin: &Administration, list_query: &ListQuery) -> Result<Optio
     let preview = admin.people().preview_bulk_action(action, group.as_ref(), selection).await?;
     let groups = if action.needs_group() && group.is_none() { admin.groups().list().await? } else { Vec::new() };
     let keys = if action == AccountAction::Disable {
-        let leavers: Vec<_> = preview.entries.iter().filter(|it| it.skip.is_none()).map(|it| it.id).collect();
+        let leavers: Vec<_> = preview.entries.iter().filter(|it| it.skip.is_none()).map(|it| it.person.id).collect();
         admin.api_keys().depending_on(&leavers).await?
     } else {
         Vec::new()
@@ -138,7 +138,7 @@ pub fn content(frame: &Frame, Proposal { action, group, groups, preview, keys, q
     let mut hidden = vec![(field!(ChangePeople.action), action.name().to_owned()), (field!(ChangePeople.page), query)];
     hidden.extend(group.map(|group| (field!(ChangePeople.to), group)));
     hidden.extend(next.map(|next| (field!(ChangePeople.next), next)));
-    hidden.extend(affected.iter().map(|entry| (field!(ChangePeople.person), entry.id.to_string())));
+    hidden.extend(affected.iter().map(|entry| (field!(ChangePeople.person), entry.person.id.to_string())));
 
     let label = label(action);
     let kind = button_kind(action);
@@ -183,7 +183,9 @@ fn group_field(action: AccountAction, groups: Vec<GroupView>, list_query: &ListQ
 
 /// A long list scrolls, so that the buttons below it stay in sight.
 fn names(label: String, entries: Vec<BulkEntry>) -> AnyView {
-    let item = |BulkEntry { name, address, is_invited, skip, .. }| {
+    let item = |BulkEntry { person, address, skip }| {
+        let name = person.name().to_owned();
+        let is_invited = person.is_invited;
         let avatar = view! { <Avatar name=name.clone() /> };
         view! {
             <li>

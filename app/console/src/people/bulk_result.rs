@@ -6,7 +6,7 @@ use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use super::list_query::ListQuery;
-use crate::components::{Column, ConsolePage, Panel, PersonLink, Place, SCRIPTS, Status, Table};
+use crate::components::{Column, ConsolePage, Panel, Place, SCRIPTS, Status, Table, person_link};
 use crate::person::actions::{BulkTexts, bulk_texts, label, skip_reason};
 use crate::{Frame, load, paths, query_string};
 
@@ -75,13 +75,13 @@ pub fn view(
     };
 
     entries.sort_by_key(|entry| entry.skip.is_none());
-    let row = |BulkEntry { id, name, address, is_invited, skip }| {
+    let row = |BulkEntry { person, address, skip }| {
         let (tone, icon, text) = match skip {
             Some(skip) => (Tone::Warning, IconName::Alert, skip_reason(&skip)),
             None => (Tone::Positive, IconName::Check, result.clone()),
         };
         vec![
-            view! { <PersonLink id=id.to_string() name is_invited /> }.into_any(),
+            person_link(&person),
             view! { <bdi>{address}</bdi> }.into_any(),
             view! { <Status tone icon text /> }.into_any(),
         ]

@@ -12,8 +12,8 @@ use super::filters::{filters, sort_bar};
 use super::list_query::{ListQuery, parameter};
 use super::selection::{self, Preselection};
 use crate::components::{
-    AccountStatusBadge, Banner, Column, ConsolePage, Direction, EmptyState, Menu, NavLink, Pager, PersonLink, Place,
-    SCRIPTS, Status, Table, TickedPeople, Trigger, VIEW_FIELD, names_in_cell, person_url,
+    AccountStatusBadge, Banner, Column, ConsolePage, Direction, EmptyState, Menu, NavLink, Pager, Place, SCRIPTS,
+    Status, Table, TickedPeople, Trigger, VIEW_FIELD, account_link, names_in_cell, person_url,
 };
 use crate::email::LastEmailStatus;
 use crate::end_date::last_moment;
@@ -129,19 +129,17 @@ fn columns(query: &ListQuery) -> Vec<Column> {
 
 fn cells(person: &ListedPerson, now: Timestamp) -> Vec<AnyView> {
     let account = &person.account;
-    let is_invited = account.state == LifecycleState::Invited;
     let role = account.role.map(|role| view! { " "<span class="role">{i18n::role(role)}</span> });
     let end_date =
         last_moment(account.ends_at.as_deref()).map(|at| t!("console-end-date", "until", day = time::day(at)));
     let end_date = end_date.map(|text| view! { " "<span class="end-date">{text}</span> });
     let level = match person.level {
-        _ if is_invited => invitation(person, now),
+        _ if account.state == LifecycleState::Invited => invitation(person, now),
         Some(level) => view! { <Level level /> }.into_any(),
         None => ().into_any(),
     };
     vec![
-        view! { <PersonLink id=account.id.clone() name=account.name().to_owned() is_invited />{role}{end_date} }
-            .into_any(),
+        (account_link(account), role, end_date).into_any(),
         view! { <bdi>{account.address.address.clone()}</bdi> }.into_any(),
         view! { <AccountStatusBadge status=account.status is_in_list=true /> }.into_any(),
         level,

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use postern_admin::{
     AccountAction, AccountSummary, AdminRefusal, BulkEntry, BulkPreview, EmailStatus, GroupView, ImportPreview,
-    Invitation, InvitationReport, LastEmail, ListedPerson, PeopleList, PlannedInvitation, Skip,
+    Invitation, InvitationReport, LastEmail, ListedPerson, NamedPerson, PeopleList, PlannedInvitation, Skip,
 };
 use postern_core::model::{DisplayAddress, EmailAddress, EmailKind, Role};
 use postern_identity::import::{FileProblem, invalid};
@@ -137,10 +137,13 @@ fn people() -> PeopleList {
 
 fn entries() -> Vec<BulkEntry> {
     let entry = |number, name: &str, skip| BulkEntry {
-        id: [number; 16].into(),
-        name: name.to_owned(),
+        person: NamedPerson {
+            id: [number; 16].into(),
+            display_name: Some(name.to_owned()),
+            user_name: name.to_lowercase(),
+            is_invited: false,
+        },
         address: address(&name.to_lowercase()).address,
-        is_invited: false,
         skip,
     };
     vec![entry(1, "Ada", None), entry(2, "Bruno", Some(Skip::HasRole))]

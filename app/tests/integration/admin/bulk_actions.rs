@@ -46,7 +46,7 @@ async fn preview_predicts_the_result_of_every_action_for_every_person() {
 
         let group = action.needs_group().then_some(&staff);
         let preview = admin.people().preview_bulk_action(action, group, Selection::People(people.clone())).await.done();
-        let predicted: Vec<_> = preview.entries.into_iter().map(|entry| (entry.id, entry.skip)).collect();
+        let predicted: Vec<_> = preview.entries.into_iter().map(|entry| (entry.person.id, entry.skip)).collect();
         assert!(predicted.iter().any(|(_, skip)| skip.is_none()), "{action:?}");
         assert_eq!(predicted[4].1, Some(Skip::Refused(RequestRefusal::NoAccount.into())));
         assert_eq!(admin.people().apply_bulk_action(action, group, &people).await.done(), predicted, "{action:?}");
@@ -85,7 +85,7 @@ async fn slow_long_list_is_changed_in_steps_that_miss_nobody() {
         let selection = Selection::Matching { query: query.clone(), cursor };
         let preview = admin.people().preview_bulk_action(AccountAction::Disable, None, selection).await.done();
         assert_eq!((preview.entries.len(), preview.remaining), expected);
-        let people: Vec<_> = preview.entries.iter().map(|entry| entry.id).collect();
+        let people: Vec<_> = preview.entries.iter().map(|entry| entry.person.id).collect();
         admin.people().apply_bulk_action(AccountAction::Disable, None, &people).await.done();
         cursor = preview.next;
     }

@@ -8,12 +8,11 @@ use postern_admin::{
 use postern_core::model::Timestamp;
 use postern_identity::applications::Warning;
 use postern_identity::i18n;
-use postern_identity::people::LifecycleState;
 use postern_web::ui::prelude::*;
 
 use super::draft::Draft;
 use super::words::{age, announcement, rules_table, uncounted, who_tags};
-use crate::components::{Banner, Column, EmptyState, Panel, PersonLink, Place, Share, ShareBar, Table, TimeOrNever};
+use crate::components::{Banner, Column, EmptyState, Panel, Place, Share, ShareBar, Table, TimeOrNever, account_link};
 
 /// How many people of each kind are shown.
 const MAX_SHOWN: usize = 50;
@@ -174,10 +173,8 @@ fn notes(Review { impact, .. }: &Review) -> Vec<String> {
 fn list(review: &Review, title: String, people: &AffectedPeople, now: Timestamp) -> AnyView {
     let row = |person: &AffectedPerson| {
         let account = review.people.iter().find(|account| account.id == person.id)?.clone();
-        let is_invited = account.state == LifecycleState::Invited;
-        let name = account.name().to_owned();
         Some(vec![
-            view! { <PersonLink id=account.id name is_invited /> }.into_any(),
+            account_link(&account),
             view! { <bdi class="quiet">{account.address.address}</bdi> }.into_any(),
             view! { <Level level=person.level /> }.into_any(),
             view! { <span class="quiet"><TimeOrNever at=account.last_used_at now /></span> }.into_any(),
