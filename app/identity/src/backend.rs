@@ -3,11 +3,13 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{InternalError, RecordKey, Records, Transaction};
 use postern_core::metrics;
 use postern_core::model::{Network, TimeBounds, Timestamp};
-use postern_core::port::{BlockingPool, Clock, Count, Entropy, Key, PORTAL_SLOT, Store, StoreError, Window};
+use postern_core::port::{
+    BlockingPool, Clock, Count, Entropy, JobId, Key, Lane, LeasedJob, LoadedRecord, NewJob, PORTAL_SLOT, Store,
+    StoreError, Window,
+};
 use postern_core::seal::LookupKey;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -58,7 +60,55 @@ pub struct Backend {
     pub restored_at: Option<Timestamp>,
 }
 
+/// Records at the current time. [`Records`] has the operations that take a revision or another time.
 impl Backend {
+    /// Returns a record, if there is one.
+    pub async fn get<T: DeserializeOwned>(&self, key: &RecordKey<T>) -> Result<Option<T>, InternalError> {
+        Ok(self.records.load(key, self.now()).await?.map(|(record, _)| record))
+    }
+
+    /// Returns a record without decrypting it, which is enough to see whether it has changed.
+    pub async fn get_sealed(&self, key: &Key) -> Result<Option<LoadedRecord>, InternalError> {
+        Ok(self.store.load(key, self.now()).await?)
+    }
+
+    /// Returns whether there is a record, even an unreadable one.
+    pub async fn exists(&self, key: &Key) -> Result<bool, InternalError> {
+        Ok(self.get_sealed(key).await?.is_some())
+    }
+
+    /// Creates or replaces a record. Without a `ttl`, it never expires.
+    pub async fn put<T: Serialize>(
+        &self,
+        key: &RecordKey<T>,
+        value: &T,
+        ttl: Option<Duration>,
+    ) -> Result<(), InternalError> {
+        let now = self.now();
+        self.records.put(key, value, ttl.map(|ttl| now + ttl), now).await
+    }
+
+    /// Creates or replaces an empty, unencrypted record, of which it matters only that it [exists](Self::exists).
+    pub async fn put_marker(&self, key: Key, expires_at: Timestamp) -> Result<(), InternalError> {
+        Ok(self.store.put(key, Vec::new(), Some(expires_at), self.now()).await?)
+    }
+
+    /// Deletes a record, if there is one.
+    pub async fn remove(&self, key: &Key) -> Result<(), InternalError> {
+        self.store.remove(key, self.now()).await?;
+        Ok(())
+    }
+
+    /// Scans the store, and returns the slots that have a record of this name, sorted.
+    pub async fn slots(&self, name: &str) -> Result<Vec<String>, InternalError> {
+        Ok(self.store.slots(name, self.now()).await?)
+    }
+
+    /// Checks that the store can serve requests; see [`Store::ping`].
+    pub async fn ping(&self) -> Result<(), StoreError> {
+        self.store.ping().await
+    }
+
     /// Handles the result of writing when a session, key or vault was last used.
     ///
     /// The embedded store is still current when its disk is full, so the request goes on. A Redis primary that refuses
@@ -72,6 +122,52 @@ impl Backend {
         }
         metrics::best_effort("last use", written);
         Ok(())
+    }
+
+    /// Erases the entries of `logs` that have expired by the settled time. Unreadable entries stay, because a newer
+    /// version may have written them. The logs share a placement.
+    pub(crate) async fn erase_expired_entries<T: DeserializeOwned>(
+        &self,
+        logs: &[RecordKey<T>],
+        expires_at: impl Fn(T) -> Timestamp,
+    ) -> Result<(), InternalError> {
+        let earliest = self.time_bounds().earliest;
+        let keys: Vec<_> = logs.iter().map(RecordKey::untyped).collect();
+        let entries_per_log = self.store.recent_each(&keys, usize::MAX, earliest).await?;
+
+        for (log, entries) in logs.iter().zip(entries_per_log) {
+            let mut kept = entries.clone();
+            kept.retain(|sealed| !self.records.open(log, sealed).is_ok_and(|entry| expires_at(entry) <= earliest));
+
+            if kept.len() < entries.len() {
+                // A log that has just got a new entry is left to the next call.
+                self.store.replace_entries(&log.untyped(), &entries, &kept).await?.ignore_conflict();
+            }
+        }
+        Ok(())
+    }
+
+    /// Begins a transaction at the current time.
+    pub fn begin(&self) -> Transaction<'_> {
+        Transaction::new(&self.records, self.now())
+    }
+}
+
+/// Rate limits.
+impl Backend {
+    /// Counts an event against the rate limit at `key`, unless that is reached.
+    pub async fn count(&self, key: &Key, window: &Window, now: Timestamp) -> Result<Count, InternalError> {
+        Ok(self.store.count(key, window, now).await?)
+    }
+
+    /// Returns when the rate limit at `key` next allows an event, or `None` if it does now. Counts nothing.
+    pub async fn limited_until(
+        &self,
+        key: &Key,
+        window: &Window,
+        now: Timestamp,
+    ) -> Result<Option<Timestamp>, InternalError> {
+        Ok(self.store.full_until(key, window, now).await?)
     }
 
     /// Counts a request against the per-network rate limit named `counter` and, for IPv6, a ten times higher limit for
@@ -117,7 +213,7 @@ impl Backend {
             return Ok(count);
         }
         let slot = self.lookup.name("credential and network", &format!("{credential} {network}"));
-        Ok(self.store.count(&Key::new(slot, counter), &FAILURES_PER_CREDENTIAL, now).await?)
+        self.count(&Key::new(slot, counter), &FAILURES_PER_CREDENTIAL, now).await
     }
 
     /// Returns when a rate-limited network may retry, without counting a request; `None` if it is not limited.
@@ -151,35 +247,45 @@ impl Backend {
         let per_site = network.site().map(|site| (key(&site), Window { limit, ..window }));
         std::iter::once(per_network).chain(per_site)
     }
+}
 
-    /// Erases the entries of `logs` that have expired by the settled time. Unreadable entries stay, because a newer
-    /// version may have written them. The logs share a placement.
-    pub(crate) async fn erase_expired_entries<T: DeserializeOwned>(
+/// The job queue.
+impl Backend {
+    /// Queues a job that belongs to no change. See also [`Transaction::enqueue`].
+    pub(crate) async fn enqueue_job(&self, job: NewJob, now: Timestamp) -> Result<(), InternalError> {
+        Ok(self.store.enqueue(job, now).await?)
+    }
+
+    /// Leases the most overdue job of a lane, and decrypts it. An unreadable job is logged and removed.
+    pub async fn lease_job<T: DeserializeOwned>(
         &self,
-        logs: &[RecordKey<T>],
-        expires_at: impl Fn(T) -> Timestamp,
-    ) -> Result<(), InternalError> {
-        let earliest = self.time_bounds().earliest;
-        let keys: Vec<_> = logs.iter().map(RecordKey::untyped).collect();
-        let entries_per_log = self.store.recent_each(&keys, usize::MAX, earliest).await?;
-
-        for (log, entries) in logs.iter().zip(entries_per_log) {
-            let mut kept = entries.clone();
-            kept.retain(|sealed| !self.records.open(log, sealed).is_ok_and(|entry| expires_at(entry) <= earliest));
-
-            if kept.len() < entries.len() {
-                // A log that has just got a new entry is left to the next call.
-                self.store.replace_entries(&log.untyped(), &entries, &kept).await?.ignore_conflict();
+        lane: Lane,
+        purpose: &RecordKey<T>,
+        duration: Duration,
+        now: Timestamp,
+    ) -> Result<Option<(T, LeasedJob)>, InternalError> {
+        while let Some(leased) = self.store.lease(lane, now + duration, now).await? {
+            if let Some(job) = InternalError::skip_unreadable(self.records.open(purpose, &leased.value).map(Some))? {
+                return Ok(Some((job, leased)));
             }
+            self.finish_job(leased.id).await?;
         }
-        Ok(())
+        Ok(None)
     }
 
-    /// Begins a transaction at the current time.
-    pub fn begin(&self) -> Transaction<'_> {
-        Transaction::new(&self.records, self.now())
+    /// Removes a job, whether it was completed or given up.
+    pub async fn finish_job(&self, job: JobId) -> Result<(), InternalError> {
+        Ok(self.store.finish(job).await?)
     }
 
+    /// Ends the lease of a job at `due`.
+    pub async fn postpone_job(&self, job: JobId, due: Timestamp) -> Result<(), InternalError> {
+        Ok(self.store.postpone(job, due).await?)
+    }
+}
+
+/// Links, time and settings.
+impl Backend {
     /// Returns the browser's [origin](crate::origin), as `scheme://host[:port]`.
     pub fn origin(&self) -> String {
         request_origin().unwrap_or_else(|| self.settings.origin.clone())
@@ -214,7 +320,7 @@ impl Backend {
         purpose: &RecordKey<T>,
         ticket: &T,
     ) -> Result<String, InternalError> {
-        let ticket = BASE64URL_NOPAD.encode(&self.records.seal(purpose, ticket)?);
+        let ticket = self.records.seal_text(purpose, ticket)?;
         Ok(format!("{}{path}?ticket={ticket}", self.origin()))
     }
 
@@ -223,7 +329,7 @@ impl Backend {
         if ticket.len() > MAX_TICKET_LEN {
             return None;
         }
-        self.records.open(purpose, &BASE64URL_NOPAD.decode(ticket.as_bytes()).ok()?).ok()
+        self.records.open_text(purpose, ticket).ok()
     }
 
     pub fn now(&self) -> Timestamp {
@@ -232,7 +338,12 @@ impl Backend {
 
     /// Returns the current time with its bounds, for whatever deletes by time.
     pub fn time_bounds(&self) -> TimeBounds {
-        self.store.time_bounds(self.now())
+        self.time_bounds_at(self.now())
+    }
+
+    /// Like [`Self::time_bounds`], for a time that was read from the clock earlier.
+    pub fn time_bounds_at(&self, now: Timestamp) -> TimeBounds {
+        self.store.time_bounds(now)
     }
 
     pub fn name(&self) -> &str {

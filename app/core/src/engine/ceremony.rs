@@ -14,7 +14,7 @@ use super::{
 };
 use crate::factor::security_key::{KIND, State, usable_credentials};
 use crate::model::{FactorId, KeyResponseError, Refusal, Timestamp};
-use crate::port::{Count, Key, Window};
+use crate::port::{Key, Window};
 use crate::rules::limits;
 
 /// Rate limit on challenges per store slot.
@@ -61,9 +61,8 @@ pub async fn store<T: Serialize>(
     ceremony: &T,
     now: Timestamp,
 ) -> Result<()> {
-    if let Count::Over(until) = records.store.count(&Key::new(slot, "challenges"), &CHALLENGE_RATE_LIMIT, now).await? {
-        return Err(Refusal::TooManyChallenges { until }.into());
-    }
+    let count = records.store.count(&Key::new(slot, "challenges"), &CHALLENGE_RATE_LIMIT, now).await?;
+    count.or_refuse(|until| Refusal::TooManyChallenges { until })?;
     let key = kind.key(slot, challenge_hash);
     records.put_deferred(&key, ceremony, now + limits::CEREMONY_LIFETIME, now).await?;
     Ok(())

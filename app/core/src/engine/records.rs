@@ -3,15 +3,18 @@
 use std::fmt::Display;
 use std::sync::Arc;
 
+use data_encoding::BASE64URL_NOPAD;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use zeroize::Zeroizing;
 
+use super::attempts::AttemptCounter;
 use super::outcome::InternalError;
 use super::record_key::RecordKey;
 use crate::model::Timestamp;
 use crate::port::{
-    Commit, Content, Entropy, Expect, IndexRange, Key, LoadedRecord, Revision, Store, StoredValue, Write, WriteOutcome,
+    Commit, Content, Entropy, Expect, IndexRange, Key, LoadedRecord, LogEntry, Revision, Store, StoredValue, Write,
+    WriteOutcome,
 };
 use crate::seal::Sealer;
 
@@ -40,6 +43,16 @@ impl<T> Paged<T> {
     }
 }
 
+/// An entry of an ordered index.
+pub struct Indexed<T> {
+    /// Its position in the index.
+    pub position: String,
+    /// The version that was read.
+    pub revision: Revision,
+    /// The record, or why it is unreadable.
+    pub record: Result<T, InternalError>,
+}
+
 /// Typed, encrypted access to the store.
 pub struct Records {
     /// The underlying store.
@@ -54,6 +67,11 @@ impl Records {
     /// Starts a read-modify-write of the record at `key`; see [`Update`].
     pub const fn update<'a, T>(&'a self, key: &'a RecordKey<T>, now: Timestamp) -> Update<'a, T> {
         Update { records: self, key, now, expect: Expect::Absent, loads: 0 }
+    }
+
+    /// Returns the counter of attempts at `key`.
+    pub fn attempts(&self, key: Key) -> AttemptCounter<'_> {
+        AttemptCounter { key, store: &*self.store }
     }
 
     /// Returns a record with its revision, if there is one.
@@ -88,6 +106,54 @@ impl Records {
             .collect()
     }
 
+    /// Like [`Self::load_each`], with revisions. An unreadable record is logged and counts as missing.
+    pub async fn load_each_readable<T: DeserializeOwned>(
+        &self,
+        keys: &[RecordKey<T>],
+        now: Timestamp,
+    ) -> Result<Vec<Option<(T, Revision)>>, InternalError> {
+        let untyped: Vec<Key> = keys.iter().map(RecordKey::untyped).collect();
+        let loaded = self.store.load_each(&untyped, now).await?;
+        keys.iter()
+            .zip(loaded)
+            .map(|(key, stored)| stored.map(|stored| self.decrypt_stored(key, &stored)).transpose())
+            .map(InternalError::skip_unreadable)
+            .collect()
+    }
+
+    /// Returns the entries of a page of an ordered index, including the unreadable ones.
+    pub async fn range<T: DeserializeOwned>(
+        &self,
+        range: &IndexRange,
+        now: Timestamp,
+    ) -> Result<Vec<Indexed<T>>, InternalError> {
+        let loaded = self.store.range(range, now).await?;
+        Ok(self.open_indexed(range, loaded))
+    }
+
+    /// Like [`Self::range`], with all following pages.
+    pub async fn range_all<T: DeserializeOwned>(
+        &self,
+        range: &IndexRange,
+        now: Timestamp,
+    ) -> Result<Vec<Indexed<T>>, InternalError> {
+        let loaded = self.store.range_all(range.clone(), now).await?;
+        Ok(self.open_indexed(range, loaded))
+    }
+
+    fn open_indexed<T: DeserializeOwned>(
+        &self,
+        range: &IndexRange,
+        loaded: Vec<(String, LoadedRecord)>,
+    ) -> Vec<Indexed<T>> {
+        let mut entries = Vec::new();
+        for (position, LoadedRecord { value, revision }) in loaded {
+            let record = open(&self.sealer, &range.key(&position), &value);
+            entries.push(Indexed { position, revision, record });
+        }
+        entries
+    }
+
     /// Returns a page of an ordered index.
     ///
     /// # Errors
@@ -97,14 +163,48 @@ impl Records {
         range: &IndexRange,
         now: Timestamp,
     ) -> Result<Paged<T>, InternalError> {
-        let records = self.store.range(range, now).await?;
-        let next = records.last().filter(|_| records.len() == range.limit).map(|(position, _)| position.clone());
+        let entries = self.range(range, now).await?;
+        let next = entries.last().filter(|_| entries.len() == range.limit).map(|entry| entry.position.clone());
         let mut items = Vec::new();
-        for (position, record) in records {
-            let opened = open(&self.sealer, &range.key(&position), &record.value);
-            items.extend(InternalError::skip_unreadable(opened.map(Some))?);
+        for entry in entries {
+            items.extend(InternalError::skip_unreadable(entry.record.map(Some))?);
         }
         Ok(Paged { items, next })
+    }
+
+    /// Returns the newest entries of a log, newest first, at most `limit`. Each of them may be unreadable.
+    pub async fn recent<T: DeserializeOwned>(
+        &self,
+        log: &RecordKey<T>,
+        limit: usize,
+        now: Timestamp,
+    ) -> Result<Vec<Result<T, InternalError>>, InternalError> {
+        let entries = self.store.recent(log, limit, now).await?;
+        Ok(entries.iter().map(|sealed| self.open(log, sealed)).collect())
+    }
+
+    /// Appends an entry to a log, which then keeps its newest `capacity` entries until `expires_at`.
+    pub async fn append<T: Serialize>(
+        &self,
+        log: &RecordKey<T>,
+        value: &T,
+        capacity: usize,
+        expires_at: Timestamp,
+        now: Timestamp,
+    ) -> Result<(), InternalError> {
+        let value = self.seal(log, value)?;
+        let entry = LogEntry { log: log.untyped(), value, capacity, expires_at: Some(expires_at) };
+        Ok(self.store.append(entry, now).await?)
+    }
+
+    /// Deletes a record if it has this revision, so that at most one caller succeeds.
+    pub async fn delete(
+        &self,
+        key: &Key,
+        revision: Revision,
+        now: Timestamp,
+    ) -> Result<WriteOutcome<()>, InternalError> {
+        Ok(self.store.delete(key, Expect::Revision(revision), now).await?)
     }
 
     /// Returns and deletes a record, so that at most one caller gets it.
@@ -173,6 +273,19 @@ impl Records {
         Ok(self.store.write(write, now).await?)
     }
 
+    /// Like [`Self::write`], but [deferred](crate::port::Durability::Deferred).
+    pub async fn write_deferred<T: Serialize>(
+        &self,
+        key: &RecordKey<T>,
+        expect: Expect,
+        value: &T,
+        expires_at: Timestamp,
+        now: Timestamp,
+    ) -> Result<WriteOutcome, InternalError> {
+        let write = Write::new(key.untyped(), expect, self.seal(key, value)?, Some(expires_at));
+        Ok(self.store.commit(Commit::deferred(write), now).await?)
+    }
+
     /// Creates or replaces a record, without a condition.
     ///
     /// # Errors
@@ -199,8 +312,7 @@ impl Records {
         expires_at: Timestamp,
         now: Timestamp,
     ) -> Result<(), InternalError> {
-        let write = Write::new(key.untyped(), Expect::Anything, self.seal(key, value)?, Some(expires_at));
-        Ok(self.store.commit(Commit::deferred(write), now).await.map(WriteOutcome::ignore_conflict)?)
+        self.write_deferred(key, Expect::Anything, value, expires_at, now).await.map(WriteOutcome::ignore_conflict)
     }
 
     /// Creates a record under a key that cannot be in use, such as one with a new random id.
@@ -226,6 +338,23 @@ impl Records {
     /// Fails if the record exceeds the size limit of its key.
     pub fn seal<T: Serialize>(&self, key: &RecordKey<T>, value: &T) -> Result<Vec<u8>, InternalError> {
         seal(&self.sealer, key, value, &*self.entropy)
+    }
+
+    /// Like [`Self::seal`], as base64url for a cookie or a URL.
+    ///
+    /// # Errors
+    /// Fails if the value exceeds the size limit of `purpose`.
+    pub fn seal_text<T: Serialize>(&self, purpose: &RecordKey<T>, value: &T) -> Result<String, InternalError> {
+        Ok(BASE64URL_NOPAD.encode(&self.seal(purpose, value)?))
+    }
+
+    /// Decrypts and decodes the result of [`Self::seal_text`].
+    ///
+    /// # Errors
+    /// [`InternalError::Unreadable`] for any other text.
+    pub fn open_text<T: DeserializeOwned>(&self, purpose: &RecordKey<T>, text: &str) -> Result<T, InternalError> {
+        // Text that is not base64 fails like any other forgery.
+        self.open(purpose, &BASE64URL_NOPAD.decode(text.as_bytes()).unwrap_or_default())
     }
 }
 

@@ -7,11 +7,8 @@ use super::transaction::Transaction;
 use crate::factor::{Factor, Submission, Unreadable, Verdict};
 use crate::metrics;
 use crate::model::{FactorId, FactorKind, FactorRecord, FactorState, NextAttempt, Refusal, Timestamp, User};
-use crate::port::{Expect, Key, LoadedRecord, Store};
+use crate::port::{Expect, LoadedRecord};
 use crate::rules::throttle::{Attempt, Policy};
-
-/// The maximum number of retries when an attempt is refunded.
-const REFUND_RETRIES: u32 = 2;
 
 /// An attempt counted against the rate limit, and the user record loaded atomically with it. `next` is when a retry is
 /// allowed if the attempt fails. A clone lets one submission be compared with the factors of several kinds.
@@ -60,10 +57,10 @@ pub async fn count_attempt<D: VerificationContext>(
     kind: &FactorKind,
     now: Timestamp,
 ) -> Result<CountedAttempt, UseCaseError<D::Refusal>> {
-    let counter_key = context.attempts_key(kind);
+    let counter = context.records().attempts(context.attempts_key(kind));
     let policy = context.policy(now);
     for _ in 0..MAX_WRITE_ATTEMPTS {
-        match context.records().store.attempt(&counter_key, &policy, context.user_key(), now).await? {
+        match counter.count_and_load(&policy, context.user_key(), now).await? {
             (Attempt::Allowed(attempt), stored) => {
                 return Ok(CountedAttempt { attempt, next: next_attempt(&policy, attempt, now), stored });
             }
@@ -104,12 +101,12 @@ pub async fn verify<D: VerificationContext>(
     let factor = context.factors().get(kind).ok_or(Refusal::NotEnrolled)?;
     let CountedAttempt { attempt, next, mut stored } = counted;
 
-    let counter_key = context.attempts_key(kind);
-    let store = &*context.records().store;
-    let mut tx = Transaction::new(context.records(), now);
+    let records = context.records();
+    let counter = records.attempts(context.attempts_key(kind));
+    let mut tx = Transaction::new(records, now);
     while let Some(loaded) = stored {
         let outcome = verify_and_consume(context, factor, &loaded, submission, next, &mut tx).await;
-        match refund_on_error(store, &counter_key, attempt, outcome, now).await? {
+        match counter.refund_on_error(attempt, outcome, now).await? {
             Outcome::Passed(passed) => return Ok(passed),
             Outcome::NotEnrolled => break,
             Outcome::Cloned(name, id, user) => {
@@ -117,8 +114,9 @@ pub async fn verify<D: VerificationContext>(
                 return Err(Refusal::Cloned { factor: id }.into());
             }
             Outcome::Conflict => {
-                let loaded = store.load(context.user_key(), now).await.map_err(UseCaseError::<D::Refusal>::from);
-                stored = refund_on_error(store, &counter_key, attempt, loaded, now).await?;
+                let loaded =
+                    records.store.load(context.user_key(), now).await.map_err(UseCaseError::<D::Refusal>::from);
+                stored = counter.refund_on_error(attempt, loaded, now).await?;
             }
         }
     }
@@ -137,35 +135,7 @@ pub async fn refund_if_unverified<T, D: VerificationContext>(
     outcome: Result<T, UseCaseError<D::Refusal>>,
     now: Timestamp,
 ) -> Result<T, UseCaseError<D::Refusal>> {
-    refund_on_error(&*context.records().store, &context.attempts_key(kind), counted.attempt, outcome, now).await
-}
-
-/// Refunds the attempt if `outcome` is an internal error, and returns `outcome`. Must not be called once the submission
-/// is known to be wrong.
-///
-/// # Errors
-/// Propagates the error in `outcome`.
-pub async fn refund_on_error<T, R>(
-    store: &dyn Store,
-    counter_key: &Key,
-    attempt: u32,
-    outcome: Result<T, UseCaseError<R>>,
-    now: Timestamp,
-) -> Result<T, UseCaseError<R>> {
-    if attempt > 0 && matches!(outcome, Err(UseCaseError::InternalError(_))) {
-        let mut refund = store.refund_attempt(counter_key, attempt, now).await;
-        // After a failed write, the embedded store reopens its file on the next write, so a retry can succeed.
-        for _ in 0..REFUND_RETRIES {
-            if refund.is_ok() {
-                break;
-            }
-            refund = store.refund_attempt(counter_key, attempt, now).await;
-        }
-        if let Err(error) = refund {
-            tracing::warn!(%error, "failed to refund an attempt after an internal error");
-        }
-    }
-    outcome
+    context.records().attempts(context.attempts_key(kind)).refund_on_error(counted.attempt, outcome, now).await
 }
 
 /// Rejects an attempt on an unenrolled factor and resets the attempt counter, since there is no secret to guess.

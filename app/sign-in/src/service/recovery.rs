@@ -7,7 +7,7 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::model::{
     AccessCode, EmailAddress, NextAttempt, PendingSignIn, Refusal, SessionContext, Timestamp, User, UserId,
 };
-use postern_core::port::{Count, Window};
+use postern_core::port::Window;
 use postern_core::rules::limits;
 use postern_identity::accounts::records::RecoveryTicket;
 use postern_identity::accounts::{AuthEvent, FoundAccount, address_of, log_result, tables};
@@ -138,10 +138,9 @@ impl SignIn {
             tables::access_code_attempts(&self.backend.lookup, pending.user, context.network)
         };
 
-        match self.backend.store.count(&key, &ATTEMPTS, now).await.map_err(InternalError::from)? {
-            Count::Within(count) => Ok(ATTEMPTS.limit.saturating_sub(count)),
-            Count::Over(until) => Err(Refusal::Throttled { until }.into()),
-        }
+        let count = self.backend.count(&key, &ATTEMPTS, now).await?;
+        let used = count.or_refuse(|until| Refusal::Throttled { until })?;
+        Ok(ATTEMPTS.limit.saturating_sub(used))
     }
 
     /// Returns the link whose access code can complete a pending sign-in. One that restores a former address has not

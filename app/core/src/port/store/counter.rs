@@ -89,3 +89,16 @@ pub enum Count {
     /// The rate limit is reached and the event was not counted. Holds the retry time.
     Over(Timestamp),
 }
+
+impl Count {
+    /// Returns the number of events in the window.
+    ///
+    /// # Errors
+    /// The result of `refusal` for the retry time, if the rate limit is reached.
+    pub fn or_refuse<R>(self, refusal: impl FnOnce(Timestamp) -> R) -> Result<u32, R> {
+        match self {
+            Self::Within(events) => Ok(events),
+            Self::Over(until) => Err(refusal(until)),
+        }
+    }
+}

@@ -3,13 +3,13 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_core::engine::{self, InternalError, Result, Transaction, UseCaseError};
+use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
 use postern_core::factor::email_code::{KIND, PendingEmailCode, Purpose, STRENGTH, generate};
 use postern_core::model::{
     Code, EmailAddress, EventKind, FactorId, NextAttempt, Proof, Refusal, Secret, SendLimit, SessionContext,
     SessionHandle, Timestamp,
 };
-use postern_core::port::{Count, Expect, Lane, LoadedRecord, Window};
+use postern_core::port::{Lane, LoadedRecord, Window};
 use postern_core::rules::limits;
 use postern_core::rules::sign_up::SignUp;
 use postern_core::rules::throttle::Attempt;
@@ -131,7 +131,7 @@ impl EmailCodes {
         now: Timestamp,
     ) -> Result<(Secret<String>, PendingEmailCode)> {
         let guesses_key = tables::email_code_failures(&self.backend.lookup, to);
-        let guesses = self.backend.store.throttle_state(&guesses_key, now).await?;
+        let guesses = self.backend.records.attempts(guesses_key).state(now).await?;
         let digits = if guesses.failures >= limits::FAILURES_FOR_LONG_CODES { Code::LONG } else { Code::SHORT };
         let code = generate(digits, || self.random_u32());
 
@@ -185,12 +185,11 @@ impl EmailCodes {
     pub async fn pending(&self, context: &SessionContext, purpose: Purpose) -> Result<Option<EmailCode>> {
         let now = self.backend.now();
         let handle = context.session.handle;
-        let pending = self.backend.records.load::<PendingEmailCode>(&tables::email_code(handle, purpose), now).await?;
-        let Some((pending, _)) = pending else { return Ok(None) };
+        let Some(pending) = self.backend.get(&tables::email_code(handle, purpose)).await? else { return Ok(None) };
         let failures =
-            self.backend.store.throttle_state(&tables::email_code_attempts(handle, purpose), now).await?.failures;
+            self.backend.records.attempts(tables::email_code_attempts(handle, purpose)).state(now).await?.failures;
         let guesses_key = tables::email_code_failures(&self.backend.lookup, &pending.address);
-        let guesses = self.backend.store.throttle_state(&guesses_key, now).await?.failures;
+        let guesses = self.backend.records.attempts(guesses_key).state(now).await?.failures;
         let next = if is_too_short(&pending, guesses) { NextAttempt::Never } else { remaining_attempts(failures) };
         let resend_at = resend_at(&pending, now);
         let PendingEmailCode { address: to, digits, expires_at, .. } = pending;
@@ -202,8 +201,7 @@ impl EmailCodes {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn cancel(&self, context: &SessionContext, purpose: Purpose) -> Result<()> {
-        let now = self.backend.now();
-        self.backend.store.remove(&tables::email_code(context.session.handle, purpose), now).await?;
+        self.backend.remove(&tables::email_code(context.session.handle, purpose)).await?;
         Ok(())
     }
 
@@ -228,16 +226,15 @@ impl EmailCodes {
         let now = self.backend.now();
         let handle = context.session.handle;
         let key = tables::email_code(handle, purpose);
-        let attempts_key = tables::email_code_attempts(handle, purpose);
-        let (attempt, stored) = self.backend.store.attempt(&attempts_key, &limits::EMAIL_CODE, &key, now).await?;
+        let attempts = self.backend.records.attempts(tables::email_code_attempts(handle, purpose));
+        let (attempt, stored) = attempts.count_and_load(&limits::EMAIL_CODE, &key, now).await?;
         let Attempt::Allowed(failures) = attempt else {
-            let exhausted = self.backend.records.load::<PendingEmailCode>(&key, now).await?;
-            let (pending, _) = exhausted.ok_or(Refusal::NoPendingCode)?;
+            let pending = self.backend.get(&key).await?.ok_or(Refusal::NoPendingCode)?;
             return Err(Refusal::CodeVoid { resend_at: resend_at(&pending, now) }.into());
         };
         let stored = stored.ok_or(Refusal::NoPendingCode)?;
         let verified = self.verify_and_delete_code(context, purpose, code, (failures, stored), now).await;
-        engine::refund_on_error(&*self.backend.store, &attempts_key, failures, verified, now).await
+        attempts.refund_on_error(failures, verified, now).await
     }
 
     /// Verifies a code, and consumes it if it is correct.
@@ -254,19 +251,19 @@ impl EmailCodes {
         now: Timestamp,
     ) -> Result<EmailAddress> {
         let handle = context.session.handle;
-        let store = &*self.backend.store;
+        let records = &self.backend.records;
         let key = tables::email_code(handle, purpose);
-        let (pending, revision) = self.backend.records.decrypt_stored::<PendingEmailCode>(&key, &stored)?;
+        let (pending, revision) = records.decrypt_stored(&key, &stored)?;
         if now >= pending.expires_at || pending.sent_at > now + limits::CLOCK_SKEW {
             return Err(Refusal::NoPendingCode.into());
         }
 
-        let guesses = tables::email_code_failures(&self.backend.lookup, &pending.address);
-        // This only increments the counter: the store key holds no record, and the policy never throttles.
-        let (attempt, _) = store.attempt(&guesses, &limits::GUESSES, &guesses, now).await?;
+        let guesses = records.attempts(tables::email_code_failures(&self.backend.lookup, &pending.address));
+        // This only increments the counter: the policy never throttles.
+        let attempt = guesses.count(&limits::GUESSES, now).await?;
         let Attempt::Allowed(attempt_number) = attempt else { return Err(InternalError::Contended.into()) };
         if is_too_short(&pending, attempt_number - 1) {
-            store.refund_attempt(&guesses, attempt_number, now).await?;
+            guesses.refund(attempt_number, now).await?;
             return Err(Refusal::CodeVoid { resend_at: resend_at(&pending, now) }.into());
         }
 
@@ -278,16 +275,16 @@ impl EmailCodes {
             return Err(Refusal::Wrong { next: remaining_attempts(failures), hint: None }.into());
         }
 
-        let deleted = store.delete(&key, Expect::Revision(revision), now).await.map_err(UseCaseError::from);
-        if engine::refund_on_error(store, &guesses, attempt_number, deleted, now).await?.is_conflict() {
-            store.refund_attempt(&guesses, attempt_number, now).await?;
+        let deleted = records.delete(&key, revision, now).await.map_err(UseCaseError::from);
+        if guesses.refund_on_error(attempt_number, deleted, now).await?.is_conflict() {
+            guesses.refund(attempt_number, now).await?;
             return Err(Refusal::NoPendingCode.into());
         }
 
         // The reset reaches the disk with whatever the code allows.
-        let mut tx = Transaction::new(&self.backend.records, now);
+        let mut tx = Transaction::new(records, now);
         tx.defer();
-        tx.reset_attempts(guesses);
+        tx.reset_attempts(guesses.key);
         // The code is already consumed, so do not fail now. At worst, this address switches to long codes early.
         if let Err(error) = tx.commit_once().await {
             tracing::warn!(%error, "failed to reset the failure count of an email address");
@@ -304,7 +301,7 @@ impl EmailCodes {
                 if user.account.is_some() && !has_address(user, &address)? {
                     return Err(Refusal::AddressOfAccount.into());
                 }
-                let time = self.backend.store.time_bounds(effects.now);
+                let time = self.backend.time_bounds_at(effects.now);
                 let factor = set_address(user, &address, Some(handle), new_id, time.latest)?;
                 user.record_proof(handle, Proof::new(factor, STRENGTH, effects.now));
                 let after = Privileges::for_session(user, handle, effects.now);
@@ -344,9 +341,7 @@ impl EmailCodes {
         now: Timestamp,
     ) -> Result<()> {
         let sends_key = tables::email_code_sends(context.session.handle);
-        if let Count::Over(until) = self.backend.store.count(&sends_key, &RESEND_LIMIT, now).await? {
-            return Err(Refusal::SendTooSoon { until }.into());
-        }
+        self.backend.count(&sends_key, &RESEND_LIMIT, now).await?.or_refuse(|until| Refusal::SendTooSoon { until })?;
         let device = match context.browser.devices.as_slice() {
             [] => None,
             devices if purpose == Purpose::SignIn || context.is_signed_in() => {

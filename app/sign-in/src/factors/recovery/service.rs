@@ -10,7 +10,7 @@ use postern_core::factor::{self, Submission};
 use postern_core::model::{
     EventKind, FactorId, FactorRecord, FactorStrength, Refusal, Secret, SessionContext, SessionHandle, Timestamp, User,
 };
-use postern_core::port::{Count, Window, WorkOrder, WorkPriority};
+use postern_core::port::{Window, WorkOrder, WorkPriority};
 use postern_core::rules::limits;
 use postern_core::seal::hash_secret;
 use postern_identity::accounts::{AccountEditor, AccountPolicy, AuthEvent, log, tables};
@@ -161,10 +161,9 @@ impl RecoveryCodeService {
 
     async fn check_regeneration_rate_limit(&self, context: &SessionContext, now: Timestamp) -> Result<()> {
         let key = tables::recovery_renewals(context.session.user);
-        match self.backend.store.count(&key, &REGENERATION_RATE_LIMIT, now).await? {
-            Count::Within(_) => Ok(()),
-            Count::Over(until) => Err(Refusal::TooManyChanges { until }.into()),
-        }
+        let count = self.backend.count(&key, &REGENERATION_RATE_LIMIT, now).await?;
+        count.or_refuse(|until| Refusal::TooManyChanges { until })?;
+        Ok(())
     }
 
     /// Counts the attempt, then hashes, verifies and consumes a recovery code.

@@ -3,12 +3,11 @@
 
 use std::time::Duration;
 
-use data_encoding::BASE64URL_NOPAD;
 use http::HeaderMap;
 use postern_core::engine::{InternalError, Result};
 use postern_core::factor::security_key::AuthenticationCeremony;
 use postern_core::model::{FactorId, KeyResponseError, Refusal};
-use postern_core::port::{Count, Expect, Window};
+use postern_core::port::{Expect, Window};
 use postern_core::rules::limits::CEREMONY_LIFETIME;
 use postern_identity::backend::Backend;
 use postern_web::session::{CurrentSession, cookies};
@@ -28,15 +27,14 @@ impl CeremonyCookie {
     /// Gives the cookie to the browser, in place of an earlier one.
     pub(super) fn set(self, backend: &Backend, session: &CurrentSession) -> Result<(), InternalError> {
         let https = backend.is_https();
-        let sealed = backend.records.seal(&tables::ceremony_cookie(), &(self.0, backend.now()))?;
-        session.set_cookie(cookies::build(name(https), BASE64URL_NOPAD.encode(&sealed), CEREMONY_LIFETIME, https));
+        let value = backend.records.seal_text(&tables::ceremony_cookie(), &(self.0, backend.now()))?;
+        session.set_cookie(cookies::build(name(https), value, CEREMONY_LIFETIME, https));
         Ok(())
     }
 
     pub(super) fn read(backend: &Backend, headers: &HeaderMap) -> Option<Self> {
         let value = cookies::values(headers, name(backend.is_https())).next()?;
-        let sealed = BASE64URL_NOPAD.decode(value.as_bytes()).ok()?;
-        let (ceremony, began_at) = backend.records.open(&tables::ceremony_cookie(), &sealed).ok()?;
+        let (ceremony, began_at) = backend.records.open_text(&tables::ceremony_cookie(), value).ok()?;
         backend.now().is_within(began_at, CEREMONY_LIFETIME).then_some(Self(ceremony))
     }
 
@@ -47,12 +45,11 @@ impl CeremonyCookie {
         let replayed = Refusal::BadAssertion(KeyResponseError::NoCeremony);
 
         // Checked first, so that replays cannot use up the passkey's limit.
-        if backend.records.load(&key, now).await?.is_some() {
+        if backend.get(&key).await?.is_some() {
             return Err(replayed.into());
         }
-        if let Count::Over(until) = backend.store.count(&tables::sign_ins(passkey), &SIGN_IN_RATE_LIMIT, now).await? {
-            return Err(Refusal::TooManySessions { until }.into());
-        }
+        let count = backend.count(&tables::sign_ins(passkey), &SIGN_IN_RATE_LIMIT, now).await?;
+        count.or_refuse(|until| Refusal::TooManySessions { until })?;
 
         let written = backend.records.write(&key, Expect::Absent, &(), Some(now + USED_CHALLENGE_TTL), now).await?;
         if written.is_done() { Ok(()) } else { Err(replayed.into()) }
