@@ -514,7 +514,7 @@ struct StoredVaults(Vaults);
 #[async_trait::async_trait]
 impl VaultReader for StoredVaults {
     async fn with_pages(&self, values: Vec<StoredValue>) -> Result<Vec<StoredValue>, InternalError> {
-        self.0.with_pages(values).await
+        self.0.repository.with_pages(values).await
     }
 }
 

@@ -9,7 +9,7 @@ use postern_core::model::Timestamp;
 use postern_core::seal::MasterBytes;
 use postern_platform::telemetry::Logger;
 use postern_store::OpenStore;
-use postern_vault::Vaults;
+use postern_vault::VaultRepository;
 
 use crate::app::{self, Platform};
 use crate::serve;
@@ -41,6 +41,6 @@ impl Portal for Postern {
     fn restorer(&self, config: &Config, keys: &[MasterBytes], now: Timestamp) -> Option<Restorer> {
         let platform = Platform::default();
         let methods = app::factor_modules(config, &platform).methods();
-        Restorer::new(keys, platform.entropy, &methods, Vaults::page_keys, now)
+        Restorer::new(keys, platform.entropy, &methods, VaultRepository::page_keys, now)
     }
 }

@@ -9,7 +9,7 @@ use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Store, StoreError};
 use postern_sign_in::factors;
 use postern_testing::SeededEntropy;
-use postern_vault::Vaults;
+use postern_vault::VaultRepository;
 
 use super::{TestApp, masters};
 
@@ -29,7 +29,7 @@ pub async fn back_up(portal: &Services, now: Timestamp) -> Snapshot {
 pub async fn restore_over(store: &dyn Store, backup: &Snapshot, now: Timestamp) -> Result<RestoreReport, StoreError> {
     let masters = [Secret::new([1; 32])];
     let methods = factors::built_in(1).methods();
-    let restorer = Restorer::new(&masters, Arc::new(SeededEntropy::new(9)), &methods, Vaults::page_keys, now)
+    let restorer = Restorer::new(&masters, Arc::new(SeededEntropy::new(9)), &methods, VaultRepository::page_keys, now)
         .expect("a master key");
     let exists = !store.is_empty_except(&[], now).await?;
     let plan = restorer.plan(backup.clone(), exists.then_some(store)).await;

@@ -6,8 +6,9 @@
 //! | Module | Contents |
 //! |---|---|
 //! | `entry`, `error` | validated input, refusals |
-//! | `records`, `tables`, `quota` | storage layout, store keys, the storage quota of all vaults |
-//! | `service`, `maintenance` | use cases and rate limits; daily sweep, backups |
+//! | `records`, `tables` | storage layout, store keys |
+//! | `repository` | loading and storing, the storage quota of all vaults, backups |
+//! | `service` | use cases, rate limits and the daily sweep |
 //! | `api`, `page`, `offline` | JSON routes, the page, its service worker |
 
 // Leptos view types nest deeper than the default limit.
@@ -20,12 +21,11 @@ extern crate postern_identity;
 pub mod api;
 mod entry;
 mod error;
-mod maintenance;
 mod offline;
 mod page;
 mod problems;
-mod quota;
 mod records;
+mod repository;
 mod service;
 mod tables;
 
@@ -34,10 +34,10 @@ use postern_web::ui::path::Page;
 
 pub use entry::{EncSecret, Entry, InvalidText, MAX_ENTRIES, Name, Replacement, UserHash};
 pub use error::{Result, UseCaseError, VaultRefusal};
-pub use maintenance::sweep_vaults;
 #[cfg(debug_assertions)]
 pub use page::samples;
-pub use service::{AddOutcome, Vaults};
+pub use repository::VaultRepository;
+pub use service::{AddOutcome, Vaults, sweep_vaults};
 
 translations!();
 

@@ -1,18 +1,18 @@
-//! Vault operations (list, add, replace, remove) and their per-network rate limits.
+//! Vault operations (list, add, replace, remove), their per-network rate limits, and the daily sweep.
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction, UseCaseError};
-use postern_core::model::{Network, Timestamp};
-use postern_core::port::{Count, Expect, Window, WriteOutcome};
+use postern_core::engine::{InternalError, UseCaseError};
+use postern_core::model::{Network, TimeBounds, Timestamp};
+use postern_core::port::{Count, Window, WriteOutcome};
 use postern_identity::backend::Backend;
 
 use super::entry::{EncSecret, Entry, MAX_ENTRIES, Replacement, UserHash};
 use super::error::{Result, VaultRefusal};
-use super::quota::Quota;
-use super::records::{Contents, PageChanges, VaultRecord, random};
-use super::tables::VaultKeys;
+use super::records::{VaultRecord, random};
+use super::repository::{Vault, VaultRepository};
+use super::tables::{self, VaultKeys};
 
 /// The default storage quota of all vaults together.
 const DEFAULT_MAX_BYTES: u64 = 512 << 20;
@@ -32,6 +32,10 @@ const GROWTH_LIMIT: Window = Window::new(64, Duration::from_hours(24));
 /// Minimum interval between updates of a vault's `last_used_at`.
 const TOUCH_INTERVAL: Duration = Duration::from_hours(24);
 
+/// How often all vaults are swept. Each time the whole store is scanned.
+const SWEEP_INTERVAL: Duration = Duration::from_hours(24);
+const RETRY_INTERVAL: Duration = Duration::from_mins(10);
+
 /// The result of [`Vaults::add`].
 #[derive(Debug)]
 pub struct AddOutcome {
@@ -40,37 +44,24 @@ pub struct AddOutcome {
     pub entries: Vec<Entry>,
 }
 
-/// A vault loaded into memory for modification.
-pub(super) struct Vault {
-    pub contents: Contents,
-    /// The record that was loaded, without its entries.
-    pub original: VaultRecord,
-}
-
-impl Vault {
-    pub fn empty(original: VaultRecord) -> Self {
-        Self { contents: Contents::default(), original }
-    }
-}
-
 /// Service for reading and modifying vaults.
 #[derive(Clone)]
 pub struct Vaults {
     pub(super) backend: Arc<Backend>,
-    pub(super) quota: Arc<Quota>,
+    pub repository: VaultRepository,
     /// How long an unused vault is kept; `None` means forever.
-    pub(super) unused_ttl: Option<Duration>,
+    unused_ttl: Option<Duration>,
 }
 
 impl Vaults {
     pub fn new(backend: Arc<Backend>) -> Self {
-        Self { backend, quota: Arc::new(Quota::new(DEFAULT_MAX_BYTES)), unused_ttl: None }
+        Self { repository: VaultRepository::new(backend.clone(), DEFAULT_MAX_BYTES), backend, unused_ttl: None }
     }
 
     /// Sets the storage quota shared by all vaults, in bytes.
     #[must_use]
     pub fn with_max_bytes(self, max_bytes: u64) -> Self {
-        Self { quota: Arc::new(Quota::new(max_bytes)), ..self }
+        Self { repository: VaultRepository::new(self.backend.clone(), max_bytes), ..self }
     }
 
     /// Sets the idle time after which [`sweep`](Self::sweep) deletes a vault. `None` disables expiry.
@@ -86,14 +77,13 @@ impl Vaults {
     /// [`VaultRefusal::NoVault`], or [`VaultRefusal::TooManyUnknown`] once the network is rate limited.
     pub async fn list(&self, user: &UserHash, network: Network) -> Result<Vec<Entry>> {
         let keys = VaultKeys::new(&self.backend.lookup, user);
-        let now = self.backend.now();
-        let mut tx = Transaction::new(&self.backend.records, now);
-        let Some(vault) = self.load(&mut tx, &keys).await? else {
+        let mut tx = self.backend.begin();
+        let Some(vault) = self.repository.load(&mut tx, &keys).await? else {
             return Err(self.unknown_vault_error(network).await?.into());
         };
-        if self.needs_touch(&vault, now) {
+        if self.needs_touch(&vault, tx.now) {
             // After a conflict, the other write has updated `last_used_at`.
-            let saved = match self.save(&mut tx, &keys, &vault).await {
+            let saved = match self.repository.save(&mut tx, &keys, &vault).await {
                 Ok(WriteOutcome::Done(_) | WriteOutcome::Conflict) | Err(UseCaseError::Refused(_)) => Ok(()),
                 Err(UseCaseError::InternalError(error)) => Err(error),
             };
@@ -116,13 +106,12 @@ impl Vaults {
         may_create: bool,
     ) -> Result<AddOutcome> {
         let keys = VaultKeys::new(&self.backend.lookup, user);
-        let now = self.backend.now();
         let mut is_counted = false;
         let mut charged = 0;
-        let mut tx = Transaction::new(&self.backend.records, now);
+        let mut tx = self.backend.begin();
 
         loop {
-            let found = self.load(&mut tx, &keys).await?;
+            let found = self.repository.load(&mut tx, &keys).await?;
             let is_new = found.is_none();
             if is_new && (entries.is_empty() || !may_create) {
                 return match self.unknown_vault_error(network).await? {
@@ -139,13 +128,13 @@ impl Vaults {
             }
 
             if is_new && !is_counted {
-                self.count_new_vault(network, now).await?;
+                self.count_new_vault(network, tx.now).await?;
                 is_counted = true;
             }
-            self.count_growth(network, &vault, &mut charged, now).await?;
+            self.count_growth(network, &vault, &mut charged, tx.now).await?;
 
-            let needs_write = has_changed || self.needs_touch(&vault, now);
-            if !needs_write || self.save(&mut tx, &keys, &vault).await?.is_done() {
+            let needs_write = has_changed || self.needs_touch(&vault, tx.now);
+            if !needs_write || self.repository.save(&mut tx, &keys, &vault).await?.is_done() {
                 if is_new {
                     tracing::info!(target: "postern::auth", result = "made", %network, "vault");
                 }
@@ -162,14 +151,13 @@ impl Vaults {
     /// Fails if the entry no longer exists, or the storage quota or per-network growth limit is exceeded.
     pub async fn replace(&self, user: &UserHash, network: Network, replacement: &Replacement) -> Result<Entry> {
         let keys = VaultKeys::new(&self.backend.lookup, user);
-        let now = self.backend.now();
         let mut charged = 0;
-        let mut tx = Transaction::new(&self.backend.records, now);
+        let mut tx = self.backend.begin();
         loop {
-            let mut vault = self.load(&mut tx, &keys).await?.ok_or(VaultRefusal::EntryGone)?;
+            let mut vault = self.repository.load(&mut tx, &keys).await?.ok_or(VaultRefusal::EntryGone)?;
             let entry = vault.contents.replace(replacement).ok_or(VaultRefusal::EntryGone)?;
-            self.count_growth(network, &vault, &mut charged, now).await?;
-            if self.save(&mut tx, &keys, &vault).await?.is_done() {
+            self.count_growth(network, &vault, &mut charged, tx.now).await?;
+            if self.repository.save(&mut tx, &keys, &vault).await?.is_done() {
                 return Ok(entry);
             }
         }
@@ -182,80 +170,56 @@ impl Vaults {
     /// Fails if the store is unavailable or the vault cannot be decrypted.
     pub async fn remove(&self, user: &UserHash, secrets: &[EncSecret]) -> Result<usize> {
         let keys = VaultKeys::new(&self.backend.lookup, user);
-        let now = self.backend.now();
-        let mut tx = Transaction::new(&self.backend.records, now);
+        let mut tx = self.backend.begin();
         loop {
-            let Some(mut vault) = self.load(&mut tx, &keys).await? else { return Ok(0) };
+            let Some(mut vault) = self.repository.load(&mut tx, &keys).await? else { return Ok(0) };
             let removed = vault.contents.remove(secrets);
-            if removed == 0 || self.save(&mut tx, &keys, &vault).await?.is_done() {
+            if removed == 0 || self.repository.save(&mut tx, &keys, &vault).await?.is_done() {
                 return Ok(removed);
             }
         }
     }
 
+    /// Recomputes total quota usage and deletes vaults idle for longer than `unused_ttl`. Returns the number deleted.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn sweep(&self) -> Result<usize, InternalError> {
+        let idle_cutoff = self.idle_cutoff().await?;
+        self.repository.sweep(idle_cutoff).await
+    }
+
+    /// Returns the last-use cutoff for deleting idle vaults, or `None` if none can expire yet.
+    async fn idle_cutoff(&self) -> Result<Option<Timestamp>, InternalError> {
+        let key = tables::expiry_enabled();
+        let Some(ttl) = self.unused_ttl else {
+            self.backend.remove(&key).await?;
+            return Ok(None);
+        };
+
+        let TimeBounds { earliest, latest, .. } = self.backend.time_bounds();
+        let since = match self.backend.get(&key).await? {
+            Some(at) if at <= latest => at,
+            _ => {
+                self.backend.put(&key, &latest, None).await?;
+                latest
+            }
+        };
+        Ok((earliest >= since + ttl).then_some(earliest - ttl))
+    }
+
     /// Returns whether the time of last use has to be updated.
     fn needs_touch(&self, vault: &Vault, now: Timestamp) -> bool {
         let last_used_at = vault.original.last_used_at;
-        let latest = self.backend.store.time_bounds(now).latest;
+        let latest = self.backend.time_bounds_at(now).latest;
         self.unused_ttl.is_some() && !(last_used_at..last_used_at + TOUCH_INTERVAL).contains(&latest)
     }
 
-    /// Reads a vault and its storage pages in a transaction. Returns `None` if it does not exist.
-    async fn load(&self, tx: &mut Transaction<'_>, keys: &VaultKeys) -> Result<Option<Vault>, InternalError> {
-        let records = &self.backend.records;
-        let key = keys.vault();
-        let now = tx.now;
-        for _ in 0..MAX_WRITE_ATTEMPTS {
-            let Some((mut original, revision)) = records.load(&key, now).await? else {
-                tx.expect(&key, Expect::Absent);
-                return Ok(None);
-            };
-            let page_keys: Vec<_> = original.pages.iter().map(|number| keys.page(*number)).collect();
-            let pages = records.load_each(&page_keys, now).await?;
-            // If a storage page is missing, a concurrent write replaced it, so retry.
-            if let Some(pages) = pages.into_iter().collect() {
-                tx.expect(&key, Expect::Revision(revision));
-                return Ok(Some(Vault { contents: Contents::new(&mut original, pages), original }));
-            }
-        }
-        Err(InternalError::Contended)
-    }
-
-    /// Commits a vault with its storage pages, or deletes it if it is empty.
-    pub(super) async fn save(&self, tx: &mut Transaction<'_>, keys: &VaultKeys, vault: &Vault) -> Result<WriteOutcome> {
-        let store = &*self.backend.store;
-        let PageChanges { record, new, obsolete } =
-            vault.contents.clone().paginate(&vault.original.pages, tx.time_bounds().latest, &*self.backend.entropy);
-        if record.is_empty() {
-            tx.delete(&keys.vault());
-        } else {
-            tx.put(&keys.vault(), &record, None)?;
-        }
-        for (number, entries) in new {
-            tx.put(&keys.page(number), &entries, None)?;
-        }
-        for number in obsolete {
-            tx.delete(&keys.page(number));
-        }
-
-        let growth = record.usage.saturating_sub(vault.original.usage);
-        if !self.quota.reserve(store, growth).await? {
-            tracing::warn!(max_bytes = self.quota.max_bytes(), "vault storage quota exceeded (vault.max_bytes)");
-            return Err(VaultRefusal::VaultsFull.into());
-        }
-
-        let outcome = tx.commit().await?;
-        let unused = if outcome.is_done() { vault.original.usage.saturating_sub(record.usage) } else { growth };
-        // If this fails, the next sweep corrects the quota.
-        let _ = self.quota.release(store, unused).await;
-        Ok(outcome)
-    }
-
     async fn count_new_vault(&self, network: Network, now: Timestamp) -> Result<()> {
-        match self.backend.count_by_network(network, "vaults-new", &NEW_VAULT_LIMIT, now).await? {
-            Count::Within(_) => Ok(()),
-            Count::Over(until) => Err(VaultRefusal::TooManyNewVaults { until }.into()),
-        }
+        let count = self.backend.count_by_network(network, "vaults-new", &NEW_VAULT_LIMIT, now).await?;
+        count.or_refuse(|until| VaultRefusal::TooManyNewVaults { until })?;
+        Ok(())
     }
 
     /// Applies the rate limit for unknown vaults and returns the error to report.
@@ -277,13 +241,30 @@ impl Vaults {
             return Err(VaultRefusal::GrowthLimitExceeded { until }.into());
         }
         for _ in 0..growth_units(bytes, random(&*self.backend.entropy)) {
-            if let Count::Over(until) =
-                self.backend.count_by_network(network, "vault-growth", &GROWTH_LIMIT, now).await?
-            {
-                return Err(VaultRefusal::GrowthLimitExceeded { until }.into());
-            }
+            let count = self.backend.count_by_network(network, "vault-growth", &GROWTH_LIMIT, now).await?;
+            count.or_refuse(|until| VaultRefusal::GrowthLimitExceeded { until })?;
         }
         Ok(())
+    }
+}
+
+/// Sweeps all vaults at start and once a day, until `stop`.
+pub async fn sweep_vaults(vaults: Vaults, stop: impl Future<Output = ()>) {
+    let sweeping = async {
+        loop {
+            let wait = match vaults.sweep().await {
+                Ok(_) => SWEEP_INTERVAL,
+                Err(error) => {
+                    tracing::warn!(%error, retry_minutes = RETRY_INTERVAL.as_secs() / 60, "vault sweep failed");
+                    RETRY_INTERVAL
+                }
+            };
+            tokio::time::sleep(wait).await;
+        }
+    };
+    tokio::select! {
+        () = sweeping => {}
+        () = stop => {}
     }
 }
 

@@ -97,7 +97,7 @@ const FILES_WITH_TIMERS: [&str; 5] = [
     "app/admin/src/directory/run/background.rs",
     "app/directory/src/active_run.rs",
     "app/quorum/src/pages/events.rs",
-    "app/vault/src/maintenance.rs",
+    "app/vault/src/service.rs",
     "app/web/src/ui/submission.rs",
 ];
 

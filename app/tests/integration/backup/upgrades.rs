@@ -14,7 +14,7 @@ use postern_core::seal::Sealer;
 use postern_identity::accounts::{address_of, tables};
 use postern_identity::applications;
 use postern_testing::{MemoryStore, SeededEntropy};
-use postern_vault::Vaults;
+use postern_vault::VaultRepository;
 use serde_json::json;
 
 use crate::admin::applications::setup::{fields, named, portal};
@@ -241,7 +241,8 @@ async fn backup_is_migrated_like_a_store() {
     let mut values = upgrade.backup().await.expect("a store").1.try_concat().await.expect("a backup");
     let count = values.len();
 
-    let restorer = Restorer::new(&masters(&[1]), Arc::new(SeededEntropy::new(9)), &[], Vaults::page_keys, app.now());
+    let restorer =
+        Restorer::new(&masters(&[1]), Arc::new(SeededEntropy::new(9)), &[], VaultRepository::page_keys, app.now());
     restorer.expect("a master key").migrate(&mut values, EXAMPLE).expect("a migration");
 
     assert_eq!(values.len(), count);
@@ -266,7 +267,7 @@ async fn assert_migrations_are_dated_from(app: &TestApp, reached: Timestamp) {
         upgrade.finish().await.expect("an upgrade");
         assert_eq!(rules(&app.store)["day"], Some(TimeZone::UTC.iso_day(expected)), "upgrade at {clock}");
 
-        let restorer = Restorer::new(&keys, Arc::new(SeededEntropy::new(9)), &[], Vaults::page_keys, clock);
+        let restorer = Restorer::new(&keys, Arc::new(SeededEntropy::new(9)), &[], VaultRepository::page_keys, clock);
         restorer.expect("a master key").migrate(&mut values, DATING).expect("a migration");
         let target = MemoryStore::default();
         target.import(values, reached).await.expect("a store");

@@ -24,7 +24,7 @@ async fn lost_page_is_damage_that_an_earlier_backup_repairs() {
     app.store.remove(&page.key, app.now()).await.expect("a store");
 
     let mut backup = back_up(&app.portal, app.now()).await;
-    backup.values = app.vaults.with_pages(backup.values).await.expect("a backup");
+    backup.values = app.vaults.repository.with_pages(backup.values).await.expect("a backup");
 
     let damaged = backup.damaged_keys(&sealer);
     assert_eq!(damaged, BTreeSet::from([page.key.clone()]));
@@ -39,7 +39,7 @@ async fn page_that_is_replaced_after_the_scan_is_no_damage() {
     let mut backup = back_up(&app.portal, app.now()).await;
     app.replace_entry("ada", &texts[0], "z", None).await.expect("it is replaced");
 
-    backup.values = app.vaults.with_pages(backup.values).await.expect("a backup");
+    backup.values = app.vaults.repository.with_pages(backup.values).await.expect("a backup");
 
     assert!(backup.values.iter().any(|value| value.key.name().starts_with("vault/")));
     assert_eq!(backup.damaged_keys(&app.portal.maintenance.backup_sealer()), BTreeSet::new());

@@ -10,7 +10,7 @@ use std::sync::{Mutex, PoisonError};
 
 use postern_core::port::{Store, StoreError, Tally};
 
-use super::tables;
+use crate::tables;
 
 /// Number of reservation blocks in the quota. Quotas below `MIN_DIVIDED_BYTES` are reserved exactly instead.
 const BLOCK_COUNT: u64 = 1_024;

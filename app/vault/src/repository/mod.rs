@@ -1,56 +1,110 @@
-//! Vault maintenance: daily quota recount and expiry, and consistent reads for backups.
+//! Loads and stores vaults with their pages, accounts for their size, and reads them consistently for backups.
+
+mod quota;
 
 use std::collections::HashSet;
-use std::time::Duration;
+use std::sync::Arc;
 
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction, records};
-use postern_core::model::{TimeBounds, Timestamp};
-use postern_core::port::{Content, Expect, Key, LoadedRecord, Revision, Scope, StoredValue};
+use postern_core::model::Timestamp;
+use postern_core::port::{Content, Expect, Key, LoadedRecord, Revision, Scope, StoredValue, WriteOutcome};
 use postern_core::seal::Sealer;
+use postern_identity::backend::Backend;
 
-use super::error::UseCaseError;
-use super::records::VaultRecord;
-use super::service::{Vault, Vaults};
+use self::quota::Quota;
+use super::error::{Result, UseCaseError, VaultRefusal};
+use super::records::{Contents, PageChanges, VaultRecord};
 use super::tables::{self, VAULT, VaultKeys};
 
-/// How often all vaults are swept. Each time the whole store is scanned.
-const SWEEP_INTERVAL: Duration = Duration::from_hours(24);
-const RETRY_INTERVAL: Duration = Duration::from_mins(10);
+/// A vault loaded into memory for modification.
+pub(super) struct Vault {
+    pub contents: Contents,
+    /// The record that was loaded, without its entries.
+    pub original: VaultRecord,
+}
 
-/// Sweeps all vaults at start and once a day, until `stop`.
-pub async fn sweep_vaults(vaults: Vaults, stop: impl Future<Output = ()>) {
-    let sweeping = async {
-        loop {
-            let wait = match vaults.sweep().await {
-                Ok(_) => SWEEP_INTERVAL,
-                Err(error) => {
-                    tracing::warn!(%error, retry_minutes = RETRY_INTERVAL.as_secs() / 60, "vault sweep failed");
-                    RETRY_INTERVAL
-                }
-            };
-            tokio::time::sleep(wait).await;
-        }
-    };
-    tokio::select! {
-        () = sweeping => {}
-        () = stop => {}
+impl Vault {
+    pub fn empty(original: VaultRecord) -> Self {
+        Self { contents: Contents::default(), original }
     }
 }
 
-impl Vaults {
-    /// Recomputes total quota usage and deletes vaults idle for longer than `unused_ttl`. Returns the number deleted.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
-    pub async fn sweep(&self) -> Result<usize, InternalError> {
+/// The stored vaults. Clones share their reservation of the storage quota.
+#[derive(Clone)]
+pub struct VaultRepository {
+    backend: Arc<Backend>,
+    quota: Arc<Quota>,
+}
+
+impl VaultRepository {
+    /// `max_bytes` is the storage quota of all vaults together.
+    pub(super) fn new(backend: Arc<Backend>, max_bytes: u64) -> Self {
+        Self { backend, quota: Arc::new(Quota::new(max_bytes)) }
+    }
+
+    /// Reads a vault and its storage pages in a transaction. Returns `None` if it does not exist.
+    pub(super) async fn load(
+        &self,
+        tx: &mut Transaction<'_>,
+        keys: &VaultKeys,
+    ) -> Result<Option<Vault>, InternalError> {
+        let records = &self.backend.records;
+        let key = keys.vault();
+        let now = tx.now;
+        for _ in 0..MAX_WRITE_ATTEMPTS {
+            let Some((mut original, revision)) = records.load(&key, now).await? else {
+                tx.expect(&key, Expect::Absent);
+                return Ok(None);
+            };
+            let page_keys: Vec<_> = original.pages.iter().map(|number| keys.page(*number)).collect();
+            let pages = records.load_each(&page_keys, now).await?;
+            // If a storage page is missing, a concurrent write replaced it, so retry.
+            if let Some(pages) = pages.into_iter().collect() {
+                tx.expect(&key, Expect::Revision(revision));
+                return Ok(Some(Vault { contents: Contents::new(&mut original, pages), original }));
+            }
+        }
+        Err(InternalError::Contended)
+    }
+
+    /// Commits a vault with its storage pages, or deletes it if it is empty.
+    pub(super) async fn save(&self, tx: &mut Transaction<'_>, keys: &VaultKeys, vault: &Vault) -> Result<WriteOutcome> {
+        let store = &*self.backend.store;
+        let PageChanges { record, new, obsolete } =
+            vault.contents.clone().paginate(&vault.original.pages, tx.time_bounds().latest, &*self.backend.entropy);
+        if record.is_empty() {
+            tx.delete(&keys.vault());
+        } else {
+            tx.put(&keys.vault(), &record, None)?;
+        }
+        for (number, entries) in new {
+            tx.put(&keys.page(number), &entries, None)?;
+        }
+        for number in obsolete {
+            tx.delete(&keys.page(number));
+        }
+
+        let growth = record.usage.saturating_sub(vault.original.usage);
+        if !self.quota.reserve(store, growth).await? {
+            tracing::warn!(max_bytes = self.quota.max_bytes(), "vault storage quota exceeded (vault.max_bytes)");
+            return Err(VaultRefusal::VaultsFull.into());
+        }
+
+        let outcome = tx.commit().await?;
+        let unused = if outcome.is_done() { vault.original.usage.saturating_sub(record.usage) } else { growth };
+        // If this fails, the next sweep corrects the quota.
+        let _ = self.quota.release(store, unused).await;
+        Ok(outcome)
+    }
+
+    /// Recounts the storage in use, and deletes the vaults that were last used by `idle_cutoff`. Returns their number.
+    pub(super) async fn sweep(&self, idle_cutoff: Option<Timestamp>) -> Result<usize, InternalError> {
         let now = self.backend.now();
         let store = &*self.backend.store;
-        let idle_cutoff = self.idle_cutoff(now).await?;
-
         let key = tables::last_count();
         let records = &self.backend.records;
-        let last_count = records.load(&key, now).await?;
+        let mut last_count = records.update(&key, now);
+        last_count.load().await?;
         let reserved = self.quota.begin_count(store).await?;
 
         let mut usage = 0;
@@ -73,34 +127,13 @@ impl Vaults {
         }
 
         // Compare-and-set ensures that only one of several concurrent sweeps corrects the quota.
-        let expect = last_count.map_or(Expect::Absent, |(_, revision)| Expect::Revision(revision));
-        if records.write(&key, expect, &now, None, now).await?.is_done() {
+        if last_count.write(&now, None).await?.is_done() {
             self.quota.correct(store, reserved, usage).await?;
         }
         if deleted > 0 {
             tracing::info!(deleted, "unused vaults deleted");
         }
         Ok(deleted)
-    }
-
-    /// Returns the last-use cutoff for deleting idle vaults, or `None` if none can expire yet.
-    async fn idle_cutoff(&self, now: Timestamp) -> Result<Option<Timestamp>, InternalError> {
-        let records = &self.backend.records;
-        let key = tables::expiry_enabled();
-        let Some(ttl) = self.unused_ttl else {
-            records.store.remove(&key, now).await?;
-            return Ok(None);
-        };
-
-        let TimeBounds { earliest, latest, .. } = records.store.time_bounds(now);
-        let since = match records.load(&key, now).await? {
-            Some((at, _)) if at <= latest => at,
-            _ => {
-                records.put(&key, &latest, None, now).await?;
-                latest
-            }
-        };
-        Ok((earliest >= since + ttl).then_some(earliest - ttl))
     }
 
     /// Deletes a vault unless it was used meanwhile. Returns whether it was deleted.
