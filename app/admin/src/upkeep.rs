@@ -66,13 +66,12 @@ impl Upkeep {
     /// # Errors
     /// Fails if the store is unavailable. The follow-up is then repeated when its lease has ended.
     pub async fn run_follow_ups(&self) -> Result<()> {
-        let store = &self.backend.store;
-        while let Some(job) = store.lease(Lane::FollowUp, self.backend.now() + LEASE, self.backend.now()).await? {
-            let follow_up = self.backend.records.open(&tables::follow_up(), &job.value);
-            if let Some(follow_up) = InternalError::skip_unreadable(follow_up.map(Some))? {
-                self.follow_up(follow_up).await?;
-            }
-            store.finish(job.id).await?;
+        let purpose = tables::follow_up();
+        while let Some((follow_up, job)) =
+            self.backend.lease_job(Lane::FollowUp, &purpose, LEASE, self.backend.now()).await?
+        {
+            self.follow_up(follow_up).await?;
+            self.backend.finish_job(job.id).await?;
         }
         Ok(())
     }
@@ -230,7 +229,7 @@ impl Upkeep {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn correct_email_code_times(&self) -> Result<(), InternalError> {
-        for slot in self.backend.store.slots(tables::GRANT_INDEX, self.backend.now()).await? {
+        for slot in self.backend.slots(tables::GRANT_INDEX).await? {
             if let Some(id) = tables::owner_of_slot(&slot) {
                 metrics::best_effort("correction of email code times", self.correct_email_code_time(id).await);
             }
@@ -259,7 +258,7 @@ impl Upkeep {
     pub async fn erase_expired_activity(&self) -> Result<(), InternalError> {
         let activity = ActivityLog::new(Arc::clone(&self.backend));
 
-        for slot in self.backend.store.slots(tables::USER, self.backend.now()).await? {
+        for slot in self.backend.slots(tables::USER).await? {
             if let Some(id) = tables::owner_of_slot(&slot) {
                 metrics::best_effort("erasure of old activity", activity.erase_expired(id).await);
             }
@@ -280,11 +279,11 @@ impl Upkeep {
     pub async fn phase_in_second_factor(&self) -> Result<()> {
         let key = tables::second_factor_required_since();
         let TimeBounds { now, latest, .. } = self.backend.time_bounds();
-        let since = self.backend.records.load(&key, now).await?.map(|(since, _)| since);
+        let since = self.backend.get(&key).await?;
 
         if !self.backend.settings.require_second_factor {
             if since.is_some() {
-                self.backend.store.remove(&key, now).await.map_err(InternalError::from)?;
+                self.backend.remove(&key).await?;
             }
             return Ok(());
         }
@@ -304,7 +303,7 @@ impl Upkeep {
         for id in ids {
             self.open_window_for_second_factor(id).await?;
         }
-        Ok(self.backend.records.put(&key, &now, None, now).await?)
+        Ok(self.backend.put(&key, &now, None).await?)
     }
 
     /// Skips an unreadable account, which would otherwise make every call start over.
@@ -380,14 +379,14 @@ impl Upkeep {
     /// Fails if the store is unavailable.
     pub async fn delete_unused_accounts(&self) -> Result<(), InternalError> {
         let key = tables::deleting_unused_since();
-        let TimeBounds { now, earliest, latest } = self.backend.time_bounds();
-        let began = self.backend.records.load(&key, now).await?.map(|(began, _)| began);
+        let TimeBounds { earliest, latest, .. } = self.backend.time_bounds();
+        let began = self.backend.get(&key).await?;
         let since = match (self.backend.settings.delete_unused_after, began) {
             (Some(period), Some(began)) if began + period <= earliest => earliest - period,
             (Some(_), _) if began.is_none_or(|began| began > latest) => {
-                return self.backend.records.put(&key, &latest, None, now).await;
+                return self.backend.put(&key, &latest, None).await;
             }
-            (None, Some(_)) => return Ok(self.backend.store.remove(&key, now).await.map(drop)?),
+            (None, Some(_)) => return self.backend.remove(&key).await,
             _ => return Ok(()),
         };
         for id in self.people.absent_since(since).await? {

@@ -109,8 +109,7 @@ impl Maintenance {
     /// Returns the number of the store's latest backup, or 0. An unreadable number counts as none, so that it cannot
     /// stop backups.
     pub async fn last_backup_number(&self) -> u64 {
-        let stored = self.backend.records.load(&tables::backup_number(), self.backend.now()).await;
-        let stored = stored.ok().flatten().map_or(0, |(number, _)| number);
+        let stored = self.backend.get(&tables::backup_number()).await.ok().flatten().unwrap_or(0);
         self.backup_number.fetch_max(stored, Ordering::SeqCst).max(stored)
     }
 
@@ -120,7 +119,7 @@ impl Maintenance {
         let number = self.last_backup_number().await.max(after).saturating_add(1);
         self.backup_number.fetch_max(number, Ordering::SeqCst);
 
-        let saved = self.backend.records.put(&tables::backup_number(), &number, None, self.backend.now()).await;
+        let saved = self.backend.put(&tables::backup_number(), &number, None).await;
         metrics::best_effort("backup number", saved);
         number
     }

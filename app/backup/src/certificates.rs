@@ -5,10 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use postern_core::engine::{InternalError, RecordKey, Transaction};
-use postern_core::port::Expect;
 use postern_core::rules::limits::CLOCK_SKEW;
 use postern_identity::backend::Backend;
-use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::tables::{self, AcmeAccount, IssuedCertificate};
@@ -63,7 +61,7 @@ impl Certificates {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn save_authority_account(&self, account: &AcmeAccount) -> Result<(), InternalError> {
-        self.save_record(&tables::authority_account(), account, None).await
+        self.backend.put(&tables::authority_account(), account, None).await
     }
 
     /// Tries to take the lease for ordering a certificate. It is held for `ttl` even if the order fails, because
@@ -74,14 +72,13 @@ impl Certificates {
     pub async fn begin_order(&self, ttl: Duration) -> Result<bool, InternalError> {
         let now = self.backend.now();
         let key = tables::order_lease();
-        let records = &self.backend.records;
-        let expect = match records.load(&key, now).await? {
-            None => Expect::Absent,
-            // A lease from the future was written by a skewed clock: take it over.
-            Some((started_at, revision)) if started_at > now + CLOCK_SKEW => Expect::Revision(revision),
-            Some(_) => return Ok(false),
-        };
-        Ok(records.write(&key, expect, &now, Some(now + ttl), now).await?.is_done())
+        let mut lease = self.backend.records.update(&key, now);
+
+        // A lease from the future was written by a skewed clock: take it over.
+        if lease.load().await?.is_some_and(|started_at| started_at <= now + CLOCK_SKEW) {
+            return Ok(false);
+        }
+        Ok(lease.write(&now, Some(now + ttl)).await?.is_done())
     }
 
     /// Saves the key authorization for an HTTP-01 token (RFC 8555 §8.3).
@@ -89,7 +86,7 @@ impl Certificates {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn save_challenge(&self, token: &str, key_authorization: &str) -> Result<(), InternalError> {
-        self.save_record(&tables::challenge(token), &key_authorization.to_owned(), Some(CHALLENGE_TTL)).await
+        self.backend.put(&tables::challenge(token), &key_authorization.to_owned(), Some(CHALLENGE_TTL)).await
     }
 
     /// Returns the key authorization for an HTTP-01 token. `token` is untrusted input.
@@ -105,20 +102,7 @@ impl Certificates {
     }
 
     async fn load_record<T: DeserializeOwned>(&self, key: &RecordKey<T>) -> Result<Option<T>, InternalError> {
-        let found = self.backend.records.load(key, self.backend.now()).await;
         // A record that cannot be decrypted counts as missing, so that it is created again.
-        Ok(InternalError::skip_unreadable(found)?.map(|(value, _)| value))
-    }
-
-    async fn save_record<T: Serialize + Sync>(
-        &self,
-        key: &RecordKey<T>,
-        value: &T,
-        ttl: Option<Duration>,
-    ) -> Result<(), InternalError> {
-        let now = self.backend.now();
-        let expires_at = ttl.map(|ttl| now + ttl);
-        self.backend.records.put(key, value, expires_at, now).await?;
-        Ok(())
+        InternalError::skip_unreadable(self.backend.get(key).await)
     }
 }

@@ -89,8 +89,7 @@ impl DirectorySync {
     /// # Errors
     /// Fails if the store is unavailable. An unreadable report is logged and counts as none.
     pub async fn report(&self) -> Result<Option<Report>, InternalError> {
-        let report = self.backend.records.load(&tables::report(), self.backend.now()).await;
-        Ok(InternalError::skip_unreadable(report)?.map(|(report, _)| report))
+        InternalError::skip_unreadable(self.backend.get(&tables::report()).await)
     }
 
     /// Takes the lease for a run. Returns `None` if there is no directory, another run is in progress, or a scheduled

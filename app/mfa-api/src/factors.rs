@@ -127,7 +127,7 @@ impl Caller {
     pub async fn unblock_totp(&self, id: &SubjectId) -> Result<()> {
         let user = self.user(Totp, id).await?;
         user.load(&mut user.update()).await?;
-        self.records.store.reset_attempts(&user.attempts()).await?;
+        user.attempts().reset().await?;
         let client = self.client.id;
         let network = self.network;
         tracing::info!(target: "postern::auth", %client, factor = %totp::KIND, result = "unblocked", %network);

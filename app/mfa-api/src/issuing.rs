@@ -11,7 +11,7 @@ use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{
     Activation, ApiKey, ApiSecret, Client, EmailAddress, Network, Refusal, Secret, Session, SessionContext,
 };
-use postern_core::port::{Count, Expect, Lane, Window};
+use postern_core::port::{Expect, Lane, Window};
 use postern_core::rules::limits::API_KEY_ACTIVATION_PERIOD;
 use postern_identity::accounts::{address_of, checked_name};
 use postern_identity::audit::{Action, Actor, ActorKind};
@@ -70,9 +70,7 @@ impl Clients {
     pub(super) async fn create_key(&self, network: Network, address: &EmailAddress) -> Result<Client> {
         let now = self.backend.now();
         let requests = tables::key_requests(&self.backend.lookup, address, network);
-        if let Count::Over(until) = self.backend.store.count(&requests, &REQUEST_LIMIT, now).await? {
-            return Err(Refusal::SendTooSoon { until }.into());
-        }
+        self.backend.count(&requests, &REQUEST_LIMIT, now).await?.or_refuse(|until| Refusal::SendTooSoon { until })?;
         self.emails.count_send(address, network, now).await?;
         let client = Client { issuer: self.upcoming_issuer(address).await?, ..self.new_client(address) };
         if self.slot(client.key.as_str()).write(&client, Expect::Absent).await?.is_conflict() {

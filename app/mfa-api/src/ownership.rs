@@ -9,7 +9,6 @@ use postern_core::model::{
     Account, ApiKey, Client, ClientState, EmailAddress, Issuer, Refusal, SessionContext, SuspensionCause, Usage, User,
     UserId,
 };
-use postern_core::port::Key;
 use postern_core::rules::limits::MAX_API_KEYS;
 use postern_identity::accounts::address_of;
 use postern_identity::api_keys::{ApiKeys, HandOver, Suspension};
@@ -18,6 +17,7 @@ use postern_identity::email::AccountChange;
 use postern_identity::{email, i18n};
 
 use super::error::{ClientRefusal, Result, UseCaseError};
+use super::records::unexpired_keys;
 use super::service::{Clients, PAGE_SIZE};
 use super::{rotation, tables};
 
@@ -276,9 +276,8 @@ impl Clients {
     /// Returns the activated clients of an address, oldest first. Unreadable ones are logged and skipped.
     pub(super) async fn load_owned(&self, owner: &EmailAddress) -> Result<Vec<Client>, InternalError> {
         let list = tables::owned_keys(&self.backend.lookup, owner);
-        let keys = self.backend.records.load(&list, self.backend.now()).await?;
         let mut clients = Vec::new();
-        for key in keys.map(|(keys, _)| keys).unwrap_or_default() {
+        for key in self.backend.get(&list).await?.unwrap_or_default() {
             let found = InternalError::skip_unreadable(self.slot(key.as_str()).load().await)?;
             clients.extend(found.map(|(client, _)| client).filter(|client| client.is_owned_by(owner)));
         }
@@ -290,9 +289,7 @@ impl Clients {
         let list = tables::owned_keys(&self.backend.lookup, &client.address);
         let mut keys = tx.get(&list).await?.unwrap_or_default();
         if !keys.is_empty() {
-            let records: Vec<Key> = keys.iter().map(|key| self.slot(key.as_str()).key.untyped()).collect();
-            let stored = self.backend.store.load_each(&records, tx.now).await?;
-            keys = keys.into_iter().zip(stored).filter_map(|(key, stored)| stored.map(|_| key)).collect();
+            keys = unexpired_keys(&self.backend, keys).await?;
         }
         if !keys.contains(&client.key) {
             if keys.len() >= MAX_API_KEYS {

@@ -247,7 +247,7 @@ async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> 
     let user = ClientUser::new(caller, if is_totp { UserKind::Totp } else { UserKind::SecurityKeys }, &uuid);
 
     let existing = ImportSummary { existing: 1, ..ImportSummary::default() };
-    if caller.records.store.load(&user.key, now).await?.is_some() {
+    if caller.backend().exists(&user.key).await? {
         return Ok(existing);
     }
 

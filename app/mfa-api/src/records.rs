@@ -6,8 +6,8 @@ use std::sync::Arc;
 use postern_core::engine::{InternalError, RecordKey, Records, Transaction};
 use postern_core::factor::Factors;
 use postern_core::metrics;
-use postern_core::model::{Client, Network, Timestamp, Usage};
-use postern_core::port::{Expect, Key, LogEntry, Revision, Tally, WriteOutcome};
+use postern_core::model::{ApiKey, Client, Network, Timestamp, Usage};
+use postern_core::port::{Expect, Key, Revision, Tally, WriteOutcome};
 use postern_core::rules::limits::{API_KEY_ACTIVATION_PERIOD, ROTATED_CLIENT_RETENTION, SUBJECT};
 use postern_core::rules::throttle::ThrottleState;
 use postern_core::seal::{LookupKey, Sealer};
@@ -24,10 +24,17 @@ const MAX_THROTTLED: usize = 100;
 
 /// Scans the store and deletes every record called `name`.
 pub(super) async fn delete_all(backend: &Backend, name: &str) -> Result<(), InternalError> {
-    for slot in backend.store.slots(name, backend.now()).await? {
-        backend.store.remove(&tables::scanned(&slot, name), backend.now()).await?;
+    for slot in backend.slots(name).await? {
+        backend.remove(&tables::scanned(&slot, name)).await?;
     }
     Ok(())
+}
+
+/// Returns those API keys whose client has not expired. Takes one round trip.
+pub(super) async fn unexpired_keys(backend: &Arc<Backend>, keys: Vec<ApiKey>) -> Result<Vec<ApiKey>, InternalError> {
+    let clients: Vec<Key> = keys.iter().map(|key| ClientSlot::new(backend, key.as_str()).key.untyped()).collect();
+    let stored = backend.store.load_each(&clients, backend.now()).await?;
+    Ok(keys.into_iter().zip(stored).filter_map(|(key, stored)| stored.map(|_| key)).collect())
 }
 
 /// Handle to the records stored for one API key. The client record may not exist.
@@ -99,26 +106,18 @@ impl ClientSlot {
     pub async fn log_throttled(&self, user: &Key) -> Result<(), InternalError> {
         let log = tables::backoff(&self.api_key_hash);
         let now = self.backend.now();
-        let value = self.backend.records.seal(&log, &user.slot().to_owned())?;
-        let entry = LogEntry {
-            log: log.untyped(),
-            value,
-            capacity: MAX_THROTTLED,
-            expires_at: Some(now + SUBJECT.max_escalated_wait),
-        };
-        Ok(self.backend.store.append(entry, now).await?)
+        let expires_at = now + SUBJECT.max_escalated_wait;
+        self.backend.records.append(&log, &user.slot().to_owned(), MAX_THROTTLED, expires_at, now).await
     }
 
     /// Returns the hashed ID and backoff state of each user who is still throttled.
     pub async fn throttled(&self) -> Result<Vec<(String, ThrottleState)>, InternalError> {
         let log = tables::backoff(&self.api_key_hash);
         let now = self.backend.now();
-        let entries = self.backend.store.recent(&log, MAX_THROTTLED, now).await?;
-        let slots = entries.iter().map(|entry| self.backend.records.open(&log, entry));
+        let slots = self.backend.records.recent(&log, MAX_THROTTLED, now).await?;
         let mut throttled = Vec::new();
-        for slot in slots.collect::<Result<BTreeSet<String>, _>>()? {
-            let attempts = tables::attempts(UserKind::Totp, &slot);
-            let state = self.backend.store.throttle_state(&attempts, now).await?;
+        for slot in slots.into_iter().collect::<Result<BTreeSet<String>, _>>()? {
+            let state = self.backend.records.attempts(tables::attempts(UserKind::Totp, &slot)).state(now).await?;
             if state.failures >= SUBJECT.escalates_at && now < state.not_before {
                 throttled.push((slot, state));
             }
@@ -164,7 +163,7 @@ impl Caller {
     }
 
     pub(super) async fn user_slots(&self, kind: UserKind) -> Result<Vec<String>, InternalError> {
-        Ok(self.records.store.slots(&kind.record_name(&self.client), self.now()).await?)
+        self.backend().slots(&kind.record_name(&self.client)).await
     }
 
     pub(super) const fn backend(&self) -> &Arc<Backend> {

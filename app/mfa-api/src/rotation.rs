@@ -296,8 +296,8 @@ impl Transfer<'_> {
     }
 
     async fn move_user(&self, old: &ClientUser<'_>) -> Result<()> {
-        let now = self.from.now();
-        let store = &self.from.records.store;
+        let backend = self.from.backend();
+        let now = backend.now();
         let Some((mut user_record, revision)) = set_frozen(old, true).await? else { return Ok(()) };
         // Re-check the rotation state after freezing the user, since a rollback may have started meanwhile.
         let (source, target) = if self.is_rollback { (self.to, self.from) } else { (self.from, self.to) };
@@ -311,7 +311,7 @@ impl Transfer<'_> {
 
         // An interrupted request may have left a record at the destination. Keep it, as it may be newer, except in a
         // rollback, where it is the stale original.
-        let existing = store.load(&new.key, now).await?.map(|record| record.revision);
+        let existing = backend.get_sealed(&new.key).await?.map(|record| record.revision);
         if existing.is_none() {
             copy_attempts(old, &new).await?;
         }
@@ -328,11 +328,11 @@ impl Transfer<'_> {
         }
 
         // Another request may have deleted the record. If it still exists, a rollback has unfrozen it.
-        let deletion = store.delete(&old.key, Expect::Revision(revision), now).await?;
-        if deletion.is_conflict() && store.load(&old.key, now).await?.is_some() {
+        let deletion = backend.records.delete(&old.key, revision, now).await?;
+        if deletion.is_conflict() && backend.exists(&old.key).await? {
             return Err(InternalError::Contended.into());
         }
-        store.reset_attempts(&old.attempts()).await?;
+        old.attempts().reset().await?;
         Ok(())
     }
 }
@@ -359,12 +359,11 @@ async fn set_frozen(user: &ClientUser<'_>, is_frozen: bool) -> Result<Option<(Us
 /// Copies the failure count, so that key rotation does not reset a user's backoff.
 async fn copy_attempts(from: &ClientUser<'_>, to: &ClientUser<'_>) -> Result<(), InternalError> {
     let now = from.caller.now();
-    let store = &from.caller.records.store;
-    let failures = store.throttle_state(&from.attempts(), now).await?.failures.min(MAX_COPIED_FAILURES);
-    let copied = if failures > 0 { store.throttle_state(&to.attempts(), now).await?.failures } else { 0 };
+    let failures = from.attempts().state(now).await?.failures.min(MAX_COPIED_FAILURES);
+    let copied = if failures > 0 { to.attempts().state(now).await?.failures } else { 0 };
     for failure in copied + 1..=failures {
         let policy = if failure == failures { limits::SUBJECT } else { NO_BACK_OFF };
-        store.attempt(&to.attempts(), &policy, &to.key, now).await?;
+        to.attempts().count(&policy, now).await?;
     }
     Ok(())
 }

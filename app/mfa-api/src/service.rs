@@ -10,7 +10,7 @@ use postern_core::model::{
     ApiKey, ApiSecret, Client, ClientId, ClientOptions, DisplayAddress, EmailAddress, Network, Refusal, Secret,
     SessionContext, Timestamp, Usage,
 };
-use postern_core::port::{Count, Expect, Revision, WriteOutcome};
+use postern_core::port::{Expect, Revision, WriteOutcome};
 use postern_core::rules::step_up;
 use postern_identity::accounts::{AccountEditor, AccountPolicy, UserRepository};
 use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
@@ -184,9 +184,7 @@ impl Clients {
         refusal: ClientRefusal,
     ) -> Result<T> {
         let count = self.backend.count_auth_failure(network, "client-refusals", api_key, self.backend.now()).await?;
-        if let Count::Over(until) = count {
-            return Err(ClientRefusal::TooManyRefusals { until }.into());
-        }
+        count.or_refuse(|until| ClientRefusal::TooManyRefusals { until })?;
         tracing::info!(target: "postern::auth", result = "refused", problem = refusal.code(), %network, "client");
         Err(refusal.into())
     }
@@ -399,15 +397,8 @@ impl Clients {
     /// Fails if the store is unavailable.
     pub async fn list(&self) -> Result<Vec<ClientSummary>, InternalError> {
         let mut clients: Vec<Client> = Vec::new();
-        let mut after = None;
-        loop {
-            let range = tables::clients(after, PAGE_SIZE);
-            let page = self.backend.records.page::<Client>(&range, self.backend.now()).await?;
-            clients.extend(page.items);
-            after = page.next;
-            if after.is_none() {
-                break;
-            }
+        for entry in self.backend.records.range_all(&tables::clients(None, PAGE_SIZE), self.backend.now()).await? {
+            clients.extend(InternalError::skip_unreadable::<Client>(entry.record.map(Some))?);
         }
         clients.sort_by_key(|client| client.requested_at);
 

@@ -7,12 +7,14 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::engine::{InternalError, RecordKey, Records, Transaction, Update, VerificationContext, Verified};
+use postern_core::engine::{
+    AttemptCounter, InternalError, RecordKey, Records, Transaction, Update, VerificationContext, Verified,
+};
 use postern_core::factor::Factors;
 use postern_core::factor::security_key::{AppId, State, usable_credentials};
 use postern_core::metrics;
 use postern_core::model::{FactorRecord, Refusal, Subject, SubjectId, Timestamp, TransferState, User};
-use postern_core::port::{Expect, Key, WriteOutcome};
+use postern_core::port::{Expect, WriteOutcome};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
 
@@ -87,9 +89,9 @@ impl<'a> ClientUser<'a> {
         Self { caller, kind, key: tables::user(&caller.client, kind, slot) }
     }
 
-    /// Returns the store key of the user's failed-attempt counter.
-    pub fn attempts(&self) -> Key {
-        tables::attempts(self.kind, self.key.slot())
+    /// Returns the counter of the user's failed attempts.
+    pub fn attempts(&self) -> AttemptCounter<'_> {
+        self.records().attempts(tables::attempts(self.kind, self.key.slot()))
     }
 
     /// Returns when the record expires: only while it has no confirmed factor.
@@ -144,7 +146,7 @@ impl<'a> ClientUser<'a> {
 
         let client = self.caller.slot.load().await?;
         if client.is_none_or(|(client, _)| client.rotated.is_some() || client.disabled_at.is_some()) {
-            self.records().store.remove(&self.key, self.caller.now()).await?;
+            self.caller.backend().remove(&self.key).await?;
             return Err(ClientRefusal::InvalidCredentials.into());
         }
         Ok(())
@@ -173,7 +175,7 @@ impl<'a> ClientUser<'a> {
             _ => update.delete().await?.is_done(),
         };
         if is_removed {
-            metrics::best_effort("reset attempts", self.records().store.reset_attempts(&self.attempts()).await);
+            metrics::best_effort("reset attempts", self.attempts().reset().await);
             self.release_credentials(&usable_credentials(user_record)?).await;
             if is_confirmed(user_record) {
                 self.caller.slot.record_usage(self.kind.counter(), -1).await;
@@ -228,8 +230,7 @@ impl<'a> ClientUser<'a> {
         let now = self.caller.now();
         let entry = IndexEntry { slot: self.key.slot().to_owned(), reserved_at: now };
         self.records().put(&key, &entry, None, now).await?;
-        self.records().store.remove(&index_key(from, credential), now).await?;
-        Ok(())
+        self.caller.backend().remove(&index_key(from, credential)).await
     }
 }
 

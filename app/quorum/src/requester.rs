@@ -41,7 +41,7 @@ impl Requester {
     /// Returns whether the account was deleted since, or has had its sign-ins ended, as by a report or by disabling.
     pub(crate) async fn is_revoked(&self, backend: &Backend, now: Timestamp) -> Result<bool, InternalError> {
         let Some(id) = self.actor.id else { return Ok(true) };
-        let found = backend.records.load(&tables::user(id), now).await?;
-        Ok(found.is_none_or(|(user, _)| user.has_ended(now) || user.sign_in_epoch() != self.sign_in_epoch))
+        let found = backend.get(&tables::user(id)).await?;
+        Ok(found.is_none_or(|user| user.has_ended(now) || user.sign_in_epoch() != self.sign_in_epoch))
     }
 }

@@ -11,7 +11,6 @@ use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::metrics;
 use postern_core::model::{AdminTokenValue, Network, Permission, SessionContext};
-use postern_core::port::Count;
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 use postern_identity::audit::{Actor, ActorKind, ActorToken};
@@ -96,11 +95,8 @@ impl Authorizer {
         }
 
         let id = value.map(|value| value.0.id.to_string()).unwrap_or_default();
-        if let Count::Over(until) =
-            backend.count_auth_failure(network, "admin-token-refusals", &id, backend.now()).await?
-        {
-            return Err(AccessRefusal::TooManyInvalidTokens { until }.into());
-        }
+        let count = backend.count_auth_failure(network, "admin-token-refusals", &id, backend.now()).await?;
+        count.or_refuse(|until| AccessRefusal::TooManyInvalidTokens { until })?;
         tracing::info!(target: "postern::auth", result = "refused", %network, "admin token");
         Err(AccessRefusal::InvalidToken.into())
     }

@@ -440,6 +440,6 @@ impl AccountService {
     /// This counter is a rate limit of an address, and so is no part of the account's commit.
     async fn reset_email_code_failures(&self, user: &User) -> Result<(), InternalError> {
         let Some(address) = address_of(user)? else { return Ok(()) };
-        Ok(self.backend.store.reset_attempts(&email_code_failures(&self.backend.lookup, &address)).await?)
+        Ok(self.backend.records.attempts(email_code_failures(&self.backend.lookup, &address)).reset().await?)
     }
 }

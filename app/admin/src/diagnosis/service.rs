@@ -337,10 +337,9 @@ impl DiagnosisService {
         reasons: &mut Vec<Reason>,
     ) -> Result<bool, InternalError> {
         let now = self.backend.now();
-        let store = &self.backend.store;
         let mut works_in_new_browser = true;
         for (limit, key, window) in self.verifier.sign_in_limits(address, network, now).await? {
-            if let Some(until) = store.full_until(&key, &window, now).await? {
+            if let Some(until) = self.backend.limited_until(&key, &window, now).await? {
                 works_in_new_browser &= !matches!(limit, SendLimit::Address | SendLimit::Portal);
                 reasons.push(Reason::SendsUsedUp { limit, until: until.rfc3339() });
             }
@@ -350,7 +349,7 @@ impl DiagnosisService {
         let mut limited_until = None;
         for device in account.map(Account::known_devices).unwrap_or_default() {
             let (_, key, window) = self.emails.device_limit(address, *device);
-            let until = store.full_until(&key, &window, now).await?;
+            let until = self.backend.limited_until(&key, &window, now).await?;
             works_in_known_browser |= until.is_none();
             limited_until = limited_until.max(until);
         }
@@ -363,7 +362,8 @@ impl DiagnosisService {
             reasons.push(Reason::TooManySessions { until: until.rfc3339() });
         }
 
-        let guesses = store.throttle_state(&email_code_failures(&self.backend.lookup, address), now).await?;
+        let guesses =
+            self.backend.records.attempts(email_code_failures(&self.backend.lookup, address)).state(now).await?;
         if guesses.failures >= limits::FAILURES_FOR_LONG_CODES {
             reasons.push(Reason::LongerCodes);
         }
@@ -372,7 +372,7 @@ impl DiagnosisService {
 
     /// The store has just been read, but every sign-in also writes.
     async fn store_problem(&self) -> Option<Reason> {
-        self.backend.store.ping().await.err().map(|error| Reason::StoreUnhealthy { problem: error.to_string() })
+        self.backend.ping().await.err().map(|error| Reason::StoreUnhealthy { problem: error.to_string() })
     }
 
     /// Evaluates the gate's rules for an account and a URL. Without a scheme, the URL is taken to be `https`.

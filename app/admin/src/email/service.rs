@@ -8,7 +8,7 @@ use postern_core::engine::InternalError;
 use postern_core::metrics;
 use postern_core::model::Permission::{ReadAccounts, SupportAccounts};
 use postern_core::model::{Email, EmailAddress, Session, Timestamp};
-use postern_core::port::{Count, Mailer, Window};
+use postern_core::port::{Mailer, Window};
 use postern_identity::accounts::{AccountEditor, AccountPolicy, UserRepository, address_of};
 use postern_identity::applications::Registry;
 use postern_identity::audit::{Action, AuditEvent, AuditLog, Subject};
@@ -73,8 +73,7 @@ impl EmailService {
     /// Fails if the operator may not read accounts.
     pub async fn status(&self) -> Result<MailStatus> {
         self.operator.require(ReadAccounts)?;
-        let tested = self.backend.records.load(&tables::email_tested(), self.backend.now()).await;
-        let tested_at = InternalError::skip_unreadable(tested)?.map(|(at, _)| at);
+        let tested_at = InternalError::skip_unreadable(self.backend.get(&tables::email_tested()).await)?;
         Ok(MailStatus { last_sent_at: self.emails.last_sent_at().await?, tested_at })
     }
 
@@ -88,9 +87,8 @@ impl EmailService {
         self.operator.require(SupportAccounts)?;
         let now = self.backend.now();
         let counter = tables::test_emails(self.operator.actor().id);
-        if let Count::Over(until) = self.backend.store.count(&counter, &TEST_EMAILS, now).await? {
-            return Err(EmailRefusal::TooManyTestEmails { until }.into());
-        }
+        let count = self.backend.count(&counter, &TEST_EMAILS, now).await?;
+        count.or_refuse(|until| EmailRefusal::TooManyTestEmails { until })?;
         let found = self.repository.find_by_address(to, now).await?;
         let stored_spelling = found.as_ref().and_then(|found| address_of(&found.user).ok().flatten());
         let to = stored_spelling.as_ref().unwrap_or(to);
@@ -114,10 +112,8 @@ impl EmailService {
 
     /// Counts an invitation or a reminder. Call it before the first commit, and not again after a conflict.
     pub(crate) async fn count_email_to(&self, to: &EmailAddress) -> Result<()> {
-        match self.emails.count_invitation(to).await? {
-            Count::Within(_) => Ok(()),
-            Count::Over(until) => Err(EmailRefusal::TooManyEmails { until }.into()),
-        }
+        self.emails.count_invitation(to).await?.or_refuse(|until| EmailRefusal::TooManyEmails { until })?;
+        Ok(())
     }
 
     async fn commit_event(&self, event: AuditEvent) -> Result<()> {
@@ -132,7 +128,7 @@ impl EmailService {
     }
 
     async fn record_passed_test(&self, now: Timestamp) -> Result<(), InternalError> {
-        self.backend.records.put(&tables::email_tested(), &now, None, now).await?;
+        self.backend.put(&tables::email_tested(), &now, None).await?;
         self.emails.record_sent().await
     }
 }

@@ -110,15 +110,15 @@ impl HardwareTokenService {
         let mut new_tokens = Vec::new();
         for token in tokens {
             let seed_key = tables::seed(&self.backend.lookup, &token.state);
-            let seed_owner = self.backend.records.load(&seed_key, self.backend.now()).await?;
+            let seed_owner = self.backend.get(&seed_key).await?;
             let known = self.hardware_tokens.load(&token.serial).await?;
             let has_same_seed =
                 known.as_ref().is_some_and(|known| tables::seed(&self.backend.lookup, &known.state) == seed_key);
             if !serials.insert(token.serial.clone()) || !seeds.insert(seed_key.untyped()) {
                 problems.push(FileProblem::new(&token.serial, t!("import-duplicate")));
-            } else if seed_owner.as_ref().is_some_and(|(owner, _)| owner == tables::RETIRED_SEED) {
+            } else if seed_owner.as_ref().is_some_and(|owner| owner == tables::RETIRED_SEED) {
                 report.skipped.push(FileProblem::new(&token.serial, t!("import-seed-retired")));
-            } else if let Some((other, _)) = seed_owner.filter(|(serial, _)| *serial != token.serial) {
+            } else if let Some(other) = seed_owner.filter(|serial| *serial != token.serial) {
                 problems.push(FileProblem::new(&token.serial, t!("import-seed-in-use", serial = other)));
             } else if has_same_seed && known.as_ref().is_some_and(|known| known.state.has_same_settings(&token.state)) {
                 report.already_known += 1;

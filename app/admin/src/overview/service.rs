@@ -181,7 +181,7 @@ impl OverviewService {
             old_signing_keys_since: self.old_signing_keys_since(&catalog).await?,
             passkey_applications: catalog.applications().filter(|it| it.requirement.level == level::PASSKEY).count(),
             audit_usage: self.audit.usage().await?,
-            is_checklist_hidden: self.backend.store.load(&tables::checklist_hidden().untyped(), now).await?.is_some(),
+            is_checklist_hidden: self.backend.exists(&tables::checklist_hidden()).await?,
             last_sample_day: self.audit.last_sample_day().await?,
         })
     }
@@ -193,8 +193,7 @@ impl OverviewService {
     /// Fails if the operator may not manage accounts.
     pub async fn hide_checklist(&self) -> Result<()> {
         self.operator.require(ManageAccounts)?;
-        let now = self.backend.now();
-        self.backend.records.put(&tables::checklist_hidden(), &(), None, now).await?;
+        self.backend.put(&tables::checklist_hidden(), &(), None).await?;
         Ok(())
     }
 

@@ -94,10 +94,10 @@ impl AdminAuthenticator {
         let order = WorkOrder::new(WorkPriority::Verification, network);
         let slot = if is_cached { None } else { Some(backend.blocking_pool.reserve(order)?) };
 
-        let attempts_key = tables::password_attempts(backend, network);
-        let stored = backend.store.attempt(&attempts_key, &limits::ADMIN, &attempts_key, now).await.ok();
+        let attempts = backend.records.attempts(tables::password_attempts(backend, network));
+        let stored = attempts.count(&limits::ADMIN, now).await.ok();
         let is_stored = stored.is_some();
-        let attempt = match stored.map_or_else(|| self.count_locally(now), |(attempt, _)| attempt) {
+        let attempt = match stored.unwrap_or_else(|| self.count_locally(now)) {
             Attempt::Allowed(attempt) => attempt,
             Attempt::Wait(until) => return reject(Refusal::Throttled { until }),
             Attempt::Blocked => return reject(Refusal::Blocked),
@@ -107,7 +107,7 @@ impl AdminAuthenticator {
         if let Some(slot) = slot {
             let verified = self.verify_password(login, slot).await;
             if verified.is_err() && is_stored {
-                let _ = backend.store.refund_attempt(&attempts_key, attempt, now).await;
+                let _ = attempts.refund(attempt, now).await;
             } else if verified.is_err() {
                 let mut state = lock(&self.local_attempts);
                 *state = state.refund(state.failures);
@@ -125,7 +125,7 @@ impl AdminAuthenticator {
         }
 
         if is_stored {
-            let _ = backend.store.reset_attempts(&attempts_key).await;
+            let _ = attempts.reset().await;
         } else {
             *lock(&self.local_attempts) = ThrottleState::NONE;
         }

@@ -38,10 +38,8 @@ impl LogFilters {
         let event = self.audit.event(Action::LogLevelChanged, actor, Some(network)).detail(filter);
         // The filter applies even during an outage, when it is needed most. Its event then waits with the failures.
         self.audit.record(event.clone()).await.inspect_err(|_| self.audit.count_failure(event))?;
-        let now = self.backend.now();
-        let record = LogFilter { filter: filter.to_owned(), set_at: now };
-        let records = &self.backend.records;
-        records.put(&tables::log_filter(), &record, Some(now + TTL), now).await?;
+        let record = LogFilter { filter: filter.to_owned(), set_at: self.backend.now() };
+        self.backend.put(&tables::log_filter(), &record, Some(TTL)).await?;
         Ok(())
     }
 
@@ -51,7 +49,6 @@ impl LogFilters {
     ///
     /// Fails if the store is unavailable.
     pub async fn latest(&self) -> Result<Option<LogFilter>> {
-        let found = self.backend.records.load(&tables::log_filter(), self.backend.now()).await;
-        Ok(InternalError::skip_unreadable(found)?.map(|(record, _)| record))
+        Ok(InternalError::skip_unreadable(self.backend.get(&tables::log_filter()).await)?)
     }
 }

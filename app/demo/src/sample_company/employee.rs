@@ -93,8 +93,7 @@ impl SampleCompany {
 
     /// Returns an empty user if the account was deleted.
     async fn load_user(&self, id: UserId) -> Result<User, engine::InternalError> {
-        let stored = self.backend.records.load(&accounts::tables::user(id), self.backend.now()).await?;
-        Ok(stored.map(|(user, _)| user).unwrap_or_default())
+        Ok(self.backend.get(&accounts::tables::user(id)).await?.unwrap_or_default())
     }
 }
 

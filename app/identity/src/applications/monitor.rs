@@ -9,7 +9,7 @@ use std::time::Duration;
 use postern_core::engine::InternalError;
 use postern_core::metrics;
 use postern_core::model::{Network, Timestamp};
-use postern_core::port::{Count, LogEntry, MAX_COMMIT_SIZE, Window};
+use postern_core::port::{Count, MAX_COMMIT_SIZE, Window};
 
 use super::tables::{self, RefusedRequest};
 use crate::backend::Backend;
@@ -94,12 +94,11 @@ impl Monitor {
     /// # Errors
     /// Fails if the store is unavailable. Unreadable records are logged and skipped.
     pub async fn last_requests(&self, ids: &[&str]) -> Result<Vec<Option<Timestamp>>, InternalError> {
-        let keys: Vec<_> = ids.iter().map(|id| tables::last_request(id).untyped()).collect();
-        let records = self.backend.store.load_each(&keys, self.backend.now()).await?;
+        let keys: Vec<_> = ids.iter().map(|id| tables::last_request(id)).collect();
+        let records = self.backend.records.load_each_readable(&keys, self.backend.now()).await?;
         let mut times = Vec::new();
         for (id, record) in ids.iter().zip(records) {
-            let stored = record.map(|record| self.backend.records.open(&tables::last_request(id), &record.value));
-            let stored = InternalError::skip_unreadable(stored.transpose())?;
+            let stored = record.map(|(at, _)| at);
             times.push(stored.max(self.state().requests.get(*id).copied()));
         }
         Ok(times)
@@ -136,12 +135,8 @@ impl Monitor {
         };
         let now = refusal.at;
         if let Count::Within(_) = self.backend.count_by_network(network, counter, &REFUSALS_PER_NETWORK, now).await? {
-            let value = self.backend.records.seal(&log, refusal)?;
-            let expires_at = Some(self.backend.store.time_bounds(now).latest + REFUSAL_RETENTION);
-            self.backend
-                .store
-                .append(LogEntry { log: log.untyped(), value, capacity: MAX_REFUSALS, expires_at }, now)
-                .await?;
+            let expires_at = self.backend.time_bounds_at(now).latest + REFUSAL_RETENTION;
+            self.backend.records.append(&log, refusal, MAX_REFUSALS, expires_at, now).await?;
         }
         Ok(())
     }
@@ -154,8 +149,8 @@ impl Monitor {
         let now = self.backend.now();
         let mut refusals = Vec::new();
         for log in [tables::refused_accounts(id), tables::refused_requests(id)] {
-            for entry in self.backend.store.recent(&log, MAX_REFUSALS, now).await? {
-                refusals.extend(InternalError::skip_unreadable(self.backend.records.open(&log, &entry).map(Some))?);
+            for entry in self.backend.records.recent(&log, MAX_REFUSALS, now).await? {
+                refusals.extend(InternalError::skip_unreadable(entry.map(Some))?);
             }
         }
         refusals.retain(|refusal| now < refusal.at + REFUSAL_RETENTION);

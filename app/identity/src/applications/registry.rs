@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Duration;
 
-use postern_core::engine::{InternalError, Transaction};
+use postern_core::engine::{Indexed, InternalError, Transaction};
 use postern_core::metrics;
 use postern_core::model::{Group, GroupId, Timestamp};
 use postern_core::port::{Expect, Revision};
@@ -144,8 +144,7 @@ impl Registry {
         }
         let Some(owner) = owner else { return Ok(None) };
 
-        let found = self.backend.records.load(&tables::icon(&owner), self.backend.now()).await?;
-        Ok(found.map(|(image, _)| image))
+        self.backend.get(&tables::icon(&owner)).await
     }
 
     /// Returns how often this process has seen an OpenID Connect application get stricter: by a change in the store or
@@ -324,13 +323,13 @@ impl Registry {
 
     /// Returns whether a level has started since the catalog was built, or had started only by a clock that was ahead.
     fn is_outdated(&self, catalog: &Catalog, now: Timestamp) -> bool {
-        let latest = self.backend.store.time_bounds(now).latest;
+        let latest = self.backend.time_bounds_at(now).latest;
         catalog.valid_until.is_some_and(|until| until <= latest) || catalog.valid_from > Some(latest)
     }
 }
 
 async fn load_revision(backend: &Backend) -> Result<Option<Revision>, InternalError> {
-    Ok(backend.store.load(&tables::marker(), backend.now()).await?.map(|marker| marker.revision))
+    Ok(backend.get_sealed(&tables::marker()).await?.map(|marker| marker.revision))
 }
 
 /// Loads all records. Corrupt ones are logged and left out, so they admit nobody.
@@ -339,9 +338,9 @@ async fn load(backend: &Backend) -> Result<StoredRecords, InternalError> {
     let mut stored = StoredRecords { revision: load_revision(backend).await?, ..StoredRecords::default() };
 
     let mut groups = Groups::default();
-    for (position, record) in backend.store.range_all(tables::groups(), now).await? {
-        let Ok(id) = position.parse() else { continue };
-        match backend.records.open(&tables::group(id), &record.value) {
+    for Indexed { position, record, .. } in backend.records.range_all(&tables::groups(), now).await? {
+        let Ok(id) = position.parse::<GroupId>() else { continue };
+        match record {
             Ok(Some(group)) => groups.insert(group),
             Ok(None) => {}
             Err(error) => {
@@ -352,8 +351,8 @@ async fn load(backend: &Backend) -> Result<StoredRecords, InternalError> {
     }
     stored.groups = Arc::new(groups);
 
-    for (id, record) in backend.store.range_all(tables::applications(), now).await? {
-        match backend.records.open(&tables::application(&id), &record.value) {
+    for Indexed { position: id, record, .. } in backend.records.range_all(&tables::applications(), now).await? {
+        match record {
             Ok(application) => stored.applications.push(application),
             Err(error) => {
                 tracing::error!(%error, application = id, "skipped an unreadable application");

@@ -69,7 +69,7 @@ impl AuditLog {
 
         self.quotas().apply(quotas);
         unlogged.additions.iter().for_each(log);
-        self.backend.store.remove(&key, now).await?;
+        self.backend.remove(&key).await?;
         Ok(Some(count))
     }
 
@@ -79,12 +79,11 @@ impl AuditLog {
     /// Fails if the store is unavailable.
     pub async fn log_abandoned(&self) -> Result<(), InternalError> {
         let now = self.backend.now();
-        for (id, record) in self.backend.store.range(&tables::unlogged_range(MAX_ABANDONED), now).await? {
-            let key = tables::unlogged(&id);
-            let Ok(unlogged) = self.backend.records.open(&key, &record.value) else { continue };
+        for entry in self.backend.records.range::<Unlogged>(&tables::unlogged_range(MAX_ABANDONED), now).await? {
+            let Ok(unlogged) = entry.record else { continue };
             if unlogged.chained_at.abs_diff(now) >= LOGGING_PERIOD {
                 unlogged.additions.iter().for_each(log);
-                self.backend.store.remove(&key, now).await?;
+                self.backend.remove(&tables::unlogged(&entry.position)).await?;
             }
         }
         Ok(())
@@ -137,8 +136,8 @@ impl AuditLog {
             return Ok(None);
         }
         let key = tables::segment(&chain.name, &chain.newest_segment);
-        let loaded = InternalError::skip_unreadable(self.backend.records.load(&key, self.backend.now()).await)?;
-        Ok(loaded.map(|(segment, _)| segment).filter(|segment| segment.end == chain.end))
+        let loaded = InternalError::skip_unreadable(self.backend.get(&key).await)?;
+        Ok(loaded.filter(|segment| segment.end == chain.end))
     }
 }
 

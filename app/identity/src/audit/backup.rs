@@ -86,7 +86,7 @@ impl AuditSnapshot {
         let Self { backend, mut head, record, pending: mut values } = self;
         let key = tables::head();
         // The scan may have missed the segments that were dropped while it ran.
-        if let Some((current, _)) = backend.records.load(&key, backend.now()).await? {
+        if let Some(current) = backend.get(&key).await? {
             for chain in &mut head.chains {
                 if let Some(current) = current.chain(&chain.name) {
                     chain.drop_before(&current.start);

@@ -205,7 +205,7 @@ impl AuditLog {
     }
 
     pub(super) async fn stored_head(&self) -> Result<Option<Head>, InternalError> {
-        Ok(self.backend.records.load(&tables::head(), self.backend.now()).await?.map(|(head, _)| head))
+        self.backend.get(&tables::head()).await
     }
 
     /// Returns the head, or one that is derived from the segments if it is missing.
@@ -240,9 +240,9 @@ impl AuditLog {
     ) -> Result<Paged<StoredEvent>, InternalError> {
         let range = tables::pending_range(order, after, limit);
         let mut items = Vec::new();
-        for (id, record) in self.backend.store.range(&range, self.backend.now()).await? {
-            let packed = self.backend.records.open(&tables::pending(&id), &record.value).ok();
-            items.push(StoredEvent { id, revision: record.revision, event: packed.and_then(|it| it.unpack()) });
+        for entry in self.backend.records.range::<PackedEvent>(&range, self.backend.now()).await? {
+            let event = entry.record.ok().and_then(|packed| packed.unpack());
+            items.push(StoredEvent { id: entry.position, revision: entry.revision, event });
         }
         let next = items.last().filter(|_| items.len() == limit).map(|stored| stored.id.clone());
         Ok(Paged { items, next })
@@ -258,9 +258,9 @@ impl AuditLog {
     ) -> Result<Vec<StoredSegment>, InternalError> {
         let range = tables::segment_range(chain, order, after, limit);
         let mut segments = Vec::new();
-        for (first_id, record) in self.backend.store.range(&range, self.backend.now()).await? {
-            let opened = self.backend.records.open(&tables::segment(chain, &first_id), &record.value);
-            segments.push(StoredSegment { first_id, segment: InternalError::skip_unreadable(opened.map(Some))? });
+        for entry in self.backend.records.range(&range, self.backend.now()).await? {
+            let segment = InternalError::skip_unreadable(entry.record.map(Some))?;
+            segments.push(StoredSegment { first_id: entry.position, segment });
         }
         Ok(segments)
     }

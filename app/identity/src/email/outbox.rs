@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use postern_core::engine::{InternalError, RecordKey};
 use postern_core::model::{Email, SessionHandle};
-use postern_core::port::{Key, LogEntry};
+use postern_core::port::Key;
 use postern_core::rules::limits;
 
 use super::tables;
@@ -38,14 +38,9 @@ impl DemoOutbox {
     pub async fn deliver(&self, email: &Email) -> Result<(), InternalError> {
         let log = email.requested_by.map_or_else(tables::shared_outbox, tables::outbox);
         let now = self.backend.now();
-        let value = self.backend.records.seal(&log, email)?;
         let latest = now + limits::VISITOR_SESSION_LIFETIME;
-        let expires_at = Some(email.session_expires_at.map_or(latest, |at| at.min(latest)));
-        Ok(self
-            .backend
-            .store
-            .append(LogEntry { log: log.untyped(), value, capacity: MAX_EMAILS, expires_at }, now)
-            .await?)
+        let expires_at = email.session_expires_at.map_or(latest, |at| at.min(latest));
+        self.backend.records.append(&log, email, MAX_EMAILS, expires_at, now).await
     }
 
     /// Returns the emails that a session requested, newest first.
@@ -67,7 +62,6 @@ impl DemoOutbox {
     }
 
     async fn read(&self, log: RecordKey<Email>) -> Result<Vec<Email>, InternalError> {
-        let encrypted = self.backend.store.recent(&log, MAX_EMAILS, self.backend.now()).await?;
-        encrypted.iter().map(|encrypted| self.backend.records.open(&log, encrypted)).collect()
+        self.backend.records.recent(&log, MAX_EMAILS, self.backend.now()).await?.into_iter().collect()
     }
 }

@@ -151,8 +151,8 @@ impl EmailQueue {
             EmailJob::Email(email) | EmailJob::Notification(Notification { email, .. }) => Ok(Some(email)),
             EmailJob::Digest { to, period_end } => {
                 let key = tables::digest(&self.backend.lookup, &to, period_end);
-                let digest = self.backend.records.load(&key, self.backend.now()).await?;
-                Ok(digest.map(|(digest, _)| digest.render(self.sender(), period_end)))
+                let digest = self.backend.get(&key).await?;
+                Ok(digest.map(|digest| digest.render(self.sender(), period_end)))
             }
             EmailJob::RestoreNotice { account, as_of, restored_at } => {
                 self.render_restore_notice(account, as_of, restored_at).await
@@ -175,7 +175,7 @@ impl EmailQueue {
     ) -> Result<(), InternalError> {
         let notice = EmailJob::RestoreNotice { account, as_of, restored_at: now };
         let job = self.job(Lane::Notification, &notice, now, now + NOTIFICATION_LIFETIME)?;
-        Ok(self.backend.store.enqueue(job, now).await?)
+        self.backend.enqueue_job(job, now).await
     }
 
     /// Renders the email about a restore, or returns `None` if its account is disabled, deleted or past its end date.
@@ -186,7 +186,7 @@ impl EmailQueue {
         restored_at: Timestamp,
     ) -> Result<Option<Email>, InternalError> {
         let now = self.backend.now();
-        let Some((user, _)) = self.backend.records.load(&tables::account(account), now).await? else {
+        let Some(user) = self.backend.get(&tables::account(account)).await? else {
             return Ok(None);
         };
         let Some(account) = user.account.as_ref().filter(|_| !user.is_disabled_or_ended(now)) else { return Ok(None) };
@@ -200,7 +200,7 @@ impl EmailQueue {
         let now = self.backend.now();
         if !bypasses_digest(notification.kind) {
             let key = tables::notifications(&self.backend.lookup, &notification.email.to, notification.kind);
-            if let Count::Over(_) = self.backend.store.count(&key, &LIMIT_PER_KIND, now).await? {
+            if let Count::Over(_) = self.backend.count(&key, &LIMIT_PER_KIND, now).await? {
                 self.add_to_digest(&notification, now).await?;
                 return Ok(None);
             }
@@ -212,7 +212,7 @@ impl EmailQueue {
         let to = &notification.email.to;
         let window = tables::digest_period(&self.backend.lookup, to);
         // The end of the window identifies the period, so that all instances write to the same digest.
-        let period_end = match self.backend.store.count(&window, &DIGEST_WINDOW, now).await? {
+        let period_end = match self.backend.count(&window, &DIGEST_WINDOW, now).await? {
             Count::Within(_) => now + DIGEST_PERIOD,
             Count::Over(until) => until,
         };
@@ -308,9 +308,8 @@ impl EmailQueue {
     /// The counts reach the disk when the email is queued.
     async fn count_against_limits(&self, limits: Vec<Limit>, now: Timestamp) -> Result<()> {
         for (limit, key, window) in limits {
-            if let Count::Over(until) = self.backend.store.count(&key, &window.deferred(), now).await? {
-                return Err(Refusal::TooManySends { until, limit }.into());
-            }
+            let count = self.backend.count(&key, &window.deferred(), now).await?;
+            count.or_refuse(|until| Refusal::TooManySends { until, limit })?;
         }
         Ok(())
     }
@@ -354,7 +353,7 @@ impl EmailQueue {
     /// Fails if the store is unavailable.
     pub async fn count_invitation(&self, to: &EmailAddress) -> Result<Count, InternalError> {
         let key = tables::invitation_sends(&self.backend.lookup, to);
-        Ok(self.backend.store.count(&key, &INVITATIONS_PER_MAILBOX, self.backend.now()).await?)
+        self.backend.count(&key, &INVITATIONS_PER_MAILBOX, self.backend.now()).await
     }
 
     /// Returns when a mailbox can get an invitation or a reminder beyond `planned` others, or `None` if it can now.
@@ -368,7 +367,7 @@ impl EmailQueue {
     ) -> Result<Option<Timestamp>, InternalError> {
         let key = tables::invitation_sends(&self.backend.lookup, to);
         let window = Window { limit: INVITATIONS_PER_MAILBOX.limit.saturating_sub(planned), ..INVITATIONS_PER_MAILBOX };
-        Ok(self.backend.store.full_until(&key, &window, self.backend.now()).await?)
+        self.backend.limited_until(&key, &window, self.backend.now()).await
     }
 
     /// Returns when the global rate limit next allows the delivery of an email of this lane, or `None` if it does now.
@@ -381,7 +380,7 @@ impl EmailQueue {
         let Some((key, window)) = self.delivery_limit(lane).filter(|_| lane == Lane::Invitation) else {
             return Ok(None);
         };
-        Ok(self.backend.store.full_until(&key, &window, self.backend.now()).await?)
+        self.backend.limited_until(&key, &window, self.backend.now()).await
     }
 
     /// Returns when the mail server last accepted an email, to the minute, if it did in the last 24 hours.
@@ -389,8 +388,7 @@ impl EmailQueue {
     /// # Errors
     /// Fails if the store is unavailable. An unreadable time is logged and counts as none.
     pub async fn last_sent_at(&self) -> Result<Option<Timestamp>, InternalError> {
-        let stored = self.backend.records.load(&tables::last_sent(), self.backend.now()).await;
-        Ok(InternalError::skip_unreadable(stored)?.map(|(at, _)| at))
+        InternalError::skip_unreadable(self.backend.get(&tables::last_sent()).await)
     }
 
     /// Notes that the mail server has accepted an email.
@@ -402,8 +400,7 @@ impl EmailQueue {
         let last_sent_at = self.last_sent_at().await?;
         let now = self.backend.now();
         if last_sent_at.is_none_or(|at| now < at || at + LAST_SENT_PRECISION <= now) {
-            let expires_at = Some(now + LAST_SENT_LIFETIME);
-            self.backend.records.put(&tables::last_sent(), &now, expires_at, now).await?;
+            self.backend.put(&tables::last_sent(), &now, Some(LAST_SENT_LIFETIME)).await?;
         }
         Ok(())
     }
@@ -415,7 +412,7 @@ impl EmailQueue {
     /// Fails if the store is unavailable.
     pub async fn count_delivery(&self, lane: Lane) -> Result<(), InternalError> {
         if let Some((key, window)) = self.delivery_limit(lane) {
-            self.backend.store.count(&key, &window, self.backend.now()).await?;
+            self.backend.count(&key, &window, self.backend.now()).await?;
         }
         Ok(())
     }

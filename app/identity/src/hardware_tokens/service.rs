@@ -45,7 +45,7 @@ impl HardwareTokens {
     /// # Errors
     /// Fails if the store is unavailable or the token's record is unreadable.
     pub async fn load(&self, serial: &str) -> Result<Option<InventoryRecord>, InternalError> {
-        Ok(self.backend.records.load(&tables::token(serial), self.backend.now()).await?.map(|(record, _)| record))
+        self.backend.get(&tables::token(serial)).await
     }
 
     /// Returns a page of the inventory, ordered by serial number.
@@ -156,9 +156,9 @@ impl HardwareTokens {
         let record = self.load(serial).await?.filter(|it| it.user == Some(id));
         let token = record.ok_or(Refusal::NotEnrolled)?.state;
 
-        let attempts = accounts::tables::attempts(id, &CONFIRMATION);
+        let attempts = self.backend.records.attempts(accounts::tables::attempts(id, &CONFIRMATION));
         let policy = Policy { blocked_at: u32::MAX, ..limits::FACTOR };
-        if let (Attempt::Wait(until), _) = self.backend.store.attempt(&attempts, &policy, &attempts, state.now).await? {
+        if let Attempt::Wait(until) = attempts.count(&policy, state.now).await? {
             return Err(Refusal::Throttled { until }.into());
         }
 
@@ -178,7 +178,7 @@ impl HardwareTokens {
             let strength = assurance::add_factor(user, record, authorized_by, handle, effects.now);
             user.record_proof(handle, Proof::new(factor, strength, effects.now));
             user.save_token_state(factor);
-            effects.resets.push(attempts.clone());
+            effects.resets.push(attempts.key.clone());
             effects.record(user, context, &kind, &AccountChange::enrolment(user, name.clone(), None))
         });
         confirmed.await?;

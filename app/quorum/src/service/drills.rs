@@ -45,8 +45,7 @@ impl Quorum {
     }
 
     pub(crate) async fn drill(&self, id: &DrillId) -> Result<Drill> {
-        let found = self.backend.records.load(&tables::drill(id), self.now()).await?;
-        Ok(found.ok_or(QuorumRefusal::NoDrill)?.0)
+        Ok(self.backend.get(&tables::drill(id)).await?.ok_or(QuorumRefusal::NoDrill)?)
     }
 
     /// Issues a new challenge and resets every custodian's response status.

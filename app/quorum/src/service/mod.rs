@@ -423,7 +423,7 @@ impl Quorum {
         let now = self.now();
         let session = self.find(id, now).await?;
         self.authenticate(id, &session, network, private_key).await?;
-        self.backend.store.remove(&tables::session(id), now).await?;
+        self.backend.remove(&tables::session(id)).await?;
         Ok(())
     }
 
@@ -442,8 +442,8 @@ impl Quorum {
     }
 
     async fn find(&self, id: &QuorumId, now: Timestamp) -> Result<Session> {
-        let found = self.backend.records.load(&tables::session(id), now).await?;
-        self.require_session(id, found.map(|(session, _)| session), now).await
+        let found = self.backend.get(&tables::session(id)).await?;
+        self.require_session(id, found, now).await
     }
 
     /// Unwraps `found`, or fails with `SessionEnded` if there is a tombstone and `NoSession` otherwise.
@@ -452,7 +452,7 @@ impl Quorum {
             self.check_requester(&session, now).await?;
             return Ok(session);
         }
-        let has_ended = self.backend.store.load(&tables::tombstone(id), now).await?.is_some();
+        let has_ended = self.backend.exists(&tables::tombstone(id)).await?;
         Err(if has_ended { QuorumRefusal::SessionEnded } else { QuorumRefusal::NoSession }.into())
     }
 
@@ -480,7 +480,7 @@ impl Quorum {
 
     /// Returns the session that replaced the shares of a group.
     async fn retired_by(&self, group: &Group) -> Result<Option<QuorumId>> {
-        Ok(self.backend.records.load(&tables::retired(group), self.now()).await?.map(|(id, _)| id))
+        Ok(self.backend.get(&tables::retired(group)).await?)
     }
 
     /// Fails if the shares of a group were replaced.
@@ -490,9 +490,7 @@ impl Quorum {
 
     /// Writes a tombstone that outlives the session by a day.
     async fn write_tombstone(&self, id: &QuorumId, expires_at: Timestamp) -> Result<()> {
-        let expires_at = Some(expires_at + ENDED_SESSION_RETENTION);
-        self.backend.store.put(tables::tombstone(id), Vec::new(), expires_at, self.now()).await?;
-        Ok(())
+        Ok(self.backend.put_marker(tables::tombstone(id), expires_at + ENDED_SESSION_RETENTION).await?)
     }
 }
 
@@ -506,7 +504,7 @@ impl Quorum {
     /// Applies a rate limit keyed by `slot`: a session ID, or the hash of a share or of a network.
     async fn check_session_limit(&self, limit: &Limit, slot: &str) -> Result<()> {
         let key = tables::session_window(slot, limit.name);
-        check_limit(self.backend.store.count(&key, &limit.window, self.now()).await?)
+        check_limit(self.backend.count(&key, &limit.window, self.now()).await?)
     }
 
     /// Rejects and rate limits a wrong private key. The limit only bounds load, as 256-bit keys cannot be guessed.
@@ -515,11 +513,9 @@ impl Quorum {
         let mut count = self.backend.count_by_network(network, "quorum-wrong", &WRONG_KEY_LIMIT, self.now()).await?;
         if let Count::Within(_) = count {
             let key = tables::session_window(&self.hash_network(id, network), "quorum-wrong");
-            count = self.backend.store.count(&key, &SESSION_WRONG_KEY_LIMIT, self.now()).await?;
+            count = self.backend.count(&key, &SESSION_WRONG_KEY_LIMIT, self.now()).await?;
         }
-        if let Count::Over(until) = count {
-            return Err(QuorumRefusal::TooManyWrongKeys { until }.into());
-        }
+        count.or_refuse(|until| QuorumRefusal::TooManyWrongKeys { until })?;
         tracing::info!(target: "postern::auth", result = "wrong private key", %network, "quorum");
         Err(QuorumRefusal::WrongPrivateKey.into())
     }
@@ -536,10 +532,8 @@ impl Quorum {
 }
 
 fn check_limit(count: Count) -> Result<()> {
-    match count {
-        Count::Within(_) => Ok(()),
-        Count::Over(until) => Err(QuorumRefusal::TooManyRequests { until }.into()),
-    }
+    count.or_refuse(|until| QuorumRefusal::TooManyRequests { until })?;
+    Ok(())
 }
 
 /// Returns whether `text` has a valid armored age header. Does not decrypt it.

@@ -26,6 +26,6 @@ pub(crate) async fn claim_level_prompt(
     if !catalog.upcoming_levels(&principal, state.now).iter().any(|(application, _)| is_opened(application)) {
         return false;
     }
-    let count = backend.store.count(&tables::level_prompts(state.session.user), &PROMPTS, state.now).await;
+    let count = backend.count(&tables::level_prompts(state.session.user), &PROMPTS, state.now).await;
     matches!(metrics::best_effort("level prompt", count), Some(Count::Within(_)))
 }

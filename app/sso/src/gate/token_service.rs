@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
 use http::HeaderMap;
-use postern_core::engine::{InternalError, RecordKey};
+use postern_core::engine::InternalError;
 use postern_core::model::{Session, UserId};
 use postern_core::port::{Count, Window};
 use postern_core::rules::gate::Target;
@@ -15,8 +15,6 @@ use postern_identity::backend::Backend;
 use postern_identity::sessions::SessionState;
 use postern_web::session::cookies;
 use postern_web::ui::ApplicationRequest;
-use serde::Serialize;
-use serde::de::DeserializeOwned;
 
 use super::error::PassState;
 use super::tables;
@@ -42,7 +40,7 @@ impl Tokens {
         let Session { handle, user, started_at, expires_at, .. } = state.session;
         let generation = state.user().generation(handle);
         let pass = Pass { user, handle, started_at, expires_at, level: state.level, issued_at: state.now, generation };
-        let value = self.encrypt(&tables::pass(scope), &pass)?;
+        let value = self.backend.records.seal_text(&tables::pass(scope), &pass)?;
 
         let domain = match scope {
             Scope::Host(_) => None,
@@ -56,7 +54,8 @@ impl Tokens {
     pub(crate) fn read_pass(&self, scope: Scope<'_>, values: &[&str]) -> Result<Pass, PassState> {
         let open = |value: &&str| {
             let key = tables::cached_pass(scope, value);
-            self.passes.get_or_open(&key, Vec::new(), |_| self.decrypt(&tables::pass(scope), value)).ok()
+            let decrypt = |_: &[u8]| self.backend.records.open_text(&tables::pass(scope), value);
+            self.passes.get_or_open(&key, Vec::new(), decrypt).ok()
         };
         let mut passes: Vec<Pass> = values.iter().filter_map(open).collect();
         // Keep only the newest cookie for each session.
@@ -71,19 +70,19 @@ impl Tokens {
     }
 
     pub(crate) fn issue_ticket(&self, request: ApplicationRequest, pass: PassState) -> Result<String, InternalError> {
-        self.encrypt(&tables::ticket(), &Ticket { request, pass })
+        self.backend.records.seal_text(&tables::ticket(), &Ticket { request, pass })
     }
 
     pub(crate) fn read_ticket(&self, text: &str) -> Option<Ticket> {
-        self.decrypt(&tables::ticket(), text).ok()
+        self.backend.records.open_text(&tables::ticket(), text).ok()
     }
 
     pub(crate) fn issue_prefetch_ticket(&self, ticket: &PrefetchTicket) -> Result<String, InternalError> {
-        self.encrypt(&tables::prefetch_ticket(), ticket)
+        self.backend.records.seal_text(&tables::prefetch_ticket(), ticket)
     }
 
     pub(crate) fn read_prefetch_ticket(&self, text: &str) -> Option<PrefetchTicket> {
-        self.decrypt(&tables::prefetch_ticket(), text).ok()
+        self.backend.records.open_text(&tables::prefetch_ticket(), text).ok()
     }
 
     /// Returns the nonce from the request's cookie, or generates a new one.
@@ -104,7 +103,7 @@ impl Tokens {
     ) -> Result<Option<String>, InternalError> {
         let now = self.backend.now();
         let counter = tables::issued_codes(account, grant.is_prefetch);
-        if let Count::Over(_) = self.backend.store.count(&counter, &CODES_PER_ACCOUNT, now).await? {
+        if let Count::Over(_) = self.backend.count(&counter, &CODES_PER_ACCOUNT, now).await? {
             return Ok(None);
         }
 
@@ -118,15 +117,6 @@ impl Tokens {
     /// Consumes a code. Only a browser that passes [`Grant::is_for`] may receive the cookie.
     pub(crate) async fn redeem_code(&self, code: &str) -> Result<Option<Grant>, InternalError> {
         self.backend.records.take(&tables::code(&self.backend.lookup, code), self.backend.now()).await
-    }
-
-    fn encrypt<T: Serialize>(&self, purpose: &RecordKey<T>, value: &T) -> Result<String, InternalError> {
-        Ok(BASE64URL_NOPAD.encode(&self.backend.records.seal(purpose, value)?))
-    }
-
-    fn decrypt<T: DeserializeOwned>(&self, purpose: &RecordKey<T>, text: &str) -> Result<T, InternalError> {
-        // Text that is not base64 fails like any other forgery.
-        self.backend.records.open(purpose, &BASE64URL_NOPAD.decode(text.as_bytes()).unwrap_or_default())
     }
 
     fn random(&self) -> String {

@@ -18,8 +18,8 @@ use super::claims::Authentication;
 use super::error::ErrorCode::{InvalidClient, InvalidRequest};
 use super::error::Result;
 use super::grant::{CODE_LIFETIME, Code, Grant};
-use super::grants::Grants;
 use super::provider::Provider;
+use super::repository::GrantRepository;
 use super::request::{AuthorizationRequest, Callback, Confirmation, Parameters};
 use super::tables;
 use super::token::{Hash, Token, TokenKind};
@@ -136,8 +136,7 @@ impl Provider {
             (tables::device_authorizations(session.user, origin.device), CODES_PER_DEVICE),
             (tables::authorizations(session.user), CODES_PER_ACCOUNT),
         ] {
-            let count = self.backend.store.count(&key, &window, state.now).await;
-            if let Count::Over(until) = count.map_err(InternalError::from)? {
+            if let Count::Over(until) = self.backend.count(&key, &window, state.now).await? {
                 return Ok(Authorization::RateLimited { until });
             }
         }
@@ -176,7 +175,7 @@ impl Provider {
         };
 
         let mut tx = self.backend.begin();
-        Grants::put(&mut tx, session.user, &grant, Expect::Anything)?;
+        GrantRepository::put(&mut tx, session.user, &grant, Expect::Anything)?;
         tx.commit_once().await?;
         Ok(Authorization::Code(code.to_text(&self.backend.lookup)))
     }

@@ -10,8 +10,8 @@ use postern_web::ui::components::IconName;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::grants::known_client;
 use super::provider::Provider;
+use super::repository::known_client;
 
 /// A browser, or a native program with a refresh token, that is signed in to an account.
 #[derive(Clone, Debug, PartialEq, Eq)]

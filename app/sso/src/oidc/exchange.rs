@@ -20,9 +20,9 @@ use super::error::ErrorCode::{
 };
 use super::error::{OAuthError, Result};
 use super::grant::{AccessToken, Exchange, Grant, REFRESH_GRACE, TOKEN_LIFETIME};
-use super::grants::{Grants, LoadedGrant};
 use super::keys::{JwtType, KeyRing};
 use super::provider::Provider;
+use super::repository::{GrantRepository, LoadedGrant};
 use super::request::Parameters;
 use super::token::{Hash, Token, TokenKind};
 
@@ -243,7 +243,7 @@ impl Provider {
                 if grant.is_program {
                     grant.network = client.network.to_string();
                 }
-                Grants::put(&mut tx, token.user, &grant, Expect::Revision(revision))?;
+                GrantRepository::put(&mut tx, token.user, &grant, Expect::Revision(revision))?;
                 if !is_replay {
                     self.stage_use(&mut tx, token.user, &user, user_revision, &application.id).await?;
                 }
@@ -310,7 +310,7 @@ impl Provider {
             grant.refresh_token = grant.scopes.contains(&Scope::OfflineAccess).then(|| hash(TokenKind::Refresh));
         }
         grant.last_exchange = Some(Exchange { presented: presented.hash(), salt, access_token, at: now });
-        grant.expires_at = self.backend.store.time_bounds(now).latest + grant.token_lifetime(application);
+        grant.expires_at = self.backend.time_bounds_at(now).latest + grant.token_lifetime(application);
         grant.awaits_logout |= application.connection.backchannel_logout_uri.is_some();
     }
 

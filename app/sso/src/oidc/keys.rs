@@ -198,7 +198,7 @@ impl SigningKeys {
 
     async fn load_existing(&self) -> Result<Option<Arc<KeyRing>>, InternalError> {
         let key = tables::signing_keys();
-        let Some(record) = self.backend.store.load(&key, self.backend.now()).await? else { return Ok(None) };
+        let Some(record) = self.backend.get_sealed(&key).await? else { return Ok(None) };
         let mut cache = self.cache.lock().unwrap_or_else(PoisonError::into_inner);
         if cache.as_ref().is_none_or(|(ciphertext, _)| *ciphertext != record.value) {
             let stored = self.backend.records.open(&key, &record.value)?;
@@ -211,8 +211,7 @@ impl SigningKeys {
 
     /// Returns when the newest keys began or will begin to sign. Generates none.
     pub async fn newest_signs_from(&self) -> Result<Option<Timestamp>, InternalError> {
-        let stored = self.backend.records.load(&tables::signing_keys(), self.backend.now()).await?;
-        let Some((ring, _)) = stored else { return Ok(None) };
+        let Some(ring) = self.backend.get(&tables::signing_keys()).await? else { return Ok(None) };
 
         // Keys from a clock that was ahead replace nothing for a long time.
         let latest_start = self.backend.time_bounds().latest + PUBLICATION_PERIOD;

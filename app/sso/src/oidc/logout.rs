@@ -93,26 +93,21 @@ impl LogoutQueue {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn lease(&self) -> Result<Option<Logout>, InternalError> {
-        let store = &self.backend.store;
+        let purpose = tables::logout_job();
         let now = self.backend.now();
 
-        while let Some(leased) = store.lease(Lane::Logout, now + LEASE, now).await? {
-            let job = self.backend.records.open(&tables::logout_job(), &leased.value);
-            let Some(subject) = InternalError::skip_unreadable(job.map(Some))? else {
-                store.finish(leased.id).await?;
-                continue;
-            };
+        while let Some((subject, leased)) = self.backend.lease_job(Lane::Logout, &purpose, LEASE, now).await? {
             let LeasedJob { id: job, lease_count, .. } = leased;
             match self.registry.find_client(&subject.client_id).await? {
                 Some(application) => match application.connection.backchannel_logout_uri.clone() {
                     Some(uri) => return Ok(Some(Logout { uri, subject, application, job, lease_count })),
-                    None => store.finish(job).await?,
+                    None => self.backend.finish_job(job).await?,
                 },
                 // Another instance may have reloaded its configuration file earlier.
                 None if lease_count < MAX_LEASES_WHILE_UNKNOWN => {
-                    store.postpone(job, now + backoff(lease_count)).await?;
+                    self.backend.postpone_job(job, now + backoff(lease_count)).await?;
                 }
-                None => store.finish(job).await?,
+                None => self.backend.finish_job(job).await?,
             }
         }
         Ok(None)
@@ -146,7 +141,7 @@ impl LogoutQueue {
     /// Fails if the store is unavailable. The logout is then due when its lease ends.
     pub async fn postpone(&self, logout: Logout) -> Result<(), InternalError> {
         let due = self.backend.now() + backoff(logout.lease_count).min(MAX_POSTPONEMENT);
-        Ok(self.backend.store.postpone(logout.job, due).await?)
+        self.backend.postpone_job(logout.job, due).await
     }
 
     /// Removes a logout that was delivered. After a failure that may pass, schedules another attempt.
@@ -170,9 +165,9 @@ impl LogoutQueue {
             error.with_value(&failure.reason).record(&self.monitor, &logout.application.id, Network::LOCAL).await;
         }
         if matches!(delivery, Ok(()) | Err(DeliveryFailure { is_permanent: true, .. })) {
-            return Ok(self.backend.store.finish(logout.job).await?);
+            return self.backend.finish_job(logout.job).await;
         }
         let delay = backoff(logout.lease_count).min(MAX_BACKOFF);
-        Ok(self.backend.store.postpone(logout.job, self.backend.now() + delay).await?)
+        self.backend.postpone_job(logout.job, self.backend.now() + delay).await
     }
 }

@@ -3,12 +3,12 @@
 //! | file | contents |
 //! |---|---|
 //! | `request`, `authorization` | validating an authorization request, and deciding it by the gate's rules |
-//! | `grant`, `grants`, `token` | what an application was granted, how that ends, and its opaque tokens |
+//! | `grant`, `token` | what an application was granted, and its opaque tokens |
 //! | `devices` | an account's sessions and grants, grouped by browser or program |
 //! | `exchange`, `claims`, `keys` | the token, userinfo, introspection and revocation use cases; signed ID tokens |
 //! | `logout`, `logout_page` | back-channel and RP-initiated logout |
 //! | `page`, `api` | the endpoints for browsers and for programs |
-//! | `tables` | what is stored |
+//! | `repository`, `tables` | storing and ending grants; what is stored |
 
 mod api;
 mod authorization;
@@ -17,13 +17,13 @@ mod devices;
 mod error;
 mod exchange;
 mod grant;
-mod grants;
 mod keys;
 mod logout;
 mod logout_page;
 mod page;
 pub mod path;
 mod provider;
+mod repository;
 mod request;
 mod tables;
 mod token;

@@ -17,10 +17,10 @@ use tokio::sync::Mutex;
 
 use super::claims::{self, Claims, acr};
 use super::error::{Result, UseCaseError};
-use super::grants::{Grants, known_client};
 use super::keys::SigningKeys;
 use super::logout::LogoutQueue;
 use super::path;
+use super::repository::{GrantRepository, known_client};
 
 /// The OpenID provider.
 #[derive(Clone)]
@@ -33,7 +33,7 @@ pub struct Provider {
     pub(super) registry: Registry,
     pub(super) monitor: Monitor,
     pub(super) keys: Arc<SigningKeys>,
-    pub(super) grants: Arc<Grants>,
+    pub(super) grants: Arc<GrantRepository>,
     pub logouts: LogoutQueue,
     /// The [`Registry::restriction_count`] up to which this process has ended the grants.
     enforced_restrictions: Arc<Mutex<Option<u64>>>,
@@ -52,7 +52,7 @@ impl Provider {
         let backend = identity.backend.clone();
         let keys = Arc::new(SigningKeys::new(backend.clone()));
         let logouts = LogoutQueue::new(backend.clone(), registry.clone(), monitor.clone(), keys.clone());
-        let grants = Arc::new(Grants::new(identity, registry.clone(), logouts.clone()));
+        let grants = Arc::new(GrantRepository::new(identity, registry.clone(), logouts.clone()));
 
         Self {
             editor: identity.editor.clone(),

@@ -51,7 +51,7 @@ pub async fn back_off_end(
     application: &str,
 ) -> Result<Option<Timestamp>, InternalError> {
     let now = backend.now();
-    let state = backend.store.throttle_state(&tables::attempts(account, application), now).await?;
+    let state = backend.records.attempts(tables::attempts(account, application)).state(now).await?;
     let until = limits::RADIUS.bounded(state, now).not_before;
     Ok((now < until).then_some(until))
 }

@@ -137,7 +137,7 @@ impl Radius {
     ) -> Result<Effects<'_>, InternalError> {
         let mut effects = self.editor.effects(id, login.now);
         let Some(account) = &mut user.account else { return Ok(effects) };
-        let time = self.backend.store.time_bounds(login.now);
+        let time = self.backend.time_bounds_at(login.now);
         account.radius_failures.prune(time.earliest);
         let is_lockout = account.radius_failures.count(&login.application.id, time);
         effects.log_event(&refusal_event(login, refusal))?;

@@ -215,7 +215,7 @@ impl Radius {
         let state = request.packet.attribute(attribute::STATE);
         let (decision, result) = match (&request.query, state) {
             (Query::Status, _) => {
-                self.backend.store.ping().await?;
+                self.backend.ping().await?;
                 (Decision::Accept(Vec::new()), "status")
             }
             (Query::Accounting, _) => (Decision::Acknowledge, "accounting"),

@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use cookie::Cookie;
-use data_encoding::BASE64URL_NOPAD;
 use http::HeaderMap;
 use postern_core::engine::{InternalError, Records};
 use postern_core::model::EmailAddress;
@@ -15,14 +14,14 @@ const fn name(https: bool) -> &'static str {
 }
 
 pub(super) fn build(records: &Records, address: &EmailAddress, https: bool) -> Result<Cookie<'static>, InternalError> {
-    let value = BASE64URL_NOPAD.encode(&records.seal(&tables::address_cookie(), address)?);
+    let value = records.seal_text(&tables::address_cookie(), address)?;
     Ok(cookies::build(name(https), value, browser::COOKIE_MAX_AGE, https))
 }
 
 /// Returns the address from a request's cookie, unless the cookie is missing or cannot be decrypted.
 pub fn read(records: &Records, headers: &HeaderMap, https: bool) -> Option<EmailAddress> {
     let value = cookies::values(headers, name(https)).next()?;
-    records.open(&tables::address_cookie(), &BASE64URL_NOPAD.decode(value.as_bytes()).ok()?).ok()
+    records.open_text(&tables::address_cookie(), value).ok()
 }
 
 /// Returns the cookie that deletes the address.

@@ -8,7 +8,7 @@ use http::HeaderMap;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::metrics;
 use postern_core::model::{Browser, IdRotation, Network, Refusal, Session, SessionContext, SessionKind};
-use postern_core::port::{Commit, Durability, Expect, StoreError, Write, WriteOutcome};
+use postern_core::port::{Durability, StoreError};
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 use postern_identity::audit::AuditedApplication;
 use postern_identity::backend::Backend;
@@ -18,7 +18,7 @@ use tower_sessions::session::{Error, Id, Record};
 use tower_sessions::{Expiry, Session as StoredSession};
 
 use super::accounts_cookie::AccountsCookie;
-use super::store::{EncryptedSessionStore, to_date};
+use super::repository::{EncryptedSessionStore, to_date};
 use super::submissions::{Submissions, Submitter};
 use super::{address_cookie, browser, cookies, tables};
 
@@ -38,7 +38,7 @@ const MAX_IDS: usize = 4;
 /// Loads sessions from request cookies and rotates their IDs.
 pub struct Sessions {
     pub submissions: Submissions,
-    store: Arc<EncryptedSessionStore>,
+    repository: Arc<EncryptedSessionStore>,
     service: Arc<UserSessions>,
     backend: Arc<Backend>,
     accounts_cookie: AccountsCookie,
@@ -50,7 +50,7 @@ impl Sessions {
         let accounts_cookie = AccountsCookie::new(&backend.lookup);
         Self {
             submissions: Submissions::new(backend.clone()),
-            store: Arc::new(store),
+            repository: Arc::new(store),
             backend,
             service,
             accounts_cookie,
@@ -109,7 +109,7 @@ impl Sessions {
     }
 
     fn open(&self, id: Option<Id>) -> StoredSession {
-        StoredSession::new(id, Arc::clone(&self.store), None)
+        StoredSession::new(id, Arc::clone(&self.repository), None)
     }
 
     /// Moves a session to a new id. Returns `None` if a concurrent request has rotated or ended it first.
@@ -117,13 +117,13 @@ impl Sessions {
     /// Unlike [`StoredSession::cycle_id`], this deletes the old record last, so that an outage loses no session.
     /// Only that deletion waits for the disk, and takes the writes before it along.
     async fn rotate(&self, old: &StoredSession, old_id: Id) -> Result<Option<Id>, Error> {
-        metrics::best_effort("id rotation marker", self.mark_rotated(old_id).await);
+        metrics::best_effort("id rotation marker", self.repository.mark_rotated(old_id, ROTATION_GRACE).await);
         let new_id = self.create_deferred(old).await?;
-        if self.store.remove(&old_id).await? {
+        if self.repository.remove(&old_id).await? {
             return Ok(Some(new_id));
         }
 
-        self.store.remove(&new_id).await?;
+        self.repository.remove(&new_id).await?;
         Ok(None)
     }
 
@@ -132,21 +132,13 @@ impl Sessions {
         let entry = session.get_value(SESSION_KEY).await?.map(|value| (SESSION_KEY.to_owned(), value));
         let mut record =
             Record { id: Id::default(), data: entry.into_iter().collect(), expiry_date: session.expiry_date() };
-        self.store.insert(&mut record, Durability::Deferred).await?;
+        self.repository.insert(&mut record, Durability::Deferred).await?;
         Ok(record.id)
-    }
-
-    async fn mark_rotated(&self, id: Id) -> Result<(), InternalError> {
-        let now = self.backend.now();
-        let key = tables::rotated(&self.backend.lookup, id);
-        let marker = Write::new(key, Expect::Anything, vec![1], Some(now + ROTATION_GRACE));
-        Ok(self.backend.store.commit(Commit::deferred(marker), now).await.map(WriteOutcome::ignore_conflict)?)
     }
 
     async fn was_just_rotated(&self, id: Option<Id>) -> Result<bool, InternalError> {
         let Some(id) = id else { return Ok(false) };
-        let key = tables::rotated(&self.backend.lookup, id);
-        Ok(self.backend.store.load(&key, self.backend.now()).await?.is_some())
+        self.backend.exists(&tables::rotated(&self.backend.lookup, id)).await
     }
 
     /// The cookie outlives every session, so that a page can report that the session has ended.
@@ -344,7 +336,7 @@ impl CurrentSession {
         self.state().session = None;
         // If a concurrent request has deleted the record, the browser may already have a newer cookie.
         if let Some(id) = stored.id()
-            && sessions.store.remove(&id).await.map_err(to_internal_error)?
+            && sessions.repository.remove(&id).await.map_err(to_internal_error)?
         {
             self.state().cookies.push(sessions.cookie(String::new(), Duration::ZERO));
         }

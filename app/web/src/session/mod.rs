@@ -11,7 +11,7 @@ mod demo_token;
 mod extract;
 mod lifecycle;
 mod notes;
-mod store;
+mod repository;
 mod submissions;
 mod tables;
 
@@ -21,7 +21,7 @@ pub use extract::{NoSession, StartSession};
 pub use lifecycle::{CurrentSession, SessionStatus, Sessions};
 pub(crate) use notes::NOTE_LIFETIME;
 pub use notes::Notes;
-pub use store::EncryptedSessionStore;
+pub use repository::EncryptedSessionStore;
 pub use submissions::{
     Lease, MAX_OUTCOME_BYTES, OUTCOME_TTL, Submission, SubmissionState, SubmissionToken, Submissions, Submitter,
     TOKEN_TTL,

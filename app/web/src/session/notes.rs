@@ -4,7 +4,7 @@ use std::fmt::Display;
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_core::engine::{InternalError, Transaction};
+use postern_core::engine::InternalError;
 use postern_core::model::SessionContext;
 use postern_core::port::{Count, Window};
 use postern_identity::backend::Backend;
@@ -52,10 +52,8 @@ impl Notes {
         note: &T,
         lifetime: Duration,
     ) -> Result<(), InternalError> {
-        let now = self.backend.now();
         let key = tables::note(context.session.handle, page);
-        self.backend.records.put(&key, note, Some(now + lifetime), now).await?;
-        Ok(())
+        self.backend.put(&key, note, Some(lifetime)).await
     }
 
     /// Like [`Self::put_with_ttl`], for a value that a crash may lose.
@@ -73,14 +71,13 @@ impl Notes {
 
     /// Like [`Self::delete`], for a value that a crash may bring back.
     pub(crate) async fn delete_deferred(&self, context: &SessionContext, page: &str) -> Result<(), InternalError> {
-        let now = self.backend.now();
         let key = tables::note::<()>(context.session.handle, page);
         // Usually there is none, and a read neither queues behind writes nor fails on a full disk.
-        if self.backend.store.load(&key, now).await?.is_none() {
+        if !self.backend.exists(&key).await? {
             return Ok(());
         }
 
-        let mut tx = Transaction::new(&self.backend.records, now);
+        let mut tx = self.backend.begin();
         tx.defer();
         tx.delete(&key);
         tx.commit_once().await
@@ -93,7 +90,7 @@ impl Notes {
     pub async fn reserve(&self, context: &SessionContext, kind: &str, limit: u32) -> Result<bool, InternalError> {
         let key = tables::notes(context.session.handle, kind);
         let window = Window::new(limit, NOTE_LIFETIME);
-        Ok(matches!(self.backend.store.count(&key, &window, self.backend.now()).await?, Count::Within(_)))
+        Ok(matches!(self.backend.count(&key, &window, self.backend.now()).await?, Count::Within(_)))
     }
 
     /// Returns the value stored for `page`.
@@ -107,7 +104,7 @@ impl Notes {
         page: impl Display,
     ) -> Result<Option<T>, InternalError> {
         let key = tables::note(context.session.handle, page);
-        Ok(self.backend.records.load(&key, self.backend.now()).await?.map(|(note, _)| note))
+        self.backend.get(&key).await
     }
 
     /// Deletes the value stored for `page`, if any.
@@ -116,7 +113,6 @@ impl Notes {
     /// Fails if the store is unavailable.
     pub async fn delete(&self, context: &SessionContext, page: impl Display) -> Result<(), InternalError> {
         let key = tables::note::<()>(context.session.handle, page);
-        self.backend.store.remove(&key, self.backend.now()).await?;
-        Ok(())
+        self.backend.remove(&key).await
     }
 }

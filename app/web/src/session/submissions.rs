@@ -12,7 +12,7 @@ use std::time::Duration;
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, RecordKey, Result};
 use postern_core::model::{Network, Secret, SessionHandle, Timestamp};
-use postern_core::port::{Commit, Count, Expect, Revision, Window, Write, WriteOutcome};
+use postern_core::port::{Count, Expect, Revision, Window, WriteOutcome};
 use postern_core::rules::limits::CLOCK_SKEW;
 use postern_core::seal::Sealer;
 use postern_identity::backend::Backend;
@@ -161,8 +161,7 @@ impl Submissions {
     ///
     /// Fails if the store is unavailable.
     pub async fn recall_submitter(&self, session_id: &str) -> Result<Option<SessionHandle>, InternalError> {
-        let key = tables::submitter(&self.backend.lookup, session_id);
-        Ok(self.backend.records.load(&key, self.backend.now()).await?.map(|(handle, _)| handle))
+        self.backend.get(&tables::submitter(&self.backend.lookup, session_id)).await
     }
 
     /// Acquires the submission's lease, unless it is already running or complete.
@@ -180,7 +179,7 @@ impl Submissions {
                     Count::Within(_) => Expect::Absent,
                     Count::Over(_) => return Ok(SubmissionState::Unprotected),
                 },
-                Some((Marker::Done, _)) => return self.load_outcome(submission, now).await.map(SubmissionState::Done),
+                Some((Marker::Done, _)) => return self.load_outcome(submission).await.map(SubmissionState::Done),
                 // Ignore a lease that expires too far in the future: it was written by a clock that was ahead.
                 // A concurrent request may have read its clock after `now`, or on another instance.
                 Some((Marker::Running { until }, _)) if now < until && until <= now + LEASE_TTL + CLOCK_SKEW => {
@@ -188,9 +187,9 @@ impl Submissions {
                 }
                 Some((Marker::Running { .. }, revision)) => Expect::Revision(revision),
             };
-            let running = self.backend.records.seal(marker, &Marker::Running { until: now + LEASE_TTL })?;
-            let lease = Write::new(marker.untyped(), expect, running, Some(now + TOKEN_TTL));
-            if let WriteOutcome::Done(revision) = self.backend.store.commit(Commit::deferred(lease), now).await? {
+            let running = Marker::Running { until: now + LEASE_TTL };
+            let written = self.backend.records.write_deferred(marker, expect, &running, now + TOKEN_TTL, now).await?;
+            if let WriteOutcome::Done(revision) = written {
                 return Ok(SubmissionState::First(Lease(revision)));
             }
         }
@@ -200,7 +199,7 @@ impl Submissions {
     async fn count_submission(&self, submitter: Submitter, now: Timestamp) -> Result<Count, InternalError> {
         match submitter {
             Submitter::Session(handle) => {
-                Ok(self.backend.store.count(&tables::submissions(handle), &DEDUPLICATION_LIMIT, now).await?)
+                self.backend.count(&tables::submissions(handle), &DEDUPLICATION_LIMIT, now).await
             }
             Submitter::Network(network) => {
                 self.backend.count_by_network(network, "submissions", &DEDUPLICATION_LIMIT, now).await
@@ -208,8 +207,8 @@ impl Submissions {
         }
     }
 
-    async fn load_outcome(&self, submission: &Submission, now: Timestamp) -> Result<Option<Vec<u8>>> {
-        let Some((Outcome(ciphertext), _)) = self.backend.records.load(&submission.outcome, now).await? else {
+    async fn load_outcome(&self, submission: &Submission) -> Result<Option<Vec<u8>>> {
+        let Some(Outcome(ciphertext)) = self.backend.get(&submission.outcome).await? else {
             return Ok(None);
         };
         // A cached response that fails to decrypt was written by another version. The submission still counts as done.
@@ -252,7 +251,7 @@ impl Submissions {
     pub async fn release(&self, submission: &Submission, lease: Lease) -> Result<(), InternalError> {
         let now = self.backend.now();
         // On a conflict, the lease had expired and is not ours to release.
-        self.backend.store.delete(&submission.marker, Expect::Revision(lease.0), now).await?.ignore_conflict();
+        self.backend.records.delete(&submission.marker, lease.0, now).await?.ignore_conflict();
         Ok(())
     }
 }

@@ -3,7 +3,6 @@
 //! All tabs share one session, so the address travels in the URL instead, as the query parameter `return`. Forms,
 //! button links and redirects pass it on. It is encrypted, so it can only name a destination that the portal has chosen.
 
-use data_encoding::BASE64URL_NOPAD;
 use leptos::prelude::{provide_context, use_context};
 use postern_core::engine::InternalError;
 use postern_core::rules::gate::Target;
@@ -29,15 +28,14 @@ impl ReturnAddress {
     /// # Errors
     /// Fails if the destination exceeds its size limit.
     pub fn new(site: &Site, destination: Destination) -> Result<Self, InternalError> {
-        let token = BASE64URL_NOPAD.encode(&site.records().seal(&tables::return_address(), &destination)?);
+        let token = site.records().seal_text(&tables::return_address(), &destination)?;
         Ok(Self { destination, token })
     }
 
     /// Reads the address from a query string. An invalid one is ignored.
     pub(super) fn from_query(site: &Site, query: &str) -> Option<Self> {
         let (_, token) = url::form_urlencoded::parse(query.as_bytes()).find(|(name, _)| name == RETURN_PARAMETER)?;
-        let sealed = BASE64URL_NOPAD.decode(token.as_bytes()).ok()?;
-        let destination = site.records().open(&tables::return_address(), &sealed).ok()?;
+        let destination = site.records().open_text(&tables::return_address(), &token).ok()?;
         Some(Self { destination, token: token.into_owned() })
     }
 

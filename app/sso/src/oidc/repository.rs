@@ -33,21 +33,21 @@ pub(super) struct LoadedGrant {
     pub revision: Revision,
 }
 
-pub(super) struct Grants {
+pub(super) struct GrantRepository {
     backend: Arc<Backend>,
     editor: Arc<AccountEditor>,
-    repository: UserRepository,
+    accounts: UserRepository,
     registry: Registry,
     logouts: LogoutQueue,
     cache: RecordCache<Arc<Grant>>,
 }
 
-impl Grants {
+impl GrantRepository {
     pub fn new(identity: &IdentityServices, registry: Registry, logouts: LogoutQueue) -> Self {
         Self {
             backend: identity.backend.clone(),
             editor: identity.editor.clone(),
-            repository: identity.repository.clone(),
+            accounts: identity.repository.clone(),
             registry,
             logouts,
             cache: RecordCache::default(),
@@ -63,7 +63,7 @@ impl Grants {
         let (Some(Some(user)), Some(Some(grant))) = (records.next(), records.next()) else { return Ok(None) };
         let open = |ciphertext: &[u8]| self.backend.records.open(&key, ciphertext).map(Arc::new);
         Ok(Some(LoadedGrant {
-            user: self.repository.decrypt(&user_key, user.value)?,
+            user: self.accounts.decrypt(&user_key, user.value)?,
             user_revision: user.revision,
             grant: self.cache.get_or_open(&key, grant.value, open)?,
             revision: grant.revision,
@@ -72,7 +72,7 @@ impl Grants {
 
     /// Returns the redeemed grants of an account, for one application or for all. They may be invalid.
     pub async fn list(&self, account: UserId, client_id: Option<&str>) -> Result<Vec<Grant>, InternalError> {
-        let ids = self.repository.grant_index(account).await?.select(None, client_id);
+        let ids = self.accounts.grant_index(account).await?.select(None, client_id);
         let (grants, _) = self.load_each(account, &ids).await?;
         Ok(grants)
     }
@@ -80,18 +80,12 @@ impl Grants {
     /// Loads grants and their revisions. Those that have certainly expired are left out, and so are corrupt ones, which
     /// are logged.
     async fn load_each(&self, account: UserId, ids: &[GrantId]) -> Result<(Vec<Grant>, Vec<Revision>), InternalError> {
-        let mut grants = (Vec::new(), Vec::new());
         if ids.is_empty() {
-            return Ok(grants);
+            return Ok((Vec::new(), Vec::new()));
         }
-        let keys: Vec<_> = ids.iter().map(|id| tables::grant(account, *id).untyped()).collect();
-        let earliest = self.backend.time_bounds().earliest;
-        for (id, record) in ids.iter().zip(self.backend.store.load_each(&keys, earliest).await?) {
-            let Some(record) = record else { continue };
-            let grant = self.backend.records.open(&tables::grant(account, *id), &record.value);
-            grants.extend(InternalError::skip_unreadable(grant.map(Some))?.map(|grant| (grant, record.revision)));
-        }
-        Ok(grants)
+        let keys: Vec<_> = ids.iter().map(|id| tables::grant(account, *id)).collect();
+        let grants = self.backend.records.load_each_readable(&keys, self.backend.time_bounds().earliest).await?;
+        Ok(grants.into_iter().flatten().unzip())
     }
 
     /// Adds a grant to a transaction, on a condition for its record.
@@ -201,7 +195,7 @@ impl Grants {
             let stored = tx.get(&key).await?.unwrap_or_default();
             let (grants, revisions) = self.load_each(account, &stored.select(None, None)).await?;
             // The account is read last, so that it is at least as new as every grant.
-            let (mut user, user_revision) = match self.repository.load(account, now).await? {
+            let (mut user, user_revision) = match self.accounts.load(account, now).await? {
                 Some((user, revision)) => (user, Expect::Revision(revision)),
                 None => (User::default(), Expect::Absent),
             };
@@ -288,7 +282,7 @@ impl Grants {
     /// after it has tried every account.
     pub async fn sweep(&self) -> Result<(), InternalError> {
         let mut result = Ok(());
-        for slot in self.backend.store.slots(accounts::tables::GRANT_INDEX, self.backend.now()).await? {
+        for slot in self.backend.slots(accounts::tables::GRANT_INDEX).await? {
             if let Some(id) = accounts::tables::owner_of_slot(&slot) {
                 let ended = InternalError::skip_unreadable(self.end_invalid(id, &[]).await.map(Some));
                 result = result.and(ended.map(drop));
@@ -300,7 +294,7 @@ impl Grants {
     /// Queues a logout without `sid` for every application that the account has ever signed in to. If the account is
     /// deleted, then deletes its index.
     pub async fn log_out_everywhere(&self, account: UserId) -> Result<(), InternalError> {
-        let client_ids = self.repository.grant_index(account).await?.client_ids;
+        let client_ids = self.accounts.grant_index(account).await?.client_ids;
         let catalog = self.registry.refresh().await?;
         let client_ids = client_ids.into_iter().filter(|client_id| takes_logouts(&catalog, client_id));
         let jobs: Vec<_> = client_ids.map(|client_id| LogoutJob { client_id, account, sid: None }).collect();
@@ -309,9 +303,8 @@ impl Grants {
             chunk.iter().try_for_each(|job| self.logouts.enqueue(&mut tx, job))?;
             tx.commit_once().await?;
         }
-        let now = self.backend.now();
-        if self.repository.load(account, now).await?.is_none() {
-            self.backend.store.remove(&accounts::tables::grant_index(account), now).await?;
+        if self.accounts.load(account, self.backend.now()).await?.is_none() {
+            self.backend.remove(&accounts::tables::grant_index(account)).await?;
         }
         Ok(())
     }

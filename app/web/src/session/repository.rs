@@ -3,6 +3,7 @@
 
 use std::fmt;
 use std::sync::Arc;
+use std::time::Duration;
 
 use async_trait::async_trait;
 use postern_core::engine::records;
@@ -62,6 +63,14 @@ impl EncryptedSessionStore {
     /// Fails if the store is unavailable.
     pub async fn remove(&self, id: &Id) -> Result<bool, Error> {
         self.records.remove(hash_id(id)).await.map_err(backend_error)
+    }
+
+    /// Remembers for `ttl` that a session has moved away from `id`, without waiting for the disk.
+    pub(super) async fn mark_rotated(&self, id: Id, ttl: Duration) -> Result<(), StoreError> {
+        let now = self.backend.now();
+        let key = tables::rotated(&self.backend.lookup, id);
+        let marker = Write::new(key, Expect::Anything, vec![1], Some(now + ttl));
+        self.backend.store.commit(Commit::deferred(marker), now).await.map(WriteOutcome::ignore_conflict)
     }
 
     /// Returns the hashed id of a session, and its encrypted data and expiry time.
