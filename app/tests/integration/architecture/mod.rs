@@ -2,6 +2,7 @@
 
 mod import_cycles;
 mod raw_text;
+mod store_calls;
 mod store_keys;
 mod stored_types;
 
