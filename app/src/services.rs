@@ -11,7 +11,6 @@ use postern_core::model::FactorStrength;
 use postern_core::port::StoreError;
 use postern_core::seal::MasterBytes;
 use postern_demo::sample_company::{SampleCompany, UseCases};
-use postern_demo::walkthrough::Demo;
 use postern_directory::DirectorySync;
 use postern_identity::accounts::UserRepository;
 use postern_identity::api_keys::ApiKeys;
@@ -34,6 +33,7 @@ use postern_sign_in::factors::webauthn::SecurityKeys;
 use postern_sso::gate::Gate;
 use postern_sso::oidc::Provider;
 use postern_sso::radius::Radius;
+use postern_walkthrough::devices::DemoDevices;
 use postern_web::session::{Notes, Submissions};
 
 /// The services of one portal, for the code that wires the process together. No feature depends on this type.
@@ -53,7 +53,7 @@ pub struct Services {
     pub sign_in: SignIn,
     pub accounts: Accounts,
     pub reports: Reports,
-    pub demo: Demo,
+    pub demo: DemoDevices,
     pub sample_company: SampleCompany,
     pub admin: Administration,
     pub setup: Setup,
@@ -155,7 +155,7 @@ impl Services {
             sign_in: SignIn::new(identity.clone(), email_codes.clone(), notes.clone(), methods.into()),
             accounts: Accounts::new(&identity, deletion, oidc.clone(), registry.clone()),
             reports: Reports::new(&identity, api_keys),
-            demo: Demo::new(backend.clone(), identity.repository.clone()),
+            demo: DemoDevices::new(backend.clone(), identity.repository.clone()),
             certificates: Certificates::new(backend.clone()),
             repository: identity.repository.clone(),
             directory,

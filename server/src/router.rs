@@ -11,13 +11,13 @@ use postern_app::Services;
 use postern_config::{Config, FrontPage};
 use postern_core::rules::features::Availability;
 use postern_demo::sample_company;
-use postern_demo::walkthrough::{self, StoreKind};
 use postern_edge::network::Proxies;
 use postern_edge::{Edge, health, proxy_report, trailing_slash};
 use postern_quorum::{Quorum, Streams};
 use postern_sso::gate::api::ForwardAuth;
 use postern_sso::{gate, oidc};
 use postern_vault::Vaults;
+use postern_walkthrough::StoreKind;
 use postern_web::api::{ApiRouter, Description};
 use postern_web::reference;
 use postern_web::session::Sessions;
@@ -55,6 +55,8 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
     let quorum = Quorum::new(services.backend.clone(), services.audit.clone());
     let quorum = quorum.with_max_shares(config.quorum_max_shares);
     let store = if config.redis_url.is_some() { StoreKind::Redis } else { StoreKind::Embedded };
+    let walkthrough =
+        postern_walkthrough::Options { is_home: walkthrough_is_home(config), store, totp_skew: config.totp_skew };
 
     let unless_off = |availability, routes| if availability == Availability::Off { Routes::new() } else { routes };
     let routes = Routes::from_iter([
@@ -81,11 +83,11 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
             postern_vault::routes(dependencies.vaults.clone(), postern_assets::text("vault-worker.js")),
         ),
         unless_off(features.quorum, postern_quorum::routes(quorum, dependencies.streams.clone())),
-        walkthrough::routes(&services.identity, features.walkthrough, walkthrough_is_home(config), store),
+        postern_walkthrough::routes(&services.identity, walkthrough),
     ]);
 
     let routes = if services.backend.settings.is_demo { with_demo(routes, services) } else { routes };
-    routes.provide(factors.clone())
+    routes.provide(factors.clone()).provide(postern_walkthrough::HOOKS)
 }
 
 fn walkthrough_is_home(config: &Config) -> bool {
@@ -93,13 +95,13 @@ fn walkthrough_is_home(config: &Config) -> bool {
     is_public && (config.is_demo() || config.front == FrontPage::Walkthrough)
 }
 
-/// Adds the sample company, the outbox and the demo's authenticator.
+/// Adds the sample company and the simulated devices.
 fn with_demo(routes: Routes, services: &Services) -> Routes {
-    let Services { sample_company, admin, identity, oidc, notes, demo, .. } = services;
+    let Services { sample_company, admin, identity, oidc, notes, demo, sign_in, .. } = services;
     let company =
         sample_company::routes(sample_company.clone(), admin, identity.sessions.clone(), oidc.clone(), notes.clone());
     let routes = sample_company::guard_walkthrough(routes, sample_company.clone());
-    demo.attach(Routes::from_iter([routes, company]), admin)
+    demo.attach(Routes::from_iter([routes, company]), identity, sign_in.clone(), admin)
 }
 
 /// Returns all routes behind the edge service.

@@ -3,6 +3,7 @@
 use postern_core::assurance;
 use postern_core::engine::Result;
 use postern_core::factor::email_code;
+use postern_core::factor::security_key::is_demo_key;
 use postern_core::model::{
     Account, EmailAddress, FactorId, FactorRecord, Refusal, SessionContext, SessionEntry, Timestamp, User,
 };
@@ -11,7 +12,6 @@ use postern_identity::accounts::{AuthEvent, address_of, log_result};
 use postern_identity::admission::admit;
 use postern_identity::email::AccountChange;
 use postern_identity::sessions::{SessionState, SignInDevice, SignedIn, session_origin};
-use postern_sign_in::factors::webauthn::demo::is_demo_key;
 
 use super::service::Accounts;
 

@@ -1,12 +1,7 @@
-//! The walkthrough and the sample company.
+//! The demo's [`sample_company`] and its applications.
 //!
 //! May use `postern-core`, `postern-identity`, `postern-web`, `postern-sign-in`, `postern-sso`, `postern-account`,
-//! `postern-admin` and `postern-backup`.
-//!
-//! | module | contents |
-//! |---|---|
-//! | [`sample_company`] | the demo's sample company and its applications |
-//! | [`walkthrough`] | the front page, the walkthrough, and the demo's mailbox, authenticator and installation page |
+//! `postern-admin`, `postern-backup`, `postern-mfa-api` and `postern-walkthrough`.
 
 // Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]
@@ -17,6 +12,5 @@ extern crate postern_identity;
 
 pub mod paths;
 pub mod sample_company;
-pub mod walkthrough;
 
 translations!();

@@ -11,6 +11,7 @@
 //! | `insufficient_proof` | why a step-up follows an accepted proof |
 //! | `session` | the sign-out page, and the forms that begin and end sessions |
 //! | `api` | passkeys and security key options as JSON |
+//! | [`hooks`] | where the walkthrough and the demo add to these pages |
 
 // Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]
@@ -25,6 +26,7 @@ mod challenge;
 mod enter_code;
 pub mod factors;
 mod help;
+pub mod hooks;
 mod insufficient_proof;
 mod page;
 pub mod paths;
@@ -41,19 +43,21 @@ use postern_web::ui::factor::FactorCatalog;
 
 use crate::factors::webauthn::SecurityKeys;
 
+pub use page::answer_sign_in;
 #[cfg(debug_assertions)]
 pub use samples::samples;
 pub use service::{InvitationOffer, PendingSignInState, SignIn, SignInOutcome};
+pub use step_up::answer_step_up;
 
 translations!();
 
 pub fn routes(sign_in: SignIn, keys: SecurityKeys, factors: &FactorCatalog) -> Routes {
-    let with_keys = page::routes(factors, &sign_in.identity).provide(keys.clone());
+    let with_keys = page::routes(factors).provide(keys.clone());
     let with_service = Routes::from_iter([
         with_keys,
         access_code::routes(),
         enter_code::routes(),
-        step_up::routes(factors, &sign_in.identity),
+        step_up::routes(factors),
         recovery_link::routes(),
     ])
     .provide(sign_in);

@@ -6,12 +6,11 @@ use http::request::Parts;
 use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::security_key::AuthenticationResponse;
-use postern_core::factor::{is_second_factor, recovery_codes, security_key};
+use postern_core::factor::{is_second_factor, recovery_codes};
 use postern_core::model::{FactorStrength, KeyResponseError, Refusal, SessionContext, Timestamp};
 use postern_identity::email::CodeForm;
 use postern_identity::factor_method::FactorAnswer;
 use postern_identity::i18n::Message;
-use postern_identity::services::IdentityServices;
 use postern_identity::sessions::SignedIn;
 use postern_web::session::address_cookie;
 use postern_web::ui::factor::FactorCatalog;
@@ -25,7 +24,6 @@ use super::enter_code::remember_return_address;
 use super::service::{SignIn, SignInOutcome};
 use crate::factors::email::SendReceipt;
 use crate::factors::email::cards::{AddressForm, CodeEntryCard, SentCodeView};
-use crate::factors::webauthn::demo::{DemoKey, DemoKeyPanel};
 use crate::factors::webauthn::{SecurityKeys, passkey_form};
 use crate::paths;
 
@@ -36,19 +34,14 @@ pub(super) const REMOVED_PASSKEY: &str = "removed-passkey";
 
 pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(kind), key_options: KEY_OPTIONS };
 
-pub fn routes(factors: &FactorCatalog, identity: &IdentityServices) -> Routes {
-    let routes = verification_routes::<VerifyFactor>(factors, FactorStrength::Code, SessionPolicy::Start, PAGE)
+pub fn routes(factors: &FactorCatalog) -> Routes {
+    verification_routes::<VerifyFactor>(factors, FactorStrength::Code, SessionPolicy::Start, PAGE)
         .sign_in_step(SessionPolicy::StartOrTransient, PAGE, load_page)
         .form_without_expiry::<SendCode>(PAGE, &[field!(SendCode.address)])
         .form_without_expiry::<VerifyCode>(PAGE, &[])
         .form_without_expiry::<ResendCode>(PAGE, &[])
         .form_without_expiry::<Cancel>(PAGE, &[])
-        .form_without_session_limit::<VerifyPasskey>(PAGE, &[]);
-    if !identity.backend.settings.is_demo {
-        return routes;
-    }
-
-    routes.form::<VerifyDemoKey>(PAGE, &[]).provide(DemoKey::new(identity))
+        .form_without_session_limit::<VerifyPasskey>(PAGE, &[])
 }
 
 async fn load_page() -> UiResult {
@@ -89,11 +82,6 @@ async fn load_later_step(
     flash: &FlashMessage,
 ) -> UiResult<Option<AnyView>> {
     if let Some(pending) = sign_in.pending(&request.context).await? {
-        if request.app.demo {
-            let (user, _) = sign_in.sessions.account_of_pending_sign_in(&request.context).await?;
-            DemoKeyPanel::provide(&user, VerifyDemoKey::PATH);
-        }
-
         let mut challenge = Challenge::new(request, FLOW, &pending.choices, flash);
         if access_code::is_selected(&pending, &challenge) {
             return Ok(Some(access_code_step(&pending.address.to_string(), &challenge)));
@@ -197,21 +185,17 @@ async fn verify_code(code: Input) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "sign-in/{kind}", protocol = HtmlForm)]
 async fn verify_factor(code: Input, answer: Input, trust: Input) -> UiResult {
-    let (request, sign_in) = context::<SignIn>()?;
-    let answer = read_challenge_response(&code, &answer)?;
-    let signed_in = sign_in.verify_second_factor(&request.context, &answer, trust.is_checked()).await?;
-    complete_sign_in(&request, (answer.kind == recovery_codes::KIND).then_some(Outcome::RecoveryUsed), signed_in).await
+    answer_sign_in(&read_challenge_response(&code, &answer)?, trust.is_checked()).await
 }
 
-#[server(prefix = "/forms", endpoint = "sign-in/demo-key", protocol = HtmlForm)]
-async fn verify_demo_key() -> UiResult {
+/// Answers a form with the second factor of a pending sign-in. Its route must provide [`SignIn`].
+///
+/// # Errors
+/// As [`SignIn::verify_second_factor`].
+pub async fn answer_sign_in(answer: &FactorAnswer, trusts_browser: bool) -> UiResult {
     let (request, sign_in) = context::<SignIn>()?;
-    let demo_key = expect_context::<DemoKey>();
-
-    let assertion = demo_key.answer_sign_in(&request.context).await?;
-    let answer = FactorAnswer::new(security_key::KIND, assertion.as_str());
-    let signed_in = sign_in.verify_second_factor(&request.context, &answer, false).await?;
-    complete_sign_in(&request, None, signed_in).await
+    let signed_in = sign_in.verify_second_factor(&request.context, answer, trusts_browser).await?;
+    complete_sign_in(&request, (answer.kind == recovery_codes::KIND).then_some(Outcome::RecoveryUsed), signed_in).await
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/passkey", protocol = HtmlForm)]

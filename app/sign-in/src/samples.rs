@@ -19,7 +19,7 @@ use super::recovery_link::address_step;
 use super::step_up::{self, StepUpPage, challenge_step, confirmed_step};
 use crate::factors::email::EmailCode;
 use crate::factors::email::cards::SentCodeView;
-use crate::paths;
+use crate::{factors, paths};
 
 const ADDRESS: &str = "ada@example.org";
 const ORIGIN: &str = "http://localhost:3000";
@@ -37,6 +37,8 @@ pub fn samples(samples: &mut Samples) {
     samples.add("enter-code", paths::ENTER_CODE, || view! { <OtherBrowserPage form=CodeForm::SignIn /> });
     samples.add("sign-out", Page::SIGN_OUT, || view! { <SignOutPage address=Some(ADDRESS.to_owned()) /> });
     samples.add("sign-out-done", Page::SIGN_OUT, || view! { <SignOutPage address=None /> });
+
+    factors::samples(samples);
 }
 
 fn wiki() -> ReturnApplication {

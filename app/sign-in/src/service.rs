@@ -96,7 +96,7 @@ pub struct SignIn {
     pub(super) notes: Notes,
     methods: Arc<[Arc<dyn FactorMethod>]>,
     /// Only for handing to the `methods`.
-    pub(super) identity: Arc<IdentityServices>,
+    identity: Arc<IdentityServices>,
 }
 
 impl SignIn {

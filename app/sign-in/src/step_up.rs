@@ -5,7 +5,6 @@ use postern_core::factor::{email_code, security_key};
 use postern_core::metrics;
 use postern_core::model::{FactorId, FactorKind, FactorStrength, Refusal};
 use postern_identity::factor_method::FactorAnswer;
-use postern_identity::services::IdentityServices;
 use postern_identity::sessions::{SessionState, UserSessions};
 use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::flash::{FlashContent, FormRefusal};
@@ -13,7 +12,6 @@ use postern_web::ui::prelude::*;
 use postern_web::ui::{PendingStepUp, RefusedForm, ReturnAddress, ReturnApplication, return_application};
 
 use super::challenge::{Challenge, FACTOR_PARAM, Flow, SCRIPTS, read_challenge_response, verification_routes};
-use super::factors::webauthn::demo::{DemoKey, DemoKeyPanel};
 use super::insufficient_proof::InsufficientProof;
 use super::service::SignIn;
 
@@ -25,14 +23,9 @@ pub const FLOW: Flow = Flow {
     key_options: "/api/v1/security-keys/authentication",
 };
 
-pub fn routes(factors: &FactorCatalog, identity: &IdentityServices) -> Routes {
-    let routes = verification_routes::<VerifyFactor>(factors, FactorStrength::Mail, SessionPolicy::Required, PAGE)
-        .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page);
-    if !identity.backend.settings.is_demo {
-        return routes;
-    }
-
-    routes.form::<VerifyDemoKey>(PAGE, &[]).provide(DemoKey::new(identity))
+pub fn routes(factors: &FactorCatalog) -> Routes {
+    let forms = verification_routes::<VerifyFactor>(factors, FactorStrength::Mail, SessionPolicy::Required, PAGE);
+    forms.sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
 }
 
 async fn load_page() -> UiResult {
@@ -83,36 +76,34 @@ async fn load_challenge(
     let mut choices = sign_in.step_up_choices(&request.context, state, kinds == [email_code::KIND]).await?;
     choices.retain(|choice| kinds.is_empty() || kinds.contains(&choice.kind));
 
-    DemoKeyPanel::provide(state.user(), VerifyDemoKey::PATH);
     Ok(Challenge::new(request, FLOW, &choices, flash).view())
 }
 
 #[server(prefix = "/forms", endpoint = "step-up/{kind}", protocol = HtmlForm)]
 async fn verify_factor(code: Input, answer: Input) -> UiResult {
-    let (request, sign_in) = context::<SignIn>()?;
-    let result = async {
-        let passed = sign_in.step_up(&request.context, &read_challenge_response(&code, &answer)?).await?;
-        Ok(resume(&request, &sign_in.sessions, passed.factor).await)
-    };
-    show_refusal_on_page(result.await, &expect_context())
+    let answer = read_challenge_response(&code, &answer).map_err(UiError::from);
+    answer_step_up(&expect_context(), answer).await
 }
 
-#[server(prefix = "/forms", endpoint = "step-up/demo-key", protocol = HtmlForm)]
-async fn verify_demo_key() -> UiResult {
+/// Answers a form that steps up with a factor of this `kind`. Its route must provide [`SignIn`].
+///
+/// # Errors
+/// Returns an internal error. A refusal is shown on the step-up page instead, because the default handler could
+/// overwrite the saved, interrupted form.
+pub async fn answer_step_up(kind: &FactorKind, answer: UiResult<FactorAnswer>) -> UiResult {
     let (request, sign_in) = context::<SignIn>()?;
-    let demo_key = expect_context::<DemoKey>();
-    let result = async {
-        let answer = demo_key.answer(&request.context).await?;
-        let passed = sign_in.step_up(&request.context, &FactorAnswer::new(security_key::KIND, answer.as_str())).await?;
-        Ok(resume(&request, &sign_in.sessions, passed.factor).await)
+    let result = match answer {
+        Ok(answer) => sign_in.step_up(&request.context, &answer).await.map_err(UiError::from),
+        Err(error) => Err(error),
     };
-    show_refusal_on_page(Box::pin(result).await, &security_key::KIND)
-}
 
-/// Shows errors on the step-up page. The default handler could overwrite the saved, interrupted form.
-fn show_refusal_on_page(result: UiResult, kind: &FactorKind) -> UiResult {
-    let Err(UiError::Refused(FormRefusal::Shared(refusal))) = result else { return result };
-    Ok(Reply::flash(refusal, PAGE).with(FACTOR_PARAM, kind.as_str()))
+    match result {
+        Ok(passed) => Ok(resume(&request, &sign_in.sessions, passed.factor).await),
+        Err(UiError::Refused(FormRefusal::Shared(refusal))) => {
+            Ok(Reply::flash(refusal, PAGE).with(FACTOR_PARAM, kind.as_str()))
+        }
+        Err(error) => Err(error),
+    }
 }
 
 /// Offers to resubmit the interrupted form. Returns to its page if some fields were not saved, or if it has no summary.

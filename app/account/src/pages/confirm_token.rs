@@ -4,8 +4,8 @@ use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::model::{Hint, Refusal, Timestamp};
 use postern_identity::hardware_tokens::{HardwareTokens, TokenState};
 use postern_identity::i18n::Message;
-use postern_sign_in::factors::oath::demo::{simulated_codes, with_demo_entry};
 use postern_sign_in::factors::recovery::{RecoveryCodeService, after_setup};
+use postern_sign_in::hooks::hooks;
 use postern_web::ui::prelude::*;
 
 use crate::paths;
@@ -55,6 +55,10 @@ async fn load_in_demo(request: &RequestContext, tokens: &HardwareTokens, serial:
     Ok(tokens.load(serial).await?.map(|record| record.state))
 }
 
+fn simulated_codes(token: &TokenState) -> Option<[String; 2]> {
+    hooks()?.token_codes(token)
+}
+
 #[server(prefix = "/forms", endpoint = "account/hardware-token", protocol = HtmlForm)]
 async fn confirm(serial: Input, code: Input, next_code: Input) -> UiResult {
     let (request, tokens) = context::<HardwareTokens>()?;
@@ -65,7 +69,8 @@ async fn confirm(serial: Input, code: Input, next_code: Input) -> UiResult {
     match tokens.confirm(&request.context, serial.text(), &code.code()?, &next_code.code()?).await {
         Ok(factor) => {
             let reply = after_setup(&request, &recovery_codes, factor).await?;
-            Ok(if is_simulated { with_demo_entry(reply, &request.context, factor).await } else { reply })
+            let Some(hooks) = hooks().filter(|_| is_simulated) else { return Ok(reply) };
+            Ok(hooks.after_enrolment(reply, &request.context, factor).await)
         }
         // The token was taken back, so its page is gone.
         Err(UseCaseError::Refused(refusal @ Refusal::NotEnrolled)) => Ok(Reply::flash(refusal, Page::ADD_FACTOR)),

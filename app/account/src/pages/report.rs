@@ -112,8 +112,8 @@ pub(super) fn ReportPage(
     let content = match stage {
         Stage::Confirm(details) => confirmation(details, ticket, restore),
         Stage::Done(effects) => result(&effects, restore, support),
-        Stage::AlreadyReported => invalid_link(message!("report-used"), t!("report-used", "next"), restore, support),
-        Stage::Expired => invalid_link(message!("report-expired"), t!("report-expired", "next"), None, support),
+        Stage::AlreadyReported => invalid_link(message!("report-used"), t!("report-used-next"), restore, support),
+        Stage::Expired => invalid_link(message!("report-expired"), t!("report-expired-next"), None, support),
     };
     view! { <CardPage>{content}</CardPage> }
 }

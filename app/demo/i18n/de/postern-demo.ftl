@@ -2,135 +2,16 @@
 
 layout-sign-out = Abmelden
 
-## Factors
-
-factor-list = Methoden
-factor-skipped = Übersprungen
-
-## Session
-
-session-label = Ihre Sitzung
-
-## Home page
-
-home-title = Startseite
-
 ## Walkthrough
 
 walkthrough-title = Rundgang
-walkthrough-heading = Vier Wege, Ihre Identität zu bestätigen
-walkthrough-intro = Probieren Sie jede Art von zweitem Faktor in diesem Browser aus. Was Sie hier einrichten, wird nach 60 Minuten gelöscht.
-walkthrough-intro-account = Das sind die zweiten Faktoren für Ihr Konto. Was Sie hier hinzufügen, wird in Ihrem Konto gespeichert.
-walkthrough-heading-verified = Alle vier Methoden funktionieren
-walkthrough-intro-verified = Sie haben jede Methode ausprobiert. Bis die Sitzung endet, können Sie jede noch einmal verwenden.
-walkthrough-keep = In einem Konto speichern
-walkthrough-keep-text = Sonst wird alles gelöscht, wenn die Sitzung endet.
-walkthrough-intro-demo = Postern ist ein selbst betriebenes Portal, das all Ihren Anwendungen Single Sign-on bietet, mit Passkeys und zweiten Faktoren.
-walkthrough-start = Rundgang starten
-    .text = Testen Sie alle vier in einer Sitzung von 60 Minuten.
-walkthrough-progress = Bestätigte Methoden: { $verified } von { $total }
 walkthrough-company = Oder sehen Sie sich bei { $company } um, einer Beispielfirma
 walkthrough-company-wait = Der erste Besuch dauert einige Sekunden.
 
 ## Walkthrough: results
 
-results-title = Ihre Ergebnisse
-results-heading = Sie haben { $verified } von { $total } Methoden ausprobiert
-results-intro = Alle vier wehren eine Wiederholung ab. Nur ein Passkey schützt vor Phishing.
-results-replay = Ein zweites Mal verwendet
-results-phishing = Über eine gefälschte Website
-results-try = Ausprobieren
-results-do-step = Schritt nachholen
-results-ends = Endet in { $time }
-    .elapsed = Beendet
-results-store = Speicher
-    .embedded = Eingebettet, verschlüsselt
-    .redis = Redis, verschlüsselt
-results-holds = Enthält
-    .nothing = Noch nichts
-    .address = Ihre E-Mail-Adresse
-    .emails = Die E-Mails der Demo
-    .totp = Den Schlüssel der App
-    .hotp = Den Schlüssel des Tokens
-    .passkey = Den öffentlichen Schlüssel des Passkeys
-    .demo-key = Den Demo-Schlüssel
-    .answers = Ihre Eingaben, zum Wiederholen
-    .outcomes = Diese Ergebnisse
-results-deleted = All das wird gelöscht, wenn die Sitzung endet.
 results-company = Weiter in einer Firma
     .text = { $company } ist ein Beispiel mit { $count } Personen.
-results-install = Auf Ihrem eigenen Server.
-
-## Walkthrough: comparison of factors
-
-comparison-heading = Was, wenn jemand Ihr Telefon entwendet oder Ihre E-Mails liest?
-comparison-caption = Sind Sie geschützt, wenn jemand …
-comparison-factor = Methode
-comparison-threat-theft = Ihr Telefon entwendet
-comparison-threat-mailbox = Ihr Postfach mitliest
-comparison-yes = Ja
-comparison-partly = Teilweise
-comparison-no = Nein
-comparison-email = E-Mail-Code
-    .theft = Auch Ihre E-Mails sind darauf. Es kommt auf die Displaysperre an.
-    .mailbox = Der Code steht in Ihrem Postfach.
-comparison-totp = Authenticator-App
-    .theft = Es kommt auf die Displaysperre an.
-    .mailbox = Der Einrichtungsschlüssel wird nie per E-Mail gesendet.
-comparison-hotp = Hardware-Token
-    .theft = Ein eigenes Token ist nicht auf dem Telefon. Bei einer App kommt es auf die Displaysperre an.
-    .mailbox = Der Einrichtungsschlüssel wird nie per E-Mail gesendet.
-comparison-webauthn = Passkey
-    .theft = Ein eigener Schlüssel ist nicht auf dem Telefon. Bei einem Passkey kommt es auf die Displaysperre an.
-    .mailbox = Nichts wird per E-Mail gesendet.
-
-## Installation
-
-install-title = Postern installieren
-install-intro = Sie brauchen einen Linux-Server, einen Hostnamen, der auf ihn zeigt, und einen Mailserver. Vier Befehle führen dann zur Verwaltungskonsole.
-install-package = Mit dem Debian-Paket
-    .build = Bauen Sie das Paket in diesem Checkout mit { $command }.
-    .run = Es liegt dann in { $folder }. Kopieren Sie es auf Ihren Server und führen Sie dort diese Befehle aus.
-install-compose = Mit Docker Compose
-    .build = Bauen Sie das Image in diesem Checkout.
-    .run = Führen Sie dann diese Befehle im Ordner von { $file } aus.
-install-step-install = Installiert Postern und seinen Dienst.
-install-step-init = Fragt nach Organisation, Adresse, Mailserver und TLS und schreibt die Konfiguration.
-install-step-start = Startet Postern.
-install-step-link = Gibt einen Link aus. Öffnen Sie ihn innerhalb von 30 Minuten, um den ersten Administrator anzulegen.
-install-guide = Die vollständige Anleitung liegt in diesem Checkout: { $file }
-
-## Demo outbox
-
-demo-outbox-title = Postausgang
-demo-outbox-intro = Die E-Mails, die Sie in dieser Sitzung angefordert haben. Die Demo zeigt sie hier, statt sie zu senden.
-demo-outbox-empty-heading = Noch keine E-Mails
-demo-outbox-empty = Fordern Sie einen E-Mail-Code an. Die E-Mail erscheint dann hier.
-demo-outbox-console = Ihre eigenen E-Mails und die neuesten aus der Verwaltungskonsole. Die Demo zeigt sie hier, statt sie zu senden.
-    .empty = Laden Sie in der Verwaltungskonsole jemanden ein. Die Einladung erscheint dann hier.
-demo-outbox-sent = An { $to }, um { $time }
-demo-outbox-go = Zum E-Mail-Code
-demo-outbox-back = Zurück zum E-Mail-Code
-
-## Demo authenticator
-
-demo-authenticator-title = Demo-Authenticator
-demo-authenticator-intro = Er ersetzt die Authenticator-App auf Ihrem Telefon. Die Einträge bleiben in diesem Browser, wenn Sie sich abmelden.
-demo-authenticator-counter = Code für Zählerstand { $counter }.
-demo-authenticator-empty-heading = Noch keine Einträge
-demo-authenticator-empty = Richten Sie in diesem Browser eine Authenticator-App oder ein Token ein. Die Codes erscheinen dann hier.
-demo-authenticator-to-totp = Zur Authenticator-App
-demo-authenticator-to-hotp = Zum Hardware-Token
-demo-authenticator-back-totp = Zurück zur Authenticator-App
-demo-authenticator-back-hotp = Zurück zum Hardware-Token
-demo-authenticator-entries = Einträge
-demo-authenticator-refresh = Nächste Codes anzeigen
-demo-authenticator-changes = Neuer Code in { $time }.
-    .elapsed = Der Code hat gewechselt.
-demo-authenticator-press = Nächsten Code erzeugen
-demo-authenticator-press-label = Nächsten Code erzeugen: { $issuer }, { $account }
-demo-authenticator-remove = Entfernen
-demo-authenticator-remove-label = { $issuer }, { $account } entfernen
 
 ## Sample company
 
@@ -176,6 +57,7 @@ sample-company-switch = Als { $name } anmelden?
 sample-company-leave = Rundgang starten?
     .text = Sie sind als { $name } angemeldet. Der Rundgang meldet Sie ab und nutzt eine eigene Sitzung. So bleibt dieses Konto unverändert.
     .caption = Sie werden als { $name } abgemeldet.
+    .button = Rundgang starten
 
 ## Sample applications
 

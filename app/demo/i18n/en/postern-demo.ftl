@@ -2,135 +2,16 @@
 
 layout-sign-out = Sign out
 
-## Factors
-
-factor-list = Methods
-factor-skipped = Skipped
-
-## Session
-
-session-label = Your session
-
-## Home page
-
-home-title = Home
-
 ## Walkthrough
 
 walkthrough-title = Walkthrough
-walkthrough-heading = Four ways to prove it’s you
-walkthrough-intro = Try each kind of second factor in this browser. What you set up here is deleted after 60 minutes.
-walkthrough-intro-account = These are the second factors for your account. What you add here is saved to your account.
-walkthrough-heading-verified = All four methods work
-walkthrough-intro-verified = You’ve tried every method. You can use each one again until the session ends.
-walkthrough-keep = Save to an account
-walkthrough-keep-text = Otherwise, everything is deleted when the session ends.
-walkthrough-intro-demo = Postern is a self-hosted portal that gives all your applications single sign-on, with passkeys and second factors.
-walkthrough-start = Start the walkthrough
-    .text = Try all four in a 60-minute session.
-walkthrough-progress = Methods verified: { $verified } of { $total }
 walkthrough-company = Or look around { $company }, a sample company
 walkthrough-company-wait = The first visit takes a few seconds.
 
 ## Walkthrough: results
 
-results-title = Your results
-results-heading = You tried { $verified } of { $total } methods
-results-intro = All four stop a replay. Only a passkey stops phishing.
-results-replay = Used a second time
-results-phishing = Relayed by a fake site
-results-try = Try it
-results-do-step = Do this step
-results-ends = Ends in { $time }
-    .elapsed = Ended
-results-store = Store
-    .embedded = Embedded, encrypted
-    .redis = Redis, encrypted
-results-holds = Holds
-    .nothing = Nothing yet
-    .address = Your email address
-    .emails = The emails in the outbox
-    .totp = The app’s setup key
-    .hotp = The token’s setup key
-    .passkey = The passkey’s public key
-    .demo-key = The demo key
-    .answers = What you sent, for replays
-    .outcomes = These results
-results-deleted = All of this is deleted when the session ends.
 results-company = Next, see it in a company
     .text = { $company } is a sample with { $count } people.
-results-install = On your own server.
-
-## Walkthrough: comparison of factors
-
-comparison-heading = What if someone takes your phone or reads your email?
-comparison-caption = Does it protect you if someone …
-comparison-factor = Method
-comparison-threat-theft = takes your phone
-comparison-threat-mailbox = reads your mailbox
-comparison-yes = Yes
-comparison-partly = Partly
-comparison-no = No
-comparison-email = Email code
-    .theft = Your email is on it too, so you depend on the phone’s lock.
-    .mailbox = The code is in your mailbox.
-comparison-totp = Authenticator app
-    .theft = You depend on the phone’s lock.
-    .mailbox = The setup key is never sent by email.
-comparison-hotp = Hardware token
-    .theft = A separate token is not on the phone. For an app, you depend on the phone’s lock.
-    .mailbox = The setup key is never sent by email.
-comparison-webauthn = Passkey
-    .theft = A separate key is not on the phone. For a passkey, you depend on the phone’s lock.
-    .mailbox = Nothing is sent by email.
-
-## Installation
-
-install-title = Install Postern
-install-intro = You need a Linux server, a host name that points to it, and a mail server. Four commands then take you to the admin console.
-install-package = With the Debian package
-    .build = Build the package in this checkout with { $command }.
-    .run = It appears in { $folder }. Copy it to your server, and run these commands there.
-install-compose = With Docker Compose
-    .build = Build the image in this checkout.
-    .run = Then run these commands in the folder of { $file }.
-install-step-install = Installs Postern and its service.
-install-step-init = Asks about your organisation, address, mail server and TLS, and writes the configuration.
-install-step-start = Starts Postern.
-install-step-link = Prints a link. Open it within 30 minutes to create the first administrator.
-install-guide = The full guide is in this checkout: { $file }
-
-## Demo outbox
-
-demo-outbox-title = Outbox
-demo-outbox-intro = The emails that you requested in this session. The demo shows them here instead of sending them.
-demo-outbox-empty-heading = No emails yet
-demo-outbox-empty = Request an email code, and the email appears here.
-demo-outbox-console = Your own emails, and the latest ones from the admin console. The demo shows them here instead of sending them.
-    .empty = Invite somebody in the admin console, and the invitation appears here.
-demo-outbox-sent = To { $to }, at { $time }
-demo-outbox-go = Go to the email code page
-demo-outbox-back = Back to the email code page
-
-## Demo authenticator
-
-demo-authenticator-title = Demo authenticator
-demo-authenticator-intro = Use this instead of an authenticator app on your phone. Its entries stay in this browser when you sign out.
-demo-authenticator-counter = Code for counter { $counter }.
-demo-authenticator-empty-heading = No entries yet
-demo-authenticator-empty = Set up an authenticator app or a token in this browser, and its codes appear here.
-demo-authenticator-to-totp = Go to the authenticator app page
-demo-authenticator-to-hotp = Go to the hardware token page
-demo-authenticator-back-totp = Back to the authenticator app page
-demo-authenticator-back-hotp = Back to the hardware token page
-demo-authenticator-entries = Entries
-demo-authenticator-refresh = Show the next codes
-demo-authenticator-changes = Changes in { $time }.
-    .elapsed = This code has changed.
-demo-authenticator-press = Create the next code
-demo-authenticator-press-label = Create the next code for { $issuer }, { $account }
-demo-authenticator-remove = Remove
-demo-authenticator-remove-label = Remove { $issuer }, { $account }
 
 ## Sample company
 
@@ -176,6 +57,7 @@ sample-company-switch = Sign in as { $name }?
 sample-company-leave = Start the walkthrough?
     .text = You are signed in as { $name }. The walkthrough signs you out and uses a session of your own, so her account stays as it is.
     .caption = This signs you out as { $name }.
+    .button = Start the walkthrough
 
 ## Sample applications
 

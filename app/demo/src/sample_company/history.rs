@@ -11,9 +11,9 @@ use postern_core::model::{
 };
 use postern_identity::admission::Invitee;
 use postern_identity::sessions::SignedIn;
-use postern_sign_in::factors::webauthn::demo::{DemoKey, KeyModel, SoftwareKey};
 use postern_sso::oidc::Parameters;
 use postern_sso::{gate, oidc};
+use postern_walkthrough::devices::demo_key::{DemoKey, KeyModel, SoftwareKey};
 
 use super::client::Client;
 use super::company::{Application, DOMAIN, EMPLOYEE, Method, Person, STAFF};

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use postern_admin::Result;
 use postern_core::model::Secret;
 use postern_identity::hardware_tokens::{SeedFile, TokenSeed};
-use postern_sign_in::factors::oath::demo::simulated_token;
+use postern_walkthrough::devices::token::simulated_token;
 
 use super::company::{Method, PEOPLE};
 use super::simulation::{Simulation, UseCases};

@@ -33,12 +33,10 @@ mod service;
 mod simulation;
 mod tables;
 
-pub use company::{EMPLOYEE, NAME};
 pub use employee::Employee;
 pub use error::{CompanyRefusal, Result, UseCaseError};
 #[cfg(debug_assertions)]
 pub use pages::samples::samples;
-pub use pages::{EntryBanner, EntryCards, guard_walkthrough, routes};
-pub(crate) use pages::{LeaveButton, is_employee};
+pub use pages::{COMPANY_VIEWS, guard_walkthrough, routes};
 pub use service::SampleCompany;
 pub use simulation::UseCases;

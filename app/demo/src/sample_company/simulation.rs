@@ -22,12 +22,12 @@ use postern_identity::services::IdentityServices;
 use postern_identity::sessions::SignedIn;
 use postern_mfa_api::Clients;
 use postern_sign_in::factors::email::EmailCodes;
-use postern_sign_in::factors::email::demo::code_in;
-use postern_sign_in::factors::oath::demo::DemoCode;
 use postern_sign_in::factors::totp::TotpService;
 use postern_sign_in::factors::webauthn::SecurityKeys;
 use postern_sign_in::{SignIn, SignInOutcome};
 use postern_sso::oidc::Provider;
+use postern_walkthrough::devices::authenticator::DemoCode;
+use postern_walkthrough::devices::mailbox::code_in;
 
 use super::company::DOMAIN;
 use super::offline_store::OfflineStore;

@@ -2,16 +2,11 @@
 //!
 //! To add a factor kind, implement [`FactorModule`] and register it in [`built_in`].
 
-pub mod attacks;
 mod code_hint;
 pub mod email;
-mod findings;
 pub mod hotp;
 pub mod oath;
 pub mod recovery;
-#[cfg(debug_assertions)]
-pub mod samples;
-mod step_heading;
 pub mod totp;
 pub mod webauthn;
 
@@ -31,4 +26,12 @@ pub fn built_in(totp_skew: u64) -> FactorCatalog {
         Arc::new(webauthn::WebAuthnModule),
         Arc::new(recovery::RecoveryModule),
     ])
+}
+
+#[cfg(debug_assertions)]
+pub(crate) fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    oath::add::samples::<postern_core::factor::totp::Setting>(samples);
+    oath::add::samples::<postern_core::factor::hotp::Setting>(samples);
+    hotp::resync::samples(samples);
+    recovery::samples(samples);
 }

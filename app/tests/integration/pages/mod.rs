@@ -14,19 +14,14 @@ fn render_samples() -> Vec<Sample> {
     postern_account::samples(&mut samples);
     postern_console::samples(&mut samples, &factors::built_in(1));
     postern_demo::sample_company::samples(&mut samples);
-    postern_demo::walkthrough::samples(&mut samples);
     postern_mfa_api::samples(&mut samples);
     postern_quorum::samples(&mut samples);
     postern_setup::samples(&mut samples);
     postern_sign_in::samples(&mut samples);
-    factors::email::samples(&mut samples);
-    factors::hotp::samples(&mut samples);
-    factors::recovery::samples(&mut samples);
-    factors::totp::samples(&mut samples);
-    factors::webauthn::samples(&mut samples);
     postern_sso::gate::samples(&mut samples);
     postern_sso::oidc::samples(&mut samples);
     postern_vault::samples(&mut samples);
+    postern_walkthrough::samples(&mut samples, postern_demo::sample_company::COMPANY_VIEWS);
     error_pages(&mut samples);
     samples.0
 }

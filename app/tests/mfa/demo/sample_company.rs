@@ -13,8 +13,8 @@ use postern_demo::sample_company::{CompanyRefusal, UseCaseError};
 use postern_identity::admission::Invitee;
 use postern_identity::applications::ApplicationFields;
 use postern_identity::backend::Settings;
-use postern_sign_in::factors::webauthn::demo::DemoKey;
 use postern_testing::MemoryStore;
+use postern_walkthrough::devices::demo_key::DemoKey;
 use serde_json::Value;
 
 use crate::harness::restore::{back_up, restore_over};

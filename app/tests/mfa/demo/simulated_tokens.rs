@@ -3,7 +3,7 @@
 use postern_core::factor::hotp;
 use postern_core::model::Secret;
 use postern_identity::hardware_tokens::TokenState;
-use postern_sign_in::factors::oath::demo::{simulated_codes, simulated_token};
+use postern_walkthrough::devices::token::{simulated_codes, simulated_token};
 
 /// The seed and the codes are those of RFC 4226 Appendix D.
 #[test]

@@ -31,8 +31,6 @@ layout-copied = Kopiert
 layout-not-copied = Nicht kopiert. Markieren Sie den Text.
 layout-created = Erstellt bei { $origin } am { $day }
 layout-task-needs = Sie brauchen { $what }
-layout-enlarge = Vergrößern
-layout-shrink = Verkleinern
 layout-submit-at = Nach { $digits } Ziffern automatisch absenden
 layout-demo = Demo
 layout-demo-company = Beispielfirma
@@ -139,24 +137,10 @@ refusal-key-malformed = Die Antwort Ihres Sicherheitsschlüssels konnte nicht ge
 
 ## Session
 
-session-label = Ihre Sitzung
-session-bar = Verbleibende Zeit dieser Sitzung
-session-end = Sitzung beenden
-session-start-over = Von vorn beginnen
-session-ends = Sitzung endet in { $time }
-    .elapsed = Diese Sitzung ist beendet.
-session-account-label = Ihr Konto
-session-signed-in-as = Angemeldet als { $address }
 session-browser-unknown = Unbekannter Browser
-session-sign-out = Abmelden
 
 ## Session levels
 
-session-level-0 = Stufe 0 von 3: noch keine E-Mail-Adresse bestätigt.
-session-level-1 = Stufe 1 von 3: nur E-Mail.
-session-level-2 = Stufe 2 von 3: E-Mail und ein Code, oder ein vertrauter Browser.
-session-level-3 = Stufe 3 von 3: E-Mail und ein Sicherheitsschlüssel, oder ein Passkey.
-session-level-meaning = Die Stufe steigt mit stärkeren Faktoren: 1 mit E-Mail, 2 mit einem weiteren Code, 3 mit einem Passkey oder Sicherheitsschlüssel. Anwendungen können eine Mindeststufe verlangen.
 level-email = E-Mail-Code
 level-second-factor = Zweiter Faktor
 level-passkey = Passkey
@@ -164,27 +148,7 @@ level-passkey = Passkey
 ## Factors
 
 factor-unknown-name = Anderer Faktor
-factor-unknown-technical = Unbekannt
 factor-unknown-requirement = ein Faktor, den diese Version des Portals nicht unterstützt
-factor-list = Methoden
-factor-verified-at = Bestätigt um { $time }
-factor-next = Als Nächstes
-factor-first = Hier starten
-factor-step = Schritt { $number }
-factor-short-verified-at = bestätigt um { $time }
-factor-short-next = als Nächstes
-factor-short-skipped = übersprungen
-factor-skipped = Übersprungen
-
-## Walkthrough
-
-walkthrough-deletes = Alles, was Sie in dieser Sitzung eingerichtet haben, wird gelöscht.
-walkthrough-end-deleting = Löschen und beenden
-walkthrough-start-over-deleting = Löschen und neu beginnen
-walkthrough-results = Ergebnisse ansehen
-    .so-far = Bisherige Ergebnisse
-walkthrough-skip = Diesen Schritt überspringen
-    .last = Überspringen und Ergebnisse ansehen
 
 ## Walkthrough: save to an account
 
@@ -325,10 +289,8 @@ activity-admin-token-created = Token für die Verwaltungs-API erstellt
 
 report-used = Dieser Link wurde schon verwendet
     .text = „Das war ich nicht“ wurde für dieses Konto verwendet, nachdem wir diese E-Mail gesendet haben. Jeder Link funktioniert einmal.
-    .next = Waren Sie etwas anderes nicht, verwenden Sie den Link in der neuesten E-Mail dazu, oder melden Sie sich an und beenden Sie Ihre anderen Sitzungen.
 report-expired = Dieser Link funktioniert nicht mehr
     .text = Er ist abgelaufen oder unvollständig.
-    .next = Waren Sie etwas nicht, verwenden Sie den Link in der neuesten E-Mail dazu, oder melden Sie sich an und beenden Sie Ihre anderen Sitzungen.
 
 ## Gate
 

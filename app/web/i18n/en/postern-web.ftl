@@ -31,8 +31,6 @@ layout-copied = Copied
 layout-not-copied = Not copied. Select the text.
 layout-created = Created at { $origin } on { $day }
 layout-task-needs = You need { $what }
-layout-enlarge = Enlarge
-layout-shrink = Make smaller
 layout-submit-at = Submit automatically after { $digits } digits
 layout-demo = Demo
 layout-demo-company = Sample company
@@ -139,24 +137,10 @@ refusal-key-malformed = The answer of your security key could not be read.
 
 ## Session
 
-session-label = Your session
-session-bar = Time left in this session
-session-end = End this session
-session-start-over = Start over
-session-ends = Session ends in { $time }
-    .elapsed = This session has ended.
-session-account-label = Your account
-session-signed-in-as = Signed in as { $address }
 session-browser-unknown = Unknown browser
-session-sign-out = Sign out
 
 ## Session levels
 
-session-level-0 = Level 0 of 3: no email address confirmed yet.
-session-level-1 = Level 1 of 3: email only.
-session-level-2 = Level 2 of 3: email and a code, or a trusted browser.
-session-level-3 = Level 3 of 3: email and a security key, or a passkey.
-session-level-meaning = The level rises as you verify stronger factors: 1 for email, 2 for a code as well, 3 for a passkey or security key. Applications can require a minimum level.
 level-email = Email code
 level-second-factor = Second factor
 level-passkey = Passkey
@@ -164,27 +148,7 @@ level-passkey = Passkey
 ## Factors
 
 factor-unknown-name = Another factor
-factor-unknown-technical = Unknown
 factor-unknown-requirement = a factor that this version of the portal does not support
-factor-list = Methods
-factor-verified-at = Verified at { $time }
-factor-next = Next step
-factor-first = Start here
-factor-step = Step { $number }
-factor-short-verified-at = verified at { $time }
-factor-short-next = next
-factor-short-skipped = skipped
-factor-skipped = Skipped
-
-## Walkthrough
-
-walkthrough-deletes = Everything you set up in this session will be deleted.
-walkthrough-end-deleting = Delete and end
-walkthrough-start-over-deleting = Delete and start over
-walkthrough-results = See your results
-    .so-far = Results so far
-walkthrough-skip = Skip this step
-    .last = Skip and see your results
 
 ## Walkthrough: save to an account
 
@@ -325,10 +289,8 @@ activity-admin-token-created = Admin API token created
 
 report-used = This link has already been used
     .text = “This wasn’t me” was used for this account after we sent this email. Each link works once.
-    .next = If something else wasn’t you, use the link in the newest email about it, or sign in and end your other sessions.
 report-expired = This link no longer works
     .text = It has expired or is incomplete.
-    .next = If something wasn’t you, use the link in the newest email about it, or sign in and end your other sessions.
 
 ## Gate
 

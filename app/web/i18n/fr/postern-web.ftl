@@ -31,8 +31,6 @@ layout-copied = Copié
 layout-not-copied = Non copié. Sélectionnez le texte.
 layout-created = Créé sur { $origin } le { $day }
 layout-task-needs = Il vous faut { $what }
-layout-enlarge = Agrandir
-layout-shrink = Réduire
 layout-submit-at = Valider automatiquement après { $digits } chiffres
 layout-demo = Démo
 layout-demo-company = Entreprise fictive
@@ -139,24 +137,10 @@ refusal-key-malformed = Impossible de lire la réponse de votre clé de sécurit
 
 ## Session
 
-session-label = Votre session
-session-bar = Temps restant dans cette session
-session-end = Fermer cette session
-session-start-over = Recommencer
-session-ends = Fin de la session dans { $time }
-    .elapsed = Cette session est terminée.
-session-account-label = Votre compte
-session-signed-in-as = Compte connecté : { $address }
 session-browser-unknown = Navigateur inconnu
-session-sign-out = Se déconnecter
 
 ## Session levels
 
-session-level-0 = Niveau 0 sur 3 : aucune adresse e-mail confirmée.
-session-level-1 = Niveau 1 sur 3 : e-mail uniquement.
-session-level-2 = Niveau 2 sur 3 : e-mail et code, ou navigateur de confiance.
-session-level-3 = Niveau 3 sur 3 : e-mail et clé de sécurité, ou clé d’accès.
-session-level-meaning = Le niveau augmente avec la force des facteurs vérifiés : 1 pour l’e-mail, 2 avec un code en plus, 3 avec une clé d’accès ou de sécurité. Les applications peuvent exiger un niveau minimal.
 level-email = Code par e-mail
 level-second-factor = Second facteur
 level-passkey = Clé d’accès
@@ -164,27 +148,7 @@ level-passkey = Clé d’accès
 ## Factors
 
 factor-unknown-name = Autre facteur
-factor-unknown-technical = Inconnu
 factor-unknown-requirement = un facteur que cette version du portail ne prend pas en charge
-factor-list = Méthodes
-factor-verified-at = Vérifié à { $time }
-factor-next = À suivre
-factor-first = Début
-factor-step = Étape { $number }
-factor-short-verified-at = vérifié à { $time }
-factor-short-next = à suivre
-factor-short-skipped = étape ignorée
-factor-skipped = Étape ignorée
-
-## Walkthrough
-
-walkthrough-deletes = Tout ce que vous avez configuré dans cette session sera supprimé.
-walkthrough-end-deleting = Supprimer et fermer
-walkthrough-start-over-deleting = Supprimer et recommencer
-walkthrough-results = Voir vos résultats
-    .so-far = Résultats provisoires
-walkthrough-skip = Passer cette étape
-    .last = Passer et voir vos résultats
 
 ## Walkthrough: save to an account
 
@@ -325,10 +289,8 @@ activity-admin-token-created = Jeton d’API d’administration créé
 
 report-used = Ce lien a déjà été utilisé
     .text = Un signalement « Ce n’était pas moi » a été fait pour ce compte après l’envoi de cet e-mail. Chaque lien ne sert qu’une fois.
-    .next = Pour signaler une autre action, utilisez le lien du dernier e-mail qui la mentionne, ou connectez-vous et fermez vos autres sessions.
 report-expired = Ce lien ne fonctionne plus
     .text = Il a expiré ou il est incomplet.
-    .next = Pour signaler une action, utilisez le lien du dernier e-mail qui la mentionne, ou connectez-vous et fermez vos autres sessions.
 
 ## Gate
 

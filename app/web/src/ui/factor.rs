@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use leptos::prelude::{AnyView, expect_context};
 
-pub use super::components::FactorLabel;
 use super::components::{IconName, NoteView};
 use super::flash::FlashMessage;
 use super::path::Page;
@@ -16,17 +15,25 @@ use postern_core::rules::features::Availability;
 use postern_identity::factor_method::{Choice, FactorMethod};
 use postern_identity::services::IdentityServices;
 
+/// Localised UI strings for a factor kind.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FactorLabel {
+    /// Display name, e.g. `Authenticator app`.
+    pub name: String,
+    /// What the user needs, without a full stop: `a code from your phone`.
+    pub requirement: String,
+    /// Label of the enrolment button: `Set up an authenticator app`.
+    pub set_up: String,
+    /// Instructions for cleaning up the phone or security key after removing the factor.
+    pub after_removal: String,
+}
+
 /// A factor kind with its texts, challenge form and routes.
 pub trait FactorModule: FactorMethod {
     fn label(&self) -> FactorLabel;
 
     /// Returns the texts with which an account is asked for this kind, or is offered it.
     fn account_label(&self) -> FactorLabel {
-        self.label()
-    }
-
-    /// Returns the texts with which the walkthrough lists this kind.
-    fn walkthrough_label(&self) -> FactorLabel {
         self.label()
     }
 
@@ -39,13 +46,8 @@ pub trait FactorModule: FactorMethod {
         None
     }
 
-    /// Returns this factor kind's page in the walkthrough, if any.
+    /// Returns the page on which anybody sets up and verifies this kind, if it has one.
     fn page(&self) -> Option<Page> {
-        None
-    }
-
-    /// Returns the form action that begins an enrolment with default settings, if that needs no input.
-    fn begin_action(&self) -> Option<&'static str> {
         None
     }
 
@@ -100,7 +102,7 @@ pub struct ChallengeForm {
     pub form: AnyView,
 }
 
-/// Registry of the available factor kinds, in walkthrough order.
+/// Registry of the available factor kinds.
 #[derive(Clone)]
 pub struct FactorCatalog(Arc<[Arc<dyn FactorModule>]>);
 
@@ -152,11 +154,8 @@ impl FactorCatalog {
             Some(factor) => factor.label(),
             None => FactorLabel {
                 name: t!("factor-unknown-name"),
-                technical: t!("factor-unknown-technical"),
-                summary: String::new(),
                 requirement: t!("factor-unknown-requirement"),
                 set_up: String::new(),
-                continue_to: String::new(),
                 after_removal: String::new(),
             },
         }

@@ -50,11 +50,6 @@ impl Outcome {
     const fn is_page_state(self) -> bool {
         matches!(self, Self::AnotherAddress | Self::CodeSentIfKnown | Self::OtherAppVerified)
     }
-
-    /// Returns whether this outcome marks a factor as verified in the walkthrough.
-    pub const fn is_verification(self) -> bool {
-        matches!(self, Self::AddressVerified | Self::FactorConfirmed | Self::KeyVerified)
-    }
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]

@@ -9,7 +9,7 @@
 //! | `flash`, `page_cookie` | what a form passes to the next page |
 //! | `refused_form`, `pending_step_up`, `browser_nonce` | a form that waits for a step-up, and whose it is |
 //! | `return_address`, `destination`, `tables` | where a tab continues after a sign-in |
-//! | `document`, `components`, `rail` | shared markup |
+//! | `document`, `components` | shared markup |
 //! | `error_page`, `notice`, `refusals` | pages and texts for errors |
 //! | `activity`, `sign_out` | texts and pages that several features show |
 //! | `application_icons` | the route of uploaded icons |
@@ -33,7 +33,6 @@ mod page;
 pub mod page_cookie;
 pub mod path;
 mod pending_step_up;
-mod rail;
 pub mod refusals;
 mod refused_form;
 mod reply;
@@ -59,7 +58,6 @@ pub use form::{FormBody, HtmlForm, Input, action};
 pub use multipart::decode_text;
 pub use notice::{Follow, Notice, SignedInAs, demo_needs_link, demo_not_shared, other_host};
 pub use pending_step_up::{PendingStepUp, handle_refusal};
-pub use rail::{cards, next_step, session_view, with_rail};
 pub use refused_form::ActionSummary;
 pub use refused_form::RefusedForm;
 pub use reply::sign_in_first;
@@ -77,7 +75,7 @@ pub mod prelude {
 
     pub use super::components::*;
     pub use super::context::{RequestContext, context, query, request};
-    pub use super::factor::catalog;
+    pub use super::factor::{FactorLabel, catalog};
     pub use super::flash::{FlashMessage, Outcome};
     pub use super::path::Page;
     pub use super::refusals::{DefaultWording, Wording, describe};

@@ -32,8 +32,6 @@ crate::pages! {
     OVERVIEW = "/";
     /// A guided tour of all factor kinds.
     WALKTHROUGH = "/try";
-    /// The end of a visitor's walkthrough.
-    RESULTS = "/try/results";
     SIGN_IN = "/sign-in";
     /// A sign-out button that applications can link to.
     SIGN_OUT = "/sign-out";

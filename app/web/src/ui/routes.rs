@@ -264,7 +264,7 @@ impl Routes {
     }
 
     /// Like [`restrict`](Self::restrict), but also admits an account that still has to enrol a required factor.
-    pub(crate) fn restrict_for_enrolment(self, availability: Availability, page: Page) -> GuardedRoutes {
+    pub fn restrict_for_enrolment(self, availability: Availability, page: Page) -> GuardedRoutes {
         let GuardedRoutes(mut routes) = self.restrict(availability, page);
         routes.pages.iter_mut().for_each(|endpoint| endpoint.requires_enrolment = false);
         routes.forms.iter_mut().for_each(|endpoint| endpoint.requires_enrolment = false);

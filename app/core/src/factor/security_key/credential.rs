@@ -101,6 +101,14 @@ impl State {
     }
 }
 
+/// The AAGUID of the key that the demo simulates.
+pub const DEMO_KEY_AAGUID: [u8; 16] = *b"Postern demo key";
+
+/// Returns whether a factor says that it is a demo key. Any authenticator can say so, so this must grant nothing.
+pub fn is_demo_key(factor: &FactorRecord) -> bool {
+    State::of(factor).is_some_and(|key| key.aaguid == DEMO_KEY_AAGUID)
+}
+
 /// Returns the user's security keys, excluding suspended ones.
 ///
 /// # Errors

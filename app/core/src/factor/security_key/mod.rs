@@ -18,8 +18,8 @@ pub use ceremony::{
     verify_assertion, verify_registration,
 };
 pub use credential::{
-    KIND, PortableKey, PortableKeyError, SecurityKey, State, WrappedVaultId, all_credentials, find_by_fingerprint,
-    fingerprint, resembles_fingerprint, usable_credentials,
+    DEMO_KEY_AAGUID, KIND, PortableKey, PortableKeyError, SecurityKey, State, WrappedVaultId, all_credentials,
+    find_by_fingerprint, fingerprint, is_demo_key, resembles_fingerprint, usable_credentials,
 };
 pub use error::{KeyVerificationError, LibraryError};
 pub use relying_party::{AppId, RelyingParty, RelyingPartyError};

@@ -14,9 +14,22 @@ pub fn EntryCards() -> impl IntoView {
     view! { <div class="entry-cards">{employee}{console}</div> }.into_any()
 }
 
-/// The same two forms in one row, as the main action of a page.
-#[component]
-pub fn EntryBanner() -> impl IntoView {
+/// Renders the cards below a heading, for the walkthrough's overview.
+pub fn offer() -> AnyView {
+    view! {
+        <section class="offer">
+            <div class="offer-heading">
+                <h2>{t!("walkthrough-company", company = NAME)}</h2>
+                <p class="quiet small">{t!("walkthrough-company-wait")}</p>
+            </div>
+            <EntryCards />
+        </section>
+    }
+    .into_any()
+}
+
+/// Renders the same two forms in one row, as the main action of a page.
+pub fn banner() -> AnyView {
     let Message { title, text } = message!("results-company", company = NAME, count = PEOPLE.len());
     view! {
         <div class="entry-banner">

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use postern_admin::Authorizer;
 use postern_identity::sessions::UserSessions;
-use postern_sign_in::factors::oath::demo::{DemoAuthenticator, browser_id, with_browser_id};
+use postern_walkthrough::devices::authenticator::{DemoAuthenticator, browser_id, with_browser_id};
 use postern_web::ui::prelude::*;
 
 use super::exit::is_employee;
@@ -75,7 +75,7 @@ async fn loss(request: &RequestContext) -> UiResult<Option<Loss>> {
 
 async fn load_confirmation() -> UiResult {
     let request = request()?;
-    if is_employee(&request).await? {
+    if is_employee().await? {
         return Ok(Reply::redirect(Page::ACCOUNT));
     }
     Ok(match loss(&request).await? {

@@ -14,14 +14,24 @@ use std::sync::Arc;
 use postern_admin::{Administration, Authorizer};
 use postern_identity::sessions::UserSessions;
 use postern_sso::oidc::Provider;
+use postern_walkthrough::CompanyViews;
 use postern_web::session::Notes;
 use postern_web::ui::Routes;
 
 use super::service::SampleCompany;
 
-pub use cards::{EntryBanner, EntryCards};
-pub use exit::guard_walkthrough;
-pub(crate) use exit::{LeaveButton, is_employee};
+/// The company's parts of the walkthrough's pages.
+pub const COMPANY_VIEWS: CompanyViews = CompanyViews {
+    offer: cards::offer,
+    banner: cards::banner,
+    is_employee: || Box::pin(exit::is_employee()),
+    leave_action: exit::leave_action,
+};
+
+/// Makes the walkthrough among `features` lead to the company, and its steps ask the employee to sign out first.
+pub fn guard_walkthrough(features: Routes, company: SampleCompany) -> Routes {
+    features.intercept(&exit::STEPS, exit::ask_to_leave).provide(company).provide(COMPANY_VIEWS)
+}
 
 /// Returns the routes. They need the demo's authenticator as context.
 pub fn routes(

@@ -6,10 +6,11 @@ use postern_core::model::{Hint, NextAttempt, Refusal, Timestamp};
 use postern_core::rules::limits;
 use postern_identity::factor_method::{Delivery, SentCode};
 use postern_identity::i18n::Message;
+use postern_web::ui::Site;
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest};
 use postern_web::ui::prelude::*;
 
-use super::demo::{inbox_panel, is_demo};
+use crate::hooks::hooks;
 
 /// View state for the email address form.
 #[derive(Clone, Debug, Default)]
@@ -166,8 +167,9 @@ pub fn CodeEntryCard(
         " "
         <Countdown text=countdown!("email-code-expires") secs=sent.expires_in_secs />
     };
-    let inbox = inbox_panel(sent.expires_at, verify.clone());
-    let help = if is_demo() { message!("email-code-need-another") } else { message!("email-code-not-received") };
+    let inbox = hooks().and_then(|hooks| hooks.inbox_panel(sent.expires_at, &verify));
+    let is_demo = use_context::<Site>().is_some_and(|site| site.demo);
+    let help = if is_demo { message!("email-code-need-another") } else { message!("email-code-not-received") };
     let form = view! {
         <PostForm once=true action=verify>
             <CodeField label=t!("email-code-code") digits=sent.digits refused=sent.is_invalid autofocus=true hint=hint.into_any()>

@@ -1,11 +1,10 @@
 //! The forms that verify an email address, which several pages share. They need [`EmailCodes`] as context.
 
-use postern_core::factor::email_code::KIND;
 use postern_identity::email::CodeForm;
 use postern_web::ui::prelude::*;
 
 use super::service::EmailCodes;
-use crate::factors::attacks::remember_answer;
+use crate::hooks::hooks;
 
 /// The page to redirect to and the type of code email to send.
 #[derive(Clone, Copy)]
@@ -48,7 +47,10 @@ pub async fn verify_code(code: Input) -> UiResult {
     let FormTarget(page, _) = expect_context();
     let code = code.code()?;
     codes.verify(&request.context, &code).await?;
-    remember_answer(&request, &KIND, code.digits()).await;
+
+    if let Some(hooks) = hooks() {
+        hooks.after_email_code(&request, code.digits()).await;
+    }
     Ok(Reply::done(Outcome::AddressVerified, page))
 }
 

@@ -1,11 +1,8 @@
 //! Email one-time codes: every account's first factor, also used for step-up until a second factor is enrolled.
 
 mod api;
-mod attacks;
 pub mod cards;
-pub mod demo;
 mod forms;
-mod page;
 mod service;
 
 use async_trait::async_trait;
@@ -21,8 +18,6 @@ use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use postern_web::ui::prelude::{FactorLabel, IconName, Page, Routes};
 
 pub use forms::{ResendCode, SendCode, UseAnotherAddress, VerifyCode, code_forms, forms};
-#[cfg(debug_assertions)]
-pub use page::samples;
 pub use service::{EmailCode, EmailCodes, SendReceipt};
 
 /// The factor module of email codes.
@@ -76,11 +71,8 @@ impl FactorModule for EmailModule {
     fn label(&self) -> FactorLabel {
         FactorLabel {
             name: t!("factor-email-code-name"),
-            technical: t!("factor-email-code-technical"),
-            summary: t!("factor-email-code-summary"),
             requirement: t!("factor-email-code-requirement"),
             set_up: t!("factor-email-code-set-up"),
-            continue_to: t!("factor-email-code-continue"),
             after_removal: String::new(),
         }
     }
@@ -90,7 +82,7 @@ impl FactorModule for EmailModule {
     }
 
     fn page(&self) -> Option<Page> {
-        Some(page::PAGE)
+        Some(Page::EMAIL_CODE)
     }
 
     /// An account has exactly one email address.
@@ -103,8 +95,6 @@ impl FactorModule for EmailModule {
     }
 
     fn routes(&self, identity: &IdentityServices) -> Routes {
-        let codes = EmailCodes::new(identity);
-        let pages = page::routes().merge(attacks::routes(identity.backend.settings.is_demo));
-        pages.provide(codes.clone()).api(api::routes().with_state(codes))
+        Routes::new().api(api::routes().with_state(EmailCodes::new(identity)))
     }
 }

@@ -123,7 +123,10 @@ impl EmailCodes {
     }
 
     /// Returns a random code, and the record against which this session can verify it.
-    pub(super) async fn new_code(
+    ///
+    /// # Errors
+    /// Fails if the failed attempts for the address, which decide the code's length, cannot be read.
+    pub async fn new_code(
         &self,
         context: &SessionContext,
         purpose: Purpose,
@@ -142,7 +145,10 @@ impl EmailCodes {
     }
 
     /// Returns a transaction that replaces the session's code and resets its attempt counter.
-    pub(super) fn stage_code(
+    ///
+    /// # Errors
+    /// Fails if the record exceeds its size limit.
+    pub fn stage_code(
         &self,
         context: &SessionContext,
         purpose: Purpose,

@@ -3,7 +3,7 @@
 
 mod api;
 mod page;
-mod resync;
+pub(super) mod resync;
 mod service;
 
 use postern_core::factor::hotp::{Hotp, Setting};
@@ -15,8 +15,7 @@ use postern_web::ui::prelude::*;
 
 use super::oath;
 
-#[cfg(debug_assertions)]
-pub use page::samples;
+pub use resync::ResyncFields;
 pub use service::{HotpEnrolment, HotpService, HotpStatus};
 
 /// The factor module of HOTP tokens.
@@ -34,11 +33,8 @@ impl FactorModule for HotpModule {
     fn label(&self) -> FactorLabel {
         FactorLabel {
             name: t!("hotp-label-name"),
-            technical: t!("hotp-label-technical"),
-            summary: t!("hotp-label-summary"),
             requirement: t!("hotp-label-requirement"),
             set_up: t!("hotp-label-set-up"),
-            continue_to: t!("hotp-label-continue"),
             after_removal: t!("hotp-label-after-removal"),
         }
     }
@@ -59,17 +55,12 @@ impl FactorModule for HotpModule {
         Some(Page::HOTP)
     }
 
-    fn begin_action(&self) -> Option<&'static str> {
-        Some(page::Begin::PATH)
-    }
-
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
-        oath::view::challenge(request, t!("hotp-challenge"), message!("hotp-wrong-challenge"))
+        oath::challenge::challenge_form(request, t!("hotp-challenge"), message!("hotp-wrong-challenge"))
     }
 
     fn routes(&self, identity: &IdentityServices) -> Routes {
         let api = api::routes().with_state(HotpService::new(identity));
-        let walkthrough = oath::page::routes::<Setting>(page::forms(), identity);
-        Routes::from_iter([walkthrough, oath::add::routes::<Setting>(identity), resync::routes(identity)]).api(api)
+        Routes::from_iter([oath::add::routes::<Setting>(identity), resync::routes(identity)]).api(api)
     }
 }

@@ -6,9 +6,9 @@ use postern_identity::services::IdentityServices;
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 
-use super::page::{ResyncFields, wording};
 use super::service::{HotpService, HotpStatus};
-use crate::factors::oath::page::{FormScope, after_verification};
+use crate::factors::code_hint::code_hint;
+use crate::factors::oath::{CodeWording, FormScope, OathPage as _, after_verification};
 use crate::paths;
 
 const PAGE: Page = Page::RESYNC_TOKEN;
@@ -46,7 +46,8 @@ async fn resync_token(code: Input, next_code: Input) -> UiResult {
 }
 
 fn answer_state(setting: Setting, flash: &FlashMessage, next_attempt: NextAttempt, now: Timestamp) -> AnswerState {
-    AnswerState::new(flash.refusal(), next_attempt, now, &wording(setting, message!("hotp-not-in-a-row")))
+    let wording = CodeWording { wrong: message!("hotp-not-in-a-row"), ..setting.enrolment_wording() };
+    AnswerState::new(flash.refusal(), next_attempt, now, &wording)
 }
 
 #[component]
@@ -63,8 +64,23 @@ fn ResyncPage(answer: AnswerState, back: Page) -> impl IntoView {
     }
 }
 
+/// The form for two consecutive codes, `code` and `next_code`.
+#[component]
+pub fn ResyncFields(action: &'static str, answer: AnswerState, autofocus: bool, kind: Kind) -> impl IntoView {
+    let refused = answer.is_invalid;
+    let hint = code_hint(&answer, Some(t!("hotp-resync-try").into_any()));
+    view! {
+        <PostForm once=true validated_by=ValidatedBy::Browser action class="stack">
+            <CodeField label=t!("hotp-resync-first") id="first-code" refused autofocus />
+            <CodeField label=t!("hotp-resync-second") id="next-code" name=field!(ResyncToken.next_code) refused hint>
+                <Submit label=t!("hotp-resync-now") kind />
+            </CodeField>
+        </PostForm>
+    }
+}
+
 #[cfg(debug_assertions)]
-pub(super) fn samples(samples: &mut postern_web::ui::samples::Samples) {
+pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
     for (name, flash) in [("ask", FlashMessage::default()), ("wrong", crate::factors::oath::samples::wrong(2, None))] {
         let answer = answer_state(Setting::default(), &flash, NextAttempt::Left(2), postern_web::ui::samples::at());
         samples.add(format!("resync-{name}"), PAGE, || view! { <ResyncPage answer back=Page::SECURITY /> });

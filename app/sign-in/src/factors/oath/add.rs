@@ -8,12 +8,25 @@ use postern_identity::sessions::SessionState;
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
 
-use super::demo::authenticator_panel;
-use super::messages::code_label;
-use super::page::{Check, FormScope, OathPage, SCRIPTS};
-use super::service::{Enrolment, OathService, Status};
-use super::view::manual_entry;
-use crate::factors::code_hint::code_hint;
+use super::code_form::{Check, CodeForm, FormScope};
+use super::messages::CodeWording;
+use super::qr_code::{enrolment_qr_code, manual_entry};
+use super::service::{Enrolment, OathService, OathSetting, Status};
+
+/// The scripts of a page with a QR code and a code form.
+pub const SCRIPTS: &[&str] = &["countdown.js", "copy.js", "submit-code.js"];
+
+/// The parts of the page that differ between TOTP and HOTP.
+pub trait OathPage: OathSetting {
+    /// The page on which an account adds this kind.
+    const ADD_PAGE: Page;
+
+    /// Returns the heading and the instructions beside the QR code.
+    fn scan_message() -> Message;
+
+    /// Returns the error messages for the code that confirms an enrolment.
+    fn enrolment_wording(self) -> CodeWording;
+}
 
 pub fn routes<S: OathPage>(identity: &IdentityServices) -> Routes {
     Routes::new()
@@ -93,28 +106,21 @@ async fn load_page<S: OathPage>() -> UiResult {
 
 fn scan_card<S: OathPage>(enrolment: &Enrolment<S>, answer: AnswerState) -> AnyView {
     let Message { title, text } = S::scan_message();
-    let uri = enrolment.provisioning.uri.expose().clone();
+    let note = answer.note.clone().map(|note| view! { <Note note /> });
+    let qr_code = enrolment_qr_code(&enrolment.provisioning);
     let manual = manual_entry(&enrolment.provisioning, None);
-    let digits = enrolment.setting.format().digits;
-    let has_error = answer.note.is_some();
-    let hint = code_hint(&answer, None);
-    let field = view! {
-        <CodeField label=code_label(&S::KIND) digits refused=answer.is_invalid autofocus=has_error hint>
-            <Submit label=t!("oath-confirm") />
-        </CodeField>
-    };
+    let action = action::<Check>(scope(&S::KIND));
+    let kind = S::KIND;
+    let digits = Some(enrolment.setting.format().digits);
     let resync = (S::KIND == hotp::KIND)
         .then(|| view! { <ButtonLink label=t!("hotp-resync") href=Page::RESYNC_TOKEN.path() kind=Kind::Quiet /> });
-    let qr_code = view! { <QrCode text=uri label=t!("oath-qr") /> };
 
     view! {
         <CardPage>
             <Heading title lede=text />
-            {answer.note.map(|note| view! { <Note note /> })}
+            {note}
             <div class="scan-card">{qr_code}</div>
-            <PostForm once=true action={action::<Check>(scope(&S::KIND))}>
-                {with_demo_panel(field, authenticator_panel(&S::KIND))}
-            </PostForm>
+            <CodeForm action kind digits answer hint=None><Submit label=t!("oath-confirm") /></CodeForm>
             {manual}
             <div class="links">{resync}{other_methods()}</div>
         </CardPage>

@@ -1,15 +1,17 @@
-//! The service, page, forms and API types shared by TOTP and HOTP.
+//! The service, pages, forms and API types shared by TOTP and HOTP.
 
 pub(super) mod add;
 pub mod api;
-mod attacks;
-pub mod demo;
-pub(super) mod explanation;
-pub(super) mod messages;
-pub(super) mod page;
+pub(super) mod challenge;
+mod code_form;
+mod messages;
+mod qr_code;
 #[cfg(debug_assertions)]
-pub(super) mod samples;
+pub mod samples;
 mod service;
-pub(super) mod view;
 
+pub use add::{OathPage, SCRIPTS};
+pub use code_form::{Check, CodeForm, FormScope, after_verification};
+pub use messages::CodeWording;
+pub use qr_code::{enrolment_qr_code, manual_entry};
 pub use service::{CodeFormat, Enrolment, OathService, OathSetting, Status};

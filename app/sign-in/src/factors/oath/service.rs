@@ -68,7 +68,7 @@ pub enum Status<S> {
 
 impl<S: OathSetting> Status<S> {
     /// Returns the OTP parameters of the pending enrolment or oldest factor, falling back to the defaults.
-    pub(crate) fn setting(&self) -> S {
+    pub fn setting(&self) -> S {
         match self {
             Self::None => S::default(),
             Self::Pending(enrolment) => enrolment.setting,

@@ -19,7 +19,7 @@ use postern_web::ui::prelude::*;
 use super::code_hint::code_hint;
 
 #[cfg(debug_assertions)]
-pub use page::samples;
+pub(crate) use page::samples;
 pub use page::{RecoverySheet, SHEET_SCRIPTS, after_setup};
 pub use service::{NewRecoveryCodes, RecoveryCodeService};
 
@@ -70,11 +70,8 @@ impl FactorModule for RecoveryModule {
     fn label(&self) -> FactorLabel {
         FactorLabel {
             name: t!("recovery-codes-label-name"),
-            technical: t!("recovery-codes-label-technical"),
-            summary: t!("recovery-codes-label-summary"),
             requirement: t!("recovery-codes-label-requirement"),
             set_up: String::new(),
-            continue_to: String::new(),
             after_removal: String::new(),
         }
     }

@@ -14,8 +14,6 @@ use postern_web::ui::prelude::*;
 
 use super::oath;
 
-#[cfg(debug_assertions)]
-pub use page::samples;
 pub use service::{TotpEnrolment, TotpService, TotpStatus};
 
 /// The factor module of authenticator apps.
@@ -33,11 +31,8 @@ impl FactorModule for TotpModule {
     fn label(&self) -> FactorLabel {
         FactorLabel {
             name: t!("totp-label-name"),
-            technical: t!("totp-label-technical"),
-            summary: t!("totp-label-summary"),
             requirement: t!("totp-label-requirement"),
             set_up: t!("totp-label-set-up"),
-            continue_to: t!("totp-label-continue"),
             after_removal: t!("totp-label-after-removal"),
         }
     }
@@ -62,17 +57,12 @@ impl FactorModule for TotpModule {
         count < limits::MAX_APPS
     }
 
-    fn begin_action(&self) -> Option<&'static str> {
-        Some(page::Begin::PATH)
-    }
-
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
-        oath::view::challenge(request, t!("totp-challenge"), message!("totp-wrong"))
+        oath::challenge::challenge_form(request, t!("totp-challenge"), message!("totp-wrong"))
     }
 
     fn routes(&self, identity: &IdentityServices) -> Routes {
         let api = api::routes().with_state(TotpService::new(identity));
-        let walkthrough = oath::page::routes::<Setting>(page::forms(), identity).provide(page::Skew(self.0.skew));
-        Routes::from_iter([walkthrough, oath::add::routes::<Setting>(identity)]).api(api)
+        oath::add::routes::<Setting>(identity).api(api)
     }
 }

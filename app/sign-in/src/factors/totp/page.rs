@@ -1,29 +1,12 @@
-//! `/totp`: enrols an authenticator app and verifies its codes.
+//! `/account/add/app`: the words of the shared page on which an account adds an authenticator app.
 
-use postern_core::engine::Result;
-use postern_core::factor::totp::{Setting, State};
-use postern_core::model::{FactorState, Timestamp};
+use postern_core::factor::totp::Setting;
 use postern_identity::i18n::Message;
-use postern_web::ui::prelude::*;
+use postern_web::ui::path::Page;
 
-use super::service::{TotpService, TotpStatus};
-use crate::factors::oath::OathSetting as _;
-use crate::factors::oath::explanation::Explanation;
-use crate::factors::oath::messages::CodeWording;
-use crate::factors::oath::page::{OathPage, PageState};
-use crate::factors::oath::view::{ConfirmedCard, EnrolmentCard, FactorFacts, SettingsCard, StepLayout};
-
-/// Context with the number of time steps that are accepted before and after the current one.
-#[derive(Clone, Copy)]
-pub(super) struct Skew(pub u64);
-
-pub(super) fn forms() -> Routes {
-    let echoed = [field!(Begin.algorithm), field!(Begin.digits), field!(Begin.period)];
-    Routes::new().form::<Begin>(Page::TOTP, &echoed).with_summary(summarize_begin)
-}
+use crate::factors::oath::{CodeWording, OathPage, OathSetting as _};
 
 impl OathPage for Setting {
-    const PAGE: Page = Page::TOTP;
     const ADD_PAGE: Page = Page::ADD_APP;
 
     fn scan_message() -> Message {
@@ -38,120 +21,4 @@ impl OathPage for Setting {
             bad_setting: message!("totp-bad-setting"),
         }
     }
-
-    fn success_message(outcome: Outcome) -> Option<Message> {
-        Some(match outcome {
-            Outcome::FactorConfirmed => message!("totp-confirmed"),
-            Outcome::FactorVerified => message!("totp-verified"),
-            Outcome::OtherAppVerified => message!("totp-other-app"),
-            Outcome::Renamed => message!("oath-renamed"),
-            Outcome::Removed => message!("totp-removed"),
-            _ => return None,
-        })
-    }
-
-    fn explain(state: &FactorState, now: Timestamp) -> Result<Option<Explanation>> {
-        let state = State::read(state)?;
-        let skew = expect_context::<Skew>().0.cast_signed();
-        let period = Some(state.period);
-        let current = state.step(now);
-        let window = -skew..=skew;
-        Ok(state.last_step.map(|last_used| Explanation { key: state.key, period, last_used, current, window }))
-    }
-
-    fn view(status: TotpStatus, page: PageState) -> AnyView {
-        view! { <TotpPage status page /> }.into_any()
-    }
-}
-
-#[server(prefix = "/forms", endpoint = "totp/begin", protocol = HtmlForm)]
-pub(super) async fn begin(algorithm: Input, digits: Input, period: Input) -> UiResult {
-    let (request, service) = context::<TotpService>()?;
-    let setting = Setting::validate(algorithm.optional(), digits.number("digits")?, period.number("interval")?)?;
-    service.begin_enrolment(&request.context, setting, None).await?;
-    Ok(Reply::redirect(Page::TOTP))
-}
-
-async fn summarize_begin(_: Begin) -> UiResult<ActionSummary> {
-    Ok(ActionSummary::add_factor(t!("totp-label-set-up")))
-}
-
-#[component]
-fn TotpPage(status: TotpStatus, page: PageState) -> impl IntoView {
-    // One countdown serves all authenticator apps; it is accurate unless their periods differ.
-    let setting = status.setting();
-    let wording = setting.enrolment_wording();
-    let answer = page.answer(&wording);
-    let note = page.note(&status, &wording);
-
-    let secs = setting.period - page.now.unix_secs() % setting.period;
-    let at_end = OnExpiry::Restart(setting.period);
-    let hint = || view! { <Countdown text=countdown!("totp-next-code") secs at_end /> }.into_any();
-
-    let is_enrolled = matches!(status, TotpStatus::Enrolled(_));
-    let layout = page.clone();
-    let (title, lede, card) = match status {
-        TotpStatus::None => (t!("totp-label-set-up"), t!("totp-choose-intro"), view! { <Settings page /> }.into_any()),
-        TotpStatus::Pending(enrolment) => {
-            let card = view! { <EnrolmentCard page enrolment answer setting=summary(setting) hint=hint() /> };
-            (t!("totp-scan-heading"), t!("totp-scan-intro"), card.into_any())
-        }
-        TotpStatus::Enrolled(apps) => {
-            let (title, name) = match apps.as_slice() {
-                [(record, _)] => (t!("totp-confirmed-heading"), Some(record.name.clone())),
-                _ => (t!("totp-several-heading"), None),
-            };
-            let digits = apps.iter().all(|(_, app)| app.digits == setting.digits).then_some(setting.digits);
-            let facts = apps.into_iter().map(|(record, app)| view! { <FactorFacts record setting=summary(app) /> });
-            let card = view! {
-                <ConfirmedCard page name digits answer hint=hint() remove_label=t!("totp-remove-now")>
-                    {facts.collect_view()}
-                </ConfirmedCard>
-            };
-            (title, t!("totp-confirmed-intro"), card.into_any())
-        }
-    };
-
-    view! { <StepLayout page=layout is_enrolled title lede note card /> }
-}
-
-#[component]
-fn Settings(page: PageState) -> impl IntoView {
-    let name = field!(Begin.period);
-    let default = Setting::default().period.to_string();
-    let value = page.value(name, &default);
-    let refused = page.bad_setting().is_some();
-    let summary = t!("totp-advanced");
-    let warning = t!("totp-advanced-warning");
-    let hint = t!("totp-interval-hint");
-    view! {
-        <SettingsCard page action=Begin::PATH summary warning is_customized={value != default}>
-            <TextField label=t!("totp-interval") name value inputmode="numeric" maxlength=4 hint refused />
-        </SettingsCard>
-    }
-}
-
-fn summary(setting: Setting) -> String {
-    t!("totp-setting", algorithm = setting.algorithm.name(), digits = setting.digits, period = setting.period)
-}
-
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    use crate::factors::oath::samples::{add, common, replayed, wrong};
-    use postern_core::model::Hint;
-
-    let totp_cases =
-        [("scan-replayed", replayed(Some(12))), ("scan-clock", wrong(3, Some(Hint::Clock { ahead_secs: 120 })))];
-    for (name, flash) in common().into_iter().chain(totp_cases) {
-        add(samples, &format!("totp-{name}"), Setting::default(), flash);
-    }
-    for (name, flash) in [
-        ("choose", FlashMessage::default()),
-        ("confirmed", FlashMessage::default()),
-        ("several", FlashMessage::default()),
-        ("scan-other-app", Outcome::OtherAppVerified.into()),
-    ] {
-        add(samples, &format!("account-totp-{name}"), Setting::default(), flash);
-    }
-    crate::factors::oath::add::samples::<Setting>(samples);
 }

@@ -7,16 +7,19 @@ use postern_web::ui::Site;
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest};
 use postern_web::ui::prelude::*;
 
-use super::demo::DemoKeyPanel;
 use super::service::PasskeyDetails;
+use crate::hooks::{DemoKeyPanel, hooks};
 
 /// Returns the form that asks for a key at sign-in and step-up.
 pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
     let note = request.state(&KeyWording { key_name: request.choice.name.clone(), in_challenge: true }).note;
-    let demo_key = use_context::<DemoKeyPanel>();
-    if let Some(panel) = demo_key.filter(|panel| panel.is_only_key) {
-        return panel.into_challenge(note);
-    }
+    let demo_key = match hooks().and_then(|hooks| hooks.demo_key_panel(request.is_sign_in)) {
+        Some(DemoKeyPanel { view: panel, is_only_key: true }) => {
+            let note = note.map(|note| view! { <Note note /> }).into_any();
+            return ChallengeForm { note, form: with_demo_panel((), Some(panel)) };
+        }
+        panel => panel.map(|panel| panel.view),
+    };
 
     let text =
         if request.has_alternatives { t!("webauthn-no-scripts-others") } else { t!("webauthn-no-scripts-alone") };
@@ -37,7 +40,7 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
             <Submit label=t!("webauthn-challenge") icon=IconName::Key />
         </CeremonyForm>
     };
-    ChallengeForm { note: banner.into_any(), form: with_demo_panel(form, demo_key.map(DemoKeyPanel::render)) }
+    ChallengeForm { note: banner.into_any(), form: with_demo_panel(form, demo_key) }
 }
 
 /// Returns the passkey sign-in form. `removed` is the credential id, in unpadded base64url, of a passkey that the
@@ -108,7 +111,7 @@ pub fn create_passkey_form(
 /// An option that the script shows after a failure: some browsers cannot register a key without a PIN if a passkey is
 /// preferred.
 #[component]
-pub(super) fn WithoutPasskey() -> impl IntoView {
+pub fn WithoutPasskey() -> impl IntoView {
     view! {
         <p hidden=true data-without-passkey="">
             <label class="tick">
@@ -223,7 +226,7 @@ pub fn NoScript(children: Children) -> impl IntoView {
 }
 
 /// Error messages for security key forms.
-pub(super) struct KeyWording {
+pub struct KeyWording {
     /// The name of the security key used, if known.
     pub key_name: Option<String>,
     /// Whether the page is sign-in or step-up, where keys cannot be registered or removed.

@@ -43,7 +43,7 @@ impl SecurityKeys {
         key: FactorId,
         response: &AuthenticationResponse,
     ) -> Result<()> {
-        let outcome = self.authenticate(context.into(), CeremonyKind::RoleConfirmation(key), response, false).await;
+        let outcome = self.authenticate(context.into(), CeremonyKind::RoleConfirmation(key), response).await;
         let signer = self.verifier.log_verification(context, &KIND, outcome)?.factor;
 
         self.editor

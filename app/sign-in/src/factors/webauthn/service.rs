@@ -71,9 +71,10 @@ pub struct SecurityKeys {
     repository: UserRepository,
     pub(super) editor: Arc<AccountEditor>,
     factor_editor: Arc<FactorEditor>,
-    pub(super) policy: Arc<AccountPolicy>,
+    policy: Arc<AccountPolicy>,
     pub(super) sessions: Arc<UserSessions>,
     pub(super) verifier: Arc<Verifier>,
+    ignores_browser_origin: bool,
 }
 
 impl SecurityKeys {
@@ -86,7 +87,14 @@ impl SecurityKeys {
             policy: identity.policy.clone(),
             sessions: identity.sessions.clone(),
             verifier: identity.verifier.clone(),
+            ignores_browser_origin: false,
         }
+    }
+
+    /// Begins all ceremonies for the configured origin, although a browser may reach a demo at another.
+    #[must_use]
+    pub fn at_configured_origin(self) -> Self {
+        Self { ignores_browser_origin: true, ..self }
     }
 
     /// Begins the registration of a key (WebAuthn Level 3 §7.1, step 1). `name` is stored with the ceremony.
@@ -95,15 +103,6 @@ impl SecurityKeys {
     /// Fails if the name is invalid, a step-up is needed, or there are too many security keys or challenges.
     pub async fn begin_registration(
         &self,
-        context: &SessionContext,
-        name: Option<&str>,
-    ) -> Result<CreationChallengeResponse> {
-        self.begin_registration_at(self.relying_party(), context, name).await
-    }
-
-    pub(super) async fn begin_registration_at(
-        &self,
-        rp: RelyingParty,
         context: &SessionContext,
         name: Option<&str>,
     ) -> Result<CreationChallengeResponse> {
@@ -121,7 +120,7 @@ impl SecurityKeys {
             name: user_name.clone(),
             display_name: user_name,
         };
-        let (ceremony, options) = RegistrationCeremony::begin(rp, entity, &keys)?;
+        let (ceremony, options) = RegistrationCeremony::begin(self.relying_party(), entity, &keys)?;
         let hash = ceremony.challenge_hash();
         let registration = NamedRegistration { ceremony, name };
         let scope = (&*context.session.handle.to_string(), CeremonyKind::Registration);
@@ -190,15 +189,8 @@ impl SecurityKeys {
     /// # Errors
     /// [`Refusal::NotEnrolled`] without a key; [`Refusal::TooManyChallenges`].
     pub async fn begin_authentication(&self, context: &SessionContext) -> Result<RequestChallengeResponse> {
-        self.begin_authentication_at(self.relying_party(), context).await
-    }
-
-    pub(super) async fn begin_authentication_at(
-        &self,
-        rp: RelyingParty,
-        context: &SessionContext,
-    ) -> Result<RequestChallengeResponse> {
-        self.create_challenge(rp, context, self.sessions.load_state(context).await?.user()).await
+        let state = self.sessions.load_state(context).await?;
+        self.create_challenge(context, state.user()).await
     }
 
     /// Starts a security key authentication for the pending sign-in.
@@ -207,20 +199,15 @@ impl SecurityKeys {
     /// [`Refusal::NoSignIn`] if none is pending; otherwise as [`Self::begin_authentication`].
     pub async fn begin_sign_in_authentication(&self, context: &SessionContext) -> Result<RequestChallengeResponse> {
         let (user, _) = self.sessions.account_of_pending_sign_in(context).await?;
-        self.create_challenge(self.relying_party(), context, &user).await
+        self.create_challenge(context, &user).await
     }
 
-    pub(super) async fn create_challenge(
-        &self,
-        rp: RelyingParty,
-        context: &SessionContext,
-        user: &User,
-    ) -> Result<RequestChallengeResponse> {
+    async fn create_challenge(&self, context: &SessionContext, user: &User) -> Result<RequestChallengeResponse> {
         let keys = security_key::usable_credentials(user)?;
         if keys.is_empty() {
             return Err(Refusal::NotEnrolled.into());
         }
-        let (ceremony, options) = AuthenticationCeremony::begin(rp, &keys)?;
+        let (ceremony, options) = AuthenticationCeremony::begin(self.relying_party(), &keys)?;
         self.store_authentication(context, &ceremony).await?;
         Ok(options)
     }
@@ -247,17 +234,8 @@ impl SecurityKeys {
         request: VerificationRequest<'_>,
         response: &AuthenticationResponse,
     ) -> Result<Passed> {
-        // Signatures cannot be guessed. A counter would only let a mailbox or a stolen session lock an account's keys.
-        let is_counted = !request.context.is_signed_in();
-        let outcome = self.authenticate(request, CeremonyKind::Authentication, response, is_counted).await;
+        let outcome = self.authenticate(request, CeremonyKind::Authentication, response).await;
         self.verifier.log_verification(request.context, &KIND, outcome)
-    }
-
-    /// Verifies the `AuthenticationResponseJSON` of a visitor's own attack, which must not lock their keys.
-    pub(super) async fn verify_uncounted(&self, context: &SessionContext, answer: &str) -> Result<Passed> {
-        let response = AuthenticationResponse::parse(answer).map_err(Refusal::BadAssertion)?;
-        let outcome = self.authenticate(context.into(), CeremonyKind::Authentication, &response, false).await;
-        self.verifier.log_verification(context, &KIND, outcome)
     }
 
     pub(super) async fn authenticate(
@@ -265,7 +243,6 @@ impl SecurityKeys {
         request: VerificationRequest<'_>,
         kind: CeremonyKind,
         response: &AuthenticationResponse,
-        is_counted: bool,
     ) -> Result<Passed> {
         let context = request.context;
         let now = self.backend.now();
@@ -274,10 +251,11 @@ impl SecurityKeys {
         let scope = (&*context.session.handle.to_string(), kind);
 
         let verification = self.verifier.verification(request);
-        let loaded = if is_counted {
-            engine::count_attempt(&verification, &KIND, now).await?
-        } else {
+        // Signatures cannot be guessed. A counter would only let a mailbox or a stolen session lock an account's keys.
+        let loaded = if context.is_signed_in() {
             engine::load_uncounted(&verification, now).await?
+        } else {
+            engine::count_attempt(&verification, &KIND, now).await?
         };
 
         let attempt = ceremony::continue_key_attempt(&verification, loaded, scope, &hash, |_| true, now).await?;
@@ -466,7 +444,8 @@ impl SecurityKeys {
     /// Returns the WebAuthn relying party for the browser's origin, or for the configured one if that cannot have any.
     pub fn relying_party(&self) -> RelyingParty {
         let backend = &self.backend;
-        let origin = if backend.allows_webauthn() { backend.origin() } else { backend.settings.origin.clone() };
+        let follows_browser = backend.allows_webauthn() && !self.ignores_browser_origin;
+        let origin = if follows_browser { backend.origin() } else { backend.settings.origin.clone() };
         RelyingParty::from_origin(backend.name(), &origin)
     }
 
@@ -527,7 +506,10 @@ pub fn default_name(keys: &[Key], new: &State) -> String {
     std::iter::once(base.clone()).chain(numbered).find(is_free).unwrap_or_default()
 }
 
-/// Parses a security key's factor ID. Malformed IDs are treated as unknown.
-pub(super) fn parse_id(id: &str) -> Result<FactorId, Refusal> {
+/// Parses a factor's id.
+///
+/// # Errors
+/// [`Refusal::NotEnrolled`] if it is malformed, as for an unknown one.
+pub fn parse_id(id: &str) -> Result<FactorId, Refusal> {
     id.parse().map_err(|_| Refusal::NotEnrolled)
 }

@@ -81,20 +81,6 @@ pub fn with_demo_panel(form: impl IntoView + 'static, panel: Option<AnyView>) ->
     }
 }
 
-/// A click-to-zoom image that works without JavaScript.
-#[component]
-pub fn Enlarge(children: Children) -> impl IntoView {
-    view! {
-        <details class="enlarge">
-            <summary>
-                {children()}
-                <span class="enlarge-label">{t!("layout-enlarge")}</span>
-                <span class="shrink-label">{t!("layout-shrink")}</span>
-            </summary>
-        </details>
-    }
-}
-
 /// The logo: an arch with a smaller, off-centre arch in it. `public/favicon.svg` is the same drawing.
 #[component]
 pub fn Mark() -> impl IntoView {

@@ -125,11 +125,8 @@ impl FactorModule for Sms {
     fn label(&self) -> FactorLabel {
         FactorLabel {
             name: "Text message".to_owned(),
-            technical: "SMS".to_owned(),
-            summary: "A code sent to your phone.".to_owned(),
             requirement: "your phone".to_owned(),
             set_up: "Add a phone number".to_owned(),
-            continue_to: "Continue: text message".to_owned(),
             after_removal: String::new(),
         }
     }

@@ -1,0 +1,35 @@
+//! The request for a TOTP or HOTP code in a sign-in or a step-up.
+
+use postern_core::factor::oath::Algorithm;
+use postern_identity::i18n::Message;
+use postern_web::ui::factor::{ChallengeForm, ChallengeRequest};
+use postern_web::ui::prelude::*;
+
+use super::messages::CodeWording;
+use super::service::CodeFormat;
+use crate::factors::code_hint::code_hint;
+use crate::hooks::hooks;
+
+/// Renders the OTP challenge form. `wrong` is the error message for an incorrect code.
+pub fn challenge_form(request: ChallengeRequest<'_>, label: String, wrong: Message) -> ChallengeForm {
+    // Only the code length is disclosed here; the other parameters are placeholders.
+    let digits = request.choice.digits;
+    let format = CodeFormat { algorithm: Algorithm::default(), digits: digits.unwrap_or(6), period: None };
+    let kind = request.choice.kind.clone();
+    let answer = request.state(&CodeWording { kind, format, wrong, bad_setting: message!("oath-bad-setting") });
+
+    let hint = code_hint(&answer, Some(t!("challenge-code-hint").into_any()));
+    let panel = hooks().and_then(|hooks| hooks.authenticator_panel(&request.choice.kind));
+    let field = view! {
+        <CodeField label=label digits=digits refused=answer.is_invalid autofocus=true hint=hint>
+            <Submit label=t!("challenge-confirm") />
+        </CodeField>
+    };
+    let form = view! {
+        <PostForm once=true action=request.action>
+            <TrustBrowser days=request.trust_days />
+            {with_demo_panel(field, panel)}
+        </PostForm>
+    };
+    ChallengeForm { note: answer.note.map(|note| view! { <Note note=note /> }).into_any(), form: form.into_any() }
+}

@@ -1,0 +1,86 @@
+//! The form that checks a TOTP or HOTP code outside a sign-in. The first correct code confirms an enrolment.
+
+use std::sync::Arc;
+
+use postern_core::factor::Submission;
+use postern_core::model::FactorKind;
+use postern_identity::services::IdentityServices;
+use postern_identity::verification::{Passed, Verifier};
+use postern_web::ui::factor::AnswerState;
+use postern_web::ui::prelude::*;
+
+use super::messages::code_label;
+use crate::factors::code_hint::code_hint;
+use crate::factors::recovery::{RecoveryCodeService, after_setup};
+use crate::hooks::hooks;
+
+/// Context that tells the shared form handlers whether they are serving TOTP or HOTP.
+#[derive(Clone)]
+pub struct FormScope {
+    pub kind: FactorKind,
+    /// The page that reports a correct code.
+    pub page: Page,
+    verifier: Arc<Verifier>,
+    recovery_codes: RecoveryCodeService,
+}
+
+impl FormScope {
+    pub fn new(kind: FactorKind, page: Page, identity: &IdentityServices) -> Self {
+        Self { kind, page, verifier: identity.verifier.clone(), recovery_codes: RecoveryCodeService::new(identity) }
+    }
+}
+
+/// Verifies the typed `code`, or the `answer` that the demo authenticator's button sends.
+#[server(prefix = "/forms", endpoint = "{kind}/check", protocol = HtmlForm)]
+pub async fn check(code: Input, answer: Input) -> UiResult {
+    let (request, FormScope { kind, verifier, .. }) = context()?;
+    let code = answer.or(&code).code()?;
+    let passed = verifier.verify((&request.context).into(), &kind, &Submission::Code(&code)).await?;
+
+    let other_is_pending = !passed.confirmed_now
+        && request
+            .state()
+            .await?
+            .factors()
+            .any(|factor| factor.kind == kind && factor.id != passed.factor && factor.confirmed_at.is_none());
+    after_verification(passed, if other_is_pending { Outcome::OtherAppVerified } else { Outcome::FactorVerified }).await
+}
+
+/// Responds to a correct code. `outcome` applies unless the code confirmed an enrolment.
+///
+/// # Errors
+/// As [`after_setup`].
+pub async fn after_verification(passed: Passed, outcome: Outcome) -> UiResult {
+    let (request, scope) = context::<FormScope>()?;
+    if !passed.confirmed_now {
+        return Ok(Reply::done(outcome, scope.page));
+    }
+
+    let reply = if request.context.is_signed_in() {
+        after_setup(&request, &scope.recovery_codes, passed.factor).await?
+    } else {
+        Reply::done(Outcome::FactorConfirmed, scope.page)
+    };
+    let Some(hooks) = hooks() else { return Ok(reply) };
+    Ok(hooks.after_enrolment(reply, &request.context, passed.factor).await)
+}
+
+/// `action` is a route of [`Check`], and `children` is the button that submits the code.
+#[component]
+pub fn CodeForm(
+    action: String,
+    kind: FactorKind,
+    digits: Option<u8>,
+    answer: AnswerState,
+    hint: Option<AnyView>,
+    children: Children,
+) -> impl IntoView {
+    let label = code_label(&kind);
+    let refused = answer.is_invalid;
+    let autofocus = answer.note.is_some();
+    let hint = code_hint(&answer, hint);
+    let field = view! { <CodeField label digits refused autofocus hint>{children()}</CodeField> };
+    let panel = hooks().and_then(|hooks| hooks.authenticator_panel(&kind));
+
+    view! { <PostForm once=true action>{with_demo_panel(field, panel)}</PostForm> }
+}

@@ -1,0 +1,30 @@
+//! The QR code of an enrolment, and the same key as a link and as text.
+
+use postern_core::factor::otpauth::Provisioning;
+use postern_web::ui::prelude::*;
+
+/// Renders the `otpauth:` URI for an authenticator app to scan.
+pub fn enrolment_qr_code(provisioning: &Provisioning) -> AnyView {
+    let text = provisioning.uri.expose().clone();
+    view! { <QrCode text label=t!("oath-qr") /> }.into_any()
+}
+
+/// Renders the ways to enrol without a camera. `setting` is a summary of the OTP parameters.
+pub fn manual_entry(provisioning: &Provisioning, setting: Option<String>) -> AnyView {
+    let uri = provisioning.uri.expose().clone();
+    let key = provisioning.key.expose().clone();
+    view! {
+        <Disclosure summary=t!("add-factor-cannot-scan")>
+            <ButtonLink label=t!("oath-open-in-app") href=uri kind=Kind::Outlined />
+            <KeyBox
+                key
+                label=t!("add-factor-enter-key")
+                copy=t!("oath-copy")
+                copied=t!("oath-copied")
+                not_copied=t!("oath-not-copied")
+            />
+            {setting.map(|setting| view! { <p class="quiet small">{setting}</p> })}
+        </Disclosure>
+    }
+    .into_any()
+}

@@ -1,0 +1,435 @@
+## Steps and progress
+
+step-email = E-Mail-Code
+    .technical = E-Mail
+    .summary = Ein Code an Ihre E-Mail-Adresse.
+    .continue = Weiter: E-Mail-Code
+step-totp = Authenticator-App
+    .technical = TOTP
+    .summary = Alle 30 Sekunden ein neuer Code auf Ihrem Telefon.
+    .continue = Weiter: Authenticator-App
+step-hotp = Hardware-Token
+    .technical = HOTP
+    .summary = Bei jedem Drücken ein neuer Code.
+    .continue = Weiter: Hardware-Token
+step-passkey = Passkey
+    .technical = WebAuthn
+    .summary = Ihr Gerät oder ein Sicherheits­schlüssel. Schützt vor Phishing.
+    .continue = Weiter: Passkey
+factor-list = Methoden
+factor-skipped = Übersprungen
+factor-verified-at = Bestätigt um { $time }
+factor-next = Als Nächstes
+factor-first = Hier starten
+factor-step = Schritt { $number }
+factor-short-verified-at = bestätigt um { $time }
+factor-short-next = als Nächstes
+factor-short-skipped = übersprungen
+walkthrough-results = Ergebnisse ansehen
+    .so-far = Bisherige Ergebnisse
+walkthrough-skip = Diesen Schritt überspringen
+    .last = Überspringen und Ergebnisse ansehen
+
+## Session
+
+session-label = Ihre Sitzung
+session-bar = Verbleibende Zeit dieser Sitzung
+session-end = Sitzung beenden
+session-start-over = Von vorn beginnen
+session-ends = Sitzung endet in { $time }
+    .elapsed = Diese Sitzung ist beendet.
+session-account-label = Ihr Konto
+session-signed-in-as = Angemeldet als { $address }
+session-sign-out = Abmelden
+session-level-0 = Stufe 0 von 3: noch keine E-Mail-Adresse bestätigt.
+session-level-1 = Stufe 1 von 3: nur E-Mail.
+session-level-2 = Stufe 2 von 3: E-Mail und ein Code, oder ein vertrauter Browser.
+session-level-3 = Stufe 3 von 3: E-Mail und ein Sicherheitsschlüssel, oder ein Passkey.
+session-level-meaning = Die Stufe steigt mit stärkeren Faktoren: 1 mit E-Mail, 2 mit einem weiteren Code, 3 mit einem Passkey oder Sicherheitsschlüssel. Anwendungen können eine Mindeststufe verlangen.
+walkthrough-deletes = Alles, was Sie in dieser Sitzung eingerichtet haben, wird gelöscht.
+walkthrough-end-deleting = Löschen und beenden
+walkthrough-start-over-deleting = Löschen und neu beginnen
+
+## Overview
+
+home-title = Startseite
+walkthrough-title = Rundgang
+walkthrough-heading = Vier Wege, Ihre Identität zu bestätigen
+walkthrough-intro = Probieren Sie jede Art von zweitem Faktor in diesem Browser aus. Was Sie hier einrichten, wird nach 60 Minuten gelöscht.
+walkthrough-intro-account = Das sind die zweiten Faktoren für Ihr Konto. Was Sie hier hinzufügen, wird in Ihrem Konto gespeichert.
+walkthrough-heading-verified = Alle vier Methoden funktionieren
+walkthrough-intro-verified = Sie haben jede Methode ausprobiert. Bis die Sitzung endet, können Sie jede noch einmal verwenden.
+walkthrough-keep = In einem Konto speichern
+walkthrough-keep-text = Sonst wird alles gelöscht, wenn die Sitzung endet.
+walkthrough-intro-demo = Postern ist ein selbst betriebenes Portal, das all Ihren Anwendungen Single Sign-on bietet, mit Passkeys und zweiten Faktoren.
+walkthrough-start = Rundgang starten
+    .text = Testen Sie alle vier in einer Sitzung von 60 Minuten.
+walkthrough-progress = Bestätigte Methoden: { $verified } von { $total }
+
+## Results
+
+results-title = Ihre Ergebnisse
+results-heading = Sie haben { $verified } von { $total } Methoden ausprobiert
+results-intro = Alle vier wehren eine Wiederholung ab. Nur ein Passkey schützt vor Phishing.
+results-replay = Ein zweites Mal verwendet
+results-phishing = Über eine gefälschte Website
+results-try = Ausprobieren
+results-do-step = Schritt nachholen
+results-ends = Endet in { $time }
+    .elapsed = Beendet
+results-store = Speicher
+    .embedded = Eingebettet, verschlüsselt
+    .redis = Redis, verschlüsselt
+results-holds = Enthält
+    .nothing = Noch nichts
+    .address = Ihre E-Mail-Adresse
+    .emails = Die E-Mails der Demo
+    .totp = Den Schlüssel der App
+    .hotp = Den Schlüssel des Tokens
+    .passkey = Den öffentlichen Schlüssel des Passkeys
+    .demo-key = Den Demo-Schlüssel
+    .answers = Ihre Eingaben, zum Wiederholen
+    .outcomes = Diese Ergebnisse
+results-deleted = All das wird gelöscht, wenn die Sitzung endet.
+results-install = Auf Ihrem eigenen Server.
+
+## Comparison of methods
+
+comparison-heading = Was, wenn jemand Ihr Telefon entwendet oder Ihre E-Mails liest?
+comparison-caption = Sind Sie geschützt, wenn jemand …
+comparison-factor = Methode
+comparison-threat-theft = Ihr Telefon entwendet
+comparison-threat-mailbox = Ihr Postfach mitliest
+comparison-yes = Ja
+comparison-partly = Teilweise
+comparison-no = Nein
+comparison-email = E-Mail-Code
+    .theft = Auch Ihre E-Mails sind darauf. Es kommt auf die Displaysperre an.
+    .mailbox = Der Code steht in Ihrem Postfach.
+comparison-totp = Authenticator-App
+    .theft = Es kommt auf die Displaysperre an.
+    .mailbox = Der Einrichtungsschlüssel wird nie per E-Mail gesendet.
+comparison-hotp = Hardware-Token
+    .theft = Ein eigenes Token ist nicht auf dem Telefon. Bei einer App kommt es auf die Displaysperre an.
+    .mailbox = Der Einrichtungsschlüssel wird nie per E-Mail gesendet.
+comparison-webauthn = Passkey
+    .theft = Ein eigener Schlüssel ist nicht auf dem Telefon. Bei einem Passkey kommt es auf die Displaysperre an.
+    .mailbox = Nichts wird per E-Mail gesendet.
+
+## Attacks
+
+attack-heading = Versuchen Sie einen Angriff
+    .optional = Freiwillig
+attack-replay = Wiederholung
+    .button = Noch einmal senden
+attack-phishing = Phishing
+    .button = Über eine gefälschte Seite senden
+code-replay = Jemand kopiert den Code, den Sie verwendet haben.
+    .email = Der Server hat den Code gelöscht, als Sie ihn verwendet haben.
+    .totp = Der Server merkt sich den zuletzt verwendeten Zeitschritt und nimmt nur spätere an.
+    .hotp = Der Zähler des Servers ist schon weiter und läuft nie zurück.
+    .expired = Sein Zeitschritt ist vorbei.
+code-phishing = Sie geben Ihren nächsten Code auf einer gefälschten Website ein, die ihn weiterleitet.
+    .email = Eine gefälschte Website fordert einen Code für Ihre Adresse an, und Sie geben ihn dort ein.
+code-relayed = Ein Code verrät nicht, wo Sie ihn eingegeben haben. Ein echter Angreifer wäre jetzt in Ihrem Namen angemeldet. Diese Simulation verbraucht Ihren Code nicht.
+    .email = Ein E-Mail-Code gilt nur in dem Browser, der ihn angefordert hat. Das half nicht, denn diesen hat die gefälschte Website angefordert.
+    .entered = Eingabe auf
+    .accepted = Gültig auf
+attack-worked = Angriff gelungen
+    .relayed-code = Der weitergereichte Code wurde angenommen.
+    .accepted = Die Antwort wurde angenommen.
+attack-refused = Angriff abgewehrt
+    .used-code = Der Code gilt nur einmal.
+    .used-challenge = Die Challenge gilt nur einmal.
+    .wrong-site = Der Schlüssel hat für eine andere Website signiert.
+    .invalid-code = Der Code gilt nicht mehr.
+    .invalid-response = Die Antwort ist ungültig.
+passkey-replay = Jemand kopiert die signierte Antwort.
+    .refused = Jede Anmeldung hat eine neue Challenge, und nur der private Schlüssel kann sie signieren.
+passkey-phishing = Eine gefälschte Seite reicht die Challenge von Postern an den Demo-Schlüssel weiter. Er wird zu Ihren Schlüsseln hinzugefügt.
+    .signed-for = Signiert für
+    .expected = Erwartet
+    .refused = Ein echter Browser hätte Ihren Passkey dort gar nicht erst angeboten.
+
+## Step: email code
+
+email-code-title = E-Mail-Code
+email-code-ask-heading = E-Mail-Adresse bestätigen
+email-code-ask-intro = Wir senden Ihnen per E-Mail einen Code, den Sie hier eingeben.
+email-code-address-hint = Wir verwenden sie nur für diesen Code und löschen sie, wenn die Sitzung endet.
+email-code-sent-heading = E-Mail-Code eingeben
+email-code-sent-to = Wir haben einen Code an { $address } gesendet. Sie können diese Seite verlassen, um Ihre E-Mails zu lesen.
+email-code-another = Andere Adresse verwenden
+email-code-verified-heading = E-Mail-Adresse bestätigt
+email-code-verified-intro = Die Bestätigung gilt, bis die Sitzung endet.
+email-code-checked = Was geprüft wurde
+    .code = Zufällig und noch nicht verwendet
+    .time = Bevor der Code ablief
+    .address = Auf dem Server gespeichert
+    .lesson = Wer die E-Mails an diese Adresse lesen kann, besteht diesen Schritt.
+email-code-checked-browser = Browser
+    .value = Derselbe
+    .text = Er hat den Code auch angefordert
+email-code-verified-address = Adresse
+email-code-verified-at = Bestätigt um
+email-code-again = Erneut bestätigen
+email-code-verified = Der Code ist richtig.
+    .text = Sie können die E-Mails an diese Adresse lesen.
+email-code-already-used = Dieser Code wurde schon verwendet.
+    .text = Die Adresse ist bestätigt, vielleicht in einem anderen Tab.
+
+## Steps: TOTP and HOTP
+
+oath-show = QR-Code anzeigen
+oath-apps = Noch keine Authenticator-App? Suchen Sie im App-Store nach „Google Authenticator“, „2FAS Authenticator“ oder „FreeOTP Authenticator“.
+oath-algorithm = Algorithmus
+oath-digits = Ziffern
+oath-confirm = Bestätigen
+oath-key-expires = Dieser Schlüssel läuft in { $time } ab, wenn Sie keinen Code eingeben.
+    .elapsed = Dieser Schlüssel ist abgelaufen. Beginnen Sie noch einmal.
+oath-restart = Einstellungen ändern oder von vorn beginnen
+oath-restart-text = Dieser Schlüssel wird gelöscht. Haben Sie ihn schon gescannt, löschen Sie den Eintrag auch in Ihrer App.
+oath-start-over = Von vorn beginnen
+oath-verify = Prüfen
+explain-heading = So wurde Ihr letzter Code berechnet
+explain-time-step = Zeitschritt
+    .text = Unixzeit geteilt durch { $period } Sekunden
+explain-counter = Zählerstand
+    .text = Beide Seiten zählen die Codes
+explain-hmac = Aus dieser Zahl und dem geheimen Schlüssel berechnet
+explain-truncation = Kürzung
+    .text = Die vier markierten Bytes ohne das höchste Bit. Die letzte Ziffer des HMAC nennt ihren Offset: { $offset }.
+explain-code = Code
+    .text = Die letzten { $digits } Ziffern stimmen
+explain-window = Jetzt gültig
+    .totp = Unbenutzte Zeitschritte nahe dem aktuellen (+0), damit Uhren abweichen dürfen
+    .hotp = Der nächste Zählerstand (+0) und { $ahead } weitere, falls Sie Codes überspringen
+explain-key = Schlüssel
+    .size = { $bits } Bit
+    .text = Aus dem QR-Code
+explain-stored = Der Server muss denselben geheimen Schlüssel speichern wie Ihr Gerät. Wer ihn hat, kann alle Ihre Codes berechnen.
+oath-name = Name
+oath-setting = Einstellungen
+oath-added = Hinzugefügt um
+oath-last-used = Zuletzt verwendet um
+oath-not-used = seit dem Hinzufügen nicht verwendet
+oath-rename = Umbenennen
+oath-new-name = Neuer Name
+oath-save-name = Namen speichern
+oath-remove = Entfernen
+oath-change = App umbenennen oder entfernen
+oath-remove-text = Die Codes gelten sofort nicht mehr. Löschen Sie den Eintrag auch in Ihrer App.
+oath-renamed = Der Name ist gespeichert.
+    .text = Er gilt nur in diesem Portal. Der Name in Ihrer App ändert sich nicht.
+layout-enlarge = Vergrößern
+layout-shrink = Verkleinern
+
+## Step: TOTP
+
+totp-label-set-up = Authenticator-App einrichten
+totp-choose-intro = Lassen Sie sich den QR-Code anzeigen, scannen Sie ihn mit einer App auf Ihrem Telefon und geben Sie den Code ein, den die App zeigt.
+totp-advanced = Erweitert: Algorithmus, Ziffern, Intervall
+totp-advanced-warning = Manche Apps unterstützen nur SHA1, 6 Ziffern und 30 Sekunden. Ändern Sie diese Einstellungen nur, wenn Ihre App sie sicher unterstützt.
+totp-interval = Sekunden zwischen zwei Codes
+totp-interval-hint = 30 bis 60.
+totp-next-code = Leerzeichen stören nicht. Nächster Code in { $time }.
+    .elapsed = Leerzeichen stören nicht.
+totp-confirmed-heading = Ihre Authenticator-App ist eingerichtet
+totp-several-heading = Ihre Authenticator-Apps
+totp-confirmed-intro = Sie können beliebig oft Codes prüfen. Jeder Code gilt einmal.
+totp-remove-now = Authenticator-App entfernen
+totp-setting = { $algorithm }, { $digits } Ziffern, alle { $period } Sekunden
+totp-confirmed = Der Code ist richtig.
+    .text = Ihre App erzeugt von nun an Codes für dieses Portal.
+totp-verified = Der Code ist richtig.
+    .text = Jeder Code gilt einmal. Verwenden Sie das nächste Mal einen neuen.
+totp-other-app = Dieser Code ist aus einer App, die schon eingerichtet ist.
+    .text = Geben Sie den Code ein, den Ihre App beim neuen Eintrag zeigt.
+totp-removed = Die Authenticator-App ist entfernt.
+    .text = Löschen Sie den Eintrag auch in Ihrer App.
+
+## Step: HOTP
+
+hotp-label-set-up = Hardware-Token einrichten
+hotp-choose-intro = Ein Token oder eine App erzeugt bei jedem Drücken einen neuen Code. Lassen Sie sich den QR-Code anzeigen, scannen Sie ihn und geben Sie den ersten Code ein.
+hotp-advanced = Erweitert: Algorithmus, Ziffern, Zähler, übersprungene Codes
+hotp-advanced-warning = Manche Apps unterstützen nur SHA1, 6 Ziffern und einen Zähler, der bei 0 beginnt. Ändern Sie diese Einstellungen nur, wenn Ihre App sie sicher unterstützt.
+hotp-counter = Anfangszähler
+hotp-counter-hint = Eine ganze Zahl ab 0. Aus ihr entsteht der erste Code.
+hotp-look-ahead = Codes, die übersprungen werden dürfen
+hotp-look-ahead-hint = 5 bis 10. So viele Codes können Sie erzeugen, ohne sie einzugeben.
+hotp-next-code = Leerzeichen stören nicht. Der Code gilt, bis Sie ihn verwenden.
+hotp-confirmed-heading = Ihr Hardware-Token ist eingerichtet
+hotp-confirmed-intro = Sie können beliebig oft Codes prüfen. Jeder Code gilt einmal, und mit ihm verfallen alle früheren.
+hotp-counter-next = Nächster Zähler
+hotp-remove-now = Hardware-Token entfernen
+hotp-setting = { $algorithm }, { $digits } Ziffern, bis zu { $look_ahead } Codes dürfen übersprungen werden
+hotp-scan-setting = { $algorithm }, { $digits } Ziffern, ab Zähler { $counter }
+hotp-resync = Token nicht synchron?
+hotp-resync-text = Wenn Sie viele Codes erzeugen, ohne sie einzugeben, erkennt dieses Portal neue nicht mehr. Erzeugen Sie zwei Codes direkt nacheinander und geben Sie beide ein.
+hotp-wrong = Dieser Code ist nicht richtig.
+    .text = Geben Sie den neuesten Code ein. Haben Sie viele Codes erzeugt, ohne sie einzugeben, synchronisieren Sie Ihr Token unten.
+hotp-not-in-a-row = Diese beiden Codes folgen nicht aufeinander.
+    .text = Erzeugen Sie zwei neue Codes direkt nacheinander und geben Sie sie in dieser Reihenfolge ein.
+hotp-confirmed = Der Code ist richtig.
+    .text = Ihr Token erzeugt von nun an Codes für dieses Portal.
+hotp-verified = Der Code ist richtig.
+    .text = Jeder Code gilt einmal. Erzeugen Sie das nächste Mal einen neuen.
+hotp-in-sync = Ihr Token ist synchronisiert.
+    .text = Erzeugen Sie das nächste Mal einen neuen Code.
+hotp-removed = Das Hardware-Token ist entfernt.
+    .text = Löschen Sie den Eintrag auch in Ihrer App.
+
+## Step: passkey
+
+refusal-too-many-keys = Sie können keinen weiteren Sicherheitsschlüssel registrieren.
+    .text = Sie haben die Höchstzahl erreicht. Entfernen Sie einen Schlüssel, um einen anderen zu registrieren.
+webauthn-label-name = Sicherheits­schlüssel
+webauthn-label-set-up = Sicherheitsschlüssel registrieren
+passkey-add-heading = Passkey oder Sicherheits­schlüssel hinzufügen
+passkey-add-intro = Mit einem Passkey melden Sie sich ohne Code an. Er funktioniert nur auf dieser Website. So kann ihn niemand mit einer gefälschten Seite missbrauchen.
+webauthn-no-scripts-text = Sicherheitsschlüssel brauchen JavaScript. Die anderen Methoden funktionieren ohne.
+webauthn-no-scripts-link = Andere Methode wählen
+webauthn-kinds = Sie können einen Sicherheitsschlüssel mit USB oder NFC verwenden, Ihr Telefon oder Fingerabdruck, Gesicht oder PIN dieses Geräts.
+webauthn-unverified-heading = Passkey oder Sicherheitsschlüssel ausprobieren
+webauthn-unverified-intro = Der Schlüssel ist registriert. Verwenden Sie ihn noch einmal, um zu prüfen, ob er funktioniert.
+webauthn-verified-heading = Ihre Passkeys und Sicherheitsschlüssel
+webauthn-verified-intro = Sie können jeden dieser Schlüssel verwenden.
+webauthn-name = Name des Schlüssels (optional)
+webauthn-name-hint = Daran unterscheiden Sie Ihre Schlüssel.
+webauthn-register = Schlüssel registrieren
+webauthn-register-another = Weiteren Schlüssel registrieren
+webauthn-try-now = Jetzt ausprobieren
+webauthn-verify = Mit einem Schlüssel prüfen
+webauthn-list = Registrierte Schlüssel
+webauthn-second = Ein Schlüssel kann verloren gehen. Registrieren Sie einen zweiten und bewahren Sie ihn an einem anderen Ort auf.
+webauthn-connection = Verbindung
+webauthn-transports-smart-card = Kartenleser
+webauthn-transports-internal = in ein Gerät eingebaut
+webauthn-transports-hybrid = Telefon in der Nähe
+webauthn-transports-unknown = unbekannt
+webauthn-added = Hinzugefügt um
+webauthn-last-used = Zuletzt verwendet um
+webauthn-not-used = noch nicht verwendet
+webauthn-user-check = Prüfung der Person
+webauthn-user-verified = PIN, Fingerabdruck oder Gesicht
+webauthn-touched = nur Berühren
+webauthn-use = Verwendung
+webauthn-signs-in-alone = meldet ohne E-Mail an
+webauthn-second-factor-only = nur zweiter Faktor
+webauthn-rename = Umbenennen
+webauthn-new-name = Neuer Name
+webauthn-save-name = Namen speichern
+webauthn-save-name-label = Namen speichern: { $key }
+webauthn-remove = Entfernen
+webauthn-remove-text = Der Schlüssel funktioniert hier sofort nicht mehr. Sie können ihn jederzeit wieder registrieren.
+webauthn-remove-now = Schlüssel entfernen
+webauthn-remove-now-label = Schlüssel entfernen: { $key }
+webauthn-registered = { $key } ist registriert.
+    .text = Unter diesem Namen steht er in der Liste Ihrer Schlüssel.
+webauthn-verified = { $key } funktioniert.
+    .user-verified = Der Schlüssel hat auch PIN, Fingerabdruck oder Gesicht geprüft.
+    .user-present = Der Schlüssel hat nur geprüft, dass ihn jemand berührt.
+webauthn-renamed = Der Name ist gespeichert.
+    .text = Er gilt nur in diesem Portal.
+webauthn-removed = Der Schlüssel ist entfernt.
+    .text = Der Schlüssel führt diese Website vielleicht noch als Passkey. Mit der Software des Schlüssels können Sie den Passkey löschen.
+webauthn-insecure-origin = Unter dieser Adresse erlauben Browser keine Passkeys.
+    .text = Sie verlangen https mit einem Domainnamen oder localhost.
+webauthn-browser-unsupported = Dieser Browser unterstützt den Schlüssel nicht.
+    .text = Verwenden Sie einen neueren Browser oder eine andere Methode.
+passkey-step-create = Passkey erstellen
+    .intro = Ein Passkey funktioniert nur auf der Website, für die er erstellt wurde. Es gibt keinen Code, den Sie verraten könnten.
+passkey-step-own = Gerät oder Sicherheitsschlüssel
+    .create = Ihr Browser fragt zweimal: zum Erstellen des Passkeys, dann zum Signieren.
+    .sign = Ihr Browser fragt noch einmal, um mit dem neuen Passkey eine Challenge zu signieren.
+passkey-step-unsupported = Dieser Browser kann Ihren Passkey oder Sicherheitsschlüssel nicht verwenden.
+    .text = Verwenden Sie stattdessen den Demo-Schlüssel.
+passkey-step-manage = Schlüssel verwalten
+passkey-step-verify-or-manage = Erneut prüfen oder Schlüssel verwalten
+passkey-step-works = Ihr Passkey funktioniert
+    .demo-key = Der Demo-Schlüssel hat eine Challenge von Postern signiert.
+    .own-key = „{ $key }“ hat eine Challenge dieser Website signiert.
+signed-heading = Was signiert wurde
+signed-yes = Ja
+signed-no = Nein
+signed-origin = Website (Origin)
+    .same = Diese Website
+    .other = Eine andere Adresse dieser Website
+signed-challenge = Challenge
+    .fresh = Zufällig und noch nie verwendet
+signed-presence = Anwesenheit
+    .real = Eine Berührung
+    .simulated = Eine Berührung (simuliert)
+signed-verification = Nutzerprüfung
+    .real = PIN, Fingerabdruck oder Gesicht
+    .simulated = PIN oder Fingerabdruck (simuliert)
+    .none = Für einen zweiten Faktor nicht nötig
+signed-counter = Zähler
+    .higher = Höher als zuvor
+    .none = Dieser Schlüssel zählt nicht mit
+    .synced = Bei synchronisierten Passkeys nicht nötig
+signed-public-key = Öffentlicher Schlüssel
+    .matches = Die Signatur passt
+    .real = Diese Website speichert kein Geheimnis. Der private Schlüssel bleibt bei Ihnen.
+    .simulated = Postern braucht kein Geheimnis, um einen Passkey zu prüfen. Der private Schlüssel bleibt im Demo-Schlüssel.
+admin-fingerprint = Fingerabdruck
+
+## Demo: mailbox
+
+demo-outbox-title = Postausgang
+demo-outbox-intro = Die E-Mails, die Sie in dieser Sitzung angefordert haben. Die Demo zeigt sie hier, statt sie zu senden.
+demo-outbox-empty-heading = Noch keine E-Mails
+demo-outbox-empty = Fordern Sie einen E-Mail-Code an. Die E-Mail erscheint dann hier.
+demo-outbox-console = Ihre eigenen E-Mails und die neuesten aus der Verwaltungskonsole. Die Demo zeigt sie hier, statt sie zu senden.
+    .empty = Laden Sie in der Verwaltungskonsole jemanden ein. Die Einladung erscheint dann hier.
+    .back = Verwaltungskonsole öffnen
+demo-outbox-sent = An { $to }, um { $time }
+demo-outbox-go = Zum E-Mail-Code
+demo-outbox-back = Zurück zum E-Mail-Code
+demo-use-code = Diesen Code verwenden
+demo-inbox = Demo-Posteingang
+
+## Demo: authenticator
+
+demo-authenticator-title = Demo-Authenticator
+demo-authenticator-intro = Er ersetzt die Authenticator-App auf Ihrem Telefon. Die Einträge bleiben in diesem Browser, wenn Sie sich abmelden.
+demo-authenticator-counter = Code für Zählerstand { $counter }.
+demo-authenticator-empty-heading = Noch keine Einträge
+demo-authenticator-empty = Richten Sie in diesem Browser eine Authenticator-App oder ein Token ein. Die Codes erscheinen dann hier.
+demo-authenticator-to-totp = Zur Authenticator-App
+demo-authenticator-to-hotp = Zum Hardware-Token
+demo-authenticator-back-totp = Zurück zur Authenticator-App
+demo-authenticator-back-hotp = Zurück zum Hardware-Token
+demo-authenticator-entries = Einträge
+demo-authenticator-refresh = Nächste Codes anzeigen
+demo-authenticator-changes = Neuer Code in { $time }.
+    .elapsed = Der Code hat gewechselt.
+demo-authenticator-press = Nächsten Code erzeugen
+demo-authenticator-press-label = Nächsten Code erzeugen: { $issuer }, { $account }
+demo-authenticator-remove = Entfernen
+demo-authenticator-remove-label = { $issuer }, { $account } entfernen
+demo-authenticator-used = Verwendet
+demo-authenticator-current = Aktuellen Code anzeigen
+
+## Demo: key
+
+demo-key = Demo-Schlüssel
+    .text = Ein Schlüssel, den die Demo simuliert. Er braucht kein Gerät und kein JavaScript.
+    .use = Demo-Schlüssel verwenden
+
+## Installation
+
+install-title = Postern installieren
+install-intro = Sie brauchen einen Linux-Server, einen Hostnamen, der auf ihn zeigt, und einen Mailserver. Vier Befehle führen dann zur Verwaltungskonsole.
+install-package = Mit dem Debian-Paket
+    .build = Bauen Sie das Paket in diesem Checkout mit { $command }.
+    .run = Es liegt dann in { $folder }. Kopieren Sie es auf Ihren Server und führen Sie dort diese Befehle aus.
+install-compose = Mit Docker Compose
+    .build = Bauen Sie das Image in diesem Checkout.
+    .run = Führen Sie dann diese Befehle im Ordner von { $file } aus.
+install-step-install = Installiert Postern und seinen Dienst.
+install-step-init = Fragt nach Organisation, Adresse, Mailserver und TLS und schreibt die Konfiguration.
+install-step-start = Startet Postern.
+install-step-link = Gibt einen Link aus. Öffnen Sie ihn innerhalb von 30 Minuten, um den ersten Administrator anzulegen.
+install-guide = Die vollständige Anleitung liegt in diesem Checkout: { $file }

@@ -1,0 +1,435 @@
+## Steps and progress
+
+step-email = Code par e-mail
+    .technical = E-mail
+    .summary = Un code envoyé à votre adresse e-mail.
+    .continue = Continuer : code par e-mail
+step-totp = Application d’authentification
+    .technical = TOTP
+    .summary = Un nouveau code toutes les 30 secondes sur votre téléphone.
+    .continue = Continuer : application d’authentification
+step-hotp = Jeton matériel
+    .technical = HOTP
+    .summary = Un nouveau code à chaque pression.
+    .continue = Continuer : jeton matériel
+step-passkey = Clé d’accès
+    .technical = WebAuthn
+    .summary = Votre appareil ou une clé de sécurité. Résiste à l’hameçonnage.
+    .continue = Continuer : clé d’accès
+factor-list = Méthodes
+factor-skipped = Étape ignorée
+factor-verified-at = Vérifié à { $time }
+factor-next = À suivre
+factor-first = Début
+factor-step = Étape { $number }
+factor-short-verified-at = vérifié à { $time }
+factor-short-next = à suivre
+factor-short-skipped = étape ignorée
+walkthrough-results = Voir vos résultats
+    .so-far = Résultats provisoires
+walkthrough-skip = Passer cette étape
+    .last = Passer et voir vos résultats
+
+## Session
+
+session-label = Votre session
+session-bar = Temps restant dans cette session
+session-end = Fermer cette session
+session-start-over = Recommencer
+session-ends = Fin de la session dans { $time }
+    .elapsed = Cette session est terminée.
+session-account-label = Votre compte
+session-signed-in-as = Compte connecté : { $address }
+session-sign-out = Se déconnecter
+session-level-0 = Niveau 0 sur 3 : aucune adresse e-mail confirmée.
+session-level-1 = Niveau 1 sur 3 : e-mail uniquement.
+session-level-2 = Niveau 2 sur 3 : e-mail et code, ou navigateur de confiance.
+session-level-3 = Niveau 3 sur 3 : e-mail et clé de sécurité, ou clé d’accès.
+session-level-meaning = Le niveau augmente avec la force des facteurs vérifiés : 1 pour l’e-mail, 2 avec un code en plus, 3 avec une clé d’accès ou de sécurité. Les applications peuvent exiger un niveau minimal.
+walkthrough-deletes = Tout ce que vous avez configuré dans cette session sera supprimé.
+walkthrough-end-deleting = Supprimer et fermer
+walkthrough-start-over-deleting = Supprimer et recommencer
+
+## Overview
+
+home-title = Accueil
+walkthrough-title = Découverte
+walkthrough-heading = Quatre façons de prouver votre identité
+walkthrough-intro = Essayez chaque type de second facteur dans ce navigateur. Ce que vous configurez ici est supprimé après 60 minutes.
+walkthrough-intro-account = Voici les seconds facteurs de votre compte. Ce que vous ajoutez ici y est enregistré.
+walkthrough-heading-verified = Les quatre méthodes fonctionnent
+walkthrough-intro-verified = Vous avez essayé toutes les méthodes. Vous pouvez les réutiliser jusqu’à la fin de la session.
+walkthrough-keep = Enregistrer dans un compte
+walkthrough-keep-text = Sinon, tout sera supprimé à la fin de la session.
+walkthrough-intro-demo = Postern est un portail auto-hébergé qui apporte l’authentification unique à toutes vos applications, avec des clés d’accès et des seconds facteurs.
+walkthrough-start = Commencer la découverte
+    .text = Essayez les quatre en une session de 60 minutes.
+walkthrough-progress = Méthodes vérifiées : { $verified } sur { $total }
+
+## Results
+
+results-title = Vos résultats
+results-heading = Vous avez essayé { $verified } des { $total } méthodes
+results-intro = Les quatre bloquent le rejeu. Seule une clé d’accès bloque l’hameçonnage.
+results-replay = Une seconde utilisation
+results-phishing = Relayé par un faux site
+results-try = Essayer
+results-do-step = Faire cette étape
+results-ends = Fin dans { $time }
+    .elapsed = Terminée
+results-store = Base
+    .embedded = Intégrée, chiffrée
+    .redis = Redis, chiffrée
+results-holds = Contient
+    .nothing = Rien pour l’instant
+    .address = Votre adresse e-mail
+    .emails = Les e-mails de démonstration
+    .totp = La clé de l’application
+    .hotp = La clé du jeton
+    .passkey = La clé publique de la clé d’accès
+    .demo-key = La clé de démonstration
+    .answers = Vos réponses, pour le rejeu
+    .outcomes = Ces résultats
+results-deleted = Tout cela est supprimé à la fin de la session.
+results-install = Sur votre propre serveur.
+
+## Comparison of methods
+
+comparison-heading = Et si quelqu’un prend votre téléphone ou lit vos e-mails ?
+comparison-caption = La méthode vous protège-t-elle si quelqu’un…
+comparison-factor = Méthode
+comparison-threat-theft = prend votre téléphone
+comparison-threat-mailbox = lit vos e-mails
+comparison-yes = Oui
+comparison-partly = En partie
+comparison-no = Non
+comparison-email = Code par e-mail
+    .theft = Vos e-mails s’y trouvent aussi : tout dépend du verrouillage du téléphone.
+    .mailbox = Le code se trouve dans votre messagerie.
+comparison-totp = Application d’authentification
+    .theft = Tout dépend du verrouillage du téléphone.
+    .mailbox = La clé de configuration n’est jamais envoyée par e-mail.
+comparison-hotp = Jeton matériel
+    .theft = Un jeton physique n’est pas sur le téléphone. Avec une application, tout dépend du verrouillage du téléphone.
+    .mailbox = La clé de configuration n’est jamais envoyée par e-mail.
+comparison-webauthn = Clé d’accès
+    .theft = Une clé physique n’est pas sur le téléphone. Avec une clé d’accès, tout dépend du verrouillage du téléphone.
+    .mailbox = Rien n’est envoyé par e-mail.
+
+## Attacks
+
+attack-heading = Tentez une attaque
+    .optional = Facultatif
+attack-replay = Rejeu
+    .button = Envoyer à nouveau
+attack-phishing = Hameçonnage
+    .button = Passer par un faux site
+code-replay = Quelqu’un copie le code que vous avez utilisé.
+    .email = Le serveur a supprimé le code quand vous l’avez utilisé.
+    .totp = Le serveur retient le dernier pas de temps utilisé et n’accepte que les suivants.
+    .hotp = Le compteur du serveur a dépassé ce code et ne recule jamais.
+    .expired = Son pas de temps est écoulé.
+code-phishing = Vous saisissez votre prochain code sur un faux site, qui le transmet.
+    .email = Un faux site demande un code pour votre adresse, et vous l’y saisissez.
+code-relayed = Un code n’indique pas où vous l’avez saisi. Un véritable attaquant serait maintenant connecté en votre nom. Cette simulation ne consomme pas votre code.
+    .email = Un code par e-mail ne fonctionne que dans le navigateur qui l’a demandé. Cela n’a pas suffi, car c’est le faux site qui a demandé celui-ci.
+    .entered = Saisi sur
+    .accepted = Accepté par
+attack-worked = Attaque réussie
+    .relayed-code = Le code relayé a été accepté.
+    .accepted = La réponse a été acceptée.
+attack-refused = Attaque refusée
+    .used-code = Le code ne sert qu’une fois.
+    .used-challenge = Le défi ne sert qu’une fois.
+    .wrong-site = La clé a signé pour un autre site.
+    .invalid-code = Le code n’est plus valide.
+    .invalid-response = La réponse n’est pas valide.
+passkey-replay = Quelqu’un copie la réponse signée.
+    .refused = Chaque connexion a un nouveau défi, que seule la clé privée peut signer.
+passkey-phishing = Un faux site transmet le défi de Postern à la clé de démonstration, qui est ajoutée à vos clés.
+    .signed-for = Signé pour
+    .expected = Attendu
+    .refused = Un vrai navigateur n’y aurait même pas proposé votre clé d’accès.
+
+## Step: email code
+
+email-code-title = Code par e-mail
+email-code-ask-heading = Confirmer votre adresse e-mail
+email-code-ask-intro = Nous vous enverrons par e-mail un code à saisir ici.
+email-code-address-hint = Elle sert uniquement à envoyer le code et sera supprimée à la fin de la session.
+email-code-sent-heading = Saisissez le code reçu par e-mail
+email-code-sent-to = Nous avons envoyé un code à { $address }. Vous pouvez quitter cette page pour consulter vos e-mails.
+email-code-another = Utiliser une autre adresse
+email-code-verified-heading = Adresse e-mail confirmée
+email-code-verified-intro = Elle reste confirmée jusqu’à la fin de la session.
+email-code-checked = Ce qui a été vérifié
+    .code = Aléatoire et jamais utilisé
+    .time = Avant l’expiration du code
+    .address = Conservée sur le serveur
+    .lesson = Quiconque peut lire les e-mails envoyés à cette adresse peut réussir cette étape.
+email-code-checked-browser = Navigateur
+    .value = Le même
+    .text = Il a aussi demandé le code
+email-code-verified-address = Adresse
+email-code-verified-at = Confirmée à
+email-code-again = Confirmer à nouveau
+email-code-verified = Code accepté.
+    .text = Vous avez bien accès aux e-mails envoyés à cette adresse.
+email-code-already-used = Ce code a déjà été utilisé.
+    .text = L’adresse a été confirmée, peut-être dans un autre onglet.
+
+## Steps: TOTP and HOTP
+
+oath-show = Afficher le code QR
+oath-apps = Pas encore d’application d’authentification ? Cherchez « Google Authenticator », « 2FAS Authenticator » ou « FreeOTP Authenticator » dans votre boutique d’applications.
+oath-algorithm = Algorithme
+oath-digits = Chiffres
+oath-confirm = Confirmer
+oath-key-expires = Cette clé expire dans { $time } si vous ne saisissez pas de code.
+    .elapsed = Cette clé a expiré. Recommencez.
+oath-restart = Modifier les paramètres ou recommencer
+oath-restart-text = Cette clé sera supprimée. Si vous l’avez déjà scannée, supprimez aussi l’entrée dans votre application.
+oath-start-over = Recommencer
+oath-verify = Vérifier
+explain-heading = Comment votre dernier code a été calculé
+explain-time-step = Pas de temps
+    .text = L’heure Unix divisée par { $period } secondes
+explain-counter = Compteur
+    .text = Les deux parties comptent les codes
+explain-hmac = Calculé à partir de ce nombre et de la clé secrète
+explain-truncation = Troncature
+    .text = Les quatre octets surlignés, sans le bit de poids fort. Le dernier chiffre du HMAC donne leur position : { $offset }.
+explain-code = Code
+    .text = Les { $digits } derniers chiffres correspondent
+explain-window = Acceptés
+    .totp = Les pas inutilisés proches du pas actuel (+0), pour tolérer une dérive d’horloge
+    .hotp = La prochaine valeur (+0) et les { $ahead } suivantes, si vous sautez des codes
+explain-key = Clé secrète
+    .size = { $bits } bits
+    .text = Issue du code QR
+explain-stored = Le serveur doit conserver la même clé secrète que votre appareil. Quiconque la détient peut calculer tous vos codes.
+oath-name = Nom
+oath-setting = Paramètres
+oath-added = Ajout
+oath-last-used = Dernière utilisation
+oath-not-used = aucune depuis l’ajout
+oath-rename = Renommer
+oath-new-name = Nouveau nom
+oath-save-name = Enregistrer le nom
+oath-remove = Supprimer
+oath-change = Renommer ou supprimer une application
+oath-remove-text = Ses codes cesseront aussitôt de fonctionner. Supprimez aussi l’entrée dans votre application.
+oath-renamed = Nom enregistré.
+    .text = Seul ce portail l’utilise. Le nom ne change pas dans votre application.
+layout-enlarge = Agrandir
+layout-shrink = Réduire
+
+## Step: TOTP
+
+totp-label-set-up = Configurer une application d’authentification
+totp-choose-intro = Affichez le code QR, scannez-le avec une application de votre téléphone, puis saisissez le code qu’elle indique.
+totp-advanced = Options avancées : algorithme, chiffres, intervalle
+totp-advanced-warning = Certaines applications n’acceptent que SHA1, 6 chiffres et 30 secondes. Ne modifiez ces paramètres que si vous savez que la vôtre les prend en charge.
+totp-interval = Secondes entre deux codes
+totp-interval-hint = De 30 à 60.
+totp-next-code = Les espaces sont acceptés. Prochain code dans { $time }.
+    .elapsed = Les espaces sont acceptés.
+totp-confirmed-heading = Votre application d’authentification est configurée
+totp-several-heading = Vos applications d’authentification
+totp-confirmed-intro = Vous pouvez vérifier autant de codes que vous le souhaitez. Chaque code ne sert qu’une fois.
+totp-remove-now = Supprimer l’application d’authentification
+totp-setting = { $algorithm }, { $digits } chiffres, toutes les { $period } secondes
+totp-confirmed = Code accepté.
+    .text = Votre application génère désormais des codes pour ce portail.
+totp-verified = Code accepté.
+    .text = Chaque code ne sert qu’une fois. Le prochain sera différent.
+totp-other-app = Ce code provient d’une application déjà configurée.
+    .text = Saisissez le code que votre application affiche pour la nouvelle entrée.
+totp-removed = Application d’authentification supprimée.
+    .text = Supprimez aussi l’entrée dans votre application.
+
+## Step: HOTP
+
+hotp-label-set-up = Configurer un jeton matériel
+hotp-choose-intro = Un jeton ou une application génère un nouveau code à chaque pression. Affichez le code QR, scannez-le, puis saisissez le premier code.
+hotp-advanced = Options avancées : algorithme, chiffres, compteur, codes sautés
+hotp-advanced-warning = Certaines applications n’acceptent que SHA1, 6 chiffres et un compteur qui commence à 0. Ne modifiez ces paramètres que si vous savez que la vôtre les prend en charge.
+hotp-counter = Compteur initial
+hotp-counter-hint = Un nombre entier, à partir de 0. Il sert à générer le premier code.
+hotp-look-ahead = Codes sautés tolérés
+hotp-look-ahead-hint = De 5 à 10. Le nombre de codes que vous pouvez générer sans les saisir.
+hotp-next-code = Les espaces sont acceptés. Le code reste valable jusqu’à son utilisation.
+hotp-confirmed-heading = Votre jeton matériel est configuré
+hotp-confirmed-intro = Vous pouvez vérifier autant de codes que vous le souhaitez. Chaque code ne sert qu’une fois et annule tous les précédents.
+hotp-counter-next = Prochain compteur
+hotp-remove-now = Supprimer le jeton matériel
+hotp-setting = { $algorithm }, { $digits } chiffres, jusqu’à { $look_ahead } codes sautés
+hotp-scan-setting = { $algorithm }, { $digits } chiffres, compteur initial { $counter }
+hotp-resync = Jeton désynchronisé ?
+hotp-resync-text = Si vous générez beaucoup de codes sans les saisir, ce portail ne reconnaît plus les suivants. Générez deux codes consécutifs et saisissez-les.
+hotp-wrong = Ce code est incorrect.
+    .text = Saisissez le code le plus récent. Si vous en avez généré beaucoup sans les saisir, synchronisez votre jeton ci-dessous.
+hotp-not-in-a-row = Ces deux codes ne se suivent pas.
+    .text = Générez deux nouveaux codes consécutifs et saisissez-les dans l’ordre.
+hotp-confirmed = Code accepté.
+    .text = Votre jeton génère désormais des codes pour ce portail.
+hotp-verified = Code accepté.
+    .text = Chaque code ne sert qu’une fois. Générez-en un nouveau la prochaine fois.
+hotp-in-sync = Votre jeton est synchronisé.
+    .text = Générez un nouveau code la prochaine fois.
+hotp-removed = Jeton matériel supprimé.
+    .text = Supprimez aussi l’entrée dans votre application.
+
+## Step: passkey
+
+refusal-too-many-keys = Vous ne pouvez pas enregistrer d’autre clé de sécurité.
+    .text = Vous avez atteint le maximum. Supprimez une clé pour en enregistrer une autre.
+webauthn-label-name = Clé de sécurité
+webauthn-label-set-up = Enregistrer une clé de sécurité
+passkey-add-heading = Ajouter une clé d’accès ou une clé de sécurité
+passkey-add-intro = Avec une clé d’accès, vous vous connectez sans code. Elle ne fonctionne que sur ce site : personne ne peut vous la soutirer par la ruse.
+webauthn-no-scripts-text = Les clés de sécurité nécessitent JavaScript, contrairement aux autres méthodes.
+webauthn-no-scripts-link = Choisir une autre méthode
+webauthn-kinds = Vous pouvez utiliser une clé de sécurité USB ou NFC, votre téléphone, ou encore l’empreinte digitale, la reconnaissance faciale ou le code PIN de cet appareil.
+webauthn-unverified-heading = Essayez votre clé d’accès ou de sécurité
+webauthn-unverified-intro = La clé est enregistrée. Utilisez-la encore une fois pour vérifier qu’elle fonctionne.
+webauthn-verified-heading = Vos clés d’accès et de sécurité
+webauthn-verified-intro = Vous pouvez utiliser n’importe laquelle de ces clés.
+webauthn-name = Nom de la clé (facultatif)
+webauthn-name-hint = Il vous aide à distinguer vos clés.
+webauthn-register = Enregistrer la clé
+webauthn-register-another = Enregistrer une autre clé
+webauthn-try-now = Essayer maintenant
+webauthn-verify = Vérifier avec une clé
+webauthn-list = Clés enregistrées
+webauthn-second = Une clé peut se perdre. Enregistrez-en une seconde et rangez-la ailleurs.
+webauthn-connection = Connexion
+webauthn-transports-smart-card = lecteur de carte
+webauthn-transports-internal = intégrée à un appareil
+webauthn-transports-hybrid = téléphone à proximité
+webauthn-transports-unknown = inconnue
+webauthn-added = Ajout
+webauthn-last-used = Dernière utilisation
+webauthn-not-used = aucune utilisation
+webauthn-user-check = Vérification
+webauthn-user-verified = code PIN, empreinte ou visage
+webauthn-touched = simple contact
+webauthn-use = Usage
+webauthn-signs-in-alone = connexion sans e-mail
+webauthn-second-factor-only = second facteur uniquement
+webauthn-rename = Renommer
+webauthn-new-name = Nouveau nom
+webauthn-save-name = Enregistrer le nom
+webauthn-save-name-label = Enregistrer le nom de { $key }
+webauthn-remove = Supprimer
+webauthn-remove-text = La clé cessera aussitôt de fonctionner ici. Vous pourrez la réenregistrer à tout moment.
+webauthn-remove-now = Supprimer la clé
+webauthn-remove-now-label = Supprimer la clé { $key }
+webauthn-registered = La clé « { $key } » est enregistrée.
+    .text = Elle figure sous ce nom dans la liste de vos clés.
+webauthn-verified = La clé « { $key } » fonctionne.
+    .user-verified = Elle a aussi vérifié votre code PIN, votre empreinte ou votre visage.
+    .user-present = Elle a seulement vérifié que quelqu’un la touchait.
+webauthn-renamed = Nom enregistré.
+    .text = Seul ce portail l’utilise.
+webauthn-removed = Clé supprimée.
+    .text = La clé peut encore contenir une clé d’accès pour ce site. Vous pouvez la supprimer avec le logiciel du fabricant.
+webauthn-insecure-origin = Les navigateurs refusent les clés d’accès à cette adresse.
+    .text = Ils exigent https avec un nom de domaine, ou localhost.
+webauthn-browser-unsupported = Ce navigateur ne prend pas en charge cette clé.
+    .text = Utilisez un navigateur plus récent ou une autre méthode.
+passkey-step-create = Créer une clé d’accès
+    .intro = Une clé d’accès ne fonctionne que sur le site pour lequel elle a été créée. Il n’y a aucun code que vous pourriez divulguer.
+passkey-step-own = Cet appareil ou une clé de sécurité
+    .create = Votre navigateur vous sollicite deux fois : pour créer la clé, puis pour signer.
+    .sign = Votre navigateur vous sollicite à nouveau, pour signer un défi avec la nouvelle clé.
+passkey-step-unsupported = Ce navigateur ne peut pas utiliser votre clé d’accès ou votre clé de sécurité.
+    .text = Utilisez plutôt la clé de démonstration.
+passkey-step-manage = Gérer vos clés
+passkey-step-verify-or-manage = Vérifier à nouveau ou gérer vos clés
+passkey-step-works = Votre clé d’accès fonctionne
+    .demo-key = La clé de démonstration a signé un défi de Postern.
+    .own-key = La clé « { $key } » a signé un défi de ce site.
+signed-heading = Ce qui a été signé
+signed-yes = Oui
+signed-no = Non
+signed-origin = Site (origine)
+    .same = Ce site
+    .other = Une autre adresse de ce site
+signed-challenge = Défi
+    .fresh = Aléatoire et jamais utilisé
+signed-presence = Présence
+    .real = Un contact
+    .simulated = Un contact (simulé)
+signed-verification = Vérification
+    .real = Code PIN, empreinte ou visage
+    .simulated = Code PIN ou empreinte (simulés)
+    .none = Facultative pour un second facteur
+signed-counter = Compteur
+    .higher = Plus élevé qu’avant
+    .none = Cette clé n’a pas de compteur
+    .synced = Facultatif pour une clé synchronisée
+signed-public-key = Clé publique
+    .matches = La signature correspond
+    .real = Ce site ne conserve aucun secret. La clé privée reste chez vous.
+    .simulated = Postern n’a besoin d’aucun secret pour vérifier une clé d’accès. La clé privée reste dans la clé de démonstration.
+admin-fingerprint = Empreinte
+
+## Demo: mailbox
+
+demo-outbox-title = Boîte d’envoi
+demo-outbox-intro = Les e-mails que vous avez demandés dans cette session. La démo les affiche ici au lieu de les envoyer.
+demo-outbox-empty-heading = Aucun e-mail pour le moment
+demo-outbox-empty = Demandez un code par e-mail : le message apparaîtra ici.
+demo-outbox-console = Vos propres e-mails et les derniers de la console d’administration. La démo les affiche ici au lieu de les envoyer.
+    .empty = Invitez une personne dans la console d’administration, et l’invitation apparaîtra ici.
+    .back = Ouvrir la console d’administration
+demo-outbox-sent = Pour { $to }, à { $time }
+demo-outbox-go = Aller à la page du code par e-mail
+demo-outbox-back = Revenir à la page du code par e-mail
+demo-use-code = Utiliser ce code
+demo-inbox = Boîte de réception de démonstration
+
+## Demo: authenticator
+
+demo-authenticator-title = Authentificateur de démonstration
+demo-authenticator-intro = Il remplace l’application d’authentification de votre téléphone. Ses entrées restent dans ce navigateur après la déconnexion.
+demo-authenticator-counter = Code pour le compteur { $counter }.
+demo-authenticator-empty-heading = Aucune entrée pour le moment
+demo-authenticator-empty = Configurez une application d’authentification ou un jeton dans ce navigateur, et ses codes apparaîtront ici.
+demo-authenticator-to-totp = Aller à la page de l’application
+demo-authenticator-to-hotp = Aller à la page du jeton
+demo-authenticator-back-totp = Revenir à la page de l’application
+demo-authenticator-back-hotp = Revenir à la page du jeton
+demo-authenticator-entries = Entrées
+demo-authenticator-refresh = Afficher les codes suivants
+demo-authenticator-changes = Change dans { $time }.
+    .elapsed = Ce code a changé.
+demo-authenticator-press = Générer le code suivant
+demo-authenticator-press-label = Générer le code suivant pour { $issuer }, { $account }
+demo-authenticator-remove = Supprimer
+demo-authenticator-remove-label = Supprimer { $issuer }, { $account }
+demo-authenticator-used = Utilisé
+demo-authenticator-current = Afficher le code actuel
+
+## Demo: key
+
+demo-key = Clé de démonstration
+    .text = Une clé simulée par la démonstration. Elle ne nécessite ni appareil ni JavaScript.
+    .use = Utiliser la clé de démonstration
+
+## Installation
+
+install-title = Installer Postern
+install-intro = Il vous faut un serveur Linux, un nom d’hôte qui pointe vers lui et un serveur de messagerie. Quatre commandes vous mènent ensuite à la console d’administration.
+install-package = Avec le paquet Debian
+    .build = Construisez le paquet dans ce dépôt avec { $command }.
+    .run = Il se trouve alors dans { $folder }. Copiez-le sur votre serveur et exécutez-y ces commandes.
+install-compose = Avec Docker Compose
+    .build = Construisez l’image dans ce dépôt.
+    .run = Exécutez ensuite ces commandes dans le dossier de { $file }.
+install-step-install = Installe Postern et son service.
+install-step-init = Demande votre organisation, l’adresse, le serveur de messagerie et le mode TLS, puis écrit la configuration.
+install-step-start = Démarre Postern.
+install-step-link = Affiche un lien. Ouvrez-le dans les 30 minutes pour créer le premier administrateur.
+install-guide = Le guide complet se trouve dans ce dépôt : { $file }

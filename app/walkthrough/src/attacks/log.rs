@@ -1,0 +1,106 @@
+//! Runs attacks, and keeps their outcomes until the visitor's session ends. Accounts have neither.
+
+use std::collections::HashMap;
+
+use postern_core::engine::{InternalError, KIB, Result, Transaction};
+use postern_core::metrics;
+use postern_core::model::{FactorKind, Refusal, Secret};
+use postern_identity::sessions::tables;
+use postern_web::ui::prelude::{Page, Reply, RequestContext, UiResult, with_return_address};
+use serde::{Deserialize, Serialize};
+
+use super::outcome::{Attack, AttackOutcome};
+
+/// Room for an assertion with the longest credential id and RSA signature.
+const MAX_ANSWER_BYTES: usize = 6 * KIB;
+
+/// What a visitor's session holds about attacks.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct AttackLog(HashMap<FactorKind, FactorLog>);
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+struct FactorLog {
+    last_answer: Option<Secret<String>>,
+    outcomes: HashMap<Attack, AttackOutcome>,
+}
+
+impl AttackLog {
+    /// Loads the log of the request's session.
+    pub async fn load(request: &RequestContext) -> Result<Self, InternalError> {
+        if request.context.is_signed_in() {
+            return Ok(Self::default());
+        }
+
+        let key = tables::attack_log::<Self>(request.context.session.handle);
+        let stored = request.app.records().load(&key, request.app.now()).await?;
+        Ok(stored.map(|(log, _)| log).unwrap_or_default())
+    }
+
+    /// Returns the latest outcome of an attack on a kind of factor.
+    pub fn outcome(&self, kind: &FactorKind, attack: Attack) -> Option<AttackOutcome> {
+        self.0.get(kind)?.outcomes.get(&attack).copied()
+    }
+
+    pub fn has_outcomes(&self) -> bool {
+        self.0.values().any(|log| !log.outcomes.is_empty())
+    }
+
+    /// Returns the code or assertion that was accepted last.
+    pub fn last_answer(&self, kind: &FactorKind) -> Option<&str> {
+        Some(self.0.get(kind)?.last_answer.as_ref()?.expose().as_str())
+    }
+}
+
+/// Keeps a visitor's code or assertion for a replay. It has been accepted, so a failure is only logged.
+pub async fn remember_answer(request: &RequestContext, kind: &FactorKind, answer: &str) {
+    if request.context.is_signed_in() {
+        return;
+    }
+
+    let answer = (answer.len() <= MAX_ANSWER_BYTES).then(|| Secret::new(answer.to_owned()));
+    metrics::best_effort("attack log", update(request, kind, |log| log.last_answer.clone_from(&answer)).await);
+}
+
+/// Awaits `verification`, records its outcome, and redirects to the attack on `page`. The verification must not count
+/// as an attempt, so that no attack locks a step.
+pub async fn run_attack<T>(
+    request: &RequestContext,
+    kind: &FactorKind,
+    attack: Attack,
+    page: Page,
+    verification: impl Future<Output = Result<T>>,
+) -> UiResult {
+    require_visitor(request)?;
+
+    let outcome = AttackOutcome::of(verification.await)?;
+    update(request, kind, |log| _ = log.outcomes.insert(attack, outcome)).await?;
+
+    request.clear_flash().await?;
+    Ok(Reply::redirect_to(&format!("{}#{}", with_return_address(page.path()), attack.id())))
+}
+
+/// Refuses an account, which may have signed in since the page was loaded: the visitor's factors are then gone.
+pub fn require_visitor(request: &RequestContext) -> Result<(), Refusal> {
+    if request.context.is_signed_in() { Err(Refusal::NotEnrolled) } else { Ok(()) }
+}
+
+/// Changes the log of one kind of factor. A crash may lose the change.
+async fn update(
+    request: &RequestContext,
+    kind: &FactorKind,
+    change: impl Fn(&mut FactorLog),
+) -> Result<(), InternalError> {
+    let session = &request.context.session;
+    let key = tables::attack_log::<AttackLog>(session.handle);
+
+    let mut tx = Transaction::new(request.app.records(), request.app.now());
+    loop {
+        let mut log = tx.get(&key).await?.unwrap_or_default();
+        change(log.0.entry(kind.clone()).or_default());
+        tx.put(&key, &log, Some(session.expires_at))?;
+        tx.defer();
+        if tx.commit().await?.is_done() {
+            return Ok(());
+        }
+    }
+}

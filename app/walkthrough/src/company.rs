@@ -1,0 +1,17 @@
+//! The ways from the walkthrough to the demo's sample company, which builds on this crate.
+
+use futures::future::BoxFuture;
+use postern_web::ui::prelude::*;
+
+/// Context with the sample company's parts of the overview and the results. Present only in the demo.
+#[derive(Clone, Copy)]
+pub struct CompanyViews {
+    /// Renders the section of the overview that leads into the company.
+    pub offer: fn() -> AnyView,
+    /// Renders the same links for the end of the results.
+    pub banner: fn() -> AnyView,
+    /// Returns whether the request is signed in as the company's employee, whose account all visitors share.
+    pub is_employee: fn() -> BoxFuture<'static, UiResult<bool>>,
+    /// Renders the button with which she signs out and starts the walkthrough.
+    pub leave_action: fn() -> AnyView,
+}

@@ -1,0 +1,133 @@
+//! `/phone` (demo mode only): a simulated authenticator app.
+
+use postern_core::factor::{hotp, totp};
+use postern_core::model::Refusal;
+use postern_sign_in::factors::webauthn::parse_id;
+use postern_web::ui::prelude::*;
+
+use super::cookie::{browser_id, with_browser_id};
+use super::panel::DemoDigits;
+use super::service::{DemoAuthenticator, DemoCode, MovingFactor};
+
+const PAGE: Page = Page::PHONE;
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, load_page).form::<Press>(PAGE, &[]).form::<Remove>(PAGE, &[])
+}
+
+async fn load_page() -> UiResult {
+    let (request, authenticator) = context::<DemoAuthenticator>()?;
+    let codes = authenticator.codes(&request.context, browser_id()).await?;
+    let page = view! { <AuthenticatorPage issuer=request.app.name() codes /> };
+    Ok(Reply::page(t!("demo-authenticator-title"), &["countdown.js"], page))
+}
+
+#[server(prefix = "/forms", endpoint = "phone/press", protocol = HtmlForm)]
+async fn press(entry: Input) -> UiResult {
+    let (request, authenticator) = context::<DemoAuthenticator>()?;
+    let browser = authenticator.press(&request.context, browser_id(), parse_id(entry.text())?).await?;
+    Ok(with_browser_id(Reply::redirect(PAGE), browser))
+}
+
+#[server(prefix = "/forms", endpoint = "phone/forget", protocol = HtmlForm)]
+async fn remove(entry: Input) -> UiResult {
+    let browser = browser_id().ok_or(Refusal::NotEnrolled)?;
+    expect_context::<DemoAuthenticator>().remove(browser, parse_id(entry.text())?).await?;
+    Ok(Reply::redirect(PAGE))
+}
+
+#[component]
+fn AuthenticatorPage(#[prop(into)] issuer: String, codes: Vec<DemoCode>) -> impl IntoView {
+    let secs_left = |code: &DemoCode| match code.moving_factor {
+        MovingFactor::Time { secs_left, .. } => Some(secs_left),
+        MovingFactor::Counter(_) => None,
+    };
+    // Reload the page when the earliest TOTP code expires.
+    let reload_in = codes.iter().filter_map(secs_left).min();
+
+    let has = |kind| codes.iter().any(|code| code.kind() == kind);
+    let links = [
+        (has(totp::KIND), t!("demo-authenticator-back-totp"), Page::TOTP, Kind::Outlined),
+        (has(hotp::KIND), t!("demo-authenticator-back-hotp"), Page::HOTP, Kind::Outlined),
+        (codes.is_empty(), t!("demo-authenticator-to-totp"), Page::TOTP, Kind::Filled),
+        (codes.is_empty(), t!("demo-authenticator-to-hotp"), Page::HOTP, Kind::Outlined),
+        (has(totp::KIND), t!("demo-authenticator-refresh"), PAGE, Kind::Quiet),
+    ]
+    .map(|(is_shown, label, page, kind)| is_shown.then(|| view! { <ButtonLink label href=page.path() kind /> }));
+
+    let content = if codes.is_empty() {
+        view! {
+            <div class="empty">
+                <h2>{t!("demo-authenticator-empty-heading")}</h2>
+                <p class="quiet">{t!("demo-authenticator-empty")}</p>
+            </div>
+        }
+        .into_any()
+    } else {
+        let entries = codes.iter().map(|code| entry(code, &issuer, reload_in)).collect_view();
+        view! { <ul class="entries" aria-label=t!("demo-authenticator-entries")>{entries}</ul> }.into_any()
+    };
+
+    view! {
+        <SingleColumn class="phone">
+            <Heading title=t!("demo-authenticator-title") lede=t!("demo-authenticator-intro") />
+            <div class="handset">{content}</div>
+            <div class="actions">{links}</div>
+        </SingleColumn>
+    }
+}
+
+fn entry(code: &DemoCode, issuer: &str, reload_in: Option<u64>) -> AnyView {
+    let (algorithm, ring, status) = match code.moving_factor {
+        MovingFactor::Time { period, secs_left: secs, .. } => {
+            let at_end = if reload_in == Some(secs) { OnExpiry::Reload } else { OnExpiry::ShowText };
+            let countdown = view! { <Countdown text=countdown!("demo-authenticator-changes") secs at_end /> };
+            ("TOTP", Some(view! { <TimeRing left=secs period /> }), countdown.into_any())
+        }
+        MovingFactor::Counter(counter) => {
+            ("HOTP", None, t!("demo-authenticator-counter", counter = counter.to_string()).into_any())
+        }
+    };
+    let account = format!("{} \u{b7} {algorithm}", code.account.expose());
+
+    let button = |action: &'static str, field, kind, label: String, described: String| {
+        view! { <ButtonForm action label described kind hidden=vec![(field, code.factor.to_string())] /> }
+    };
+    let press = ring.is_none().then(|| {
+        let described = t!("demo-authenticator-press-label", issuer = issuer, account = &account);
+        button(Press::PATH, field!(Press.entry), Kind::Outlined, t!("demo-authenticator-press"), described)
+    });
+    let remove = (!code.is_pending).then(|| {
+        let described = t!("demo-authenticator-remove-label", issuer = issuer, account = &account);
+        button(Remove::PATH, field!(Remove.entry), Kind::Quiet, t!("demo-authenticator-remove"), described)
+    });
+
+    view! {
+        <li class="entry">
+            <h2>{issuer.to_owned()}</h2>
+            <p class="account">{account}</p>
+            <p class="entry-code"><DemoDigits code=code.code().expose() is_used=code.is_used />{ring}</p>
+            <p class="quiet">{status}</p>
+            <div class="actions">{press} {remove}</div>
+        </li>
+    }
+    .into_any()
+}
+
+#[cfg(debug_assertions)]
+pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    use postern_core::factor::oath::{Algorithm, OathKey};
+
+    let timed = |secs_left| MovingFactor::Time { step: 1, period: 30, secs_left };
+    let all = [(6, timed(17)), (8, timed(9)), (6, MovingFactor::Counter(36))];
+    let code = |id: u8| {
+        let (digits, moving_factor) = all[usize::from(id)];
+        let key = OathKey { secret: b"12345678901234567890".to_vec().into(), algorithm: Algorithm::SHA1, digits };
+        let account = "ada@example.org".to_owned().into();
+        DemoCode { factor: [id; 16].into(), account, is_pending: id == 1, is_used: id == 0, moving_factor, key }
+    };
+    for (name, ids) in [("phone-empty", 0..0), ("phone", 0..2), ("phone-token", 2..3), ("phone-both", 0..3)] {
+        let codes = ids.map(code).collect();
+        samples.add(name, PAGE, || view! { <AuthenticatorPage issuer="Postern" codes /> });
+    }
+}

@@ -1,0 +1,72 @@
+//! The demo authenticator beside a TOTP or HOTP form.
+
+use std::sync::Arc;
+
+use postern_core::model::FactorKind;
+use postern_web::ui::Site;
+use postern_web::ui::prelude::*;
+
+use super::service::{DemoCode, MovingFactor};
+
+/// How many future TOTP codes the page gets: enough for the 10 minutes that an enrolment or a sign-in can take.
+const UPCOMING_CODES: u64 = 20;
+
+/// Context with the codes that the session can use. Present only in the demo.
+#[derive(Clone)]
+pub struct DemoCodes(pub Arc<[DemoCode]>);
+
+/// Renders the current code of this kind, preferring a pending enrolment. The button is disabled while the code is a
+/// used one.
+pub fn panel(kind: &FactorKind) -> Option<AnyView> {
+    let DemoCodes(codes) = use_context()?;
+    let entry = codes.iter().filter(|code| code.kind() == *kind).max_by_key(|code| (code.is_pending, !code.is_used))?;
+    let status = match entry.moving_factor {
+        MovingFactor::Time { step, period, secs_left } => {
+            let upcoming = (1..=UPCOMING_CODES).map(|ahead| entry.key.code(step + ahead).expose().clone());
+            time_status(upcoming.collect::<Vec<_>>().join(" "), period, secs_left)
+        }
+        MovingFactor::Counter(counter) => {
+            view! { <p class="quiet small">{t!("demo-authenticator-counter", counter = counter.to_string())}</p> }
+                .into_any()
+        }
+    };
+
+    let code = entry.code().expose().clone();
+    let is_used = entry.is_used;
+    let digits = view! { <DemoDigits code=code.clone() is_used /> };
+    let panel = view! {
+        <DemoPanel title=t!("demo-authenticator-title")>
+            <p>{digits}</p>
+            {status}
+            <button type="submit" class=Kind::Outlined.class() name="answer" value=code disabled=is_used>
+                {t!("demo-use-code")}
+            </button>
+        </DemoPanel>
+    };
+    Some(panel.into_any())
+}
+
+/// A code of the demo authenticator, which is crossed out and labelled once it has been used.
+#[component]
+pub fn DemoDigits(#[prop(into)] code: String, is_used: bool) -> impl IntoView {
+    view! {
+        <span class="demo-digits">
+            <Digits code />
+            {is_used.then(|| view! { <span class="pill">{t!("demo-authenticator-used")}</span> })}
+        </span>
+    }
+}
+
+/// Renders the countdown. `public/demo-code.js` shows the `upcoming` codes in turn; without it, a link reloads the page.
+fn time_status(upcoming: String, period: u64, secs_left: u64) -> AnyView {
+    let script = use_context::<Site>().and_then(|site| Some(site.assets.script("demo-code.js")?.path.clone()));
+    view! {
+        <p class="quiet small" data-upcoming=upcoming>
+            <Countdown text=countdown!("demo-authenticator-changes") secs=secs_left at_end=OnExpiry::Restart(period) />
+            " "
+            <a href="">{t!("demo-authenticator-current")}</a>
+        </p>
+        {script.map(|src| view! { <script type="module" src=src></script> })}
+    }
+    .into_any()
+}

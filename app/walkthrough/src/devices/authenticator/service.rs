@@ -1,0 +1,217 @@
+//! The entries of the demo authenticator.
+//!
+//! An entry refers to a factor and holds no secret, so it stops working when the factor is deleted. Only the browser
+//! that enrolled a factor gets an entry: in the demo anybody can read the email codes of any address, and that must not
+//! be enough to pass the second factor. The one exception is the token of the sample company's employee.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_core::engine::Result;
+use postern_core::factor::oath::OathKey;
+use postern_core::factor::{hotp, totp};
+use postern_core::model::{
+    DeviceId, FactorId, FactorKind, FactorRecord, Refusal, Secret, SessionContext, Timestamp, User, UserId,
+};
+use postern_identity::accounts::UserRepository;
+use postern_identity::backend::Backend;
+
+use super::tables::{self, Entry};
+
+/// How long a browser's entries are kept after their last change.
+pub(super) const ENTRY_TTL: Duration = Duration::from_hours(90 * 24);
+
+/// The maximum number of entries of a browser. The oldest are dropped first.
+const MAX_ENTRIES: usize = 50;
+
+/// An entry as the demo authenticator shows it.
+#[derive(Clone, Debug)]
+pub struct DemoCode {
+    pub factor: FactorId,
+    /// The label in the authenticator app, usually an email address.
+    pub account: Secret<String>,
+    /// Whether the enrolment still waits for its first code.
+    pub is_pending: bool,
+    /// Whether the server has consumed the code. A TOTP entry then waits for the next time step.
+    pub is_used: bool,
+    pub moving_factor: MovingFactor,
+    pub key: OathKey,
+}
+
+/// The current value from which a code is computed (RFC 4226 §5.1, RFC 6238 §4.2).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MovingFactor {
+    /// A time step of `period` seconds, of which `secs_left` remain.
+    Time {
+        step: u64,
+        period: u64,
+        secs_left: u64,
+    },
+    Counter(u64),
+}
+
+impl DemoCode {
+    /// Simulates the authenticator of a TOTP or HOTP factor, and returns `None` for other kinds. The HOTP token skips
+    /// the codes that the server has consumed.
+    ///
+    /// # Errors
+    /// Fails if the factor's state is unreadable.
+    pub fn new(record: &FactorRecord, token_counter: u64, now: Timestamp) -> Result<Option<Self>> {
+        let (key, account, moving_factor, is_used) = if record.kind == totp::KIND {
+            let state = totp::State::read(&record.state)?;
+            let current = state.step(now);
+            // A real app with the same key and a fast clock may have used a later step.
+            let step = current.max(state.last_step.unwrap_or_default());
+            let secs_left = now.secs_until(state.step_ends_at(now)) + (step - current) * state.period;
+            let moving_factor = MovingFactor::Time { step, period: state.period, secs_left };
+            (state.key, state.account, moving_factor, state.last_step == Some(step))
+        } else if record.kind == hotp::KIND {
+            let state = hotp::State::read(&record.state)?;
+            (state.key, state.account, MovingFactor::Counter(state.counter.max(token_counter)), false)
+        } else {
+            return Ok(None);
+        };
+        let is_pending = record.confirmed_at.is_none();
+        Ok(Some(Self { factor: record.id, account: account.into(), is_pending, is_used, moving_factor, key }))
+    }
+
+    pub const fn kind(&self) -> FactorKind {
+        match self.moving_factor {
+            MovingFactor::Time { .. } => totp::KIND,
+            MovingFactor::Counter(_) => hotp::KIND,
+        }
+    }
+
+    /// Returns the current code.
+    pub fn code(&self) -> Secret<String> {
+        let (MovingFactor::Time { step: counter, .. } | MovingFactor::Counter(counter)) = self.moving_factor;
+        self.key.code(counter)
+    }
+}
+
+/// The simulated authenticator app. In all methods, `browser` is the id from the browser's cookie, if it has one.
+#[derive(Clone)]
+pub struct DemoAuthenticator {
+    backend: Arc<Backend>,
+    repository: UserRepository,
+}
+
+impl DemoAuthenticator {
+    pub const fn new(backend: Arc<Backend>, repository: UserRepository) -> Self {
+        Self { backend, repository }
+    }
+
+    /// Returns the codes of the session's pending enrolments and of all entries of the browser.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn codes(&self, context: &SessionContext, browser: Option<DeviceId>) -> Result<Vec<DemoCode>> {
+        let entries = self.load(browser).await?;
+        let mut users: Vec<_> = entries.iter().map(|entry| entry.user).chain([context.session.user]).collect();
+        users.sort_unstable();
+        users.dedup();
+        let mut codes = Vec::new();
+        for id in users {
+            let user = self.load_user(id).await?;
+            codes.extend(self.codes_of(&user, context, &entries)?);
+        }
+        Ok(codes)
+    }
+
+    /// Like [`Self::codes`], but only those of one user.
+    pub(crate) async fn codes_for_user(
+        &self,
+        user: &User,
+        context: &SessionContext,
+        browser: Option<DeviceId>,
+    ) -> Result<Vec<DemoCode>> {
+        let entries = self.load(browser).await?;
+        self.codes_of(user, context, &entries)
+    }
+
+    /// Returns a user without factors if the record is gone.
+    pub(crate) async fn load_user(&self, id: UserId) -> Result<User> {
+        Ok(self.repository.load_or_default(id, self.backend.now()).await?)
+    }
+
+    /// Adds an entry for a factor that this session has just enrolled. Returns the browser's id, which may be new.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn add(&self, context: &SessionContext, browser: Option<DeviceId>, factor: FactorId) -> Result<DeviceId> {
+        self.update(browser, |entries| _ = find_or_insert(entries, context, factor)).await
+    }
+
+    /// Advances the counter of an HOTP entry, like the button of a token. Returns the browser's id, which may be new.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::NotEnrolled`] unless [`Self::codes`] has an HOTP code for `factor`.
+    pub async fn press(
+        &self,
+        context: &SessionContext,
+        browser: Option<DeviceId>,
+        factor: FactorId,
+    ) -> Result<DeviceId> {
+        let code = self.codes(context, browser).await?.into_iter().find(|code| code.factor == factor);
+        let Some(MovingFactor::Counter(counter)) = code.map(|code| code.moving_factor) else {
+            return Err(Refusal::NotEnrolled.into());
+        };
+        self.update(browser, |entries| find_or_insert(entries, context, factor).counter = counter.saturating_add(1))
+            .await
+    }
+
+    /// Removes an entry. The factor stays enrolled.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the browser's entries are unreadable.
+    pub async fn remove(&self, browser: DeviceId, factor: FactorId) -> Result<()> {
+        self.update(Some(browser), |entries| entries.retain(|entry| entry.factor != factor)).await.map(drop)
+    }
+
+    fn codes_of(&self, user: &User, context: &SessionContext, entries: &[Entry]) -> Result<Vec<DemoCode>> {
+        let now = self.backend.now();
+        let mut codes = Vec::new();
+        for record in &user.factors {
+            let entry = entries.iter().find(|entry| entry.factor == record.id);
+            let is_shown = match record.confirmed_at {
+                Some(_) => entry.is_some(),
+                None => record.is_visible_to(context.session.handle) && !record.has_expired(now),
+            };
+            if is_shown {
+                codes.extend(DemoCode::new(record, entry.map_or(0, |entry| entry.counter), now)?);
+            }
+        }
+        Ok(codes)
+    }
+
+    async fn load(&self, browser: Option<DeviceId>) -> Result<Vec<Entry>> {
+        let Some(browser) = browser else { return Ok(Vec::new()) };
+        let record = self.backend.records.load(&tables::entries(browser), self.backend.now()).await?;
+        Ok(record.map(|(entries, _)| entries).unwrap_or_default())
+    }
+
+    /// Changes the entries. The last write wins, because a browser has one user.
+    async fn update(&self, browser: Option<DeviceId>, change: impl FnOnce(&mut Vec<Entry>)) -> Result<DeviceId> {
+        let backend = &self.backend;
+        let mut entries = self.load(browser).await?;
+        // An id without entries is not adopted, because somebody else may have planted it.
+        let browser = browser.filter(|_| !entries.is_empty()).unwrap_or_else(|| backend.entropy.id());
+        change(&mut entries);
+        entries.truncate(MAX_ENTRIES);
+        let now = backend.now();
+        backend.records.put(&tables::entries(browser), &entries, Some(now + ENTRY_TTL), now).await?;
+        Ok(browser)
+    }
+}
+
+/// Returns the entry for a factor. A new one is inserted first.
+fn find_or_insert<'a>(entries: &'a mut Vec<Entry>, context: &SessionContext, factor: FactorId) -> &'a mut Entry {
+    let index = entries.iter().position(|entry| entry.factor == factor).unwrap_or_else(|| {
+        entries.insert(0, Entry { user: context.session.user, factor, counter: 0 });
+        0
+    });
+    &mut entries[index]
+}

@@ -1,0 +1,57 @@
+//! The demo key in a sign-in or a step-up. Of all accounts, only the employee of the sample company has one.
+
+use postern_core::factor::security_key::{KIND, is_demo_key};
+use postern_core::model::User;
+use postern_identity::factor_method::FactorAnswer;
+use postern_sign_in::hooks::DemoKeyPanel;
+use postern_sign_in::{answer_sign_in, answer_step_up};
+use postern_web::ui::prelude::*;
+
+use super::service::DemoKey;
+
+pub fn routes() -> Routes {
+    Routes::new().form::<SignInWithKey>(Page::SIGN_IN, &[]).form::<StepUpWithKey>(Page::STEP_UP, &[])
+}
+
+#[server(prefix = "/forms", endpoint = "sign-in/demo-key", protocol = HtmlForm)]
+async fn sign_in_with_key() -> UiResult {
+    let (request, demo_key) = context::<DemoKey>()?;
+    let assertion = demo_key.answer_sign_in(&request.context).await?;
+    Box::pin(answer_sign_in(&FactorAnswer::new(KIND, assertion), false)).await
+}
+
+#[server(prefix = "/forms", endpoint = "step-up/demo-key", protocol = HtmlForm)]
+async fn step_up_with_key() -> UiResult {
+    let (request, demo_key) = context::<DemoKey>()?;
+    let assertion = demo_key.answer(&request.context).await;
+    let answer = assertion.map(|assertion| FactorAnswer::new(KIND, assertion)).map_err(UiError::from);
+    Box::pin(answer_step_up(&KIND, answer)).await
+}
+
+/// Context that is present if the user has a demo key.
+#[derive(Clone, Copy)]
+struct HasDemoKey {
+    is_only_key: bool,
+}
+
+/// Makes the challenge for a key offer the demo key, if `user` has one.
+pub fn provide_panel(user: &User) {
+    let keys = || user.factors.iter().filter(|factor| factor.kind == KIND);
+    if keys().any(is_demo_key) {
+        provide_context(HasDemoKey { is_only_key: keys().all(is_demo_key) });
+    }
+}
+
+pub fn panel(is_sign_in: bool) -> Option<DemoKeyPanel> {
+    let HasDemoKey { is_only_key } = use_context()?;
+    let action = if is_sign_in { SignInWithKey::PATH } else { StepUpWithKey::PATH };
+    let kind = if is_only_key { Kind::Filled } else { Kind::Outlined };
+
+    let content = view! {
+        <DemoPanel title=t!("demo-key")>
+            <p class="quiet small">{t!("demo-key", "text")}</p>
+            <ButtonForm once=true action label=t!("demo-key", "use") kind />
+        </DemoPanel>
+    };
+    Some(DemoKeyPanel { view: content.into_any(), is_only_key })
+}

@@ -1,0 +1,110 @@
+//! `/outbox`, in a demo only: the emails that this session requested. The demo's administrator also sees those that
+//! no session requested, such as invitations.
+
+use std::cmp::Reverse;
+
+use postern_admin::Authorizer;
+use postern_core::model::Email;
+use postern_identity::email::DemoOutbox;
+use postern_identity::i18n::SLOT;
+use postern_web::ui::prelude::*;
+
+pub fn routes() -> Routes {
+    Routes::new().page(Page::OUTBOX, load_page)
+}
+
+async fn load_page() -> UiResult {
+    let (request, outbox) = context::<DemoOutbox>()?;
+    let is_administrator = expect_context::<Authorizer>().for_demo(&request.context).await?.is_some();
+
+    let mut emails = outbox.emails(request.context.session.handle).await?;
+    if is_administrator {
+        emails.extend(outbox.shared_emails().await?);
+        emails.sort_by_key(|email| Reverse(email.created_at));
+    }
+    for email in &mut emails {
+        email.text = request.app.relocate(email.text.expose().clone()).into();
+    }
+
+    let page = view! { <OutboxPage emails is_administrator base_url=format!("{}/", request.app.origin()) /> };
+    Ok(Reply::page(t!("demo-outbox-title"), &[], page))
+}
+
+/// Lists the demo emails. Only URLs that start with `base_url` are turned into links.
+#[component]
+fn OutboxPage(emails: Vec<Email>, #[prop(optional)] is_administrator: bool, base_url: String) -> impl IntoView {
+    let (lede, advice) = if is_administrator {
+        (t!("demo-outbox-console"), t!("demo-outbox-console", "empty"))
+    } else {
+        (t!("demo-outbox-intro"), t!("demo-outbox-empty"))
+    };
+    let (back, label, kind) = match (is_administrator, emails.is_empty()) {
+        (true, _) => (Page::ADMIN, t!("demo-outbox-console", "back"), Kind::Outlined),
+        (false, true) => (Page::EMAIL_CODE, t!("demo-outbox-go"), Kind::Filled),
+        (false, false) => (Page::EMAIL_CODE, t!("demo-outbox-back"), Kind::Outlined),
+    };
+
+    let empty = emails.is_empty().then(|| {
+        view! {
+            <Card class="empty">
+                <h2>{t!("demo-outbox-empty-heading")}</h2>
+                <p class="quiet">{advice}</p>
+            </Card>
+        }
+    });
+
+    let emails = emails.into_iter().map(move |email| {
+        let sent = t!("demo-outbox-sent", to = email.to.to_string(), time = SLOT);
+        view! {
+            <article class="card email">
+                <h2>{email.subject.expose().clone()}</h2>
+                <p class="quiet">{embed(&sent, view! { <TimeOfDay at=email.created_at /> })}</p>
+                <div class="email-text">{linkify(email.text.expose(), &base_url)}</div>
+            </article>
+        }
+    });
+
+    view! {
+        <SingleColumn class="outbox">
+            <Heading title=t!("demo-outbox-title") lede />
+            {empty}
+            {emails.collect_view()}
+            <p><ButtonLink label href=back.path() kind /></p>
+        </SingleColumn>
+    }
+}
+
+fn linkify(text: &str, base_url: &str) -> Vec<AnyView> {
+    text.split_inclusive(char::is_whitespace)
+        .map(|word| {
+            let url = word.trim_end();
+            if url.starts_with(base_url) && url.len() > base_url.len() {
+                let space = word[url.len()..].to_owned();
+                view! { <a href=url.to_owned()>{url.to_owned()}</a>{space} }.into_any()
+            } else {
+                word.to_owned().into_any()
+            }
+        })
+        .collect()
+}
+
+#[cfg(debug_assertions)]
+pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
+    const TEXT: &str = "Your code is\n\n    482 913\n\nIt proves your mail address to Postern and lasts 5 minutes.\n\
+        Type it here: http://localhost:3000/email-code\n\nWas it not you? Then do nothing: \
+        without the code, nobody gets in.\n";
+    let email = |code: &str| Email {
+        kind: postern_core::model::EmailKind::Code,
+        to: "ada@example.org".parse().expect("valid address"),
+        subject: format!("{code} is your code").into(),
+        text: TEXT.to_owned().into(),
+        html: String::new().into(),
+        created_at: postern_web::ui::samples::at(),
+        expires_at: postern_web::ui::samples::at(),
+        requested_by: None,
+        session_expires_at: None,
+    };
+    for (name, emails) in [("outbox", vec![email("482 913"), email("110 224")]), ("outbox-empty", vec![])] {
+        samples.add(name, Page::OUTBOX, || view! { <OutboxPage emails base_url="http://localhost:3000/".into() /> });
+    }
+}

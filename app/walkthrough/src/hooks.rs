@@ -1,0 +1,43 @@
+//! Shows the demo's devices on the real pages, and keeps a visitor's email code for a replay.
+
+use async_trait::async_trait;
+use postern_core::factor::email_code;
+use postern_core::model::{FactorId, FactorKind, SessionContext, Timestamp};
+use postern_identity::hardware_tokens::TokenState;
+use postern_sign_in::hooks::{DemoKeyPanel, WalkthroughHooks};
+use postern_web::ui::prelude::*;
+
+use crate::attacks::remember_answer;
+use crate::devices::{authenticator, demo_key, mailbox, token};
+
+/// The context that the router provides to all pages and forms.
+pub const HOOKS: &dyn WalkthroughHooks = &Hooks;
+
+struct Hooks;
+
+#[async_trait]
+impl WalkthroughHooks for Hooks {
+    fn inbox_panel(&self, expires_at: Timestamp, action: &str) -> Option<AnyView> {
+        mailbox::panel(expires_at, action.to_owned())
+    }
+
+    fn authenticator_panel(&self, kind: &FactorKind) -> Option<AnyView> {
+        authenticator::panel(kind)
+    }
+
+    fn demo_key_panel(&self, is_sign_in: bool) -> Option<DemoKeyPanel> {
+        demo_key::panel(is_sign_in)
+    }
+
+    fn token_codes(&self, state: &TokenState) -> Option<[String; 2]> {
+        token::simulated_codes(state)
+    }
+
+    async fn after_enrolment(&self, reply: Reply, context: &SessionContext, factor: FactorId) -> Reply {
+        authenticator::with_entry(reply, context, factor).await
+    }
+
+    async fn after_email_code(&self, request: &RequestContext, code: &str) {
+        remember_answer(request, &email_code::KIND, code).await;
+    }
+}

@@ -1,0 +1,87 @@
+//! The walkthrough, in which a visitor tries each sign-in method, sees how it works, and attacks it. The demo's
+//! simulated devices are here too. Everything is built on the real ceremonies of `postern-sign-in`.
+//!
+//! | module | contents |
+//! |---|---|
+//! | `steps` | one folder for each method, with its `page`, `attacks`, `explanation` and `samples` |
+//! | `overview`, `results` | the page before the steps, which can be the front page, and the page after them |
+//! | `comparison`, `session_card` | parts of those two pages |
+//! | `progress` | the order of the steps, how far a session has come, and the sidebar that shows it |
+//! | `attacks` | what the attacks of all steps share: their kinds, their log and their card |
+//! | [`devices`] | the demo's mailbox, authenticator app, hardware tokens and key |
+//! | `hooks` | what this crate adds to the real pages |
+//! | `company` | what the demo's sample company adds to these pages |
+//! | `install` | the demo's page about installing Postern |
+//!
+//! May use `postern-core`, `postern-identity`, `postern-web`, `postern-sign-in` and `postern-admin`.
+
+// Leptos view types nest deeper than the default limit.
+#![recursion_limit = "256"]
+#![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
+
+#[macro_use]
+extern crate postern_identity;
+
+mod attacks;
+mod company;
+mod comparison;
+pub mod devices;
+mod hooks;
+mod install;
+mod overview;
+mod paths;
+mod progress;
+mod results;
+mod session_card;
+mod steps;
+
+use postern_core::rules::features::Availability;
+use postern_identity::services::IdentityServices;
+use postern_sign_in::factors::email::EmailCodes;
+use postern_web::ui::Routes;
+use postern_web::ui::path::Page;
+
+pub use company::CompanyViews;
+pub use hooks::HOOKS;
+pub use overview::primary_action;
+pub use session_card::StoreKind;
+
+translations!();
+
+/// What the walkthrough shows of the server's configuration.
+#[derive(Clone, Copy, Debug)]
+pub struct Options {
+    /// Whether the front page is the walkthrough.
+    pub is_home: bool,
+    pub store: StoreKind,
+    /// How many TOTP time steps are accepted before and after the current one.
+    pub totp_skew: u8,
+}
+
+/// Returns the routes of the front page and the walkthrough. Accounts can use its steps even if it is turned off.
+pub fn routes(identity: &IdentityServices, options: Options) -> Routes {
+    let settings = &identity.backend.settings;
+    let availability = settings.features.walkthrough;
+
+    let front = overview::front_routes(options.is_home).provide(identity.sessions.clone());
+    let steps = steps::routes(identity, options.totp_skew).restrict_for_enrolment(availability, Page::ACCOUNT);
+    let mut routes = Routes::new().merge(front).merge_guarded(steps);
+
+    if availability != Availability::Off {
+        let results = results::routes().provide(EmailCodes::new(identity)).provide(options.store);
+        routes = routes.merge_guarded(overview::routes().merge(results).restrict(availability, Page::WALKTHROUGH));
+    }
+    if settings.is_demo {
+        routes = routes.merge(install::routes());
+    }
+    routes
+}
+
+#[cfg(debug_assertions)]
+pub fn samples(samples: &mut postern_web::ui::samples::Samples, company: CompanyViews) {
+    overview::samples(samples, company);
+    steps::samples(samples);
+    results::samples(samples, company);
+    install::samples(samples);
+    devices::samples(samples);
+}

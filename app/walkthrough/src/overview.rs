@@ -1,0 +1,191 @@
+//! The overview of the steps (`/try`), and the front page (`/`), which shows the same or leads to the sign-in.
+
+use std::sync::Arc;
+
+use postern_identity::i18n::SLOT;
+use postern_identity::sessions::UserSessions;
+use postern_web::ui::prelude::*;
+
+use crate::company::CompanyViews;
+use crate::comparison::Comparison;
+use crate::progress::{Door, NextStep, NextStepButton, SessionFooter, SessionView, Step, StepState};
+
+const SCRIPTS: &[&str] = &["countdown.js"];
+
+pub fn front_routes(walkthrough_is_home: bool) -> Routes {
+    let routes = Routes::new().form::<StartOver>(Page::OVERVIEW, &[]);
+    if walkthrough_is_home {
+        routes.page(Page::OVERVIEW, || load_walkthrough(t!("home-title")))
+    } else {
+        // That page sends somebody who is signed in on to their applications.
+        routes.public_page(Page::OVERVIEW, || async { Ok(Reply::redirect(Page::SIGN_IN)) })
+    }
+}
+
+pub fn routes() -> Routes {
+    Routes::new().page(Page::WALKTHROUGH, || load_walkthrough(t!("walkthrough-title")))
+}
+
+async fn load_walkthrough(title: String) -> UiResult {
+    let request = request()?;
+    let state = request.state().await?;
+    let steps = Step::list(&state, Page::WALKTHROUGH, None);
+    let company = use_context::<CompanyViews>();
+    if let Some(company) = company
+        && (company.is_employee)().await?
+    {
+        return Ok(Reply::page(title, &[], employee_view(steps, company)));
+    }
+
+    let can_save = state.address()?.is_some() && state.account().is_none();
+    let session = SessionView::new(&state)?;
+    Ok(Reply::page(title, SCRIPTS, view! { <WalkthroughPage steps session can_save company /> }))
+}
+
+/// Replaces the session. The new one is created first, so that hitting the per-network rate limit loses no factors.
+#[server(prefix = "/forms", endpoint = "session/start-over", protocol = HtmlForm)]
+async fn start_over() -> UiResult {
+    let (request, sessions) = context::<Arc<UserSessions>>()?;
+    request.session.begin().await?;
+    sessions.end(&request.context).await?;
+    Ok(Reply::redirect(request.app.walkthrough()))
+}
+
+/// `can_save` says whether the visitor can save the factors to a new account. Only the demo describes Postern, and
+/// leads to the sample company.
+#[component]
+fn WalkthroughPage(
+    steps: Vec<Step>,
+    session: SessionView,
+    can_save: bool,
+    company: Option<CompanyViews>,
+) -> impl IntoView {
+    let all_passed = steps.iter().all(|step| step.state.is_passed());
+    let is_visitor = session.account.is_none();
+    let has_begun = session.has_factors || !is_visitor;
+
+    let (heading, lede) = match session.account {
+        Some(_) => (t!("walkthrough-heading"), t!("walkthrough-intro-account")),
+        None if all_passed => (t!("walkthrough-heading-verified"), t!("walkthrough-intro-verified")),
+        None if company.is_some() => (t!("walkthrough-heading"), t!("walkthrough-intro-demo")),
+        None => (t!("walkthrough-heading"), t!("walkthrough-intro")),
+    };
+    let action = if has_begun { continue_action(&steps, is_visitor) } else { steps.first().map(start_action) };
+    let is_finished = steps.iter().all(|step| step.state != StepState::Next);
+    let start_over = is_finished.then_some(StartOver::PATH);
+
+    view! {
+        <SingleColumn class="overview">
+            <div class="hero"><Heading title=heading lede />{action}</div>
+            {card_list(steps)}
+            {can_save.then(save_offer)}
+            {company.map(|company| (company.offer)())}
+            {(!is_visitor).then(|| view! { <Comparison /> })}
+            {has_begun.then(|| view! { <SessionFooter session start_over /> })}
+        </SingleColumn>
+    }
+}
+
+/// Renders the page for the sample employee as for a new visitor, because her factors are not the visitor's progress.
+fn employee_view(mut steps: Vec<Step>, company: CompanyViews) -> AnyView {
+    for (index, step) in steps.iter_mut().enumerate() {
+        step.state = if index == 0 { StepState::Next } else { StepState::Closed };
+    }
+    let action = (company.leave_action)();
+    let offer = (company.offer)();
+
+    view! {
+        <SingleColumn class="overview">
+            <div class="hero"><Heading title=t!("walkthrough-heading") lede=t!("walkthrough-intro-demo") />{action}</div>
+            {card_list(steps)}
+            {offer}
+        </SingleColumn>
+    }
+    .into_any()
+}
+
+fn card_list(steps: Vec<Step>) -> AnyView {
+    let cards = steps.into_iter().zip(1..).map(|(step, number)| step_card(step, number)).collect_view();
+    view! { <ol class="doors" aria-label=t!("factor-list")>{cards}</ol> }.into_any()
+}
+
+/// Renders the card that links to a step. `number` is its position in the walkthrough, from 1.
+fn step_card(step: Step, number: usize) -> AnyView {
+    let Step { name, summary, icon, level, page, state, just_passed, .. } = step;
+    let position = match state {
+        StepState::Next if number == 1 => t!("factor-first"),
+        StepState::Next => t!("factor-next"),
+        StepState::Skipped => t!("factor-skipped"),
+        StepState::Closed | StepState::Passed(_) => t!("factor-step", number = number),
+    };
+    let verified = match state {
+        StepState::Passed(at) => Some(embed(&t!("factor-verified-at", time = SLOT), view! { <TimeOfDay at /> })),
+        StepState::Closed | StepState::Skipped | StepState::Next => None,
+    };
+
+    view! {
+        <li class=format!("door-card {}", state.class())>
+            <div class="door-picture"><Door state just_passed /><Icon name=icon /></div>
+            <h2><a href=with_return_address(page.path())>{name}</a></h2>
+            <p class="promise">{summary}</p>
+            {verified.map(|verified| view! { <p class="door-verified">{verified}</p> })}
+            <p class="door-foot"><span class="door-step">{position}</span>" "<Level level /></p>
+        </li>
+    }
+    .into_any()
+}
+
+/// Renders the page's only primary button above its caption.
+pub fn primary_action(button: AnyView, caption: String) -> AnyView {
+    view! { <div class="next-step">{button}<p class="quiet">{caption}</p></div> }.into_any()
+}
+
+fn start_action(first: &Step) -> AnyView {
+    let href = first.page.path();
+    let button = view! { <ButtonLink label=t!("walkthrough-start") href icon=IconName::ArrowRight /> };
+    primary_action(button.into_any(), t!("walkthrough-start", "text"))
+}
+
+fn continue_action(steps: &[Step], is_visitor: bool) -> Option<AnyView> {
+    let next = NextStep::find(steps, Page::WALKTHROUGH, is_visitor)?;
+    let verified = steps.iter().filter(|step| step.state.is_passed()).count();
+    let caption = t!("walkthrough-progress", verified = verified, total = steps.len());
+    Some(primary_action(view! { <NextStepButton next /> }.into_any(), caption))
+}
+
+fn save_offer() -> AnyView {
+    view! {
+        <p class="keep-these">
+            <ButtonLink label=t!("walkthrough-keep") href=Page::SAVE_SESSION.path() kind=Kind::Outlined />
+            <span class="quiet">{t!("walkthrough-keep-text")}</span>
+        </p>
+    }
+    .into_any()
+}
+
+#[cfg(debug_assertions)]
+pub fn samples(samples: &mut postern_web::ui::samples::Samples, company: CompanyViews) {
+    use StepState::{Closed, Next, Passed};
+
+    use crate::progress::samples::{account_session, session, steps_with};
+
+    for (name, passed, level) in [("new", 0, 0), ("one", 1, 1), ("both", 2, 2), ("three", 3, 2), ("all", 4, 3)] {
+        let mut steps = steps_with(Closed, Closed, Closed);
+        for (index, step) in steps.iter_mut().enumerate().take(passed + 1) {
+            step.state = if index < passed { Passed(postern_web::ui::samples::at()) } else { Next };
+        }
+        steps[0].just_passed = passed == 1;
+        let can_save = level > 0;
+        let page = || view! { <WalkthroughPage steps session=session(level) can_save company=Some(company) /> };
+        samples.add(format!("overview-{name}"), "/", page);
+    }
+
+    for (name, email, app, session) in [
+        ("organisation", Next, Closed, session(0)),
+        ("account", Passed(postern_web::ui::samples::at()), Next, account_session(1)),
+    ] {
+        let steps = steps_with(email, app, Closed);
+        let page = || view! { <WalkthroughPage steps session can_save=false company=None /> };
+        samples.add(format!("overview-{name}"), Page::WALKTHROUGH, page);
+    }
+}

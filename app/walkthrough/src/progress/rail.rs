@@ -1,0 +1,67 @@
+//! The layout of every step, with the navigation rail (sidebar).
+
+use postern_identity::i18n::SLOT;
+use postern_identity::sessions::SessionState;
+use postern_web::ui::prelude::*;
+
+use super::door::Door;
+use super::session::{SessionPanel, SessionView};
+use super::steps::{Step, StepState};
+use crate::paths;
+
+/// Wraps the content of the step `here` in the layout. `outcome` is from its flash message.
+pub fn with_rail(state: &SessionState, here: Page, outcome: Option<Outcome>, content: AnyView) -> UiResult<AnyView> {
+    Ok(layout(Step::list(state, here, outcome), SessionView::new(state)?, here, content))
+}
+
+/// The rail lists all steps, then the session. On phones, the steps and the time are on top.
+pub fn layout(steps: Vec<Step>, session: SessionView, here: Page, content: AnyView) -> AnyView {
+    let skip = if session.account.is_none() { skip_link(&steps, here) } else { None };
+    let links = steps.into_iter().map(|step| step_link(step, here)).collect_view();
+
+    view! {
+        <div class="beside">
+            <main id="page" tabindex="-1">{content}{skip}</main>
+            <div class="rail">
+                <nav aria-label=t!("factor-list")>
+                    <ol class="rail-doors">{links}</ol>
+                </nav>
+                <SessionPanel session />
+            </div>
+        </div>
+    }
+    .into_any()
+}
+
+fn step_link(step: Step, here: Page) -> AnyView {
+    let Step { name, technical, page, state, just_passed, .. } = step;
+    let caption = match state {
+        StepState::Closed => technical.into_any(),
+        StepState::Skipped => t!("factor-short-skipped").into_any(),
+        StepState::Next => view! { {technical}" \u{b7} "{t!("factor-short-next")} }.into_any(),
+        StepState::Passed(at) => embed(&t!("factor-short-verified-at", time = SLOT), view! { <TimeOfDay at /> }),
+    };
+    let content = view! {
+        <Door state just_passed />
+        <span class="rail-words">
+            <span class="rail-name">{name}</span>
+            <span class="rail-small">{caption}</span>
+        </span>
+    };
+
+    let href = with_return_address(page.path());
+    let current = (page == here).then_some("page");
+    view! { <li><a class="rail-door" href=href aria-current=current>{content}</a></li> }.into_any()
+}
+
+/// Renders the link past the step `here`, unless that step is verified.
+fn skip_link(steps: &[Step], here: Page) -> Option<AnyView> {
+    let mut remaining = steps.iter().filter(|step| !step.state.is_passed());
+    remaining.find(|step| step.page == here)?;
+
+    let (label, page) = match remaining.next() {
+        Some(step) => (t!("walkthrough-skip"), step.page),
+        None => (t!("walkthrough-skip", "last"), paths::RESULTS),
+    };
+    Some(view! { <p class="skip-step"><ButtonLink label href=page.path() kind=Kind::Quiet /></p> }.into_any())
+}

@@ -1,0 +1,22 @@
+//! Steps and sessions for sample pages.
+
+pub use super::rail::layout;
+use super::session::SessionView;
+use super::steps::{Step, StepState};
+
+/// Returns the steps with these states. The passkey is not set up.
+pub fn steps_with(email: StepState, app: StepState, token: StepState) -> Vec<Step> {
+    let mut steps = Step::all();
+    for (step, state) in steps.iter_mut().zip([email, app, token]) {
+        step.state = state;
+    }
+    steps
+}
+
+pub fn session(level: u8) -> SessionView {
+    SessionView { level, account: None, expires_in_secs: 2460, has_factors: level > 0 }
+}
+
+pub fn account_session(level: u8) -> SessionView {
+    SessionView { account: Some("ada@example.org".to_owned()), ..session(level) }
+}

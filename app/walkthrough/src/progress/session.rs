@@ -1,0 +1,132 @@
+//! The session beside a step and below the overview: its level, its remaining time, and the buttons that end it.
+
+use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
+use postern_identity::i18n::SLOT;
+use postern_identity::sessions::SessionState;
+use postern_web::ui::path::{END_SESSION, SIGN_OUT};
+use postern_web::ui::prelude::*;
+
+use crate::paths;
+
+/// View model for the session summary.
+#[derive(Clone, Debug)]
+pub struct SessionView {
+    /// Assurance level, 0 to 3.
+    pub level: u8,
+    /// The account's email address, or `None` if not signed in.
+    pub account: Option<String>,
+    pub expires_in_secs: u64,
+    /// Whether any factors are enrolled. Anonymous users lose them when the session ends.
+    pub has_factors: bool,
+}
+
+impl SessionView {
+    pub fn new(state: &SessionState) -> UiResult<Self> {
+        let address = if state.account().is_some() { Some(state.address()?) } else { None };
+        Ok(Self {
+            level: state.level.number(),
+            account: address.map(|address| address.map(|address| address.to_string()).unwrap_or_default()),
+            expires_in_secs: state.now.secs_until(state.session.expires_at),
+            has_factors: state.enrolled().next().is_some(),
+        })
+    }
+}
+
+/// The sidebar's session summary. Anonymous sessions also show their remaining time.
+#[component]
+pub fn SessionPanel(session: SessionView) -> impl IntoView {
+    if let Some(address) = session.account {
+        return account_session_view("session-panel", address, session.level);
+    }
+
+    let results = session.has_factors.then(|| {
+        view! { <ButtonLink label=t!("walkthrough-results", "so-far") href=paths::RESULTS.path() kind=Kind::Quiet /> }
+    });
+    view! {
+        <section class="session-panel" aria-label=t!("session-label")>
+            <div class="session-time">
+                <p><Countdown text=countdown!("session-ends") secs=session.expires_in_secs short=true /></p>
+                <SessionBar expires_in_secs=session.expires_in_secs />
+            </div>
+            <p class="session-level"><LevelBars level=session.level />{level_text(session.level)}</p>
+            {results}
+            {end_session_button(session.has_factors)}
+        </section>
+    }
+    .into_any()
+}
+
+/// A bar that empties as a visitor's session runs out.
+#[component]
+pub fn SessionBar(expires_in_secs: u64) -> impl IntoView {
+    view! {
+        <progress
+            class="bar"
+            aria-label=t!("session-bar")
+            max=VISITOR_SESSION_LIFETIME.as_secs().to_string()
+            value=expires_in_secs.to_string()
+            data-drain=""
+        ></progress>
+    }
+}
+
+/// A one-line session summary. `start_over` is the form action that restarts an anonymous session.
+#[component]
+pub fn SessionFooter(session: SessionView, start_over: Option<&'static str>) -> impl IntoView {
+    if let Some(address) = session.account {
+        return account_session_view("session-foot", address, session.level);
+    }
+    let start_over = start_over
+        .map(|action| confirm_deletion(action, t!("session-start-over"), t!("walkthrough-start-over-deleting")));
+    view! {
+        <section class="session-foot" aria-label=t!("session-label")>
+            <p><Countdown text=countdown!("session-ends") secs=session.expires_in_secs short=true /></p>
+            <p>{level_text(session.level)}</p>
+            <div class="session-exits">{start_over} {end_session_button(session.has_factors)}</div>
+            <p class="level-meaning">{t!("session-level-meaning")}</p>
+        </section>
+    }
+    .into_any()
+}
+
+fn account_session_view(class: &'static str, address: String, level: u8) -> AnyView {
+    let link = view! { <a href=Page::ACCOUNT.path()>{address}</a> };
+    view! {
+        <section class=class aria-label=t!("session-account-label")>
+            <p class="who">{embed(&t!("session-signed-in-as", address = SLOT), link)}</p>
+            // Account recovery sessions have no assurance level yet.
+            {(level > 0).then(|| view! { <p>{level_text(level)}</p> })}
+            <ButtonForm action=SIGN_OUT label=t!("session-sign-out") kind=Kind::Outlined />
+        </section>
+    }
+    .into_any()
+}
+
+/// Renders the button that ends a visitor's session. It asks first if that deletes factors.
+pub fn end_session_button(has_factors: bool) -> AnyView {
+    if has_factors {
+        return confirm_deletion(END_SESSION, t!("session-end"), t!("walkthrough-end-deleting"));
+    }
+    view! { <ButtonForm action=END_SESSION label=t!("session-end") kind=Kind::Quiet /> }.into_any()
+}
+
+/// Hides a destructive button behind a disclosure warning that factors will be deleted.
+fn confirm_deletion(action: &'static str, summary: String, label: String) -> AnyView {
+    view! {
+        <Disclosure summary>
+            <p>{t!("walkthrough-deletes")}</p>
+            <ButtonForm action label kind=Kind::Danger />
+        </Disclosure>
+    }
+    .into_any()
+}
+
+/// Describes an assurance level, as in `Level 1 of 3: email only.`
+fn level_text(level: u8) -> String {
+    match level {
+        0 => t!("session-level-0"),
+        1 => t!("session-level-1"),
+        2 => t!("session-level-2"),
+        _ => t!("session-level-3"),
+    }
+}

@@ -1,0 +1,155 @@
+//! The four steps in their order, their state in a session, and the button to the next one.
+
+use postern_core::factor::{email_code, hotp, security_key, totp};
+use postern_core::model::{FactorKind, Timestamp};
+use postern_core::rules::level::{EMAIL_CODE, PASSKEY, SECOND_FACTOR};
+use postern_identity::sessions::SessionState;
+use postern_web::ui::prelude::*;
+
+use crate::paths;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StepState {
+    Closed,
+    Skipped,
+    Next,
+    Passed(Timestamp),
+}
+
+impl StepState {
+    pub const fn is_passed(self) -> bool {
+        matches!(self, Self::Passed(_))
+    }
+
+    pub const fn class(self) -> &'static str {
+        match self {
+            Self::Closed | Self::Skipped => "closed",
+            Self::Next => "next",
+            Self::Passed(_) => "passed",
+        }
+    }
+}
+
+/// The view model of a step.
+#[derive(Clone, Debug)]
+pub struct Step {
+    pub kind: FactorKind,
+    pub page: Page,
+    pub icon: IconName,
+    /// The level that the method gives, 1 to 3.
+    pub level: u8,
+    pub name: String,
+    /// The technical name: `TOTP`.
+    pub technical: String,
+    /// A sentence that describes the method.
+    pub summary: String,
+    /// The label of the button that leads to the step.
+    continue_to: String,
+    /// The form action that begins an enrolment with default settings, for a visitor who has not begun one.
+    begin_action: Option<&'static str>,
+    pub state: StepState,
+    /// Whether the method was just verified, which animates the door.
+    pub just_passed: bool,
+}
+
+impl Step {
+    /// Returns all steps, still closed.
+    pub fn all() -> Vec<Self> {
+        macro_rules! step {
+            ($id:literal, $kind:expr, $page:expr, $icon:expr, $level:expr, $begin_action:expr) => {
+                Self {
+                    kind: $kind,
+                    page: $page,
+                    icon: $icon,
+                    level: $level,
+                    name: t!($id),
+                    technical: t!($id, "technical"),
+                    summary: t!($id, "summary"),
+                    continue_to: t!($id, "continue"),
+                    begin_action: $begin_action,
+                    state: StepState::Closed,
+                    just_passed: false,
+                }
+            };
+        }
+        vec![
+            step!("step-email", email_code::KIND, Page::EMAIL_CODE, IconName::Mail, EMAIL_CODE, None),
+            step!("step-totp", totp::KIND, Page::TOTP, IconName::Smartphone, SECOND_FACTOR, Some(paths::BEGIN_TOTP)),
+            step!("step-hotp", hotp::KIND, Page::HOTP, IconName::Token, SECOND_FACTOR, Some(paths::BEGIN_HOTP)),
+            step!("step-passkey", security_key::KIND, Page::SECURITY_KEYS, IconName::Key, PASSKEY, None),
+        ]
+    }
+
+    /// Returns the steps of a session, as the page `here` shows them. `outcome` is from that page's flash message.
+    pub fn list(state: &SessionState, here: Page, outcome: Option<Outcome>) -> Vec<Self> {
+        let mut steps = Self::all();
+        let verified: Vec<_> = steps.iter().map(|step| last_verified_at(state, &step.kind)).collect();
+        let is_visitor = state.account().is_none();
+        let has_passed =
+            matches!(outcome, Some(Outcome::AddressVerified | Outcome::FactorConfirmed | Outcome::KeyVerified));
+
+        // A visitor only moves forward, so that every path reaches the results. An account skips nothing.
+        let current = steps.iter().position(|step| step.page == here);
+        let reached = current.or_else(|| verified.iter().rposition(Option::is_some));
+        let reached = reached.filter(|_| is_visitor).unwrap_or_default();
+
+        for (step, step_state) in steps.iter_mut().zip(step_states(&verified, reached)) {
+            let is_untried = is_visitor && state.factor_by_kind(&step.kind).is_none();
+            step.begin_action = step.begin_action.filter(|_| is_untried);
+            step.state = step_state;
+            step.just_passed = has_passed && step.page == here;
+        }
+        steps
+    }
+}
+
+/// Unverified steps before the index `reached` were skipped, and the first of the others is next.
+fn step_states(verified: &[Option<Timestamp>], reached: usize) -> impl Iterator<Item = StepState> {
+    let next = (reached..verified.len()).find(|&step| verified[step].is_none());
+    verified.iter().enumerate().map(move |(step, verified_at)| match *verified_at {
+        Some(at) => StepState::Passed(at),
+        None if step < reached => StepState::Skipped,
+        None if Some(step) == next => StepState::Next,
+        None => StepState::Closed,
+    })
+}
+
+/// Returns when a factor of this kind was last used.
+fn last_verified_at(state: &SessionState, kind: &FactorKind) -> Option<Timestamp> {
+    state.enrolled().filter(|factor| factor.kind == *kind).filter_map(|factor| factor.last_used_at).max()
+}
+
+/// Where the walkthrough continues.
+#[derive(Clone, Debug)]
+pub struct NextStep {
+    label: String,
+    page: Page,
+    begin_action: Option<&'static str>,
+}
+
+impl NextStep {
+    /// Returns where a session continues after the page `here`.
+    pub fn after(state: &SessionState, here: Page) -> Option<Self> {
+        Self::find(&Step::list(state, here, None), here, state.account().is_none())
+    }
+
+    /// Returns the next step, unless its page is `here`. After the last step, a visitor gets the results.
+    pub fn find(steps: &[Step], here: Page, is_visitor: bool) -> Option<Self> {
+        let Some(next) = steps.iter().find(|step| step.state == StepState::Next) else {
+            let results = Self { label: t!("walkthrough-results"), page: paths::RESULTS, begin_action: None };
+            return is_visitor.then_some(results);
+        };
+
+        let label = next.continue_to.clone();
+        (next.page != here).then_some(Self { label, page: next.page, begin_action: next.begin_action })
+    }
+}
+
+/// Continues the walkthrough. Where possible, it also begins the enrolment, which saves a click.
+#[component]
+pub fn NextStepButton(next: NextStep) -> impl IntoView {
+    match next {
+        NextStep { label, begin_action: Some(action), .. } => view! { <ButtonForm action label /> }.into_any(),
+        NextStep { label, page, .. } => view! { <ButtonLink label href=page.path() /> }.into_any(),
+    }
+}

@@ -1,0 +1,89 @@
+//! The card beside the results: what a visitor's session holds, in which store, and when it ends.
+
+use postern_core::factor::email_code::Purpose;
+use postern_core::factor::security_key::is_demo_key;
+use postern_core::factor::{hotp, security_key, totp};
+use postern_identity::sessions::SessionState;
+use postern_sign_in::factors::email::EmailCodes;
+use postern_web::ui::prelude::*;
+
+use crate::attacks::AttackLog;
+use crate::devices::mailbox::DemoEmails;
+use crate::progress::{SessionBar, SessionView, end_session_button};
+
+/// The store that holds the portal's sessions.
+#[derive(Clone, Copy, Debug)]
+pub enum StoreKind {
+    Embedded,
+    Redis,
+}
+
+/// The view model of the card.
+pub struct SessionCard {
+    pub session: SessionView,
+    pub store: StoreKind,
+    /// One line for each kind of data that the session holds.
+    pub contents: Vec<String>,
+    /// Whether the visitor can save the factors to a new account.
+    pub can_save: bool,
+}
+
+impl SessionCard {
+    pub async fn load(request: &RequestContext, state: &SessionState, log: &AttackLog) -> UiResult<Self> {
+        let codes = expect_context::<EmailCodes>();
+        let can_save = state.address()?.is_some();
+        let has_address = can_save || codes.pending(&request.context, Purpose::Prove).await?.is_some();
+
+        let contents = contents(state, log, has_address);
+        Ok(Self { session: SessionView::new(state)?, store: expect_context(), contents, can_save })
+    }
+
+    pub fn render(self) -> AnyView {
+        let Self { session: SessionView { expires_in_secs, has_factors, .. }, store, contents, can_save } = self;
+        let store = match store {
+            StoreKind::Embedded => t!("results-store", "embedded"),
+            StoreKind::Redis => t!("results-store", "redis"),
+        };
+        let contents = if contents.is_empty() { vec![t!("results-holds", "nothing")] } else { contents };
+        let contents = contents.into_iter().map(|line| view! { <li>{line}</li> }).collect_view();
+        let save = can_save.then(|| {
+            view! { <ButtonLink label=t!("walkthrough-keep") href=Page::SAVE_SESSION.path() kind=Kind::Quiet /> }
+        });
+
+        view! {
+            <section class="session-card" aria-labelledby="session">
+                <div class="session-card-row">
+                    <h2 id="session">{t!("session-label")}</h2>
+                    <p class="quiet"><Countdown text=countdown!("results-ends") secs=expires_in_secs short=true /></p>
+                </div>
+                <SessionBar expires_in_secs />
+                <Facts>
+                    <Fact name=t!("results-store")>{store}</Fact>
+                    <Fact name=t!("results-holds")><ul class="session-contents">{contents}</ul></Fact>
+                </Facts>
+                <p class="quiet">{t!("results-deleted")}</p>
+                <div class="session-card-row">{save}{end_session_button(has_factors)}</div>
+            </section>
+        }
+        .into_any()
+    }
+}
+
+/// Lists what the walkthrough has stored, unfinished enrolments included.
+fn contents(state: &SessionState, log: &AttackLog, has_address: bool) -> Vec<String> {
+    let has_emails = use_context().is_some_and(|DemoEmails(emails)| !emails.is_empty());
+    let has_own_key = state.enrolled().any(|factor| factor.kind == security_key::KIND && !is_demo_key(factor));
+    let has_answers = catalog().iter().any(|factor| log.last_answer(&factor.kind()).is_some());
+
+    let lines = [
+        (has_address, t!("results-holds", "address")),
+        (has_emails, t!("results-holds", "emails")),
+        (state.factor_by_kind(&totp::KIND).is_some(), t!("results-holds", "totp")),
+        (state.factor_by_kind(&hotp::KIND).is_some(), t!("results-holds", "hotp")),
+        (has_own_key, t!("results-holds", "passkey")),
+        (state.enrolled().any(is_demo_key), t!("results-holds", "demo-key")),
+        (has_answers, t!("results-holds", "answers")),
+        (log.has_outcomes(), t!("results-holds", "outcomes")),
+    ];
+    lines.into_iter().filter_map(|(is_held, line)| is_held.then_some(line)).collect()
+}

@@ -1,0 +1,40 @@
+//! The card that shows a visitor the values of their last verification, and what the server stores.
+
+use postern_web::ui::prelude::*;
+
+/// What the verifier made of a value.
+pub enum Finding {
+    /// A check that the value has passed.
+    Passed(String),
+    Remark(String),
+}
+
+/// `rows` and `stored` come from [`finding_row`]. `lesson` says what follows from the stored value.
+#[component]
+pub fn FindingsCard(title: String, rows: Vec<AnyView>, stored: AnyView, lesson: String) -> impl IntoView {
+    view! {
+        <section class="card lesson findings">
+            <h2>{title}</h2>
+            <dl>{rows}</dl>
+            <div class="stored-value">
+                <dl>{stored}</dl>
+                <p class="quiet">{lesson}</p>
+            </div>
+        </section>
+    }
+}
+
+pub fn finding_row(name: String, value: AnyView, finding: Finding) -> AnyView {
+    let (icon, text) = match finding {
+        Finding::Passed(text) => (Some(view! { <Icon name=IconName::Check /> }), text),
+        Finding::Remark(text) => (None, text),
+    };
+    view! {
+        <div>
+            <dt>{name}</dt>
+            <dd class="found-value">{value}</dd>
+            <dd class="finding">{icon}<span>{text}</span></dd>
+        </div>
+    }
+    .into_any()
+}

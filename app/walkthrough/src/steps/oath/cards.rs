@@ -1,0 +1,237 @@
+//! The components of `/totp` and `/hotp`.
+
+use postern_core::factor::oath::Algorithm;
+use postern_core::model::{FactorKind, FactorRecord, Hint};
+use postern_sign_in::factors::oath::{Check, CodeForm, Enrolment, OathSetting, enrolment_qr_code, manual_entry};
+use postern_web::ui::factor::AnswerState;
+use postern_web::ui::prelude::*;
+use strum::IntoEnumIterator as _;
+
+use super::attacks::attack_card;
+use super::explanation::ExplanationCard;
+use super::forms::{Remove, Rename, StartOver};
+use super::page::PageState;
+use crate::steps::heading::StepHeading;
+
+/// Lays out the page around `card`, which has the forms. For a visitor's confirmed factor, the lesson comes before it.
+#[component]
+pub fn StepLayout(
+    page: PageState,
+    is_enrolled: bool,
+    title: String,
+    lede: String,
+    note: Option<NoteView>,
+    card: AnyView,
+) -> impl IntoView {
+    let next = page.next_step.filter(|_| is_enrolled);
+    let explanation = page.explanation.map(|explanation| view! { <ExplanationCard explanation /> });
+    let attacks = page.attacks.map(|attacks| attack_card(&attacks, &page.kind));
+
+    // A refusal stays next to the form that caused it.
+    let (success, refusal) = if note.as_ref().is_some_and(NoteView::is_alert) { (None, note) } else { (note, None) };
+
+    view! {
+        <StepHeading title lede next />
+        {success.map(|note| view! { <Note note /> })}
+        {explanation}
+        {attacks}
+        {refusal.map(|note| view! { <Note note /> })}
+        {card}
+    }
+}
+
+/// The form that starts an enrolment. `children` are the TOTP- or HOTP-specific fields.
+#[component]
+pub fn SettingsCard(
+    page: PageState,
+    action: &'static str,
+    summary: String,
+    warning: String,
+    /// Whether any field in `children` has a non-default value.
+    is_customized: bool,
+    children: Children,
+) -> impl IntoView {
+    let algorithm = page.flash.echoed("algorithm").and_then(Algorithm::from_name).unwrap_or_default();
+    let digits = page.flash.echoed("digits").and_then(|digits| digits.parse().ok()).unwrap_or(6);
+    let is_open = is_customized || page.bad_setting().is_some() || algorithm != Algorithm::default() || digits != 6;
+    let algorithms = Algorithm::iter()
+        .map(|option| radio("algorithm", option.name().to_owned(), option == algorithm))
+        .collect_view();
+    let lengths = [6, 8].map(|option: u8| radio("digits", option.to_string(), option == digits)).collect_view();
+
+    view! {
+        <Card>
+            <PostForm action=action class="stack">
+                <Submit label=t!("oath-show") />
+                <p class="quiet">{t!("oath-apps")}</p>
+                <Disclosure summary=summary open=is_open>
+                    <p class="quiet">{warning}</p>
+                    <div class="settings">
+                        <fieldset>
+                            <legend>{t!("oath-algorithm")}</legend>
+                            <div class="choices">{algorithms}</div>
+                        </fieldset>
+                        <fieldset>
+                            <legend>{t!("oath-digits")}</legend>
+                            <div class="choices">{lengths}</div>
+                        </fieldset>
+                        {children()}
+                    </div>
+                </Disclosure>
+            </PostForm>
+        </Card>
+    }
+}
+
+fn radio(name: &'static str, value: String, checked: bool) -> impl IntoView {
+    view! {
+        <label class="choice">
+            <input type="radio" name=name value=value.clone() checked=checked />
+            <span>{value}</span>
+        </label>
+    }
+}
+
+/// Shows a pending enrolment's QR code, secret and confirmation form.
+#[component]
+pub fn EnrolmentCard<S: OathSetting>(
+    page: PageState,
+    enrolment: Enrolment<S>,
+    answer: AnswerState,
+    /// A summary of the OTP parameters.
+    setting: String,
+    hint: AnyView,
+    #[prop(optional)] children: Option<Children>,
+) -> impl IntoView {
+    let qr_code = enrolment_qr_code(&enrolment.provisioning);
+    let manual = manual_entry(&enrolment.provisioning, Some(setting));
+    let expires_in_secs = page.now.secs_until(enrolment.expires_at);
+
+    let check = action::<Check>(S::KIND);
+    let kind = S::KIND;
+    let digits = Some(enrolment.setting.format().digits);
+    let form = view! {
+        <CodeForm action=check kind digits answer hint=Some(hint)><Submit label=t!("oath-confirm") /></CodeForm>
+    };
+
+    // If the authenticator app ignored an OTP parameter, the user must restart with the defaults.
+    let needs_new_setting = match page.hint() {
+        Some(Hint::Counter { app_at, expected }) => app_at < expected,
+        hint => matches!(hint, Some(Hint::Setting { .. })),
+    };
+
+    view! {
+        <Card>
+            <div class="scan-card">
+                <Enlarge>{qr_code}</Enlarge>
+                <div class="scan-side">{form}</div>
+            </div>
+            {manual}
+            {children.map(|children| children())}
+            <Disclosure summary=t!("oath-restart") open=needs_new_setting>
+                <p class="quiet"><Countdown text=countdown!("oath-key-expires") secs=expires_in_secs /></p>
+                <p class="quiet">{t!("oath-restart-text")}</p>
+                <ButtonForm action={action::<StartOver>(S::KIND)} label=t!("oath-start-over") kind=Kind::Outlined />
+            </Disclosure>
+        </Card>
+    }
+}
+
+/// A click-to-zoom image that works without JavaScript.
+#[component]
+fn Enlarge(children: Children) -> impl IntoView {
+    view! {
+        <details class="enlarge">
+            <summary>
+                {children()}
+                <span class="enlarge-label">{t!("layout-enlarge")}</span>
+                <span class="shrink-label">{t!("layout-shrink")}</span>
+            </summary>
+        </details>
+    }
+}
+
+/// The verify, rename and remove forms for enrolled factors. `children` show the factor details.
+#[component]
+pub fn ConfirmedCard(
+    page: PageState,
+    /// The name of the factor, unless there are several.
+    name: Option<String>,
+    /// The length of a code, if it is the same for all factors.
+    digits: Option<u8>,
+    answer: AnswerState,
+    hint: AnyView,
+    remove_label: String,
+    children: Children,
+) -> impl IntoView {
+    // A page has at most one primary button: the next step, or else the code form.
+    let kind = if page.next_step.is_some() { Kind::Outlined } else { Kind::Filled };
+    let check = action::<Check>(&page.kind);
+    let form = view! {
+        <CodeForm action=check kind=page.kind.clone() digits answer hint=Some(hint)>
+            <Submit label=t!("oath-verify") kind />
+        </CodeForm>
+    };
+
+    let manage = match name {
+        Some(name) => {
+            let field = field!(Rename.name);
+            let value = page.value(field, name);
+            let refused = page.flash.echoed(field).is_some();
+            view! { <ManageForms kind=page.kind value refused remove_label /> }.into_any()
+        }
+        // Multiple factors are managed on the security page.
+        None => view! { <p><ButtonLink label=t!("oath-change") href=Page::SECURITY.path() kind=Kind::Outlined /></p> }
+            .into_any(),
+    };
+
+    view! {
+        <Card>
+            {form}
+            {children()}
+            {manage}
+        </Card>
+    }
+}
+
+#[component]
+pub fn FactorFacts(
+    record: FactorRecord,
+    setting: String,
+    #[prop(optional)] children: Option<Children>,
+) -> impl IntoView {
+    let last_used = match record.last_used_at.filter(|at| Some(*at) != record.confirmed_at) {
+        Some(at) => view! { <TimeOfDay at /> }.into_any(),
+        None => t!("oath-not-used").into_any(),
+    };
+    view! {
+        <Facts>
+            <Fact name=t!("oath-name")>{record.name}</Fact>
+            <Fact name=t!("oath-setting")>{setting}</Fact>
+            {children.map(|children| children())}
+            <Fact name=t!("oath-added")><TimeOfDay at=record.confirmed_at.unwrap_or(record.added_at) /></Fact>
+            <Fact name=t!("oath-last-used")>{last_used}</Fact>
+        </Facts>
+    }
+}
+
+/// The rename and remove forms, shown when exactly one factor is enrolled.
+#[component]
+fn ManageForms(kind: FactorKind, value: String, refused: bool, remove_label: String) -> impl IntoView {
+    let rename = action::<Rename>(&kind);
+    let remove = action::<Remove>(&kind);
+    let name = field!(Rename.name);
+    view! {
+        <Disclosure summary=t!("oath-rename") open=refused>
+            <PostForm once=true action=rename>
+                <TextField label=t!("oath-new-name") name value maxlength=40 refused autofocus=refused>
+                    <Submit label=t!("oath-save-name") kind=Kind::Outlined />
+                </TextField>
+            </PostForm>
+        </Disclosure>
+        <Disclosure summary=t!("oath-remove")>
+            <p class="quiet">{t!("oath-remove-text")}</p>
+            <ButtonForm once=true action=remove label=remove_label kind=Kind::Danger />
+        </Disclosure>
+    }
+}

@@ -1,0 +1,156 @@
+//! `/hotp`: enrols a hardware token, verifies its codes and resynchronises it.
+
+use postern_core::engine::Result;
+use postern_core::factor::hotp::{INITIAL_COUNT, RESYNC_THRESHOLD, Setting, State};
+use postern_core::model::{FactorState, Hint, Refusal, Timestamp};
+use postern_identity::i18n::Message;
+use postern_identity::services::IdentityServices;
+use postern_sign_in::factors::hotp::{HotpService, HotpStatus, ResyncFields};
+use postern_sign_in::factors::oath::{OathPage as _, after_verification};
+use postern_web::ui::factor::AnswerState;
+use postern_web::ui::prelude::*;
+
+use super::cards::{ConfirmedCard, EnrolmentCard, FactorFacts, SettingsCard, StepLayout};
+use super::explanation::Explanation;
+use super::page::{self, OathStep, PageState};
+
+pub fn routes(identity: &IdentityServices) -> Routes {
+    let echoed = [field!(Begin.algorithm), field!(Begin.digits), field!(Begin.counter), field!(Begin.look_ahead)];
+    let forms =
+        Routes::new().form::<Begin>(Page::HOTP, &echoed).with_summary(summarize_begin).form::<Resync>(Page::HOTP, &[]);
+    page::routes::<Setting>(forms, identity)
+}
+
+impl OathStep for Setting {
+    const PAGE: Page = Page::HOTP;
+
+    fn success_message(outcome: Outcome) -> Option<Message> {
+        Some(match outcome {
+            Outcome::FactorConfirmed => message!("hotp-confirmed"),
+            Outcome::FactorVerified => message!("hotp-verified"),
+            Outcome::FactorResynced => message!("hotp-in-sync"),
+            Outcome::Renamed => message!("oath-renamed"),
+            Outcome::Removed => message!("hotp-removed"),
+            _ => return None,
+        })
+    }
+
+    fn explain(state: &FactorState, _now: Timestamp) -> Result<Option<Explanation>> {
+        let State { key, counter: current, look_ahead, .. } = State::read(state)?;
+        let window = 0..=look_ahead.cast_signed();
+        Ok(current.checked_sub(1).map(|last_used| Explanation { key, period: None, last_used, current, window }))
+    }
+
+    fn view(status: HotpStatus, page: PageState) -> AnyView {
+        view! { <HotpPage status page /> }.into_any()
+    }
+}
+
+async fn summarize_begin(_: Begin) -> UiResult<ActionSummary> {
+    Ok(ActionSummary::add_factor(t!("hotp-label-set-up")))
+}
+
+#[server(prefix = "/forms", endpoint = "hotp/begin", protocol = HtmlForm)]
+async fn begin(algorithm: Input, digits: Input, counter: Input, look_ahead: Input) -> UiResult {
+    let (request, service) = context::<HotpService>()?;
+    let digits = digits.number("digits")?;
+    let counter = counter.number(INITIAL_COUNT)?;
+    let setting = Setting::validate(algorithm.optional(), digits, counter, look_ahead.number(RESYNC_THRESHOLD)?)?;
+    service.begin_enrolment(&request.context, setting, None).await?;
+    Ok(Reply::redirect(Page::HOTP))
+}
+
+#[server(prefix = "/forms", endpoint = "hotp/resync", protocol = HtmlForm)]
+pub(super) async fn resync(code: Input, next_code: Input) -> UiResult {
+    let (request, service) = context::<HotpService>()?;
+    let passed = service.resync(&request.context, &code.code()?, &next_code.code()?).await?;
+    after_verification(passed, Outcome::FactorResynced).await
+}
+
+#[component]
+fn HotpPage(status: HotpStatus, page: PageState) -> impl IntoView {
+    let setting = status.setting();
+    let was_resync = page.flash.is_from(Resync::PATH);
+    let mut wording = setting.enrolment_wording();
+    if was_resync {
+        wording.wrong = message!("hotp-not-in-a-row");
+    } else if !matches!(status, HotpStatus::Pending(_)) {
+        wording.wrong = message!("hotp-wrong");
+    }
+    let note = page.note(&status, &wording);
+
+    // Show the error only on the form that was submitted.
+    let sent = page.answer(&wording);
+    let idle = AnswerState::new(None, page.next_attempt, page.now, &wording);
+    let (answer, resync_answer) = if was_resync { (idle, sent) } else { (sent, idle) };
+
+    let algorithm = setting.algorithm.name();
+    let digits = setting.digits;
+    let counter = setting.initial_count.to_string();
+    let hint = t!("hotp-next-code").into_any();
+
+    let is_enrolled = matches!(status, HotpStatus::Enrolled(_));
+    let layout = page.clone();
+    let (title, lede, card) = match status {
+        HotpStatus::None => (t!("hotp-label-set-up"), t!("hotp-choose-intro"), view! { <Settings page /> }.into_any()),
+        HotpStatus::Pending(enrolment) => {
+            let is_ahead = matches!(page.hint(), Some(Hint::Counter { app_at, expected }) if app_at >= expected);
+            let open = is_ahead || was_resync;
+            let setting = t!("hotp-scan-setting", algorithm = algorithm, digits = digits, counter = counter);
+            let card = view! {
+                <EnrolmentCard page enrolment answer setting hint>
+                    <ResyncForm answer=resync_answer open autofocus=open />
+                </EnrolmentCard>
+            };
+            let Message { title, text } = Setting::scan_message();
+            (title, text, card.into_any())
+        }
+        HotpStatus::Enrolled(mut tokens) => {
+            let (record, _) = tokens.remove(0);
+            // Counter drift is only diagnosed during enrolment, so offer resynchronisation after any wrong code.
+            let open = was_resync || matches!(page.flash.refusal(), Some(Refusal::Wrong { .. }));
+            let name = Some(record.name.clone());
+            let look_ahead = setting.resync_threshold;
+            let setting = t!("hotp-setting", algorithm = algorithm, digits = digits, look_ahead = look_ahead);
+            let card = view! {
+                <ConfirmedCard page name digits=Some(digits) answer hint remove_label=t!("hotp-remove-now")>
+                    <FactorFacts record setting><Fact name=t!("hotp-counter-next")>{counter}</Fact></FactorFacts>
+                    <ResyncForm answer=resync_answer open autofocus=was_resync />
+                </ConfirmedCard>
+            };
+            (t!("hotp-confirmed-heading"), t!("hotp-confirmed-intro"), card.into_any())
+        }
+    };
+
+    view! { <StepLayout page=layout is_enrolled title lede note card /> }
+}
+
+#[component]
+fn Settings(page: PageState) -> impl IntoView {
+    let Setting { initial_count, resync_threshold, .. } = Setting::default();
+    let mut is_customized = false;
+    let mut number = |name: &str, setting, default: u64, maxlength, (label, hint): (String, String)| {
+        let value = page.value(name, default);
+        let refused = page.bad_setting() == Some(setting);
+        is_customized |= value != default.to_string();
+        view! { <TextField label name value inputmode="numeric" maxlength hint refused /> }
+    };
+    let texts = (t!("hotp-counter"), t!("hotp-counter-hint"));
+    let counter = number(field!(Begin.counter), INITIAL_COUNT, initial_count, 20, texts);
+    let texts = (t!("hotp-look-ahead"), t!("hotp-look-ahead-hint"));
+    let look_ahead = number(field!(Begin.look_ahead), RESYNC_THRESHOLD, resync_threshold, 4, texts);
+    let summary = t!("hotp-advanced");
+    let warning = t!("hotp-advanced-warning");
+    view! { <SettingsCard page action=Begin::PATH summary warning is_customized>{counter}{look_ahead}</SettingsCard> }
+}
+
+/// The form for two consecutive codes (RFC 4226 §7.4).
+#[component]
+fn ResyncForm(answer: AnswerState, open: bool, autofocus: bool) -> impl IntoView {
+    view! {
+        <Disclosure summary=t!("hotp-resync") open>
+            <p class="quiet">{t!("hotp-resync-text")}</p>
+            <ResyncFields action=Resync::PATH answer autofocus kind=Kind::Outlined />
+        </Disclosure>
+    }
+}

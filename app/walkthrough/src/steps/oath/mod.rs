@@ -1,0 +1,11 @@
+//! The steps with an authenticator app (`totp`) and a hardware token (`hotp`), which share all other files.
+
+mod attacks;
+mod cards;
+mod explanation;
+mod forms;
+pub mod hotp;
+mod page;
+#[cfg(debug_assertions)]
+pub mod samples;
+pub mod totp;

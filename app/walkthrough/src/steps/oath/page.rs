@@ -1,0 +1,116 @@
+//! The routes and the loader that `/totp` and `/hotp` share.
+
+use std::sync::Arc;
+
+use postern_core::engine::Result;
+use postern_core::model::{FactorKind, FactorState, Hint, NextAttempt, Refusal, Timestamp};
+use postern_identity::i18n::Message;
+use postern_identity::services::IdentityServices;
+use postern_identity::verification::Verifier;
+use postern_sign_in::factors::oath::{Check, FormScope, OathPage, OathService, SCRIPTS, Status};
+use postern_web::ui::factor::AnswerState;
+use postern_web::ui::prelude::*;
+
+use super::attacks;
+use super::explanation::Explanation;
+use super::forms::{Remove, Rename, StartOver, summarize_rename};
+use crate::attacks::{AttackLog, CodeAttacks};
+use crate::progress::{NextStep, with_rail};
+
+/// The parts of the step that differ between TOTP and HOTP.
+pub trait OathStep: OathPage {
+    const PAGE: Page;
+
+    /// Returns the success message for a form submission.
+    fn success_message(outcome: Outcome) -> Option<Message>;
+
+    /// Describes the last accepted code of a stored factor, if there is one.
+    fn explain(state: &FactorState, now: Timestamp) -> Result<Option<Explanation>>;
+
+    fn view(status: Status<Self>, page: PageState) -> AnyView;
+}
+
+/// Adds the page route and the shared form routes to the factor-specific `forms`.
+pub fn routes<S: OathStep>(forms: Routes, identity: &IdentityServices) -> Routes {
+    let page = forms
+        .sign_in_step(SessionPolicy::StartWithoutCookie, S::PAGE, load_page::<S>)
+        .form_at::<Check>(S::KIND, S::PAGE, &[])
+        .form_at::<StartOver>(S::KIND, S::PAGE, &[])
+        .form_at::<Rename>(S::KIND, S::PAGE, &[field!(Rename.name)])
+        .with_summary(summarize_rename)
+        .form_at::<Remove>(S::KIND, S::PAGE, &[])
+        .provide(FormScope::new(S::KIND, S::PAGE, identity))
+        .provide(OathService::<S>::new(identity))
+        .provide(identity.factor_editor.clone());
+    Routes::from_iter([page, attacks::routes(S::KIND, S::PAGE, identity.backend.settings.is_demo)])
+}
+
+/// View state shared by the TOTP and HOTP pages.
+#[derive(Clone)]
+pub struct PageState {
+    pub kind: FactorKind,
+    pub flash: FlashMessage,
+    pub next_attempt: NextAttempt,
+    pub now: Timestamp,
+    pub next_step: Option<NextStep>,
+    /// Present only for a visitor's confirmed factor.
+    pub explanation: Option<Explanation>,
+    /// Present only for a visitor's confirmed factor.
+    pub attacks: Option<CodeAttacks>,
+}
+
+impl PageState {
+    /// Returns the previously submitted value of `field`, or `default`.
+    pub fn value(&self, field: &str, default: impl ToString) -> String {
+        self.flash.echoed(field).map_or_else(|| default.to_string(), str::to_owned)
+    }
+
+    /// Returns the name of the field that failed validation.
+    pub fn bad_setting(&self) -> Option<&str> {
+        if let Refusal::BadSetting(name) = self.flash.refusal()? { Some(name) } else { None }
+    }
+
+    /// Returns the likely cause of a wrong code during enrolment.
+    pub fn hint(&self) -> Option<&Hint> {
+        if let Refusal::Wrong { hint, .. } = self.flash.refusal()? { hint.as_ref() } else { None }
+    }
+
+    pub fn answer(&self, wording: &dyn Wording) -> AnswerState {
+        AnswerState::new(self.flash.refusal(), self.next_attempt, self.now, wording)
+    }
+
+    /// Returns the status banner. Backoff is only reported if the page has a code input.
+    pub fn note<S: OathStep>(&self, status: &Status<S>, wording: &dyn Wording) -> Option<NoteView> {
+        let refusal = match status {
+            Status::None => self.flash.refusal().map(|refusal| describe(refusal, self.now, wording)),
+            _ => self.answer(wording).note,
+        };
+        refusal.or_else(|| self.flash.outcome().and_then(S::success_message).map(NoteView::done))
+    }
+}
+
+async fn load_page<S: OathStep>() -> UiResult {
+    let (request, service) = context::<OathService<S>>()?;
+    let verifier = expect_context::<Arc<Verifier>>();
+    let flash = request.flash(S::PAGE).await?.unwrap_or_default();
+    let state = request.state().await?;
+    let outcome = flash.outcome();
+
+    let throwaway = state.enrolled().find(|factor| factor.kind == S::KIND && state.account().is_none());
+    let attacks = match throwaway {
+        Some(_) => Some(CodeAttacks::new(&request, &AttackLog::load(&request).await?, S::KIND)),
+        None => None,
+    };
+
+    let page = PageState {
+        attacks,
+        explanation: throwaway.map(|factor| S::explain(&factor.state, state.now)).transpose()?.flatten(),
+        next_attempt: verifier.next_attempt(state.session.user, &S::KIND, state.now).await?,
+        kind: S::KIND,
+        flash,
+        now: state.now,
+        next_step: NextStep::after(&state, S::PAGE),
+    };
+    let content = S::view(service.status(&state)?, page);
+    Ok(Reply::page(S::default_name(), SCRIPTS, with_rail(&state, S::PAGE, outcome, content)?))
+}

@@ -1,0 +1,124 @@
+//! `/totp`: enrols an authenticator app and verifies its codes.
+
+use postern_core::engine::Result;
+use postern_core::factor::totp::{Setting, State};
+use postern_core::model::{FactorState, Timestamp};
+use postern_identity::i18n::Message;
+use postern_identity::services::IdentityServices;
+use postern_sign_in::factors::oath::OathPage as _;
+use postern_sign_in::factors::totp::{TotpService, TotpStatus};
+use postern_web::ui::prelude::*;
+
+use super::cards::{ConfirmedCard, EnrolmentCard, FactorFacts, SettingsCard, StepLayout};
+use super::explanation::Explanation;
+use super::page::{self, OathStep, PageState};
+
+/// Context with the number of time steps that are accepted before and after the current one.
+#[derive(Clone, Copy)]
+struct Skew(u8);
+
+pub fn routes(identity: &IdentityServices, skew: u8) -> Routes {
+    let echoed = [field!(Begin.algorithm), field!(Begin.digits), field!(Begin.period)];
+    let forms = Routes::new().form::<Begin>(Page::TOTP, &echoed).with_summary(summarize_begin);
+    page::routes::<Setting>(forms, identity).provide(Skew(skew))
+}
+
+impl OathStep for Setting {
+    const PAGE: Page = Page::TOTP;
+
+    fn success_message(outcome: Outcome) -> Option<Message> {
+        Some(match outcome {
+            Outcome::FactorConfirmed => message!("totp-confirmed"),
+            Outcome::FactorVerified => message!("totp-verified"),
+            Outcome::OtherAppVerified => message!("totp-other-app"),
+            Outcome::Renamed => message!("oath-renamed"),
+            Outcome::Removed => message!("totp-removed"),
+            _ => return None,
+        })
+    }
+
+    fn explain(state: &FactorState, now: Timestamp) -> Result<Option<Explanation>> {
+        let state = State::read(state)?;
+        let skew = i64::from(expect_context::<Skew>().0);
+        let period = Some(state.period);
+        let current = state.step(now);
+        let window = -skew..=skew;
+        Ok(state.last_step.map(|last_used| Explanation { key: state.key, period, last_used, current, window }))
+    }
+
+    fn view(status: TotpStatus, page: PageState) -> AnyView {
+        view! { <TotpPage status page /> }.into_any()
+    }
+}
+
+#[server(prefix = "/forms", endpoint = "totp/begin", protocol = HtmlForm)]
+async fn begin(algorithm: Input, digits: Input, period: Input) -> UiResult {
+    let (request, service) = context::<TotpService>()?;
+    let setting = Setting::validate(algorithm.optional(), digits.number("digits")?, period.number("interval")?)?;
+    service.begin_enrolment(&request.context, setting, None).await?;
+    Ok(Reply::redirect(Page::TOTP))
+}
+
+async fn summarize_begin(_: Begin) -> UiResult<ActionSummary> {
+    Ok(ActionSummary::add_factor(t!("totp-label-set-up")))
+}
+
+#[component]
+fn TotpPage(status: TotpStatus, page: PageState) -> impl IntoView {
+    // One countdown serves all authenticator apps; it is accurate unless their periods differ.
+    let setting = status.setting();
+    let wording = setting.enrolment_wording();
+    let answer = page.answer(&wording);
+    let note = page.note(&status, &wording);
+
+    let secs = setting.period - page.now.unix_secs() % setting.period;
+    let at_end = OnExpiry::Restart(setting.period);
+    let hint = || view! { <Countdown text=countdown!("totp-next-code") secs at_end /> }.into_any();
+
+    let is_enrolled = matches!(status, TotpStatus::Enrolled(_));
+    let layout = page.clone();
+    let (title, lede, card) = match status {
+        TotpStatus::None => (t!("totp-label-set-up"), t!("totp-choose-intro"), view! { <Settings page /> }.into_any()),
+        TotpStatus::Pending(enrolment) => {
+            let card = view! { <EnrolmentCard page enrolment answer setting=summary(setting) hint=hint() /> };
+            let Message { title, text } = Setting::scan_message();
+            (title, text, card.into_any())
+        }
+        TotpStatus::Enrolled(apps) => {
+            let (title, name) = match apps.as_slice() {
+                [(record, _)] => (t!("totp-confirmed-heading"), Some(record.name.clone())),
+                _ => (t!("totp-several-heading"), None),
+            };
+            let digits = apps.iter().all(|(_, app)| app.digits == setting.digits).then_some(setting.digits);
+            let facts = apps.into_iter().map(|(record, app)| view! { <FactorFacts record setting=summary(app) /> });
+            let card = view! {
+                <ConfirmedCard page name digits answer hint=hint() remove_label=t!("totp-remove-now")>
+                    {facts.collect_view()}
+                </ConfirmedCard>
+            };
+            (title, t!("totp-confirmed-intro"), card.into_any())
+        }
+    };
+
+    view! { <StepLayout page=layout is_enrolled title lede note card /> }
+}
+
+#[component]
+fn Settings(page: PageState) -> impl IntoView {
+    let name = field!(Begin.period);
+    let default = Setting::default().period.to_string();
+    let value = page.value(name, &default);
+    let refused = page.bad_setting().is_some();
+    let summary = t!("totp-advanced");
+    let warning = t!("totp-advanced-warning");
+    let hint = t!("totp-interval-hint");
+    view! {
+        <SettingsCard page action=Begin::PATH summary warning is_customized={value != default}>
+            <TextField label=t!("totp-interval") name value inputmode="numeric" maxlength=4 hint refused />
+        </SettingsCard>
+    }
+}
+
+fn summary(setting: Setting) -> String {
+    t!("totp-setting", algorithm = setting.algorithm.name(), digits = setting.digits, period = setting.period)
+}

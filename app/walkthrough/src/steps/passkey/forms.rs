@@ -1,0 +1,95 @@
+//! The forms of `/security-keys`, which register, verify, rename and remove keys.
+
+use std::sync::Arc;
+
+use postern_core::assurance::AccountAction;
+use postern_core::factor::security_key::{AuthenticationResponse, KIND, RegistrationResponse};
+use postern_core::model::Refusal;
+use postern_identity::accounts::{AccountPolicy, checked_name};
+use postern_sign_in::factors::recovery::{RecoveryCodeService, after_setup};
+use postern_sign_in::factors::webauthn::{CeremonyForm, SecurityKeys, parse_id};
+use postern_web::ui::prelude::*;
+
+use crate::attacks::{remember_answer, require_visitor};
+use crate::devices::demo_key::DemoKey;
+
+pub(super) const PAGE: Page = Page::SECURITY_KEYS;
+
+#[server(prefix = "/forms", endpoint = "security-keys/register", protocol = HtmlForm)]
+pub(super) async fn register(name: Input, answer: Input) -> UiResult {
+    let (request, keys) = context::<SecurityKeys>()?;
+    let policy = expect_context::<Arc<AccountPolicy>>();
+    let recovery_codes = expect_context::<RecoveryCodeService>();
+    let name = name.optional().map(checked_name).transpose()?;
+    // Authorise before parsing: when a step-up is needed, the client script submits an empty response.
+    let state = request.state().await?;
+    policy.authorize(AccountAction::AddFactor, &request.context, state.user(), state.now)?;
+    let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
+    let key = keys.finish_registration(&request.context, &answer, name.as_deref()).await?;
+    if request.context.is_signed_in() {
+        return after_setup(&request, &recovery_codes, key.id).await;
+    }
+    Ok(Reply::done(Outcome::KeyAdded, PAGE))
+}
+
+#[server(prefix = "/forms", endpoint = "security-keys/authenticate", protocol = HtmlForm)]
+pub(super) async fn authenticate(answer: Input) -> UiResult {
+    let (request, keys) = context::<SecurityKeys>()?;
+    let answer = answer.required()?.trim();
+    let response = AuthenticationResponse::parse(answer).map_err(Refusal::BadAssertion)?;
+
+    keys.finish_authentication(&request.context, &response).await?;
+    remember_answer(&request, &KIND, answer).await;
+    Ok(Reply::done(Outcome::KeyVerified, PAGE))
+}
+
+#[server(prefix = "/forms", endpoint = "security-keys/demo-key", protocol = HtmlForm)]
+pub(super) async fn use_demo_key() -> UiResult {
+    let (request, demo_key) = context::<DemoKey>()?;
+    require_visitor(&request)?;
+
+    let answer = Box::pin(demo_key.verify(&request.context)).await?;
+    remember_answer(&request, &KIND, &answer).await;
+    Ok(Reply::done(Outcome::KeyVerified, PAGE))
+}
+
+#[server(prefix = "/forms", endpoint = "security-keys/rename", protocol = HtmlForm)]
+pub(super) async fn rename(key: Input, name: Input) -> UiResult {
+    let (request, keys) = context::<SecurityKeys>()?;
+    keys.rename(&request.context, parse_id(key.text())?, name.text()).await?;
+    Ok(Reply::done(Outcome::Renamed, PAGE))
+}
+
+pub(super) async fn summarize_rename(form: Rename) -> UiResult<ActionSummary> {
+    let old_name = request()?.state().await?.factor_name(form.key.text())?;
+    Ok(ActionSummary::rename_factor(&old_name, form.name.text()))
+}
+
+#[server(prefix = "/forms", endpoint = "security-keys/remove", protocol = HtmlForm)]
+pub(super) async fn remove(key: Input) -> UiResult {
+    let (request, keys) = context::<SecurityKeys>()?;
+    let id = parse_id(key.text())?;
+    if request.context.is_signed_in() {
+        return Ok(Reply::redirect(Page::REMOVE_FACTOR).with("factor", id.to_string()));
+    }
+    keys.remove(&request.context, id).await?;
+    Ok(Reply::done(Outcome::Removed, PAGE))
+}
+
+#[component]
+pub(super) fn RegistrationForm(children: Children) -> impl IntoView {
+    view! {
+        <CeremonyForm action=Register::PATH options="/api/v1/security-keys/registration" ceremony="create">
+            {children()}
+        </CeremonyForm>
+    }
+}
+
+pub(super) fn verification_form(label: String, kind: Kind) -> AnyView {
+    view! {
+        <CeremonyForm action=Authenticate::PATH options="/api/v1/security-keys/authentication" ceremony="get">
+            <Submit label kind />
+        </CeremonyForm>
+    }
+    .into_any()
+}

@@ -1,0 +1,166 @@
+//! The list of a user's keys, with the form that registers another.
+
+use std::collections::BTreeMap;
+
+use postern_core::model::{FactorId, Refusal};
+use postern_sign_in::factors::webauthn::{Key, WithoutPasskey};
+use postern_web::ui::prelude::*;
+
+use super::forms::{Register, RegistrationForm, Remove, Rename};
+
+/// The view model of the list.
+pub(crate) struct KeyList {
+    pub keys: Vec<Key>,
+    pub max_keys: usize,
+    pub flash: FlashMessage,
+    /// The fingerprints that this session may see.
+    pub fingerprints: BTreeMap<FactorId, String>,
+}
+
+impl KeyList {
+    /// Returns the key that was verified last.
+    pub fn last_used(&self) -> Option<&Key> {
+        self.keys.iter().filter(|key| key.record.last_used_at.is_some()).max_by_key(|key| key.record.last_used_at)
+    }
+
+    pub fn render(self) -> AnyView {
+        let Self { keys, max_keys, flash, fingerprints } = self;
+        let count = keys.len();
+
+        let card = |key: Key| {
+            let fingerprint = fingerprints.get(&key.record.id).cloned();
+            key_card(key, fingerprint, &flash)
+        };
+        let cards = keys.into_iter().map(card).collect_view();
+        let list = (count > 0).then(|| view! { <ul class="keys" aria-label=t!("webauthn-list")>{cards}</ul> });
+
+        let registration = if count < max_keys {
+            new_key_form(count, rejected_name(&flash, None)).into_any()
+        } else {
+            view! { <p class="quiet">{t!("refusal-too-many-keys", "text")}</p> }.into_any()
+        };
+        (list, registration).into_any()
+    }
+}
+
+/// Returns the invalid name submitted for security key `id`, or for a new key if `id` is `None`.
+fn rejected_name(flash: &FlashMessage, id: Option<&str>) -> Option<String> {
+    let applies = matches!(flash.refusal(), Some(Refusal::BadSetting(_))) && flash.echoed(field!(Rename.key)) == id;
+    flash.echoed(field!(Rename.name)).filter(|_| applies).map(str::to_owned)
+}
+
+/// `count` is the number of keys that are already registered.
+fn new_key_form(count: usize, rejected_name: Option<String>) -> impl IntoView {
+    let refused = rejected_name.is_some();
+    let fields = view! {
+        <TextField
+            label=t!("webauthn-name")
+            name=field!(Register.name)
+            value=rejected_name.unwrap_or_default()
+            autocomplete="off"
+            maxlength=40
+            hint=t!("webauthn-name-hint")
+            presence=Presence::Optional
+            refused
+            autofocus=refused
+        />
+        <WithoutPasskey />
+        <div>
+            <Submit label=t!("webauthn-register") kind=if count == 0 { Kind::Filled } else { Kind::Outlined } />
+        </div>
+    };
+
+    let content = if count == 0 {
+        view! { <Card>{fields}<p class="quiet">{t!("webauthn-kinds")}</p></Card> }.into_any()
+    } else {
+        let open = count == 1 || refused;
+        view! { <Disclosure summary=t!("webauthn-register-another") open>{fields}</Disclosure> }.into_any()
+    };
+
+    view! {
+        {(count == 1).then(|| view! { <p class="second-key">{t!("webauthn-second")}</p> })}
+        <RegistrationForm>{content}</RegistrationForm>
+    }
+}
+
+fn key_card(Key { record, state }: Key, fingerprint: Option<String>, flash: &FlashMessage) -> impl IntoView + use<> {
+    let id = record.id;
+    let name = record.name;
+    let added = record.added_at;
+    let used = match record.last_used_at {
+        Some(at) => view! { <TimeOfDay at /> }.into_any(),
+        None => t!("webauthn-not-used").into_any(),
+    };
+    let user_check = if state.verified { t!("webauthn-user-verified") } else { t!("webauthn-touched") };
+    let usage = state
+        .discoverable
+        .map(|is_passkey| if is_passkey { t!("webauthn-signs-in-alone") } else { t!("webauthn-second-factor-only") });
+
+    let rejected = rejected_name(flash, Some(&id.to_string()));
+    let refused = rejected.is_some();
+    let name_input = rejected.unwrap_or_else(|| name.clone());
+    let rename_label = t!("webauthn-save-name-label", key = &name);
+    let remove_label = t!("webauthn-remove-now-label", key = &name);
+
+    view! {
+        <li>
+            <Card class="key-card">
+                <h2>{name}</h2>
+                <Facts>
+                    <Fact name=t!("webauthn-connection")>{describe_transports(&state.transports)}</Fact>
+                    <Fact name=t!("webauthn-added")>
+                        <TimeOfDay at=added />
+                    </Fact>
+                    <Fact name=t!("webauthn-last-used")>{used}</Fact>
+                    <Fact name=t!("webauthn-user-check")>{user_check}</Fact>
+                    {fingerprint.map(|code| view! { <Fact name=t!("admin-fingerprint")><code>{code}</code></Fact> })}
+                    {usage.map(|usage| view! { <Fact name=t!("webauthn-use")>{usage}</Fact> })}
+                </Facts>
+                <Disclosure summary=t!("webauthn-rename") open=refused>
+                    <PostForm once=true action=Rename::PATH>
+                        <input type="hidden" name=field!(Rename.key) value=id.to_string() />
+                        <TextField
+                            label=t!("webauthn-new-name")
+                            name=field!(Rename.name)
+                            id=format!("name-{id}")
+                            value=name_input
+                            autocomplete="off"
+                            maxlength=40
+                            refused
+                            autofocus=refused
+                        >
+                            <Submit label=t!("webauthn-save-name") kind=Kind::Outlined described=rename_label />
+                        </TextField>
+                    </PostForm>
+                </Disclosure>
+                <Disclosure summary=t!("webauthn-remove")>
+                    <p class="quiet">{t!("webauthn-remove-text")}</p>
+                    <ButtonForm
+                        once=true
+                        action=Remove::PATH
+                        label=t!("webauthn-remove-now")
+                        kind=Kind::Danger
+                        hidden=vec![(field!(Remove.key), id.to_string())]
+                        described=remove_label
+                    />
+                </Disclosure>
+            </Card>
+        </li>
+    }
+}
+
+/// Formats authenticator transports for display, such as `USB, NFC`.
+fn describe_transports(transports: &[String]) -> String {
+    let label = |name: &String| match name.as_str() {
+        "usb" => Some("USB".to_owned()),
+        "nfc" => Some("NFC".to_owned()),
+        "ble" => Some("Bluetooth".to_owned()),
+        "smart-card" => Some(t!("webauthn-transports-smart-card")),
+        "internal" => Some(t!("webauthn-transports-internal")),
+        "hybrid" | "cable" => Some(t!("webauthn-transports-hybrid")),
+        _ => None,
+    };
+    let mut labels: Vec<String> = transports.iter().filter_map(label).collect();
+    labels.dedup();
+    if labels.is_empty() { t!("webauthn-transports-unknown") } else { labels.join(", ") }
+}

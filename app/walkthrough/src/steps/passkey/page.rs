@@ -1,0 +1,151 @@
+//! `/security-keys`: the passkey step for a visitor, and the list of keys for an account.
+
+use std::sync::Arc;
+
+use postern_core::factor::security_key::KIND;
+use postern_core::model::{NextAttempt, Refusal, Timestamp};
+use postern_core::rules::limits;
+use postern_identity::i18n::Message;
+use postern_identity::services::IdentityServices;
+use postern_identity::verification::Verifier;
+use postern_sign_in::factors::recovery::RecoveryCodeService;
+use postern_sign_in::factors::webauthn::{
+    Key, KeyWording, NoScript, PASSKEYS_SCRIPT, Passkeys, ScriptNotes, SecurityKeys,
+};
+use postern_web::ui::factor::AnswerState;
+use postern_web::ui::prelude::*;
+
+use super::attacks::{RelayAssertion, ReplayAssertion, attack_rows};
+use super::explanation::Explanation;
+use super::forms::{Authenticate, PAGE, Register, Remove, Rename, UseDemoKey, summarize_rename, verification_form};
+use super::list::KeyList;
+use super::step::PasskeyStep;
+use crate::attacks::AttackLog;
+use crate::devices::demo_key::DemoKey;
+use crate::progress::{NextStep, NextStepButton, with_rail};
+
+const SCRIPTS: &[&str] = &["countdown.js", "security-key.js", PASSKEYS_SCRIPT];
+
+pub fn routes(identity: &IdentityServices) -> Routes {
+    let routes = Routes::new()
+        .sign_in_step(SessionPolicy::StartWithoutCookie, PAGE, load_page)
+        .form::<Register>(PAGE, &[field!(Register.name)])
+        .with_summary(async |_: Register| Ok(ActionSummary::add_factor(t!("webauthn-label-set-up"))))
+        .form::<Authenticate>(PAGE, &[])
+        .form::<Rename>(PAGE, &[field!(Rename.key), field!(Rename.name)])
+        .with_summary(summarize_rename)
+        .form::<Remove>(PAGE, &[])
+        .form::<ReplayAssertion>(PAGE, &[])
+        .provide(SecurityKeys::new(identity))
+        .provide(RecoveryCodeService::new(identity))
+        .provide(identity.policy.clone());
+    if !identity.backend.settings.is_demo {
+        return routes;
+    }
+
+    routes.form::<UseDemoKey>(PAGE, &[]).form::<RelayAssertion>(PAGE, &[])
+}
+
+async fn load_page() -> UiResult {
+    let (request, service) = context::<SecurityKeys>()?;
+    let verifier = expect_context::<Arc<Verifier>>();
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let state = request.state().await?;
+    let next_attempt = verifier.next_attempt(state.session.user, &KIND, state.now).await?;
+    let keys = service.list(&state)?;
+    let details = service.passkey_details(&state)?;
+
+    let done = flash.outcome();
+    let note = flash_note(&flash, &keys, next_attempt, state.now);
+    let next = NextStep::after(&state, PAGE);
+    let is_account = request.context.is_signed_in();
+    let fingerprint = |key: &Key| Some((key.record.id, state.fingerprint(&key.record)?));
+    let fingerprints = keys.iter().filter(|_| is_account).filter_map(fingerprint).collect();
+    let list = KeyList { keys, max_keys: limits::max_keys(is_account), flash, fingerprints };
+
+    let (title, content) = if is_account {
+        let origin = request.app.origin();
+        let overview = request.app.walkthrough();
+        let page = view! { <AccountKeysPage list note next origin overview /><Passkeys details /> };
+        (t!("webauthn-label-name"), page.into_any())
+    } else {
+        (t!("step-passkey"), load_step(&request, list, note, next).await?.render())
+    };
+    Ok(Reply::page(title, SCRIPTS, with_rail(&state, PAGE, done, content)?))
+}
+
+async fn load_step(
+    request: &RequestContext,
+    list: KeyList,
+    note: Option<NoteView>,
+    next: Option<NextStep>,
+) -> UiResult<PasskeyStep> {
+    let log = AttackLog::load(request).await?;
+    let demo_key = use_context::<DemoKey>();
+    let explanation = list.last_used().and_then(|key| Explanation::new(log.last_answer(&KIND)?, key));
+
+    Ok(PasskeyStep {
+        list,
+        note,
+        next,
+        origin: request.app.origin(),
+        offers_demo_key: demo_key.is_some(),
+        allows_webauthn: request.app.allows_webauthn(),
+        explanation,
+        attacks: attack_rows(&log, demo_key.as_ref()),
+    })
+}
+
+/// Returns the status banner for the last form submission, or for an active backoff or lockout.
+pub(super) fn flash_note(flash: &FlashMessage, keys: &[Key], next: NextAttempt, now: Timestamp) -> Option<NoteView> {
+    let success = match flash.outcome() {
+        Some(Outcome::KeyAdded) => keys.iter().max_by_key(|key| key.record.added_at).map(|key| {
+            Message::new(t!("webauthn-registered", key = &key.record.name), t!("webauthn-registered", "text"))
+        }),
+        Some(Outcome::KeyVerified) => keys.iter().max_by_key(|key| key.record.last_used_at).map(|key| {
+            let text = if key.state.verified {
+                t!("webauthn-verified", "user-verified")
+            } else {
+                t!("webauthn-verified", "user-present")
+            };
+            Message::new(t!("webauthn-verified", key = &key.record.name), text)
+        }),
+        Some(Outcome::Renamed) => Some(message!("webauthn-renamed")),
+        Some(Outcome::Removed) => Some(message!("webauthn-removed")),
+        _ => None,
+    };
+    let cloned = keys.iter().find(|key| flash.refusal() == Some(&Refusal::Cloned { factor: key.record.id }));
+    let wording = KeyWording { key_name: cloned.map(|key| key.record.name.clone()), in_challenge: false };
+    success.map(NoteView::done).or_else(|| AnswerState::new(flash.refusal(), next, now, &wording).note)
+}
+
+#[component]
+pub(super) fn AccountKeysPage(
+    list: KeyList,
+    note: Option<NoteView>,
+    next: Option<NextStep>,
+    origin: String,
+    overview: Page,
+) -> impl IntoView {
+    let has_keys = !list.keys.is_empty();
+    let is_verified = list.last_used().is_some();
+    let (title, lede) = match (has_keys, is_verified) {
+        (false, _) => (t!("passkey-add-heading"), t!("passkey-add-intro")),
+        (true, false) => (t!("webauthn-unverified-heading"), t!("webauthn-unverified-intro")),
+        (true, true) => (t!("webauthn-verified-heading"), t!("webauthn-verified-intro")),
+    };
+
+    let next = next.filter(|_| is_verified);
+    // Show only one primary button. The next-step link takes precedence over the verify button.
+    let kind = if next.is_some() { Kind::Outlined } else { Kind::Filled };
+    let label = if is_verified { t!("webauthn-verify") } else { t!("webauthn-try-now") };
+
+    view! {
+        <Heading title lede />
+        <NoScript>{t!("webauthn-no-scripts-text")}" "<a href=overview.path()>{t!("webauthn-no-scripts-link")}</a></NoScript>
+        <ScriptNotes note origin registers=true />
+        {next.map(|next| view! { <div class="next-step"><NextStepButton next /></div> })}
+        {has_keys.then(|| verification_form(label, kind))}
+        {list.render()}
+    }
+}

@@ -1,0 +1,136 @@
+//! What a visitor sees at `/security-keys`.
+
+use postern_core::factor::security_key::{KIND, is_demo_key};
+use postern_sign_in::factors::webauthn::{Key, NoScript, ScriptNotes, WithoutPasskey};
+use postern_web::ui::prelude::*;
+
+use super::explanation::{Explanation, signed_card};
+use super::forms::{RegistrationForm, UseDemoKey, verification_form};
+use super::list::KeyList;
+use crate::attacks::{AttackCard, AttackRow};
+use crate::progress::NextStep;
+use crate::steps::heading::StepHeading;
+
+/// The view model of the step.
+pub(super) struct PasskeyStep {
+    pub list: KeyList,
+    pub note: Option<NoteView>,
+    pub next: Option<NextStep>,
+    pub origin: String,
+    pub offers_demo_key: bool,
+    /// Whether browsers allow WebAuthn at `origin`.
+    pub allows_webauthn: bool,
+    pub explanation: Option<Explanation>,
+    pub attacks: Vec<AttackRow>,
+}
+
+impl PasskeyStep {
+    pub fn render(self) -> AnyView {
+        match self.list.last_used().map(verified_intro) {
+            Some(lede) => self.verified(lede),
+            None => self.unverified(),
+        }
+    }
+
+    fn unverified(self) -> AnyView {
+        let is_registered = self.has_own_key();
+        let Self { list, note, origin, offers_demo_key, allows_webauthn, .. } = self;
+        let (title, lede) = if is_registered {
+            (t!("webauthn-unverified-heading"), t!("webauthn-unverified-intro"))
+        } else {
+            (t!("passkey-step-create"), t!("passkey-step-create", "intro"))
+        };
+        let unsupported = if offers_demo_key {
+            message!("passkey-step-unsupported")
+        } else {
+            message!("webauthn-browser-unsupported")
+        };
+
+        let own_key = own_key_option(is_registered, allows_webauthn);
+        let demo_key_kind = if allows_webauthn { Kind::Outlined } else { Kind::Filled };
+        let demo_key = offers_demo_key.then(|| demo_key_option(demo_key_kind));
+        let keys = (!list.keys.is_empty()).then(|| {
+            let open = list.flash.refusal().is_some() || list.flash.outcome().is_some_and(|it| it != Outcome::KeyAdded);
+            view! { <Disclosure summary=t!("passkey-step-manage") open>{list.render()}</Disclosure> }
+        });
+
+        view! {
+            <Heading title lede />
+            <ScriptNotes note origin registers=true unsupported />
+            <Card class="key-options">{own_key}{demo_key}</Card>
+            {keys}
+        }
+        .into_any()
+    }
+
+    fn verified(self, lede: String) -> AnyView {
+        let verify = self.has_own_key().then(|| verification_form(t!("webauthn-verify"), Kind::Outlined));
+        let Self { list, note, next, origin, explanation, attacks, .. } = self;
+        let signed = explanation.map(|explanation| signed_card(explanation, &origin));
+        let lessons = view! { {signed}<AttackCard kind=KIND rows=attacks /> };
+
+        // The heading reports a verification. Any other note is about the keys, so their list comes first and is open.
+        let note = note.filter(|_| list.flash.outcome() != Some(Outcome::KeyVerified));
+        let open = note.is_some();
+        let summary = if verify.is_some() { t!("passkey-step-verify-or-manage") } else { t!("passkey-step-manage") };
+        let keys = view! {
+            <Disclosure summary open>
+                <ScriptNotes note origin registers=true />
+                {verify}
+                {list.render()}
+            </Disclosure>
+        };
+        let content = if open { (keys, lessons).into_any() } else { (lessons, keys).into_any() };
+
+        view! { <StepHeading title=t!("passkey-step-works") lede next />{content} }.into_any()
+    }
+
+    fn has_own_key(&self) -> bool {
+        self.list.keys.iter().any(|key| !is_demo_key(&key.record))
+    }
+}
+
+fn verified_intro(key: &Key) -> String {
+    if is_demo_key(&key.record) {
+        t!("passkey-step-works", "demo-key")
+    } else {
+        t!("passkey-step-works", "own-key", key = &key.record.name)
+    }
+}
+
+fn own_key_option(is_registered: bool, allows_webauthn: bool) -> AnyView {
+    let content = if allows_webauthn {
+        let (text, form) = if is_registered {
+            (t!("passkey-step-own", "sign"), verification_form(t!("webauthn-try-now"), Kind::Filled))
+        } else {
+            let form = view! {
+                <RegistrationForm><WithoutPasskey /><Submit label=t!("passkey-step-create") /></RegistrationForm>
+            };
+            (t!("passkey-step-own", "create"), form.into_any())
+        };
+        view! { <p class="quiet">{text}</p><NoScript>{t!("webauthn-no-scripts-text")}</NoScript>{form} }.into_any()
+    } else {
+        view! { <Note note=NoteView::info(message!("webauthn-insecure-origin")) /> }.into_any()
+    };
+
+    view! {
+        <section class="key-option">
+            <Emblem icon=IconName::Laptop />
+            <h2>{t!("passkey-step-own")}</h2>
+            {content}
+        </section>
+    }
+    .into_any()
+}
+
+fn demo_key_option(kind: Kind) -> AnyView {
+    view! {
+        <section class="key-option simulated">
+            <Emblem icon=IconName::Key />
+            <h2>{t!("demo-key")}</h2>
+            <p class="quiet">{t!("demo-key", "text")}</p>
+            <ButtonForm once=true action=UseDemoKey::PATH label=t!("demo-key", "use") kind />
+        </section>
+    }
+    .into_any()
+}
