@@ -1,4 +1,4 @@
-//! Integration tests of the factors and signing in, the demo, the MFA API, the vault and quorums.
+//! Integration tests of the factors and signing in, the walkthrough, the demo, the MFA API, the vault and quorums.
 //!
 //! They are apart from `tests/integration` so that compiling either takes less than 2 GiB of memory.
 
@@ -9,3 +9,4 @@ mod mfa_api;
 mod quorum;
 mod sign_in;
 mod vault;
+mod walkthrough;

@@ -16,4 +16,5 @@ mod sign_in;
 mod sso;
 mod telemetry;
 mod vault;
+mod walkthrough;
 mod web;

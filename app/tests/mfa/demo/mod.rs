@@ -1,4 +1,3 @@
 //! The demo.
 
 mod sample_company;
-mod simulated_tokens;

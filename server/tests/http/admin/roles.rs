@@ -14,8 +14,8 @@ use testkit::browser::{Browser, TestResponse};
 use testkit::visit::{ADDRESS, enrol_totp};
 
 use crate::demo::sample_company;
-use crate::demo::walkthrough::verify_email;
 use crate::sign_in::step_up::{STALE_SECS, add_key};
+use crate::walkthrough::devices::verify_email;
 
 pub type Fields<'a> = &'a [(&'a str, &'a str)];
 

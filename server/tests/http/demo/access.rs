@@ -5,7 +5,7 @@ use serde_json::json;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 
-use super::walkthrough::verify_email;
+use crate::walkthrough::devices::verify_email;
 
 const TOKEN: &str = "00112233445566778899aabbccddeeff";
 const TUNNEL: &str = "https://tunnel.example.org";

@@ -9,8 +9,8 @@ use testkit::browser::{Browser, TestResponse};
 use testkit::visit::{ADDRESS, assert_shows, enrol_totp, visitor};
 use testkit::{on_each_store, wait};
 
-use crate::demo::walkthrough::{enrol, shown_code, verify_email};
 use crate::sso::oidc::client::{LEVELS, click, destination, navigate};
+use crate::walkthrough::devices::{enrol, shown_code, verify_email};
 
 const EMPLOYEE: &str = "/forms/sample-company/employee";
 pub const CONSOLE: &str = "/forms/sample-company/console";

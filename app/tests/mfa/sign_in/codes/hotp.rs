@@ -282,27 +282,6 @@ async fn unconfirmed_token_is_replaceable_expires_and_leaves_totp_intact() {
 }
 
 #[tokio::test]
-async fn demo_token_skips_consumed_codes_and_can_run_ahead() {
-    let app = TestApp::open().await;
-    let ada = app.visitor().await;
-    let demo = &app.portal.demo.authenticator;
-    let token = ada.start_hotp_with(from_counter(44)).await;
-    let shown = async |browser| demo.codes(&ada.context, browser).await.done().remove(0);
-    let entry = shown(None).await;
-    assert_eq!(entry.code().expose(), &token.code(44));
-    ada.submit_hotp(&token.code(44)).await.done();
-    let browser = Some(demo.add(&ada.context, None, entry.factor).await.done());
-    assert_eq!(shown(browser).await.code().expose(), &token.code(45));
-    for counter in 46..48 {
-        demo.press(&ada.context, browser, entry.factor).await.done();
-        assert_eq!(shown(browser).await.code().expose(), &token.code(counter));
-    }
-    assert_eq!(demo.press(&ada.context, None, entry.factor).await.refusal(), Refusal::NotEnrolled, "another browser");
-    ada.submit_hotp(&token.code(47)).await.done();
-    assert_eq!(next_counter(&ada).await, 48);
-}
-
-#[tokio::test]
 async fn resync_without_hotp_factor_is_rejected() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;

@@ -12,7 +12,7 @@ use super::client::{
     ALL_SCOPES, CALLBACK, Client, DAY, JWKS, LOGOUT, LogoutReceiver, PKCE, REVOKE, SILENT, TOKEN, USERINFO, VERIFIER,
     decode, navigate, portal, settings, text, url, verify,
 };
-use crate::demo::walkthrough::verify_email;
+use crate::walkthrough::devices::verify_email;
 
 fn key_ids(jwks: &Value) -> Vec<&str> {
     jwks["keys"].as_array().expect("a list").iter().map(|key| text(&key["kid"])).collect()

@@ -4,7 +4,7 @@ use testkit::app::{Backend, TestApp};
 use testkit::on_each_store;
 use testkit::visit::{forms, verify_address, visitor};
 
-use super::walkthrough::{enrol, verify_email};
+use super::devices::{enrol, verify_email};
 
 const RESULTS: &str = "/try/results";
 

@@ -8,7 +8,7 @@ use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::visit::{forms, level, visitor};
 
-use super::walkthrough::verify_email;
+use super::devices::verify_email;
 use crate::sign_in::step_up::add_key;
 
 const PAGE: &str = "/security-keys";

@@ -4,7 +4,7 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 use testkit::visit::visitor;
 
-use super::walkthrough::{enrol, shown_code, verify_email};
+use super::devices::{enrol, shown_code, verify_email};
 
 const USED: &str = "The code works only once.";
 const RELAYED: &str = "The relayed code was accepted.";

@@ -1,0 +1,3 @@
+//! The demo's simulated devices.
+
+mod simulated_tokens;

@@ -1,0 +1,7 @@
+//! The front page, the walkthrough and the demo's simulated devices.
+
+mod code_attacks;
+pub mod devices;
+mod front;
+mod passkey;
+mod results;
