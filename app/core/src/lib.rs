@@ -9,6 +9,7 @@
 //! | [`model`] | ids, addresses, records, refusals |
 //! | [`metrics`] | metrics: names, labels and counters |
 //! | [`rules`] | policies as functions of state and time: throttle, levels, step-up, limits |
+//! | [`qr_code`] | drawing QR codes |
 //! | [`factor`] | the factor kinds: what each stores and how it verifies an answer |
 //! | [`assurance`] | the account policy: which proof a change needs, and what it revokes |
 //! | [`port`] | traits for external services: store, clock, randomness, mail delivery, blocking work |
@@ -26,5 +27,6 @@ pub mod factor;
 pub mod metrics;
 pub mod model;
 pub mod port;
+pub mod qr_code;
 pub mod rules;
 pub mod seal;

@@ -1,16 +1,14 @@
 //! Authenticator app provisioning: the `otpauth:` URI, its QR code and the base32 secret. The URI follows Google
 //! Authenticator's "Key Uri Format".
 
-use std::fmt::Write;
-
 use data_encoding::BASE32_NOPAD;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-use qrcode::{Color, EcLevel, QrCode};
 
 use super::oath::OathKey;
 use super::{hotp, totp};
 use crate::model::typed_text::display_name;
 use crate::model::{Refusal, Secret};
+use crate::qr_code;
 
 /// What a user needs to add a secret to an authenticator app.
 #[derive(Debug)]
@@ -20,9 +18,6 @@ pub struct Provisioning {
     /// The key in base32: upper case, no padding.
     pub key: Secret<String>,
 }
-
-/// Pixels per module in the PNG.
-const SCALE: usize = 6;
 
 impl Provisioning {
     /// Builds the TOTP provisioning data. `issuer` is the site name shown in the authenticator app.
@@ -37,13 +32,14 @@ impl Provisioning {
 
     /// Renders the URI as an SVG QR code, including the quiet zone. The result is not cached.
     pub fn qr_svg(&self) -> Secret<String> {
-        qr_svg(&self.uri)
+        // Cannot fail in practice: URIs are about 250 bytes long, and a level M QR code holds 2,331.
+        Secret::new(qr_code::to_svg(self.uri.expose()).unwrap_or_default())
     }
 
     /// Renders the URI as a PNG QR code, for API clients that cannot display SVG. The result is empty if the URI
     /// exceeds the QR code capacity, which generated URIs never do.
     pub fn qr_png(&self) -> Secret<Vec<u8>> {
-        Secret::new(qr_png(self.uri.expose()).unwrap_or_default())
+        Secret::new(qr_code::to_png(self.uri.expose()).unwrap_or_default())
     }
 
     /// `moving_factor` is the name and the value of the parameter for the moving factor, `period` or `counter`.
@@ -85,79 +81,6 @@ pub fn checked_label_name(field: &str, text: &str) -> Result<String, Refusal> {
 fn label_part(text: &str) -> String {
     const ENCODED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~').remove(b'@');
     utf8_percent_encode(&text.replace(':', ""), ENCODED).to_string()
-}
-
-/// Returns a QR code as an SVG element, black on white regardless of the page's colours.
-fn qr_svg(uri: &Secret<String>) -> Secret<String> {
-    // Cannot fail in practice: URIs are about 250 bytes long, and a level M QR code holds 2,331.
-    let Some(QrPath { path, side }) = render_qr_path(uri.expose()) else { return Secret::new(String::new()) };
-    Secret::new(format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {side} {side}\" width=\"240\" height=\"240\" \
-         shape-rendering=\"crispEdges\"><rect width=\"{side}\" height=\"{side}\" fill=\"#ffffff\"/>\
-         <path d=\"{path}\" fill=\"#000000\"/></svg>"
-    ))
-}
-
-/// Returns a QR code as a PNG with one bit per pixel, where 1 is white.
-fn qr_png(text: &str) -> Option<Vec<u8>> {
-    let code = QrCode::with_error_correction_level(text, EcLevel::M).ok()?;
-    let width = code.width();
-    let colors = code.to_colors();
-
-    let side = (width + 2 * QUIET_ZONE) * SCALE;
-    let row_bytes = side.div_ceil(8);
-    let mut pixels = vec![0xff; row_bytes * side];
-    let dark =
-        (0..width).flat_map(|y| (0..width).map(move |x| (x, y))).filter(|(x, y)| colors[y * width + x] == Color::Dark);
-    for (x, y) in dark {
-        for pixel_y in (y + QUIET_ZONE) * SCALE..(y + QUIET_ZONE + 1) * SCALE {
-            for pixel_x in (x + QUIET_ZONE) * SCALE..(x + QUIET_ZONE + 1) * SCALE {
-                pixels[pixel_y * row_bytes + pixel_x / 8] &= !(0x80 >> (pixel_x % 8));
-            }
-        }
-    }
-
-    let mut file = Vec::new();
-    let side = u32::try_from(side).ok()?;
-    let mut encoder = png::Encoder::new(&mut file, side, side);
-    encoder.set_color(png::ColorType::Grayscale);
-    encoder.set_depth(png::BitDepth::One);
-    let mut writer = encoder.write_header().ok()?;
-    writer.write_image_data(&pixels).ok()?;
-    writer.finish().ok()?;
-    Some(file)
-}
-
-/// The width of the quiet zone in modules (ISO/IEC 18004, 9.1).
-const QUIET_ZONE: usize = 4;
-
-/// The dark modules of a QR code.
-pub struct QrPath {
-    /// An SVG path with one subpath for each horizontal run of modules.
-    pub path: String,
-    /// The side length in modules, including the quiet zone.
-    pub side: usize,
-}
-
-/// Texts with more bytes than this get error correction level L, so that their modules are not too small to scan.
-const MAX_LEVEL_M_BYTES: usize = 300;
-
-/// Renders `text` as a QR code with error correction level M (L for long input). Returns `None` if it does not fit.
-pub fn render_qr_path(text: &str) -> Option<QrPath> {
-    let level = if text.len() > MAX_LEVEL_M_BYTES { EcLevel::L } else { EcLevel::M };
-    let code = QrCode::with_error_correction_level(text, level).ok()?;
-    let width = code.width();
-    let mut path = String::new();
-    for (y, row) in code.to_colors().chunks(width).enumerate() {
-        let mut x = 0;
-        for run in row.chunk_by(|a, b| a == b) {
-            if run[0] == Color::Dark {
-                write!(path, "M{} {}h{n}v1h-{n}z", x + QUIET_ZONE, y + QUIET_ZONE, n = run.len()).ok()?;
-            }
-            x += run.len();
-        }
-    }
-    Some(QrPath { path, side: width + 2 * QUIET_ZONE })
 }
 
 #[cfg(test)]
@@ -220,12 +143,5 @@ mod tests {
         let svg = svg.expose();
         assert!(svg.starts_with("<svg") && svg.trim_end().ends_with("</svg>"));
         assert!(!svg.contains("style=") && !svg.contains("<script"));
-    }
-
-    #[test]
-    fn qr_path_includes_quiet_zone() {
-        let QrPath { path, side } = render_qr_path("A").expect("a short text");
-        assert_eq!(side, 21 + 2 * QUIET_ZONE);
-        assert!(path.starts_with("M4 4h7v1h-7z"), "the first finder pattern begins inside the zone: {path}");
     }
 }

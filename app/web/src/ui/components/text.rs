@@ -1,7 +1,6 @@
-//! Components for displaying email addresses, one-time codes, secrets and QR codes.
+//! Components for displaying email addresses, one-time codes and secrets.
 
 use leptos::prelude::*;
-use postern_core::factor::otpauth::{QrPath, render_qr_path};
 use postern_identity::i18n::split_at_slot;
 
 /// Renders `sentence` with `content` in place of `SLOT`.
@@ -139,34 +138,6 @@ pub fn KeyBox(
 
 fn groups_of_four(key: &str) -> Vec<String> {
     key.chars().collect::<Vec<_>>().chunks(4).map(|group| group.iter().collect()).collect()
-}
-
-/// The minimum width of a QR code module in pixels, so that cameras can read it.
-const MIN_MODULE_PX: usize = 3;
-/// Combined width of the QR code's left and right borders, in pixels.
-const BORDERS_PX: usize = 2;
-/// The minimum width of a QR code, in pixels.
-const MIN_WIDTH: usize = 240;
-
-/// Renders `text` as an SVG QR code, or nothing if it is too long. `otpauth:` URIs always fit.
-#[component]
-pub fn QrCode(#[prop(into)] text: String, #[prop(into)] label: String) -> impl IntoView {
-    let QrPath { path, side } = render_qr_path(&text)?;
-    let width = (side * MIN_MODULE_PX + BORDERS_PX).max(MIN_WIDTH).to_string();
-    Some(view! {
-        <svg
-            class="qr"
-            role="img"
-            aria-label=label
-            viewBox=format!("0 0 {side} {side}")
-            width=width.clone()
-            height=width
-            shape-rendering="crispEdges"
-        >
-            <rect width=side.to_string() height=side.to_string() fill="#ffffff" />
-            <path d=path fill="#000000" />
-        </svg>
-    })
 }
 
 #[cfg(test)]
