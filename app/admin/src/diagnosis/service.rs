@@ -10,7 +10,7 @@ use std::sync::Arc;
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::security_key::{self, RelyingParty};
-use postern_core::factor::{Factors, is_second_factor, recovery_codes};
+use postern_core::factor::{Factors, email_code, is_second_factor, recovery_codes};
 use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::{
     Account, EmailAddress, EventKind, FactorKind, FactorRecord, FactorStrength, Network, NextAttempt,
@@ -364,7 +364,7 @@ impl DiagnosisService {
 
         let guesses =
             self.backend.records.attempts(email_code_failures(&self.backend.lookup, address)).state(now).await?;
-        if guesses.failures >= limits::FAILURES_FOR_LONG_CODES {
+        if guesses.failures >= email_code::FAILURES_FOR_LONG_CODES {
             reasons.push(Reason::LongerCodes);
         }
         Ok(works_in_new_browser || works_in_known_browser)

@@ -1,18 +1,34 @@
 //! One-time codes by email. A code is verified against the [`PendingEmailCode`] of the session that requested it,
 //! because it can be sent before there is an account.
 
+use std::time::Duration;
+
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoStaticStr};
 use subtle::ConstantTimeEq;
 
 use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
 use crate::model::{EmailAddress, FactorKind, FactorState, FactorStrength, Secret, Timestamp, User};
+use crate::rules::limits;
+use crate::rules::throttle::Policy;
 
 /// The identifier of this factor kind.
 pub const KIND: FactorKind = FactorKind::EMAIL;
 
 /// The assurance level of an email code.
 pub const STRENGTH: FactorStrength = FactorStrength::Mail;
+
+/// Lifetime of an email code.
+pub const LIFETIME: Duration = Duration::from_mins(5);
+
+/// Throttle policy for a single email code, which is invalidated after 5 failures.
+pub const ATTEMPTS: Policy = Policy { free_attempts: u32::MAX, blocked_at: 5, ttl: LIFETIME, ..limits::FACTOR };
+
+/// Consecutive failures after which codes sent to an email address grow from 6 to 8 digits.
+pub const FAILURES_FOR_LONG_CODES: u32 = 10;
+
+/// Counts failures per email address without throttling. The count determines the length of new codes.
+pub const GUESSES: Policy = Policy { free_attempts: u32::MAX, blocked_at: u32::MAX, ..limits::FACTOR };
 
 /// The email factor.
 pub struct EmailFactor;

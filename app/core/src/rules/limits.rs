@@ -49,9 +49,6 @@ pub const ROTATED_CLIENT_RETENTION: Duration = Duration::from_hours(30 * 24);
 /// Time allowed to confirm a pending enrolment.
 pub const ENROLMENT_LIFETIME: Duration = Duration::from_mins(10);
 
-/// Lifetime of an email code.
-pub const EMAIL_CODE_LIFETIME: Duration = Duration::from_mins(5);
-
 /// Lifetime of a WebAuthn or U2F challenge.
 pub const CEREMONY_LIFETIME: Duration = Duration::from_mins(5);
 
@@ -71,9 +68,6 @@ pub(crate) const MAX_VISITOR_KEYS: usize = 10;
 pub const fn max_keys(is_signed_in: bool) -> usize {
     if is_signed_in { MAX_KEYS } else { MAX_VISITOR_KEYS }
 }
-
-/// Consecutive failures after which codes sent to an email address grow from 6 to 8 digits.
-pub const FAILURES_FOR_LONG_CODES: u32 = 10;
 
 /// Throttle policy for visitors and accounts: 5 attempts, then exponential backoff from 30 seconds to 15 minutes, and
 /// lockout after 50 failures. Failures expire after 30 days.
@@ -98,9 +92,3 @@ pub const RADIUS: Policy = Policy { blocked_at: u32::MAX, ..FACTOR };
 
 /// Per-network throttle policy for the admin password. There is no lockout, because nobody could lift it.
 pub const ADMIN: Policy = Policy { blocked_at: u32::MAX, ttl: Duration::from_hours(24), ..FACTOR };
-
-/// Throttle policy for a single email code, which is invalidated after 5 failures.
-pub const EMAIL_CODE: Policy = Policy { free_attempts: u32::MAX, blocked_at: 5, ttl: EMAIL_CODE_LIFETIME, ..FACTOR };
-
-/// Counts failures per email address without throttling. The count determines the length of new codes.
-pub const GUESSES: Policy = Policy { free_attempts: u32::MAX, blocked_at: u32::MAX, ..FACTOR };

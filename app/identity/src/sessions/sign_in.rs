@@ -1,7 +1,7 @@
 //! A pending sign-in, and the session that it opens in an account's record.
 
 use postern_core::engine::{InternalError, Result};
-use postern_core::factor::email_code::KIND as EMAIL;
+use postern_core::factor::email_code::{self, KIND as EMAIL};
 use postern_core::metrics;
 use postern_core::model::{
     ActionCounts, DeviceHandle, DeviceId, EmailAddress, FactorStrength, FormerAddress, OpenedApplications,
@@ -81,7 +81,7 @@ impl UserSessions {
     /// without them, which the sign-in would delete anyway. It keeps its handle, and so its rate limits and notes.
     pub fn with_time_to_sign_in(&self, context: &SessionContext) -> SessionContext {
         let now = self.backend.now();
-        let needed_until = now + limits::EMAIL_CODE_LIFETIME + limits::PENDING_SIGN_IN_LIFETIME;
+        let needed_until = now + email_code::LIFETIME + limits::PENDING_SIGN_IN_LIFETIME;
         if context.is_signed_in() || needed_until <= context.session.expires_at {
             return context.clone();
         }

@@ -1,6 +1,7 @@
 //! User-facing error messages. Pages and factor kinds can override the defaults by implementing [`Wording`].
 #![warn(clippy::wildcard_enum_match_arm)]
 
+use postern_core::factor::email_code;
 use postern_core::model::{AddressError, FactorId, Hint, KeyResponseError, Refusal, SendLimit, Timestamp};
 use postern_core::rules::limits;
 use postern_identity::i18n::{CountdownMessage, Message, time};
@@ -119,9 +120,11 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
         Refusal::Blocked => NoteView::refused(wording.locked()),
         Refusal::NotEnrolled => NoteView::wait(wording.gone()),
         Refusal::AlreadyEnrolled => NoteView::refused(wording.exists()),
-        Refusal::NoPendingCode => NoteView::refused(message!("email-code-expired")),
+        Refusal::NoPendingCode => {
+            NoteView::refused(message!("email-code-expired", lifetime = time::timeout(email_code::LIFETIME)))
+        }
         Refusal::CodeVoid { .. } => {
-            NoteView::refused(message!("email-code-invalidated", attempts = limits::EMAIL_CODE.blocked_at))
+            NoteView::refused(message!("email-code-invalidated", attempts = email_code::ATTEMPTS.blocked_at))
         }
         Refusal::SendTooSoon { until } => NoteView::wait(resend_cooldown_message(secs(until))),
         Refusal::TooManySends { until, limit } => NoteView::wait(email_rate_limit_message(*limit, secs(until))),

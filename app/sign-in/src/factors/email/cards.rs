@@ -2,8 +2,8 @@
 
 use std::fmt::Display;
 
+use postern_core::factor::email_code;
 use postern_core::model::{Hint, NextAttempt, Refusal, Timestamp};
-use postern_core::rules::limits;
 use postern_identity::factor_method::{Delivery, SentCode};
 use postern_identity::i18n::Message;
 use postern_web::ui::Site;
@@ -215,6 +215,6 @@ impl Wording for CodeWording {
     }
 
     fn wrong(&self, _hint: Option<&Hint>) -> Message {
-        message!("email-code-wrong", attempts = limits::EMAIL_CODE.blocked_at)
+        message!("email-code-wrong", attempts = email_code::ATTEMPTS.blocked_at)
     }
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
-use postern_core::factor::email_code::{KIND, PendingEmailCode, Purpose, STRENGTH, generate};
+use postern_core::factor::email_code::{self, KIND, PendingEmailCode, Purpose, STRENGTH, generate};
 use postern_core::model::{
     Code, EmailAddress, EventKind, FactorId, NextAttempt, Proof, Refusal, Secret, SendLimit, SessionContext,
     SessionHandle, Timestamp,
@@ -135,10 +135,10 @@ impl EmailCodes {
     ) -> Result<(Secret<String>, PendingEmailCode)> {
         let guesses_key = tables::email_code_failures(&self.backend.lookup, to);
         let guesses = self.backend.records.attempts(guesses_key).state(now).await?;
-        let digits = if guesses.failures >= limits::FAILURES_FOR_LONG_CODES { Code::LONG } else { Code::SHORT };
+        let digits = if guesses.failures >= email_code::FAILURES_FOR_LONG_CODES { Code::LONG } else { Code::SHORT };
         let code = generate(digits, || self.random_u32());
 
-        let expires_at = context.session.expires_at.min(now + limits::EMAIL_CODE_LIFETIME);
+        let expires_at = context.session.expires_at.min(now + email_code::LIFETIME);
         let hash = Secret::new(self.code_hash(context.session.handle, purpose, code.expose()));
         let address = to.clone();
         Ok((code, PendingEmailCode { address, stored_spelling: None, hash, digits, sent_at: now, expires_at }))
@@ -233,7 +233,7 @@ impl EmailCodes {
         let handle = context.session.handle;
         let key = tables::email_code(handle, purpose);
         let attempts = self.backend.records.attempts(tables::email_code_attempts(handle, purpose));
-        let (attempt, stored) = attempts.count_and_load(&limits::EMAIL_CODE, &key, now).await?;
+        let (attempt, stored) = attempts.count_and_load(&email_code::ATTEMPTS, &key, now).await?;
         let Attempt::Allowed(failures) = attempt else {
             let pending = self.backend.get(&key).await?.ok_or(Refusal::NoPendingCode)?;
             return Err(Refusal::CodeVoid { resend_at: resend_at(&pending, now) }.into());
@@ -246,8 +246,8 @@ impl EmailCodes {
     /// Verifies a code, and consumes it if it is correct.
     ///
     /// Attempts are counted per email address before comparing, so an attacker gets at most
-    /// [`limits::FAILURES_FOR_LONG_CODES`] guesses at short codes, however many were requested in advance. The code is
-    /// consumed with a compare-and-delete, so only one concurrent request can succeed.
+    /// [`email_code::FAILURES_FOR_LONG_CODES`] guesses at short codes, however many were requested in advance. The code
+    /// is consumed with a compare-and-delete, so only one concurrent request can succeed.
     async fn verify_and_delete_code(
         &self,
         context: &SessionContext,
@@ -266,7 +266,7 @@ impl EmailCodes {
 
         let guesses = records.attempts(tables::email_code_failures(&self.backend.lookup, &pending.address));
         // This only increments the counter: the policy never throttles.
-        let attempt = guesses.count(&limits::GUESSES, now).await?;
+        let attempt = guesses.count(&email_code::GUESSES, now).await?;
         let Attempt::Allowed(attempt_number) = attempt else { return Err(InternalError::Contended.into()) };
         if is_too_short(&pending, attempt_number - 1) {
             guesses.refund(attempt_number, now).await?;
@@ -376,7 +376,7 @@ impl EmailCodes {
 
 /// Returns whether a short code is no longer acceptable because its email address has too many failed attempts.
 const fn is_too_short(pending: &PendingEmailCode, guesses: u32) -> bool {
-    guesses >= limits::FAILURES_FOR_LONG_CODES && pending.digits < Code::LONG
+    guesses >= email_code::FAILURES_FOR_LONG_CODES && pending.digits < Code::LONG
 }
 
 /// Returns when the resend cooldown ends. A future `sent_at`, caused by clock skew, is clamped to `now`.
@@ -386,7 +386,7 @@ fn resend_at(pending: &PendingEmailCode, now: Timestamp) -> Timestamp {
 
 /// Returns the attempts remaining after `failures` wrong codes.
 fn remaining_attempts(failures: u32) -> NextAttempt {
-    match limits::EMAIL_CODE.blocked_at.saturating_sub(failures) {
+    match email_code::ATTEMPTS.blocked_at.saturating_sub(failures) {
         0 => NextAttempt::Never,
         left => NextAttempt::Left(left),
     }
