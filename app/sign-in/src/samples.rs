@@ -201,7 +201,7 @@ fn recovery_steps(samples: &mut Samples) {
 
 fn interrupted_form(path: &str) -> RefusedForm {
     let summary = match path {
-        "add" => ActionSummary::add_factor(t!("totp-label-set-up")),
+        "add" => ActionSummary::add_factor(t!("oath-show")),
         "export" => ActionSummary::new(t!("step-up-intro-export"), t!("step-up-submit-export")),
         "recovery-codes" => ActionSummary::new(t!("step-up-intro-recovery-codes"), t!("step-up-submit-recovery-codes")),
         "address/send" => {

@@ -11,7 +11,6 @@ refusal-bad-name = Dieser Name kann nicht verwendet werden.
 
 factor-email-code-name = E-Mail-Code
 factor-email-code-requirement = ein Code per E-Mail
-factor-email-code-set-up = E-Mail-Adresse bestätigen
 
 ## Walkthrough: save to an account
 
@@ -102,7 +101,6 @@ oath-counter-ignored = Ihre App unterstützt den Anfangszähler { $expected } ni
 
 totp-label-name = Authenticator-App
 totp-label-requirement = ein Code von Ihrem Telefon
-totp-label-set-up = Authenticator-App einrichten
 totp-label-use = Authenticator-App verwenden
 totp-label-after-removal = Löschen Sie den Eintrag auch in Ihrer App.
 totp-challenge = Code aus der App
@@ -119,7 +117,6 @@ totp-other-app = Dieser Code ist aus einer App, die schon eingerichtet ist.
 
 hotp-label-name = Hardware-Token
 hotp-label-requirement = der nächste Code von Ihrem Token
-hotp-label-set-up = Hardware-Token einrichten
 hotp-label-use = HOTP-Token verwenden
 hotp-label-after-removal = Haben Sie dafür eine App verwendet, löschen Sie den Eintrag auch dort.
 hotp-challenge = Nächster Code vom Token
@@ -148,7 +145,6 @@ hotp-not-in-a-row = Diese beiden Codes folgen nicht aufeinander.
 
 webauthn-label-name = Sicherheits­schlüssel
 webauthn-label-requirement = Schlüssel berühren
-webauthn-label-set-up = Sicherheitsschlüssel registrieren
 webauthn-label-after-removal = Ihr Passwortmanager oder Schlüssel führt den Passkey vielleicht noch. Sie können ihn dort löschen.
 passkey-label-name = Passkey oder Sicherheitsschlüssel
 passkey-label-requirement = Fingerabdruck, Gesicht, PIN oder Schlüssel

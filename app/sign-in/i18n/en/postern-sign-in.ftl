@@ -11,7 +11,6 @@ refusal-bad-name = That name can’t be used.
 
 factor-email-code-name = Email code
 factor-email-code-requirement = a code by email
-factor-email-code-set-up = Confirm your email address
 
 ## Walkthrough: save to an account
 
@@ -102,7 +101,6 @@ oath-counter-ignored = Your app does not support the first counter { $expected }
 
 totp-label-name = Authenticator app
 totp-label-requirement = a code from your phone
-totp-label-set-up = Set up an authenticator app
 totp-label-use = Use an authenticator app
 totp-label-after-removal = Also delete the entry from your app.
 totp-challenge = Code from the app
@@ -119,7 +117,6 @@ totp-other-app = That code is from an app that you have already set up.
 
 hotp-label-name = Hardware token
 hotp-label-requirement = the next code from your token
-hotp-label-set-up = Set up a hardware token
 hotp-label-use = Use an HOTP token
 hotp-label-after-removal = If you used an app for it, also delete the entry there.
 hotp-challenge = Next code from the token
@@ -148,7 +145,6 @@ hotp-not-in-a-row = Those two codes do not follow each other.
 
 webauthn-label-name = Security key
 webauthn-label-requirement = touch your key
-webauthn-label-set-up = Register a security key
 webauthn-label-after-removal = Your password manager or key may still list the passkey. You can delete it there.
 passkey-label-name = Passkey or security key
 passkey-label-requirement = your fingerprint, face, PIN or key

@@ -11,7 +11,6 @@ refusal-bad-name = Ce nom ne peut pas être utilisé.
 
 factor-email-code-name = Code par e-mail
 factor-email-code-requirement = un code reçu par e-mail
-factor-email-code-set-up = Confirmer votre adresse e-mail
 
 ## Walkthrough: save to an account
 
@@ -102,7 +101,6 @@ oath-counter-ignored = Votre application ne prend pas en charge le compteur init
 
 totp-label-name = Application d’authentification
 totp-label-requirement = un code de votre téléphone
-totp-label-set-up = Configurer une application d’authentification
 totp-label-use = Utiliser une application d’authentification
 totp-label-after-removal = Supprimez aussi l’entrée dans votre application.
 totp-challenge = Code de l’application
@@ -119,7 +117,6 @@ totp-other-app = Ce code provient d’une application déjà configurée.
 
 hotp-label-name = Jeton matériel
 hotp-label-requirement = le prochain code de votre jeton
-hotp-label-set-up = Configurer un jeton matériel
 hotp-label-use = Utiliser un jeton HOTP
 hotp-label-after-removal = Si vous utilisiez une application, supprimez-y aussi l’entrée.
 hotp-challenge = Prochain code du jeton
@@ -148,7 +145,6 @@ hotp-not-in-a-row = Ces deux codes ne se suivent pas.
 
 webauthn-label-name = Clé de sécurité
 webauthn-label-requirement = touchez votre clé
-webauthn-label-set-up = Enregistrer une clé de sécurité
 webauthn-label-after-removal = Votre gestionnaire de mots de passe ou votre clé peut encore contenir la clé d’accès. Vous pouvez l’y supprimer.
 passkey-label-name = Clé d’accès ou clé de sécurité
 passkey-label-requirement = votre empreinte, votre visage, votre code PIN ou votre clé

@@ -16,13 +16,13 @@ use postern_identity::factor_method::{Choice, FactorMethod};
 use postern_identity::services::IdentityServices;
 
 /// Localised UI strings for a factor kind.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FactorLabel {
     /// Display name, e.g. `Authenticator app`.
     pub name: String,
     /// What the user needs, without a full stop: `a code from your phone`.
     pub requirement: String,
-    /// Label of the enrolment button: `Set up an authenticator app`.
+    /// Label of the button with which an account adds this kind, unless it has a form of its own.
     pub set_up: String,
     /// Instructions for cleaning up the phone or security key after removing the factor.
     pub after_removal: String,
@@ -155,8 +155,7 @@ impl FactorCatalog {
             None => FactorLabel {
                 name: t!("factor-unknown-name"),
                 requirement: t!("factor-unknown-requirement"),
-                set_up: String::new(),
-                after_removal: String::new(),
+                ..FactorLabel::default()
             },
         }
     }

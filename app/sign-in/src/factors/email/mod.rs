@@ -72,8 +72,7 @@ impl FactorModule for EmailModule {
         FactorLabel {
             name: t!("factor-email-code-name"),
             requirement: t!("factor-email-code-requirement"),
-            set_up: t!("factor-email-code-set-up"),
-            after_removal: String::new(),
+            ..FactorLabel::default()
         }
     }
 

@@ -34,13 +34,9 @@ impl FactorModule for HotpModule {
         FactorLabel {
             name: t!("hotp-label-name"),
             requirement: t!("hotp-label-requirement"),
-            set_up: t!("hotp-label-set-up"),
+            set_up: t!("hotp-label-use"),
             after_removal: t!("hotp-label-after-removal"),
         }
-    }
-
-    fn account_label(&self) -> FactorLabel {
-        FactorLabel { set_up: t!("hotp-label-use"), ..self.label() }
     }
 
     fn icon(&self) -> IconName {

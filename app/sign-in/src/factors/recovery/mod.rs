@@ -71,8 +71,7 @@ impl FactorModule for RecoveryModule {
         FactorLabel {
             name: t!("recovery-codes-label-name"),
             requirement: t!("recovery-codes-label-requirement"),
-            set_up: String::new(),
-            after_removal: String::new(),
+            ..FactorLabel::default()
         }
     }
 

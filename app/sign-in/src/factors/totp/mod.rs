@@ -32,13 +32,9 @@ impl FactorModule for TotpModule {
         FactorLabel {
             name: t!("totp-label-name"),
             requirement: t!("totp-label-requirement"),
-            set_up: t!("totp-label-set-up"),
+            set_up: t!("totp-label-use"),
             after_removal: t!("totp-label-after-removal"),
         }
-    }
-
-    fn account_label(&self) -> FactorLabel {
-        FactorLabel { set_up: t!("totp-label-use"), ..self.label() }
     }
 
     fn icon(&self) -> IconName {

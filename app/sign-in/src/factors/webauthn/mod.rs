@@ -55,7 +55,7 @@ impl FactorModule for WebAuthnModule {
         FactorLabel {
             name: t!("webauthn-label-name"),
             requirement: t!("webauthn-label-requirement"),
-            set_up: t!("webauthn-label-set-up"),
+            set_up: String::new(),
             after_removal: t!("webauthn-label-after-removal"),
         }
     }

@@ -16,8 +16,10 @@ use super::page::{self, OathStep, PageState};
 
 pub fn routes(identity: &IdentityServices) -> Routes {
     let echoed = [field!(Begin.algorithm), field!(Begin.digits), field!(Begin.counter), field!(Begin.look_ahead)];
-    let forms =
-        Routes::new().form::<Begin>(Page::HOTP, &echoed).with_summary(summarize_begin).form::<Resync>(Page::HOTP, &[]);
+    let forms = Routes::new()
+        .form::<Begin>(Page::HOTP, &echoed)
+        .with_summary(async |_: Begin| Ok(ActionSummary::add_factor(t!("hotp-label-set-up"))))
+        .form::<Resync>(Page::HOTP, &[]);
     page::routes::<Setting>(forms, identity)
 }
 
@@ -44,10 +46,6 @@ impl OathStep for Setting {
     fn view(status: HotpStatus, page: PageState) -> AnyView {
         view! { <HotpPage status page /> }.into_any()
     }
-}
-
-async fn summarize_begin(_: Begin) -> UiResult<ActionSummary> {
-    Ok(ActionSummary::add_factor(t!("hotp-label-set-up")))
 }
 
 #[server(prefix = "/forms", endpoint = "hotp/begin", protocol = HtmlForm)]

@@ -19,7 +19,9 @@ struct Skew(u8);
 
 pub fn routes(identity: &IdentityServices, skew: u8) -> Routes {
     let echoed = [field!(Begin.algorithm), field!(Begin.digits), field!(Begin.period)];
-    let forms = Routes::new().form::<Begin>(Page::TOTP, &echoed).with_summary(summarize_begin);
+    let forms = Routes::new()
+        .form::<Begin>(Page::TOTP, &echoed)
+        .with_summary(async |_: Begin| Ok(ActionSummary::add_factor(t!("totp-label-set-up"))));
     page::routes::<Setting>(forms, identity).provide(Skew(skew))
 }
 
@@ -57,10 +59,6 @@ async fn begin(algorithm: Input, digits: Input, period: Input) -> UiResult {
     let setting = Setting::validate(algorithm.optional(), digits.number("digits")?, period.number("interval")?)?;
     service.begin_enrolment(&request.context, setting, None).await?;
     Ok(Reply::redirect(Page::TOTP))
-}
-
-async fn summarize_begin(_: Begin) -> UiResult<ActionSummary> {
-    Ok(ActionSummary::add_factor(t!("totp-label-set-up")))
 }
 
 #[component]
