@@ -50,7 +50,7 @@ pub fn view(address: &str, challenge: &Challenge<'_>) -> AnyView {
 
     view! {
         <Heading title=t!("access-code-heading") lede />
-        {note.map(|note| view! { <Note note /> })}
+        <Note note />
         <p>{intro}</p>
         <PostForm once=true action=VerifyAccessCode::PATH class="stacked-form">
             <TextField

@@ -334,7 +334,7 @@ impl FirstStep {
 pub fn code_step(sent: SentCodeView) -> AnyView {
     view! {
         <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
-        {sent.note.clone().map(|note| view! { <Note note /> })}
+        <Note note=sent.note.clone() />
         <CodeEntryCard sent verify=VerifyCode::PATH resend=ResendCode::PATH another=Cancel::PATH />
     }
     .into_any()

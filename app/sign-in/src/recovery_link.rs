@@ -65,7 +65,7 @@ pub fn address_step(flash: &FlashMessage, now: Timestamp) -> AnyView {
 
     view! {
         <Heading title=t!("recovery-title") lede=t!("access-code-begin", contact = contact()) />
-        {note.map(|note| view! { <Note note /> })}
+        <Note note />
         <PostForm once=true action=RecoverByCode::PATH>
             <TextField
                 label=t!("email-code-address")

@@ -82,7 +82,7 @@ pub(super) fn ChangeAddressPage(
         let sent = SentCodeView::new(&code, Some(&flash), now);
         view! {
             <Heading title=t!("change-address-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
-            {sent.note.clone().map(|note| view! { <Note note /> })}
+            <Note note=sent.note.clone() />
             <CodeEntryCard sent verify=VerifyCode::PATH resend=ResendCode::PATH another=CancelCode::PATH />
         }
         .into_any()
@@ -90,7 +90,7 @@ pub(super) fn ChangeAddressPage(
         let form = AddressForm::new(Some(&flash), now, &NewAddressWording);
         view! {
             <Heading title=t!("change-address-heading") lede=t!("change-address-intro", current = current) />
-            {form.note.clone().map(|note| view! { <Note note /> })}
+            <Note note=form.note.clone() />
             <AddressCard send=SendCode::PATH form label=t!("change-address-address") hint=t!("change-address-hint") />
         }
         .into_any()

@@ -97,7 +97,7 @@ fn ConfirmTokenPage(
         <CardPage>
             <Emblem icon=IconName::Token />
             <Heading title=t!("hardware-token-heading") lede />
-            {note.map(|note| view! { <Note note /> })}
+            <Note note />
             <Card>
                 {panel}
                 <PostForm once=true validated_by=ValidatedBy::Browser action=Confirm::PATH class="stack">

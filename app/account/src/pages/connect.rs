@@ -111,7 +111,7 @@ fn ConnectPage(connect: Connect) -> impl IntoView {
         <CardPage>
             <Emblem icon=IconName::Terminal />
             <Heading title=t!("connect-heading", name = name) lede=description.unwrap_or_else(|| t!("connect-intro")) />
-            {note.map(|note| view! { <Note note /> })}
+            <Note note />
             <Card>
                 {content}
                 <div class="actions">

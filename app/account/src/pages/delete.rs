@@ -79,7 +79,7 @@ pub(super) fn DeletePage(address: String, is_reserved: bool, flash: FlashMessage
     view! {
         <CardPage>
             <Heading title=t!("delete-account-heading") lede=t!("delete-account-intro") />
-            {note.map(|note| view! { <Note note /> })}
+            <Note note />
             <Card>
                 <h2>{t!("delete-account-deleted-data-title")}</h2>
                 <ul class="points">{deleted_items}</ul>

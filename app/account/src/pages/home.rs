@@ -87,7 +87,7 @@ fn HomePage(home: Home) -> impl IntoView {
     view! {
         <SingleColumn class="wide">
             <Heading title=t!("applications-heading") />
-            {note.map(|note| view! { <Note note /> })}
+            <Note note />
             {suggestion.map(nudge)}
             {tiles}
             {tools}

@@ -116,7 +116,7 @@ pub(super) fn LostDevicePage(lost: LostDevice, now: Timestamp) -> impl IntoView 
         <CardPage class="lost">
             <Emblem icon=IconName::LifeBuoy />
             <Heading title=t!("lost-title") lede />
-            {note.map(|note| view! { <Note note /> })}
+            <Note note />
             {nothing_lost}
             {content}
             <div class="actions"><ButtonLink label href=next.path() kind=Kind::Outlined /></div>

@@ -121,7 +121,7 @@ pub(super) fn ProfilePage(profile: Profile, now: Timestamp) -> impl IntoView {
     view! {
         <SingleColumn class="wide topics">
             <Heading title=t!("profile-title") />
-            {note.map(|note| view! { <Note note /> })}
+            <Note note />
             <Topic id="name" title=t!("account-name") text=t!("profile-name-text")>{name}</Topic>
             <Topic id="email" title=t!("account-address") text=address_text>
                 <div class="item"><ItemLabel icon=IconName::Mail name=address facts=address_facts />{change_address}</div>

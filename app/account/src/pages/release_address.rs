@@ -49,7 +49,7 @@ pub(super) fn ReleaseAddressPage(flash: FlashMessage, now: Timestamp) -> impl In
     view! {
         <CardPage>
             <Heading title=t!("recovery-release-former") lede=t!("recovery-release-text") />
-            {note.map(|note| view! { <Note note /> })}
+            <Note note />
             <Card>
                 <PostForm once=true action=ReleaseAddress::PATH class="stack">
                     <TextField label=t!("recovery-former-address") name value autocomplete="off" inputmode="email" refused autofocus=true />

@@ -57,7 +57,7 @@ pub(super) fn RenameFactorPage(id: FactorId, name: String, flash: FlashMessage, 
     view! {
         <CardPage>
             <Heading title />
-            {note.map(|note| view! { <Note note /> })}
+            <Note note />
             <Card>
                 <PostForm once=true action=Rename::PATH class="stack">
                     <input type="hidden" name=field!(Rename.factor) value=id.to_string() />

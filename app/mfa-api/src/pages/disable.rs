@@ -122,7 +122,7 @@ pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timesta
     let content = match step {
         Step::Confirm => view! {
             <Heading title=t!("clients-disable-heading", key = key_name(&client)) />
-            {note.map(|note| view! { <Note note /> })}
+            <Note note />
             <Card>
                 <p class="footnote"><code>{key}</code></p>
                 <p class="panel">{t!("clients-disable-what")}</p>
@@ -136,7 +136,7 @@ pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timesta
         .into_any(),
         Step::SendCode(address) => view! {
             <Heading title=t!("clients-again-heading") lede=t!("clients-again-intro", address = &address) />
-            {note.map(|note| view! { <Note note /> })}
+            <Note note />
             <div class="actions">
                 <ButtonForm once=true action=SendCode::PATH label=t!("clients-send") hidden />
                 <ButtonLink label=t!("clients-back") href=Page::CLIENTS.path() kind=Kind::Quiet />
@@ -147,7 +147,7 @@ pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timesta
             let note = sent.note.clone().or(note);
             view! {
                 <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
-                {note.map(|note| view! { <Note note /> })}
+                <Note note />
                 <CodeEntryCard
                     sent
                     verify={action::<email::VerifyCode>(FORM_SCOPE)}
@@ -180,7 +180,7 @@ pub fn DisableBySecretPage(flash: FlashMessage, now: Timestamp) -> impl IntoView
     view! {
         <CardPage>
             <Heading title=t!("clients-by-secret-heading") lede=t!("clients-by-secret-intro") />
-            {note.map(|note| view! { <Note note /> })}
+            <Note note />
             <Card>
                 <p class="panel">{t!("clients-disable-what")}</p>
                 <PostForm once=true action=DisableBySecret::PATH class="stack">

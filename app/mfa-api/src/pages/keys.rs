@@ -129,7 +129,7 @@ pub fn KeysPage(stage: Stage, flash: FlashMessage, now: Timestamp) -> impl IntoV
     view! {
         <SingleColumn class="wide topics api-keys">
             <Heading title />
-            {note.map(|note| view! { <Note note /> })}
+            <Note note />
             <Topic id="keys" title=t!("clients-keys") text link=reference_link()>{content}</Topic>
             <Topic id="by-secret" title=t!("clients-by-secret") text=t!("clients-by-secret-text")>
                 <div class="topic-actions">

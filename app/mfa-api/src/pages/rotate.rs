@@ -48,7 +48,7 @@ pub fn RotatePage(flash: FlashMessage, now: Timestamp) -> impl IntoView {
     view! {
         <CardPage>
             <Heading title=t!("clients-rotate-title") lede=t!("clients-rotate-intro") />
-            {note.map(|note| view! { <Note note /> })}
+            <Note note />
             <Card>
                 <p class="panel">{t!("clients-rotate-first")}</p>
                 <PostForm once=true action=Rotate::PATH class="stack">

@@ -113,7 +113,7 @@ pub fn DrillPage(id: DrillId, drill: Drill, note: Option<NoteView>, site: SiteIn
     view! {
         <CardPage class="quorum-card">
             <Heading title=t!("quorum-drill-heading") lede=t!("quorum-drill-intro") />
-            {note.map(|note| view! { <Note note=note /> })}
+            <Note note />
             <Facts>
                 <Fact name=t!("quorum-group")><code>{prefix}</code></Fact>
                 <Fact name=t!("quorum-needed")>{t!("quorum-needed-of", threshold = &threshold, size = &size)}</Fact>

@@ -195,7 +195,7 @@ pub fn SessionPage(
     view! {
         <CardPage class="quorum-card">
             <Heading title />
-            {note.map(|note| view! { <Note note /> })}
+            <Note note />
             <div id="live" class="stack" data-events=events data-shown=shown data-whole=is_requester.then_some("")>
                 {summary}
             </div>

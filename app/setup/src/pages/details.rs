@@ -75,7 +75,7 @@ fn DetailsPage(
         <SetupPage step=Step::Details server>
             <Heading title=t!("setup-title") lede=t!("setup-intro", portal = &portal) />
             <NoScript>{t!("setup-no-scripts")}</NoScript>
-            {note.map(|note| view! { <Note note /> })}
+            <Note note />
             <PostForm once=true action=SaveDetails::PATH class="stack">
                 <TextField label=t!("setup-name") name=NAME value=name autocomplete="name" maxlength=64 refused=is_refused(NAME) />
                 <TextField

@@ -112,7 +112,7 @@ fn NewAppPasswordPage(
     view! {
         <CardPage>
             <Heading title=t!("app-password-heading") lede=t!("app-password-intro") />
-            {note.map(|note| view! { <Note note /> })}
+            <Note note />
             {content}
         </CardPage>
     }

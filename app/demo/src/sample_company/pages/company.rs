@@ -54,7 +54,7 @@ pub fn view(note: Option<NoteView>, created_at: Option<Timestamp>) -> AnyView {
     view! {
         <SingleColumn class="wide sample-company">
             <Heading title=NAME lede=t!("sample-company-intro") />
-            {note.map(|note| view! { <Note note /> })}
+            <Note note />
             <EntryCards />
             <section>
                 <h2>{t!("sample-company-try")}</h2>

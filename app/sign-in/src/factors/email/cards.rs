@@ -131,7 +131,7 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
         }
         None => (None, ().into_any()),
     };
-    ChallengeForm { note: note.map(|note| view! { <Note note /> }).into_any(), form }
+    ChallengeForm { note: view! { <Note note /> }.into_any(), form }
 }
 
 /// The code input, or just a resend button if the code is no longer valid.

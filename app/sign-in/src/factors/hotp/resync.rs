@@ -52,12 +52,12 @@ fn answer_state(setting: Setting, flash: &FlashMessage, next_attempt: NextAttemp
 
 #[component]
 fn ResyncPage(answer: AnswerState, back: Page) -> impl IntoView {
-    let note = answer.note.clone().map(|note| view! { <Note note /> });
+    let note = answer.note.clone();
     view! {
         <CardPage>
             <Emblem icon=IconName::Token />
             <Heading title=t!("hotp-resync") lede=t!("hotp-resync-text") />
-            {note}
+            <Note note />
             <ResyncFields action=ResyncToken::PATH answer autofocus=true kind=Kind::Filled />
             <ButtonLink label=t!("add-factor-cancel") href=back.path() kind=Kind::Quiet />
         </CardPage>

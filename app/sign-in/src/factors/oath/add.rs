@@ -106,7 +106,7 @@ async fn load_page<S: OathPage>() -> UiResult {
 
 fn scan_card<S: OathPage>(enrolment: &Enrolment<S>, answer: AnswerState) -> AnyView {
     let Message { title, text } = S::scan_message();
-    let note = answer.note.clone().map(|note| view! { <Note note /> });
+    let note = answer.note.clone();
     let qr_code = enrolment_qr_code(&enrolment.provisioning);
     let manual = manual_entry(&enrolment.provisioning, None);
     let action = action::<Check>(scope(&S::KIND));
@@ -118,7 +118,7 @@ fn scan_card<S: OathPage>(enrolment: &Enrolment<S>, answer: AnswerState) -> AnyV
     view! {
         <CardPage>
             <Heading title lede=text />
-            {note}
+            <Note note />
             <div class="scan-card">{qr_code}</div>
             <CodeForm action kind digits answer hint=None><Submit label=t!("oath-confirm") /></CodeForm>
             {manual}
@@ -133,7 +133,7 @@ fn start_card<S: OathPage>(note: Option<NoteView>) -> AnyView {
     view! {
         <CardPage>
             <Heading title=S::scan_message().title />
-            {note.map(|note| view! { <Note note /> })}
+            <Note note />
             <ButtonForm action={add_action::<S>()} label=t!("oath-show") />
             <div class="links">{other_methods()}</div>
         </CardPage>

@@ -31,5 +31,5 @@ pub fn challenge_form(request: ChallengeRequest<'_>, label: String, wrong: Messa
             {with_demo_panel(field, panel)}
         </PostForm>
     };
-    ChallengeForm { note: answer.note.map(|note| view! { <Note note=note /> }).into_any(), form: form.into_any() }
+    ChallengeForm { note: view! { <Note note=answer.note /> }.into_any(), form: form.into_any() }
 }

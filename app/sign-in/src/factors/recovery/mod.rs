@@ -107,7 +107,7 @@ impl FactorModule for RecoveryModule {
                 {attempts_hint}
             </PostForm>
         };
-        ChallengeForm { note: answer.note.map(|note| view! { <Note note=note /> }).into_any(), form: form.into_any() }
+        ChallengeForm { note: view! { <Note note=answer.note /> }.into_any(), form: form.into_any() }
     }
 
     fn routes(&self, identity: &IdentityServices) -> Routes {

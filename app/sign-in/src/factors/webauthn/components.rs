@@ -15,7 +15,7 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
     let note = request.state(&KeyWording { key_name: request.choice.name.clone(), in_challenge: true }).note;
     let demo_key = match hooks().and_then(|hooks| hooks.demo_key_panel(request.is_sign_in)) {
         Some(DemoKeyPanel { view: panel, is_only_key: true }) => {
-            let note = note.map(|note| view! { <Note note /> }).into_any();
+            let note = view! { <Note note /> }.into_any();
             return ChallengeForm { note, form: with_demo_panel((), Some(panel)) };
         }
         panel => panel.map(|panel| panel.view),
@@ -206,7 +206,7 @@ pub fn ScriptNotes(
         errors.push(("already", message!("webauthn-already-registered")));
     }
     view! {
-        <div class="says" data-says="">{note.map(|note| view! { <Note note /> })}</div>
+        <div class="says" data-says=""><Note note /></div>
         <NoteTemplate when="waiting" note=NoteView::info(message!("webauthn-browser-waiting")) />
         {errors.into_iter().map(|(when, text)| view! { <NoteTemplate when note=NoteView::refused(text) /> }).collect_view()}
     }

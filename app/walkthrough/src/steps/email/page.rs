@@ -77,7 +77,7 @@ pub fn EmailCodePage(
             let sent = SentCodeView::new(&code, Some(&flash), now);
             view! {
                 <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
-                {sent.note.clone().map(|note| view! { <Note note /> })}
+                <Note note=sent.note.clone() />
                 <CodeEntryCard
                     sent
                     verify={action::<VerifyCode>(SCOPE)}
@@ -99,7 +99,7 @@ pub fn EmailCodePage(
             let form = AddressForm::new(Some(&flash), now, &AddressWording);
             view! {
                 <Heading title=t!("email-code-ask-heading") lede=t!("email-code-ask-intro") />
-                {form.note.clone().map(|note| view! { <Note note /> })}
+                <Note note=form.note.clone() />
                 <AddressCard send={action::<SendCode>(SCOPE)} form hint=t!("email-code-address-hint") />
             }
             .into_any()
@@ -113,7 +113,7 @@ fn verified_address(verified: Verified, note: Option<NoteView>, next: Option<Nex
 
     view! {
         <StepHeading title=t!("email-code-verified-heading") lede=t!("email-code-verified-intro") next />
-        {note.map(|note| view! { <Note note=note /> })}
+        <Note note />
         {checked_card(&address, at, code)}
         {attacks}
         <div class="actions">

@@ -32,10 +32,10 @@ pub fn StepLayout(
 
     view! {
         <StepHeading title lede next />
-        {success.map(|note| view! { <Note note /> })}
+        <Note note=success />
         {explanation}
         {attacks}
-        {refusal.map(|note| view! { <Note note /> })}
+        <Note note=refusal />
         {card}
     }
 }

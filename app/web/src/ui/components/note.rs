@@ -73,20 +73,23 @@ impl NoteView {
 /// Element ID of the error banner, referenced by invalid fields' `aria-describedby`.
 pub const REFUSAL_ID: &str = "refusal";
 
+/// The banner of a page, if it has one.
 #[component]
-pub fn Note(note: NoteView) -> impl IntoView {
+pub fn Note(#[prop(into)] note: Option<NoteView>) -> impl IntoView {
+    let note = note?;
     let (class, role) = class_and_role(note.kind);
     let id = (role == "alert").then_some(REFUSAL_ID);
     let is_refusal = note.kind == NoteKind::Refused;
     if is_refusal && let Some(ShowsRefusal(flag)) = use_context() {
         flag.store(true, Ordering::Relaxed);
     }
-    view! {
+
+    Some(view! {
         // Focus the error banner so that screen readers announce it before the invalid field.
         <div class=class role=role id=id tabindex=is_refusal.then_some("-1") autofocus=is_refusal>
             {text(note.text)}
         </div>
-    }
+    })
 }
 
 const fn class_and_role(kind: NoteKind) -> (&'static str, &'static str) {
