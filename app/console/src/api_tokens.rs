@@ -7,11 +7,12 @@ use postern_web::ui::prelude::*;
 use strum::VariantArray as _;
 
 use super::components::{
-    Banner, Checkbox, Column, Confirmation, ConsolePage, EmptyState, Fieldset, FormPanel, Panel, Place, SCRIPTS,
-    Select, Table, Tags, url,
+    Banner, Checkbox, Column, Confirmation, ConsolePage, EmptyState, Fieldset, FormPanel, Panel, Place, Select, Table,
+    Tags, url,
 };
-use super::{Frame, action_summary, authorize, done, load, requested_id};
-use crate::paths;
+use super::{Frame, action_summary, authorize, done, requested_id};
+use crate::components::page_reply;
+use crate::{ConsoleRoutes, paths};
 
 const LIST: Page = Page::ADMIN_API_TOKENS;
 const NEW: Page = paths::NEW_API_TOKEN;
@@ -23,9 +24,9 @@ const DEFAULT_LIFETIME: u16 = 30;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(LIST, || load(LIST, load_list))
-        .page(NEW, || load(NEW, load_new))
-        .page(REVOKE, || load(REVOKE, load_revoke))
+        .console_page(LIST, load_list)
+        .console_page(NEW, load_new)
+        .console_page(REVOKE, load_revoke)
         .form::<Create>(NEW, &[field!(Create.name), field!(Create.scope), field!(Create.days)])
         .with_summary(summarize_create)
         .form::<Revoke>(LIST, &[field!(Revoke.token)])
@@ -34,18 +35,18 @@ pub fn routes() -> Routes {
 
 async fn load_list(admin: Administration, frame: Frame) -> Result<Reply> {
     let tokens = if admin.operator().actor().id.is_some() { Some(own_tokens().await?) } else { None };
-    Ok(Reply::page(t!("console-api-tokens"), SCRIPTS, list_view(frame, tokens)))
+    Ok(page_reply(t!("console-api-tokens"), list_view(frame, tokens)))
 }
 
 async fn load_new(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.api_tokens().owner()?;
-    Ok(Reply::page(t!("console-create-api-token"), SCRIPTS, new_view(frame)))
+    Ok(page_reply(t!("console-create-api-token"), new_view(frame)))
 }
 
 async fn load_revoke(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.api_tokens().owner()?;
     let token = own_token(&requested_id()).await?;
-    Ok(Reply::page(t!("console-revoke-api-token"), SCRIPTS, revoke_view(frame, &token)))
+    Ok(page_reply(t!("console-revoke-api-token"), revoke_view(frame, &token)))
 }
 
 /// Returns the tokens of the account that is signed in, including expired ones.
@@ -70,7 +71,7 @@ async fn create(name: Input, #[server(default)] scope: Vec<String>, days: Input)
     let frame = Frame::load(&admin, NEW).await?;
     let token = admin.api_tokens().create(new).await?;
     let page = created_view(frame, token.expose().clone());
-    Ok(Reply::page(t!("console-api-token-created"), SCRIPTS, page))
+    Ok(page_reply(t!("console-api-token-created"), page))
 }
 
 async fn summarize_create(form: Create) -> UiResult<ActionSummary> {

@@ -202,6 +202,22 @@ async fn authorize() -> Result<Administration> {
     Ok(admin)
 }
 
+trait ConsoleRoutes {
+    /// Adds a page for operators. [`load`] runs its loader.
+    fn console_page<F>(self, page: Page, loader: fn(Administration, Frame) -> F) -> Self
+    where
+        F: Future<Output = Result<Reply>> + Send + 'static;
+}
+
+impl ConsoleRoutes for Routes {
+    fn console_page<F>(self, page: Page, loader: fn(Administration, Frame) -> F) -> Self
+    where
+        F: Future<Output = Result<Reply>> + Send + 'static,
+    {
+        self.page(page, move || load(page, loader))
+    }
+}
+
 /// Loads a page for an operator. Anybody else is asked to sign in or to verify a key, or is told what is missing.
 ///
 /// A page with a form calls `Operator::require` first, so that a step-up comes before the form is filled in, and

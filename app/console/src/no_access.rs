@@ -7,7 +7,8 @@ use postern_web::api::ToProblem as _;
 use postern_web::ui::prelude::*;
 
 use super::Frame;
-use super::components::{ConsolePage, SCRIPTS};
+use super::components::ConsolePage;
+use crate::components::page_reply;
 
 /// Tells an operator why a page was refused, with the status that the admin API gives for the same reason.
 pub fn refusal_reply(frame: Frame, refusal: &AdminRefusal) -> Reply {
@@ -15,7 +16,7 @@ pub fn refusal_reply(frame: Frame, refusal: &AdminRefusal) -> Reply {
         AdminRefusal::Request(RequestRefusal::Forbidden) => message!("admin-no-access", contact = contact()),
         _ => Message::new(t!("console-cannot-show"), refusal.message()),
     };
-    Reply::page(message.title.clone(), SCRIPTS, refused_view(frame, message)).status(refusal.to_problem().status())
+    page_reply(message.title.clone(), refused_view(frame, message)).status(refusal.to_problem().status())
 }
 
 pub fn refused_view(frame: Frame, Message { title, text }: Message) -> AnyView {

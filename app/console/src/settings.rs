@@ -13,16 +13,17 @@ use postern_identity::i18n::{self, time};
 use postern_identity::settings::Settings;
 use postern_web::ui::prelude::*;
 
-use super::components::{Columns, ConsolePage, Panel, SCRIPTS, Section, Status};
+use super::components::{Columns, ConsolePage, Panel, Section, Status};
 use super::email::{server_reply, test_email_section};
 use super::health::Health;
-use super::{Frame, directory, load};
-use crate::paths;
+use super::{Frame, directory};
+use crate::components::page_reply;
+use crate::{ConsoleRoutes, paths};
 
 const PAGE: Page = paths::SETTINGS;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page))
+    Routes::new().console_page(PAGE, load_page)
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -33,7 +34,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let has_backups = process.backup_status().await.is_some();
     let store = process.store_status().await;
     let view = view(frame, admin.overview().settings(), &health, &store, &own_address, has_backups);
-    Ok(Reply::page(t!("console-settings"), SCRIPTS, view))
+    Ok(page_reply(t!("console-settings"), view))
 }
 
 pub fn view(

@@ -6,15 +6,15 @@ use postern_web::ui::prelude::*;
 
 use super::description::{key_summary, summarize_change};
 use crate::components::{
-    Banner, Bullets, ConsolePage, Filters, Form, Panel, PersonPicker, SCRIPTS, Search, find_people,
+    Banner, Bullets, ConsolePage, Filters, Form, Panel, PersonPicker, Search, find_people, page_reply,
 };
-use crate::{Frame, authorize, describe_account, done, load, paths, requested_id};
+use crate::{ConsoleRoutes, Frame, authorize, describe_account, done, paths, requested_id};
 
 const PAGE: Page = paths::HAND_OVER_API_KEY;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, || load(PAGE, load_page))
+        .console_page(PAGE, load_page)
         .form::<HandOverKey>(PAGE, &[field!(HandOverKey.id), field!(HandOverKey.account)])
         .with_summary(summarize)
 }
@@ -27,7 +27,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let search = query("search");
     let people = find_people(&admin, search.as_deref().unwrap_or(&chosen)).await?;
     let search = search.unwrap_or_default();
-    Ok(Reply::page(t!("console-hand-over-key", "title"), SCRIPTS, view(frame, key, search, people)))
+    Ok(page_reply(t!("console-hand-over-key", "title"), view(frame, key, search, people)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/api-keys/hand-over", protocol = HtmlForm)]

@@ -9,10 +9,10 @@ use postern_web::ui::prelude::*;
 
 use super::description::{action_link, key_name, last_use};
 use crate::components::{
-    Chips, Column, ConsolePage, EmptyState, Filters, NavLink, Pager, Place, SCRIPTS, Search, Status, Table, person_url,
-    url,
+    Chips, Column, ConsolePage, EmptyState, Filters, NavLink, Pager, Place, Search, Status, Table, page_reply,
+    person_url, url,
 };
-use crate::{Frame, load, paths};
+use crate::{ConsoleRoutes, Frame, paths};
 
 const PAGE: Page = paths::API_KEYS;
 
@@ -20,7 +20,7 @@ const PAGE: Page = paths::API_KEYS;
 const SUSPENDED: &str = "suspended";
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page))
+    Routes::new().console_page(PAGE, load_page)
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -30,7 +30,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let is_first_page = cursor.is_none();
 
     let keys = admin.api_keys().find(&filter, cursor).await?;
-    Ok(Reply::page(t!("console-api-keys"), SCRIPTS, view(frame, &filter, keys, is_first_page)))
+    Ok(page_reply(t!("console-api-keys"), view(frame, &filter, keys, is_first_page)))
 }
 
 pub fn view(frame: Frame, filter: &ApiKeyFilter, keys: Paged<ApiKeyView>, is_first_page: bool) -> AnyView {

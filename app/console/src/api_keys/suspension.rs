@@ -6,8 +6,8 @@ use postern_core::model::SuspensionCause::{Deletion, ForgottenAddress, Report};
 use postern_web::ui::prelude::*;
 
 use super::description::{key_summary, summarize_change};
-use crate::components::{Banner, Confirmation, ConsolePage, SCRIPTS};
-use crate::{Frame, authorize, done, load, paths, requested_id};
+use crate::components::{Banner, Confirmation, ConsolePage, page_reply};
+use crate::{ConsoleRoutes, Frame, authorize, done, paths, requested_id};
 
 const LIST: Page = paths::API_KEYS;
 const SUSPEND: Page = paths::SUSPEND_API_KEY;
@@ -15,8 +15,8 @@ const RESUME: Page = paths::RESUME_API_KEY;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(SUSPEND, || load(SUSPEND, load_suspend))
-        .page(RESUME, || load(RESUME, load_resume))
+        .console_page(SUSPEND, load_suspend)
+        .console_page(RESUME, load_resume)
         .form::<SuspendKey>(LIST, &[field!(SuspendKey.id)])
         .with_summary(summarize_suspend)
         .form::<ResumeKey>(LIST, &[field!(ResumeKey.id)])
@@ -26,13 +26,13 @@ pub fn routes() -> Routes {
 async fn load_suspend(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.operator().require(ManageApplications)?;
     let key = admin.api_keys().get(&requested_id()).await?;
-    Ok(Reply::page(t!("console-suspend-key", "question"), SCRIPTS, suspend_view(frame, key)))
+    Ok(page_reply(t!("console-suspend-key", "question"), suspend_view(frame, key)))
 }
 
 async fn load_resume(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.operator().require(ManageApplications)?;
     let key = admin.api_keys().get(&requested_id()).await?;
-    Ok(Reply::page(t!("console-resume-key", "question"), SCRIPTS, resume_view(frame, key)))
+    Ok(page_reply(t!("console-resume-key", "question"), resume_view(frame, key)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/api-keys/suspend", protocol = HtmlForm)]

@@ -8,15 +8,15 @@ use postern_web::ui::prelude::*;
 
 use super::page::{address, parents};
 use crate::components::{
-    Banner, Columns, ConsolePage, Hidden, Panel, PeopleSearch, PersonPicker, SCRIPTS, describe_verdict, find_people,
+    Banner, Columns, ConsolePage, Hidden, Panel, PeopleSearch, PersonPicker, describe_verdict, find_people, page_reply,
     person_url,
 };
-use crate::{Frame, load, paths, requested_id};
+use crate::{ConsoleRoutes, Frame, paths, requested_id};
 
 const PAGE: Page = paths::CHECK_ACCESS;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page))
+    Routes::new().console_page(PAGE, load_page)
 }
 
 pub struct Check {
@@ -51,7 +51,7 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
     // Without a search, only the chosen person is listed, who may not be among the first by name.
     let people = find_people(&admin, search.as_deref().or(person.as_deref()).unwrap_or_default()).await?;
     let check = Check { application, search: search.unwrap_or_default(), people, url, answer };
-    Ok(Reply::page(t!("console-app-check"), SCRIPTS, view(frame, check)))
+    Ok(page_reply(t!("console-app-check"), view(frame, check)))
 }
 
 async fn answer(

@@ -5,18 +5,18 @@ use postern_admin::{Administration, Result};
 use postern_core::model::Permission::ManageApplications;
 use postern_web::ui::prelude::*;
 
-use crate::components::{ConsolePage, Item, SCRIPTS, Section, url};
-use crate::{Frame, load, paths};
+use crate::components::{ConsolePage, Item, Section, page_reply, url};
+use crate::{ConsoleRoutes, Frame, paths};
 
 const PAGE: Page = paths::NEW_APPLICATION;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page))
+    Routes::new().console_page(PAGE, load_page)
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.operator().require(ManageApplications)?;
-    Ok(Reply::page(t!("console-app-add"), SCRIPTS, view(frame, Recipe::all())))
+    Ok(page_reply(t!("console-app-add"), view(frame, Recipe::all())))
 }
 
 pub fn view(frame: Frame, recipes: &[Recipe]) -> AnyView {

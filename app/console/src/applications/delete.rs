@@ -6,8 +6,8 @@ use postern_identity::applications::Source;
 use postern_web::ui::prelude::*;
 
 use super::page::{Tab, parents, summarize};
-use crate::components::{Bullets, Confirmation, ConsolePage, SCRIPTS, Section, Tags, application_url};
-use crate::{Frame, authorize, done, load, paths, requested_id};
+use crate::components::{Bullets, Confirmation, ConsolePage, Section, Tags, application_url, page_reply};
+use crate::{ConsoleRoutes, Frame, authorize, done, paths, requested_id};
 
 const PAGE: Page = paths::DELETE_APPLICATION;
 
@@ -16,7 +16,7 @@ const MAX_NAMED: usize = 20;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, || load(PAGE, load_page))
+        .console_page(PAGE, load_page)
         .form::<Remove>(paths::APPLICATION, &[field!(Remove.id)])
         .with_summary(async |form: Remove| Ok(summarize(t!("console-app-delete"), &form.id).await?.destructive()))
 }
@@ -28,7 +28,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
         return Ok(Reply::redirect_to(&Tab::Settings.url(&application.id)));
     }
     let people = admin.applications().admitted_people(&application.id, None, None).await?;
-    Ok(Reply::page(t!("console-app-delete"), SCRIPTS, view(frame, &application, people)))
+    Ok(page_reply(t!("console-app-delete"), view(frame, &application, people)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/remove", protocol = HtmlForm)]

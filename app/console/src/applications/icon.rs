@@ -6,15 +6,15 @@ use postern_identity::applications::{IconImage, Source};
 use postern_web::ui::prelude::*;
 
 use super::page::{Tab, parents, summarize};
-use crate::components::{ConsolePage, FileField, FormPanel, SCRIPTS, application_url};
-use crate::{Frame, authorize, done, load, paths, requested_id};
+use crate::components::{ConsolePage, FileField, FormPanel, application_url, page_reply};
+use crate::{ConsoleRoutes, Frame, authorize, done, paths, requested_id};
 
 const PAGE: Page = paths::APPLICATION_ICON;
 
 /// A step-up cannot keep a file, so the upload has no summary. The page is shown again instead.
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, || load(PAGE, load_page))
+        .console_page(PAGE, load_page)
         .binary_upload_form::<UploadIcon>(PAGE, &[field!(UploadIcon.id)])
         .form::<RemoveIcon>(paths::APPLICATION, &[field!(RemoveIcon.id)])
         .with_summary(async |form: RemoveIcon| summarize(t!("console-app-icon", "remove"), &form.id).await)
@@ -28,7 +28,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     }
 
     let has_icon = site().application_icon(&application.name).is_some();
-    Ok(Reply::page(t!("console-app-icon"), SCRIPTS, view(frame, &application, has_icon)))
+    Ok(page_reply(t!("console-app-icon"), view(frame, &application, has_icon)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/upload-icon", protocol = HtmlForm)]

@@ -9,15 +9,15 @@ use super::access::who_tags;
 use super::access_review::review_link;
 use super::page::{address, kind_name, source_name};
 use crate::components::{
-    ApplicationLink, Chips, Column, ConsolePage, EmptyState, Filters, NavLink, Place, SCRIPTS, Search, TimeOrNever,
+    ApplicationLink, Chips, Column, ConsolePage, EmptyState, Filters, NavLink, Place, Search, TimeOrNever, page_reply,
     paged_table, requested_offset, url,
 };
-use crate::{Frame, load, paths};
+use crate::{ConsoleRoutes, Frame, paths};
 
 const PAGE: Page = paths::APPLICATIONS;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page))
+    Routes::new().console_page(PAGE, load_page)
 }
 
 /// A filter chip.
@@ -95,7 +95,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
         show: ListFilter::ALL.into_iter().find(|it| it.name() == show).unwrap_or_default(),
         offset: requested_offset(),
     };
-    Ok(Reply::page(t!("console-applications"), SCRIPTS, view(frame, &list_query, admin.applications().list().await?)))
+    Ok(page_reply(t!("console-applications"), view(frame, &list_query, admin.applications().list().await?)))
 }
 
 pub fn view(frame: Frame, query: &ListQuery, mut applications: Vec<ApplicationView>) -> AnyView {

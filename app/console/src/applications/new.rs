@@ -9,8 +9,8 @@ use super::access::{initial_fields, initial_radius_fields, parse_initial_fields}
 use super::fields::{Fields, entries, host_entries, yes_if_checked};
 use super::page::Tab;
 use super::secrets::show_credentials;
-use crate::components::{Banner, ConsolePage, Fieldset, FormPanel, NavLink, RadioCard, SCRIPTS};
-use crate::{Frame, action_summary, authorize, done, load, paths};
+use crate::components::{Banner, ConsolePage, Fieldset, FormPanel, NavLink, RadioCard, page_reply};
+use crate::{ConsoleRoutes, Frame, action_summary, authorize, done, paths};
 
 const CHOICE: Page = paths::NEW_APPLICATION;
 const PROXY: Page = paths::NEW_PROXY_APPLICATION;
@@ -50,9 +50,9 @@ const RADIUS_FIELDS: [&str; 5] = [
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PROXY, || load(PROXY, load_proxy_form))
-        .page(OPENID, || load(OPENID, load_openid_form))
-        .page(RADIUS, || load(RADIUS, load_radius_form))
+        .console_page(PROXY, load_proxy_form)
+        .console_page(OPENID, load_openid_form)
+        .console_page(RADIUS, load_radius_form)
         .form::<AddProxy>(PROXY, &PROXY_FIELDS)
         .with_summary(async |form: AddProxy| {
             let summary = summarize(&form.name, &form.everyone, &form.group, &form.level)?;
@@ -97,17 +97,17 @@ pub fn client_type(is_public: bool) -> String {
 async fn load_proxy_form(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.operator().require(ManageApplications)?;
     let page = proxy_view(frame, admin.groups().list().await?, &admin.applications().connection_settings().await?);
-    Ok(Reply::page(t!("console-app-add"), SCRIPTS, page))
+    Ok(page_reply(t!("console-app-add"), page))
 }
 
 async fn load_openid_form(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.operator().require(ManageApplications)?;
-    Ok(Reply::page(t!("console-app-add"), SCRIPTS, openid_view(frame, admin.groups().list().await?)))
+    Ok(page_reply(t!("console-app-add"), openid_view(frame, admin.groups().list().await?)))
 }
 
 async fn load_radius_form(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.operator().require(ManageApplications)?;
-    Ok(Reply::page(t!("console-app-add"), SCRIPTS, radius_view(frame, admin.groups().list().await?)))
+    Ok(page_reply(t!("console-app-add"), radius_view(frame, admin.groups().list().await?)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/add-proxy", protocol = HtmlForm)]

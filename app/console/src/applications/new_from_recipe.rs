@@ -9,8 +9,8 @@ use postern_web::ui::prelude::*;
 use super::access::{initial_fields, parse_initial_fields};
 use super::fields::{Fields, yes_if_checked};
 use super::new::{form, form_view, register_and_show_secret, summarize};
-use crate::components::{Hidden, SCRIPTS, Select};
-use crate::{Frame, authorize, load, paths, requested_id};
+use crate::components::{Hidden, Select, page_reply};
+use crate::{ConsoleRoutes, Frame, authorize, paths, requested_id};
 
 const PAGE: Page = paths::NEW_RECIPE_APPLICATION;
 
@@ -28,7 +28,7 @@ const FIELDS: [&str; 9] = [
 ];
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<AddFromRecipe>(PAGE, &FIELDS).with_summary(
+    Routes::new().console_page(PAGE, load_page).form::<AddFromRecipe>(PAGE, &FIELDS).with_summary(
         async |form: AddFromRecipe| {
             Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)?
                 .detail(t!("console-recipe"), form.id.text())
@@ -46,7 +46,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
         return Ok(Reply::redirect_to(paths::NEW_APPLICATION.path()));
     };
 
-    Ok(Reply::page(t!("console-app-add"), SCRIPTS, view(frame, recipe, admin.groups().list().await?)))
+    Ok(page_reply(t!("console-app-add"), view(frame, recipe, admin.groups().list().await?)))
 }
 
 /// `id` is that of the recipe, and `administrators` is the name of a group.

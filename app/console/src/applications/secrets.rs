@@ -11,16 +11,16 @@ use super::connection::{client_values, copy, recipe_tab, scopes};
 use super::page::{self, Tab, parents, summarize};
 use super::radius;
 use super::recipe::AppliedRecipe;
-use crate::components::{Banner, Bullets, Confirmation, ConsolePage, NavLink, Panel, SCRIPTS, application_url};
-use crate::{Frame, authorize, done, load, paths, requested_id};
+use crate::components::{Banner, Bullets, Confirmation, ConsolePage, NavLink, Panel, application_url, page_reply};
+use crate::{ConsoleRoutes, Frame, authorize, done, paths, requested_id};
 
 const REPLACE: Page = paths::REPLACE_SECRET;
 const REMOVE: Page = paths::REMOVE_SECRET;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(REPLACE, || load(REPLACE, load_page))
-        .page(REMOVE, || load(REMOVE, load_page))
+        .console_page(REPLACE, load_page)
+        .console_page(REMOVE, load_page)
         .form::<ReplaceSecret>(paths::APPLICATION, &[field!(ReplaceSecret.id)])
         .with_summary(async |form: ReplaceSecret| summarize(t!("console-app-replace-secret"), &form.id).await)
         .form::<RemovePreviousSecret>(paths::APPLICATION, &[field!(RemovePreviousSecret.id)])
@@ -37,10 +37,8 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
         application.source == Source::Store && (is_confidential || application.connection == ConnectionKind::Radius);
     let has_previous = application.warnings.contains(&Warning::PreviousSecret);
     Ok(match (frame.page, has_secret, has_previous) {
-        (REPLACE, true, false) => {
-            Reply::page(t!("console-app-replace-secret"), SCRIPTS, replace_view(frame, &application))
-        }
-        (REMOVE, true, true) => Reply::page(t!("console-app-remove-secret"), SCRIPTS, remove_view(frame, &application)),
+        (REPLACE, true, false) => page_reply(t!("console-app-replace-secret"), replace_view(frame, &application)),
+        (REMOVE, true, true) => page_reply(t!("console-app-remove-secret"), remove_view(frame, &application)),
         _ => Reply::redirect_to(&application_url(&application.id)),
     })
 }
@@ -112,10 +110,10 @@ pub async fn show_credentials(
     {
         frame.flash = note.as_ref().map(FlashMessage::custom).unwrap_or_default();
         let content = recipe_tab(&frame, &recipe, &settings.issuer, &groups);
-        return Reply::page(name, SCRIPTS, page::view(&frame, &profile, Tab::Connection, content));
+        return page_reply(name, page::view(&frame, &profile, Tab::Connection, content));
     }
 
-    Reply::page(t!("console-app-values"), SCRIPTS, credentials_view(frame, name, credentials, note, settings))
+    page_reply(t!("console-app-values"), credentials_view(frame, name, credentials, note, settings))
 }
 
 pub fn credentials_view(

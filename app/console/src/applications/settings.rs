@@ -11,8 +11,8 @@ use super::baseline::Baseline;
 use super::fields::{Fields, after_last_use, entries, host_entries, words, yes_if_checked};
 use super::new::client_type;
 use super::page::{self, Tab, can_change, summarize};
-use crate::components::{Banner, FormPanel, Panel, SCRIPTS};
-use crate::{Frame, authorize, done, load, paths, requested_id};
+use crate::components::{Banner, FormPanel, Panel, page_reply};
+use crate::{ConsoleRoutes, Frame, authorize, done, paths, requested_id};
 
 const PAGE: Page = paths::APPLICATION_SETTINGS;
 
@@ -45,7 +45,7 @@ const LISTS: [&str; 5] = [
 ];
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<Change>(PAGE, &FIELDS).with_summary(summarize_change)
+    Routes::new().console_page(PAGE, load_page).form::<Change>(PAGE, &FIELDS).with_summary(summarize_change)
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -54,7 +54,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
         admin.operator().require(ManageApplications)?;
     }
     let content = settings_tab(&frame, &profile.application);
-    Ok(Reply::page(&profile.application.name, SCRIPTS, page::view(&frame, &profile, Tab::Settings, content)))
+    Ok(page_reply(&profile.application.name, page::view(&frame, &profile, Tab::Settings, content)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/change", protocol = HtmlForm)]

@@ -5,21 +5,21 @@ use postern_core::model::Permission::ManageApplications;
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 
-use crate::components::{Bullets, Confirmation, ConsolePage, SCRIPTS};
-use crate::{Frame, action_summary, authorize, done, load, paths};
+use crate::components::{Bullets, Confirmation, ConsolePage, page_reply};
+use crate::{ConsoleRoutes, Frame, action_summary, authorize, done, paths};
 
 const PAGE: Page = paths::ROTATE_SIGNING_KEYS;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, || load(PAGE, load_page))
+        .console_page(PAGE, load_page)
         .form::<RotateSigningKeys>(Page::ADMIN, &[])
         .with_summary(async |_: RotateSigningKeys| Ok(action_summary(t!("console-rotate-keys"))))
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.operator().require(ManageApplications)?;
-    Ok(Reply::page(t!("console-rotate-keys"), SCRIPTS, view(frame)))
+    Ok(page_reply(t!("console-rotate-keys"), view(frame)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/rotate-keys", protocol = HtmlForm)]

@@ -13,8 +13,8 @@ use super::recipe::AppliedRecipe;
 use super::refusals::{RefusedRequest, load_refusals, refusals_panel};
 use super::sent_groups::{PanelOptions, groups_panel};
 use crate::audit::event_list;
-use crate::components::{Columns, Panel, SCRIPTS, quiet_link, url};
-use crate::{Frame, load, paths, requested_id};
+use crate::components::{Columns, Panel, page_reply, quiet_link, url};
+use crate::{ConsoleRoutes, Frame, paths, requested_id};
 
 const PAGE: Page = paths::APPLICATION;
 
@@ -22,7 +22,7 @@ const PAGE: Page = paths::APPLICATION;
 const RECENT_REFUSALS: usize = 4;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page))
+    Routes::new().console_page(PAGE, load_page)
 }
 
 async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
@@ -64,7 +64,7 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
         }
     };
 
-    Ok(Reply::page(&profile.application.name, SCRIPTS, page::view(&frame, &profile, tab, content)))
+    Ok(page_reply(&profile.application.name, page::view(&frame, &profile, tab, content)))
 }
 
 pub fn overview_tab(

@@ -15,7 +15,7 @@ use http::request::Parts;
 use postern_core::engine::Paged;
 use postern_core::model::{Permission, Timestamp};
 
-use crate::paths;
+use crate::{ConsoleRoutes, paths};
 
 pub use category::Category;
 pub use list::event_list;
@@ -23,9 +23,10 @@ pub use list::event_list;
 pub use samples::{sample_entries, samples};
 
 use self::filters::{AuditFilters, FORM_ID, filter_form};
-use super::components::{ConsolePage, EmptyState, Menu, NavLink, Pager, SCRIPTS};
+use super::components::{ConsolePage, EmptyState, Menu, NavLink, Pager};
 use super::download::download;
-use super::{Frame, authorize, done, load};
+use super::{Frame, authorize, done};
+use crate::components::page_reply;
 use postern_admin::{
     Administration, AuditChoices, AuditEntry, AuditRefusal, Authorizer, ExportQuery, PAGE_SIZE, Result, export_response,
 };
@@ -40,7 +41,7 @@ const EXPORT: &str = "/admin/audit/export";
 pub fn routes(authorizer: &Authorizer) -> Routes {
     let authorizer = authorizer.clone();
     let export = move |site, filters, format, request| export(authorizer.clone(), site, filters, format, request);
-    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<Verify>(PAGE, &[]).route(EXPORT, get(export))
+    Routes::new().console_page(PAGE, load_page).form::<Verify>(PAGE, &[]).route(EXPORT, get(export))
 }
 
 /// What the page shows.
@@ -63,7 +64,7 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
     let choices = admin.audit().choices(relevant).await?;
     let status = if found.is_some() { StatusCode::OK } else { StatusCode::BAD_REQUEST };
     let listing = Listing { filters, choices, found, is_first_page };
-    Ok(Reply::page(t!("console-audit-log"), SCRIPTS, view(frame, listing)).status(status))
+    Ok(page_reply(t!("console-audit-log"), view(frame, listing)).status(status))
 }
 
 async fn find_events(

@@ -13,7 +13,12 @@ use crate::refusal::explain;
 use crate::{Frame, paths};
 
 /// The scripts of every page.
-pub const SCRIPTS: &[&str] = &["copy.js", "search/filter.js"];
+const SCRIPTS: &[&str] = &["copy.js", "search/filter.js"];
+
+/// Responds with a view that has a [`ConsolePage`].
+pub fn page_reply(title: impl AsRef<str>, view: impl IntoAny) -> Reply {
+    Reply::page(title, SCRIPTS, view)
+}
 
 /// One of several links that switch what a page shows: a tab, a filter chip or an entry of a menu.
 #[derive(Clone, Debug, Default)]

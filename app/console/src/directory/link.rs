@@ -8,14 +8,14 @@ use postern_web::ui::prelude::*;
 
 use super::actions::start;
 use super::lists::entry_name;
-use crate::components::{Banner, Confirmation, ConsolePage, SCRIPTS, person_url, url};
-use crate::{Frame, action_summary, authorize, load, paths};
+use crate::components::{Banner, Confirmation, ConsolePage, page_reply, person_url, url};
+use crate::{ConsoleRoutes, Frame, action_summary, authorize, paths};
 
 const PAGE: Page = paths::LINK_ENTRY;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, || load(PAGE, load_page))
+        .console_page(PAGE, load_page)
         .form::<LinkEntry>(super::PAGE, &[field!(LinkEntry.entry), field!(LinkEntry.address)])
         .with_summary(summarize)
 }
@@ -61,7 +61,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let entry = query("entry").unwrap_or_default();
     let address = query("address").unwrap_or_default();
     Ok(match Candidate::find(&admin, &entry, &address).await? {
-        Some(candidate) => Reply::page(t!("console-directory-link"), SCRIPTS, view(frame, &candidate)),
+        Some(candidate) => page_reply(t!("console-directory-link"), view(frame, &candidate)),
         // The conflict has been resolved meanwhile.
         None => Reply::redirect(super::PAGE),
     })

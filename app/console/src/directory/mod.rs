@@ -14,12 +14,13 @@ pub mod samples;
 
 use http::header;
 
-use crate::paths;
+use crate::{ConsoleRoutes, paths};
 
 pub(super) use notices::health_problem;
 
-use super::components::{Columns, ConsolePage, EmptyState, Panel, SCRIPTS, Section};
-use super::{Frame, load};
+use super::Frame;
+use super::components::{Columns, ConsolePage, EmptyState, Panel, Section};
+use crate::components::page_reply;
 use postern_admin::{Administration, Result};
 use postern_directory::{DirectoryStatus, Progress, Report, RunKind};
 use postern_web::ui::prelude::*;
@@ -58,15 +59,15 @@ impl Directory {
 }
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page)).merge(actions::routes()).merge(link::routes())
+    Routes::new().console_page(PAGE, load_page).merge(actions::routes()).merge(link::routes())
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let title = t!("console-directory");
     let Some(directory) = Directory::load(&admin).await? else {
-        return Ok(Reply::page(title, SCRIPTS, not_connected_view(frame)));
+        return Ok(page_reply(title, not_connected_view(frame)));
     };
-    let reply = Reply::page(title, SCRIPTS, view(frame, &directory));
+    let reply = page_reply(title, view(frame, &directory));
     Ok(if directory.followed_run().is_some() { reply.header(header::REFRESH, REFRESH_SECS) } else { reply })
 }
 

@@ -5,14 +5,14 @@ use postern_core::model::Permission::ManageAccounts;
 use postern_web::ui::prelude::*;
 
 use super::{application_list, explain_in_file, members_of, parents, requested_group};
-use crate::components::{Banner, Confirmation, ConsolePage, Panel, SCRIPTS, account_link, group_url, url};
-use crate::{Frame, action_summary, authorize, done, load, paths};
+use crate::components::{Banner, Confirmation, ConsolePage, Panel, account_link, group_url, page_reply, url};
+use crate::{ConsoleRoutes, Frame, action_summary, authorize, done, paths};
 
 const PAGE: Page = paths::DELETE_GROUP;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, || load(PAGE, load_page))
+        .console_page(PAGE, load_page)
         .form::<DeleteGroup>(paths::GROUPS, &[field!(DeleteGroup.group)])
         .with_summary(summarize)
 }
@@ -21,7 +21,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.operator().require(ManageAccounts)?;
     let details = requested_group(&admin).await?;
     let members = members_of(&admin, &details.name, "", None).await?.items;
-    Ok(Reply::page(t!("console-delete-group"), SCRIPTS, view(frame, details, members)))
+    Ok(page_reply(t!("console-delete-group"), view(frame, details, members)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/groups/delete", protocol = HtmlForm)]

@@ -7,9 +7,9 @@ use postern_web::ui::prelude::*;
 use super::{application_list, members_of, requested_group};
 use crate::components::{
     AccountStatusBadge, Column, Columns, ConsolePage, EmptyLine, EmptyState, Filters, NavLink, Pager, Panel, Place,
-    SCRIPTS, Search, Table, account_link, directory_badge, distinguished_name, quiet_link, url,
+    Search, Table, account_link, directory_badge, distinguished_name, page_reply, quiet_link, url,
 };
-use crate::{Frame, load, paths};
+use crate::{ConsoleRoutes, Frame, paths};
 
 const PAGE: Page = paths::GROUP;
 
@@ -21,7 +21,7 @@ pub struct Members {
 }
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page))
+    Routes::new().console_page(PAGE, load_page)
 }
 
 async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
@@ -31,7 +31,7 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
     let is_first_page = cursor.is_none();
     let people = frame.or_show(members_of(&admin, &details.name, &search, cursor).await)?.unwrap_or_default();
     let title = details.group.name.clone();
-    Ok(Reply::page(title, SCRIPTS, view(frame, details, Members { search, is_first_page, people })))
+    Ok(page_reply(title, view(frame, details, Members { search, is_first_page, people })))
 }
 
 pub fn view(frame: Frame, GroupDetails { group, applications, .. }: GroupDetails, members: Members) -> AnyView {

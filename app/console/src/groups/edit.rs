@@ -5,16 +5,16 @@ use postern_core::model::Permission::ManageAccounts;
 use postern_web::ui::prelude::*;
 
 use super::{explain_in_file, parents, requested_group};
-use crate::components::{Banner, ConsolePage, FormPanel, SCRIPTS, group_url};
-use crate::{Frame, action_summary, authorize, done, load, paths};
+use crate::components::{Banner, ConsolePage, FormPanel, group_url, page_reply};
+use crate::{ConsoleRoutes, Frame, action_summary, authorize, done, paths};
 
 const NEW: Page = paths::NEW_GROUP;
 const EDIT: Page = paths::EDIT_GROUP;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(NEW, || load(NEW, load_new))
-        .page(EDIT, || load(EDIT, load_edit))
+        .console_page(NEW, load_new)
+        .console_page(EDIT, load_edit)
         .form::<CreateGroup>(NEW, &[field!(CreateGroup.name), field!(CreateGroup.description)])
         .with_summary(summarize_create)
         .form::<ChangeGroup>(EDIT, &[field!(ChangeGroup.id), field!(ChangeGroup.name), field!(ChangeGroup.description)])
@@ -23,12 +23,12 @@ pub fn routes() -> Routes {
 
 async fn load_new(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.operator().require(ManageAccounts)?;
-    Ok(Reply::page(t!("console-create-group"), SCRIPTS, new_view(frame)))
+    Ok(page_reply(t!("console-create-group"), new_view(frame)))
 }
 
 async fn load_edit(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.operator().require(ManageAccounts)?;
-    Ok(Reply::page(t!("console-edit-group"), SCRIPTS, edit_view(frame, requested_group(&admin).await?)))
+    Ok(page_reply(t!("console-edit-group"), edit_view(frame, requested_group(&admin).await?)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/groups/create", protocol = HtmlForm)]

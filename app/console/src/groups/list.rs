@@ -6,10 +6,10 @@ use postern_identity::search::fold;
 use postern_web::ui::prelude::*;
 
 use crate::components::{
-    Column, ConsolePage, EmptyState, Filters, Place, SCRIPTS, Search, directory_badge, group_url, names_in_cell,
+    Column, ConsolePage, EmptyState, Filters, Place, Search, directory_badge, group_url, names_in_cell, page_reply,
     paged_table, requested_offset, url,
 };
-use crate::{Frame, load, paths};
+use crate::{ConsoleRoutes, Frame, paths};
 
 const PAGE: Page = paths::GROUPS;
 
@@ -17,13 +17,13 @@ const PAGE: Page = paths::GROUPS;
 const MAX_APPLICATIONS_WIDTH: usize = 48;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page))
+    Routes::new().console_page(PAGE, load_page)
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let search = query("search").unwrap_or_default();
     let offset = requested_offset();
-    Ok(Reply::page(t!("console-groups"), SCRIPTS, view(frame, admin.groups().list().await?, &search, offset)))
+    Ok(page_reply(t!("console-groups"), view(frame, admin.groups().list().await?, &search, offset)))
 }
 
 /// Shows the groups that match `search`, without the first `offset` of them.

@@ -6,15 +6,15 @@ use postern_web::ui::prelude::*;
 
 use super::{parents, requested_group};
 use crate::components::{
-    ConsolePage, Filters, Hidden, PERSON_FIELD, Panel, PeopleSearch, PersonPicker, SCRIPTS, TickedPeople, find_people,
-    group_url,
+    ConsolePage, Filters, Hidden, PERSON_FIELD, Panel, PeopleSearch, PersonPicker, TickedPeople, find_people,
+    group_url, page_reply,
 };
-use crate::{Frame, load, paths, query_string};
+use crate::{ConsoleRoutes, Frame, paths, query_string};
 
 const PAGE: Page = paths::ADD_MEMBERS;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page))
+    Routes::new().console_page(PAGE, load_page)
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -23,7 +23,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let search = query("search").unwrap_or_default();
     let people = find_people(&admin, &search).await?;
     let ticked = TickedPeople::load(&admin, &query_string()).await?;
-    Ok(Reply::page(t!("console-group-add-people"), SCRIPTS, view(frame, details, search, people, &ticked)))
+    Ok(page_reply(t!("console-group-add-people"), view(frame, details, search, people, &ticked)))
 }
 
 pub fn view(

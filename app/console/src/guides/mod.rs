@@ -6,9 +6,9 @@ use http::StatusCode;
 use postern_admin::Result;
 use postern_web::ui::prelude::*;
 
-use crate::components::{ConsolePage, NavLink, SCRIPTS};
+use crate::components::{ConsolePage, NavLink, page_reply};
 use crate::no_access::refused_view;
-use crate::{Frame, load, paths};
+use crate::{ConsoleRoutes, Frame, paths};
 
 pub use markdown::Guide;
 
@@ -16,16 +16,16 @@ const PAGE: Page = paths::GUIDES;
 const OVERVIEW: &str = "README";
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, |_, frame| async { Result::Ok(load_page(frame)) }))
+    Routes::new().console_page(PAGE, |_, frame| async { Result::Ok(load_page(frame)) })
 }
 
 fn load_page(frame: Frame) -> Reply {
     let name = query("name").unwrap_or_else(|| OVERVIEW.to_owned());
     let Some(guide) = Guide::find(&name) else {
         let message = message!("console-no-guide");
-        return Reply::page(message.title.clone(), SCRIPTS, refused_view(frame, message)).status(StatusCode::NOT_FOUND);
+        return page_reply(message.title.clone(), refused_view(frame, message)).status(StatusCode::NOT_FOUND);
     };
-    Reply::page(guide.title.clone(), SCRIPTS, view(frame, guide))
+    page_reply(guide.title.clone(), view(frame, guide))
 }
 
 pub fn view(frame: Frame, Guide { title, html }: Guide) -> AnyView {

@@ -6,9 +6,9 @@ use postern_identity::hardware_tokens::{SeedEncoding, SeedFields, SeedFile};
 use postern_identity::import::FileProblem;
 use postern_web::ui::prelude::*;
 
-use crate::components::{ConsolePage, FileField, FormPanel, SCRIPTS, Select};
+use crate::components::{ConsolePage, FileField, FormPanel, Select, page_reply};
 use crate::refusal::invalid_field;
-use crate::{Frame, IMPORT_SUMMARY_LIMIT, authorize, done, load, paths};
+use crate::{ConsoleRoutes, Frame, IMPORT_SUMMARY_LIMIT, authorize, done, paths};
 
 const LIST: Page = paths::HARDWARE_TOKENS;
 const IMPORT: Page = paths::IMPORT_TOKENS;
@@ -19,20 +19,20 @@ pub fn routes() -> Routes {
     let echoed =
         [field!(Add.serial), field!(Add.encoding), field!(Add.kind), field!(Add.algorithm), field!(Add.digits)];
     Routes::new()
-        .page(IMPORT, || load(IMPORT, load_import))
-        .page(NEW, || load(NEW, load_new))
+        .console_page(IMPORT, load_import)
+        .console_page(NEW, load_new)
         .upload_form::<Import>(IMPORT, &[])
         .form::<Add>(NEW, &echoed)
 }
 
 async fn load_import(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.operator().require(ManageAccounts)?;
-    Ok(Reply::page(t!("console-import-tokens"), SCRIPTS, import_view(frame)))
+    Ok(page_reply(t!("console-import-tokens"), import_view(frame)))
 }
 
 async fn load_new(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.operator().require(ManageAccounts)?;
-    Ok(Reply::page(t!("console-add-token"), SCRIPTS, new_view(frame)))
+    Ok(page_reply(t!("console-add-token"), new_view(frame)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/import", protocol = HtmlForm)]

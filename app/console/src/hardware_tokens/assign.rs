@@ -8,9 +8,9 @@ use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_web::ui::prelude::*;
 
 use crate::components::{
-    ConsolePage, EmptyState, Filters, Form, Panel, PeopleSearch, PersonPicker, SCRIPTS, Select, find_people, url,
+    ConsolePage, EmptyState, Filters, Form, Panel, PeopleSearch, PersonPicker, Select, find_people, page_reply, url,
 };
-use crate::{Frame, action_summary, authorize, describe_account, done, load, paths};
+use crate::{ConsoleRoutes, Frame, action_summary, authorize, describe_account, done, paths};
 
 const PAGE: Page = paths::ASSIGN_TOKEN;
 
@@ -25,7 +25,7 @@ pub struct Choices {
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, || load(PAGE, load_page))
+        .console_page(PAGE, load_page)
         .form::<Assign>(PAGE, &[field!(Assign.serial), field!(Assign.account), field!(Assign.search)])
         .with_summary(summarize)
 }
@@ -40,7 +40,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let tokens =
         admin.hardware_tokens().find(&TokenFilter { is_assigned: Some(false), ..TokenFilter::default() }, None).await?;
     let choices = Choices { tokens, serial, search: search.unwrap_or_default(), people };
-    Ok(Reply::page(t!("console-assign-token"), SCRIPTS, view(frame, choices)))
+    Ok(page_reply(t!("console-assign-token"), view(frame, choices)))
 }
 
 /// The search is a part of the form, so that it keeps the token. `find` is its button.

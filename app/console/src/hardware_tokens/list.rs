@@ -6,15 +6,15 @@ use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_web::ui::prelude::*;
 
 use crate::components::{
-    Chips, Column, ConsolePage, EmptyState, Filters, NavLink, Pager, Place, SCRIPTS, Search, Status, Table,
+    Chips, Column, ConsolePage, EmptyState, Filters, NavLink, Pager, Place, Search, Status, Table, page_reply,
     person_link, url,
 };
-use crate::{Frame, load, paths};
+use crate::{ConsoleRoutes, Frame, paths};
 
 const PAGE: Page = paths::HARDWARE_TOKENS;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page))
+    Routes::new().console_page(PAGE, load_page)
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -23,7 +23,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let cursor = query("cursor");
     let is_first_page = cursor.is_none();
     let tokens = admin.hardware_tokens().find(&filter, cursor).await?;
-    Ok(Reply::page(t!("console-hardware-tokens"), SCRIPTS, view(frame, &filter, tokens, is_first_page)))
+    Ok(page_reply(t!("console-hardware-tokens"), view(frame, &filter, tokens, is_first_page)))
 }
 
 pub fn view(frame: Frame, filter: &TokenFilter, tokens: Paged<InventoryToken>, is_first_page: bool) -> AnyView {

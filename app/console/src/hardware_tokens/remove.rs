@@ -4,8 +4,10 @@ use postern_admin::{Administration, Result, TokenAssignee};
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_web::ui::prelude::*;
 
-use crate::components::{Banner, Confirmation, ConsolePage, SCRIPTS, person_link, url};
-use crate::{Frame, action_summary, authorize, describe_account, done, load, paths, requested_id, require_to_change};
+use crate::components::{Banner, Confirmation, ConsolePage, page_reply, person_link, url};
+use crate::{
+    ConsoleRoutes, Frame, action_summary, authorize, describe_account, done, paths, requested_id, require_to_change,
+};
 
 const LIST: Page = paths::HARDWARE_TOKENS;
 const TAKE_BACK: Page = paths::TAKE_BACK_TOKEN;
@@ -13,8 +15,8 @@ const DELETE: Page = paths::DELETE_TOKEN;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(TAKE_BACK, || load(TAKE_BACK, load_take_back))
-        .page(DELETE, || load(DELETE, load_delete))
+        .console_page(TAKE_BACK, load_take_back)
+        .console_page(DELETE, load_delete)
         .form::<TakeBack>(LIST, &[field!(TakeBack.serial), field!(TakeBack.account)])
         .with_summary(summarize_take_back)
         .form::<DeleteToken>(LIST, &[field!(DeleteToken.serial)])
@@ -26,7 +28,7 @@ async fn load_take_back(admin: Administration, frame: Frame) -> Result<Reply> {
     let token = admin.hardware_tokens().get(&requested_id()).await?;
     let Some(assignee) = token.assignee else { return Ok(show_in_list(&token.serial)) };
     require_to_change(&admin, assignee.has_role, SupportAccounts)?;
-    Ok(Reply::page(t!("console-take-back-token", "submit"), SCRIPTS, take_back_view(frame, token.serial, assignee)))
+    Ok(page_reply(t!("console-take-back-token", "submit"), take_back_view(frame, token.serial, assignee)))
 }
 
 async fn load_delete(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -35,7 +37,7 @@ async fn load_delete(admin: Administration, frame: Frame) -> Result<Reply> {
     if token.assignee.is_some() {
         return Ok(show_in_list(&token.serial));
     }
-    Ok(Reply::page(t!("console-delete-token"), SCRIPTS, delete_view(frame, token.serial, token.was_used)))
+    Ok(page_reply(t!("console-delete-token"), delete_view(frame, token.serial, token.was_used)))
 }
 
 /// Redirects to the present state of a token that has changed since the list was shown.

@@ -16,11 +16,12 @@ use postern_core::model::Permission;
 use postern_core::port::StoreMemory;
 use postern_web::ui::prelude::*;
 
-use super::components::{ConsolePage, SCRIPTS};
+use super::Frame;
+use super::components::ConsolePage;
 use super::directory::Directory;
 use super::health::Health;
-use super::{Frame, load};
-use crate::paths;
+use crate::components::page_reply;
+use crate::{ConsoleRoutes, paths};
 
 const PAGE: Page = Page::ADMIN;
 
@@ -36,7 +37,7 @@ struct Report {
 }
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page)).merge(checklist::routes())
+    Routes::new().console_page(PAGE, load_page).merge(checklist::routes())
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -50,7 +51,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     };
     let (name, value) = chart::AS_TABLE;
     let as_table = query(name).is_some_and(|given| given == value);
-    Ok(Reply::page(t!("console-overview"), SCRIPTS, view(frame, &report, as_table)))
+    Ok(page_reply(t!("console-overview"), view(frame, &report, as_table)))
 }
 
 fn view(frame: Frame, report: &Report, as_table: bool) -> AnyView {

@@ -13,14 +13,14 @@ use url::form_urlencoded;
 use super::bulk_result::{self, BulkReport};
 use super::list_query::{ListQuery, parameter};
 use crate::api_keys::stopping_services;
-use crate::components::{Confirmation, ConsolePage, EmptyState, Panel, SCRIPTS, Section, Select, ticked_ids};
+use crate::components::{Confirmation, ConsolePage, EmptyState, Panel, Section, Select, page_reply, ticked_ids};
 use crate::person::actions::{bulk_texts, button_kind, label, skip_reason};
-use crate::{Frame, authorize, load, paths, query_string};
+use crate::{ConsoleRoutes, Frame, authorize, paths, query_string};
 
 const PAGE: Page = paths::BULK_ACTION;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<ChangePeople>(PAGE, &[])
+    Routes::new().console_page(PAGE, load_page).form::<ChangePeople>(PAGE, &[])
 }
 
 /// An action that waits for confirmation.
@@ -46,7 +46,7 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
         Some(proposal) => (title(&proposal), content(&frame, proposal)),
         None => (t!("console-bulk-nobody"), nobody_selected(&list_query)),
     };
-    Ok(Reply::page(title.clone(), SCRIPTS, view! { <ConsolePage frame title>{content}</ConsolePage> }))
+    Ok(page_reply(title.clone(), view! { <ConsolePage frame title>{content}</ConsolePage> }))
 }
 
 /// Returns `None` if nobody is selected.

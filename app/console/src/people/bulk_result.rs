@@ -6,14 +6,14 @@ use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use super::list_query::ListQuery;
-use crate::components::{Column, ConsolePage, Panel, Place, SCRIPTS, Status, Table, person_link};
+use crate::components::{Column, ConsolePage, Panel, Place, Status, Table, page_reply, person_link};
 use crate::person::actions::{BulkTexts, bulk_texts, label, skip_reason};
-use crate::{Frame, load, paths, query_string};
+use crate::{ConsoleRoutes, Frame, paths, query_string};
 
 const PAGE: Page = paths::BULK_RESULT;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page))
+    Routes::new().console_page(PAGE, load_page)
 }
 
 /// The flash message of the page. It has no names, which would not fit.
@@ -41,7 +41,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let entries = admin.people().name_bulk_results(results).await?;
     let next = query("cursor").map(|cursor| next_url(&list_query, action, &group, &cursor));
     let view = view(frame, action, &group, entries, onward_links(&list_query, next));
-    Ok(Reply::page(label(action), SCRIPTS, view))
+    Ok(page_reply(label(action), view))
 }
 
 /// Returns the URL that confirms the same action for the people of a list who come after `cursor`.

@@ -12,11 +12,11 @@ use postern_identity::i18n;
 use postern_web::ui::prelude::*;
 
 use crate::components::{
-    Banner, Bullets, Column, Columns, ConsolePage, FileField, GroupPicker, NavLink, Panel, Place, SCRIPTS, Section,
-    Table, Tags,
+    Banner, Bullets, Column, Columns, ConsolePage, FileField, GroupPicker, NavLink, Panel, Place, Section, Table, Tags,
+    page_reply,
 };
 use crate::end_date::last_moment;
-use crate::{Frame, IMPORT_SUMMARY_LIMIT, authorize, done, load, paths};
+use crate::{ConsoleRoutes, Frame, IMPORT_SUMMARY_LIMIT, authorize, done, load, paths};
 
 const PAGE: Page = paths::IMPORT;
 
@@ -28,14 +28,14 @@ const EXAMPLE: &str = "email,name,groups\nada@example.org,Ada King,staff;it\nben
 /// The forms have no summary for a step-up, which cannot keep a file. The page is shown again instead.
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, || load(PAGE, load_page))
+        .console_page(PAGE, load_page)
         .upload_form::<Preview>(PAGE, &[field!(Preview.groups)])
         .upload_form::<Import>(PAGE, &[field!(Import.groups)])
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.operator().require(SupportAccounts)?;
-    Ok(Reply::page(t!("console-import"), SCRIPTS, view(frame, admin.groups().list().await?)))
+    Ok(page_reply(t!("console-import"), view(frame, admin.groups().list().await?)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/invitations/preview", protocol = HtmlForm)]
@@ -66,7 +66,7 @@ async fn show_preview(admin: &Administration, file: &str, groups: &[GroupName], 
     hidden.extend(groups.iter().map(|name| (field!(Import.groups), name.to_string())));
     let show = move |_, frame| async move {
         let frame = Frame { flash, ..frame };
-        Ok(Reply::page(preview_title(&preview), SCRIPTS, preview_view(frame, preview, hidden)))
+        Ok(page_reply(preview_title(&preview), preview_view(frame, preview, hidden)))
     };
     load(PAGE, show).await
 }

@@ -8,9 +8,9 @@ use postern_core::model::{Language, Refusal};
 use postern_identity::i18n;
 use postern_web::ui::prelude::*;
 
-use crate::components::{Columns, ConsolePage, FormPanel, GroupPicker, SCRIPTS, Section, Select};
+use crate::components::{Columns, ConsolePage, FormPanel, GroupPicker, Section, Select, page_reply};
 use crate::end_date::{end_date_field, last_moment};
-use crate::{Frame, action_summary, authorize, done, load, paths};
+use crate::{ConsoleRoutes, Frame, action_summary, authorize, done, paths};
 
 const PAGE: Page = paths::INVITE;
 
@@ -23,13 +23,13 @@ pub fn routes() -> Routes {
         field!(Invite.groups),
         field!(Invite.end_date),
     ];
-    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<Invite>(PAGE, &echoed).with_summary(summarize)
+    Routes::new().console_page(PAGE, load_page).form::<Invite>(PAGE, &echoed).with_summary(summarize)
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.operator().require(SupportAccounts)?;
     let groups = admin.groups().list().await?;
-    Ok(Reply::page(t!("console-invite-person"), SCRIPTS, view(frame, groups)))
+    Ok(page_reply(t!("console-invite-person"), view(frame, groups)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/invitations/invite", protocol = HtmlForm)]

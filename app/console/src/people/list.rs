@@ -12,13 +12,13 @@ use super::filters::{filters, sort_bar};
 use super::list_query::{ListQuery, parameter};
 use super::selection::{self, Preselection};
 use crate::components::{
-    AccountStatusBadge, Banner, Column, ConsolePage, Direction, EmptyState, Menu, NavLink, Pager, Place, SCRIPTS,
-    Status, Table, TickedPeople, Trigger, VIEW_FIELD, account_link, names_in_cell, person_url,
+    AccountStatusBadge, Banner, Column, ConsolePage, Direction, EmptyState, Menu, NavLink, Pager, Place, Status, Table,
+    TickedPeople, Trigger, VIEW_FIELD, account_link, names_in_cell, page_reply, person_url,
 };
 use crate::email::LastEmailStatus;
 use crate::end_date::last_moment;
 use crate::person::actions::label;
-use crate::{Frame, load, paths, query_string};
+use crate::{ConsoleRoutes, Frame, paths, query_string};
 
 const PAGE: Page = paths::PEOPLE;
 
@@ -26,7 +26,7 @@ const PAGE: Page = paths::PEOPLE;
 const MAX_GROUPS_WIDTH: usize = 16;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page))
+    Routes::new().console_page(PAGE, load_page)
 }
 
 async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
@@ -44,7 +44,7 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
     let selected = if selects_all { Preselection::all(&list, ticked) } else { Preselection::People(ticked) };
 
     let view = view(frame, &list_query, &list, &groups, &selected);
-    Ok(Reply::page(t!("console-people"), SCRIPTS, view))
+    Ok(page_reply(t!("console-people"), view))
 }
 
 pub fn view(

@@ -4,21 +4,21 @@ use postern_admin::{Administration, Result, parse};
 use postern_core::model::Permission::ManageAccounts;
 use postern_web::ui::prelude::*;
 
-use crate::components::{ConsolePage, FormPanel, SCRIPTS};
-use crate::{Frame, action_summary, authorize, done, load, paths};
+use crate::components::{ConsolePage, FormPanel, page_reply};
+use crate::{ConsoleRoutes, Frame, action_summary, authorize, done, paths};
 
 const PAGE: Page = paths::RELEASE_ADDRESS;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, || load(PAGE, load_page))
+        .console_page(PAGE, load_page)
         .form::<Release>(PAGE, &[field!(Release.address)])
         .with_summary(summarize)
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     admin.operator().require(ManageAccounts)?;
-    Ok(Reply::page(t!("console-release"), SCRIPTS, view(frame)))
+    Ok(page_reply(t!("console-release"), view(frame)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/release-address", protocol = HtmlForm)]

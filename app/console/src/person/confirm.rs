@@ -10,12 +10,12 @@ use super::consequences::Question;
 use super::context::{PersonContext, Subpage};
 use crate::api_keys::stopping_services;
 use crate::components::{Banner, Bullets, Confirmation, Panel};
-use crate::{Frame, load, paths};
+use crate::{ConsoleRoutes, Frame, paths};
 
 const PAGE: Page = paths::PERSON_CONFIRM;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page))
+    Routes::new().console_page(PAGE, load_page)
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {

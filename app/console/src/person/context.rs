@@ -11,7 +11,7 @@ use postern_core::model::{DisplayAddress, Permission};
 use postern_directory::LinkView;
 use postern_web::ui::prelude::*;
 
-use crate::components::{ConsolePage, NavLink, SCRIPTS, person_url, url};
+use crate::components::{ConsolePage, NavLink, page_reply, person_url, url};
 use crate::{Frame, action_summary, authorize, describe_account, done, paths, require_to_change};
 
 pub struct PersonContext {
@@ -119,7 +119,7 @@ pub struct Subpage {
 
 impl Subpage {
     pub fn into_reply(self) -> Reply {
-        Reply::page(self.title, SCRIPTS, self.view)
+        page_reply(self.title, self.view)
     }
 }
 

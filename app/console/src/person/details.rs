@@ -9,14 +9,14 @@ use postern_web::ui::prelude::*;
 use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::components::{FormPanel, Hidden, Panel};
-use crate::{Frame, authorize, load, paths};
+use crate::{ConsoleRoutes, Frame, authorize, paths};
 
 const PAGE: Page = paths::PERSON_DETAILS;
 
 pub fn routes() -> Routes {
     let echoed =
         [field!(SetDetails.id), field!(SetDetails.name), field!(SetDetails.shown_name), field!(SetDetails.address)];
-    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<SetDetails>(PAGE, &echoed).with_summary(summarize_details)
+    Routes::new().console_page(PAGE, load_page).form::<SetDetails>(PAGE, &echoed).with_summary(summarize_details)
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {

@@ -12,13 +12,13 @@ use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::components::FormPanel;
 use crate::end_date::{end_date_field, last_moment};
-use crate::{Frame, authorize, load, paths};
+use crate::{ConsoleRoutes, Frame, authorize, paths};
 
 const PAGE: Page = paths::PERSON_END_DATE;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, || load(PAGE, load_page))
+        .console_page(PAGE, load_page)
         .form::<SetEndDate>(PAGE, &[field!(SetEndDate.id), field!(SetEndDate.end_date)])
         .with_summary(summarize_date)
         .form::<RemoveEndDate>(PAGE, &[field!(RemoveEndDate.id)])

@@ -7,13 +7,13 @@ use postern_web::ui::prelude::*;
 
 use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::components::{FormPanel, GroupPicker};
-use crate::{Frame, authorize, load, paths};
+use crate::{ConsoleRoutes, Frame, authorize, paths};
 
 const PAGE: Page = paths::PERSON_GROUPS;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, || load(PAGE, load_page))
+        .console_page(PAGE, load_page)
         .form::<SetGroups>(PAGE, &[field!(SetGroups.id), field!(SetGroups.group), field!(SetGroups.shown)])
         .with_summary(summarize_groups)
 }

@@ -7,13 +7,13 @@ use postern_web::ui::prelude::*;
 use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, is_key, summarize};
 use crate::components::FormPanel;
-use crate::{Frame, authorize, load, paths};
+use crate::{ConsoleRoutes, Frame, authorize, paths};
 
 const PAGE: Page = paths::PERSON_KEY;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, || load(PAGE, load_page))
+        .console_page(PAGE, load_page)
         .form::<ApprovePersonKey>(PAGE, &[field!(ApprovePersonKey.id), field!(ApprovePersonKey.fingerprint)])
         .with_summary(summarize_key)
 }

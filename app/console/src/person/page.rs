@@ -12,17 +12,17 @@ use super::applications::{self, CheckedUrl};
 use super::context::PersonContext;
 use super::{activity, change, devices, directory, end_date, key, methods, recovery, role, status};
 use crate::components::{
-    AccountStatusBadge, Chips, Columns, ConsolePage, EmptyLine, Menu, NavLink, SCRIPTS, Section, TimeOrNever,
-    directory_badge, group_url, in_one_line, section_link,
+    AccountStatusBadge, Chips, Columns, ConsolePage, EmptyLine, Menu, NavLink, Section, TimeOrNever, directory_badge,
+    group_url, in_one_line, page_reply, section_link,
 };
 use crate::email::last_email_section;
 use crate::end_date::last_moment;
-use crate::{Frame, load, paths};
+use crate::{ConsoleRoutes, Frame, paths};
 
 const PAGE: Page = paths::PERSON;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page))
+    Routes::new().console_page(PAGE, load_page)
 }
 
 pub enum Tab {
@@ -43,7 +43,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
         Some("activity") => Tab::Activity,
         _ => Tab::Overview,
     };
-    Ok(Reply::page(context.name(), SCRIPTS, view(&context, tab, &catalog())))
+    Ok(page_reply(context.name(), view(&context, tab, &catalog())))
 }
 
 async fn check_url(admin: &Administration, context: &mut PersonContext) -> Result<CheckedUrl> {

@@ -9,13 +9,13 @@ use postern_web::ui::prelude::*;
 use super::actions::label;
 use super::context::{PersonContext, Subpage, factor_name, summarize};
 use crate::components::{Banner, Checkbox, Confirmation, Panel};
-use crate::{Frame, authorize, load, paths};
+use crate::{ConsoleRoutes, Frame, authorize, paths};
 
 const PAGE: Page = paths::PERSON_RECOVERY;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, || load(PAGE, load_page))
+        .console_page(PAGE, load_page)
         .form::<Recover>(paths::PERSON, &[field!(Recover.id), field!(Recover.lost)])
         .with_summary(summarize_recovery)
 }

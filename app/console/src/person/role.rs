@@ -9,13 +9,13 @@ use postern_web::ui::prelude::*;
 use super::actions::label;
 use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::components::{Fieldset, FormPanel, RadioCard};
-use crate::{Frame, authorize, load, paths};
+use crate::{ConsoleRoutes, Frame, authorize, paths};
 
 const PAGE: Page = paths::PERSON_ROLE;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, || load(PAGE, load_page))
+        .console_page(PAGE, load_page)
         .form::<GrantRole>(PAGE, &[field!(GrantRole.id), field!(GrantRole.role), field!(GrantRole.fingerprint)])
         .with_summary(summarize_role)
 }

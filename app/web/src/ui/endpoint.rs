@@ -69,7 +69,7 @@ pub(super) struct PageHandler {
 }
 
 impl PageHandler {
-    pub fn new<F: Future<Output = UiResult> + Send + 'static>(load: fn() -> F) -> Self {
+    pub fn new<F: Future<Output = UiResult> + Send + 'static>(load: impl Fn() -> F + Send + Sync + 'static) -> Self {
         Self { load: Box::new(move || load().boxed()), is_compressed: false, is_sign_in_step: false }
     }
 }

@@ -73,8 +73,11 @@ impl Routes {
     }
 
     /// Adds a page that starts a session if the browser has none.
-    pub fn page<F: Future<Output = UiResult> + Send + 'static>(self, page: Page, load: fn() -> F) -> Self {
-        self.page_with(SessionPolicy::Start, page, load)
+    pub fn page<F>(self, page: Page, load: impl Fn() -> F + Send + Sync + 'static) -> Self
+    where
+        F: Future<Output = UiResult> + Send + 'static,
+    {
+        self.add_page(SessionPolicy::Start, page.to_string(), PageHandler::new(load))
     }
 
     /// Adds a page for people who are signed in. It reports that their session has ended, where other pages start a new

@@ -12,14 +12,14 @@ use super::draft::{ChangeKind, Draft, INHERITED_LEVEL, RuleAudience};
 use super::fields::{Candidates, DraftForm, fresh_field, level_field, who_fields};
 use super::{back_to, load_draft};
 use crate::applications::page::{can_change, parents};
-use crate::components::{CheckboxChip, ConsolePage, Fieldset, Panel, RadioCard, SCRIPTS, Select, application_url};
-use crate::{Frame, load, paths};
+use crate::components::{CheckboxChip, ConsolePage, Fieldset, Panel, RadioCard, Select, application_url, page_reply};
+use crate::{ConsoleRoutes, Frame, paths};
 
 /// The methods that are offered, besides those that a rule has.
 const METHODS: [&str; 6] = ["GET", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"];
 
 pub fn routes() -> Routes {
-    Routes::new().page(paths::PATH_RULE, || load(paths::PATH_RULE, load_page))
+    Routes::new().console_page(paths::PATH_RULE, load_page)
 }
 
 async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
@@ -53,7 +53,7 @@ pub async fn reply(
         frame.flash = refusal.into();
     }
     let title = title(application, &draft);
-    Ok(Reply::page(title, SCRIPTS, view(frame, application, draft, candidates)).status(status))
+    Ok(page_reply(title, view(frame, application, draft, candidates)).status(status))
 }
 
 fn title(application: &ApplicationView, draft: &Draft) -> String {

@@ -19,8 +19,8 @@ use super::fields::enrolment_field;
 use super::words::announcement;
 use super::{back_to, editor, effects, load_draft};
 use crate::applications::page::{can_change, parents};
-use crate::components::{Checkbox, ConsolePage, EmptyState, Form, Panel, RadioCard, SCRIPTS, application_url};
-use crate::{Frame, authorize, done, load, paths};
+use crate::components::{Checkbox, ConsolePage, EmptyState, Form, Panel, RadioCard, application_url, page_reply};
+use crate::{ConsoleRoutes, Frame, authorize, done, paths};
 
 const PAGE: Page = paths::REVIEW_ACCESS;
 
@@ -31,7 +31,7 @@ const ON_DATE: &str = "date";
 const NOW: &str = "now";
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<SaveAccess>(paths::APPLICATIONS, &[])
+    Routes::new().console_page(PAGE, load_page).form::<SaveAccess>(paths::APPLICATIONS, &[])
 }
 
 /// The title of the page, and the button that agrees.
@@ -91,7 +91,7 @@ async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
     }
 
     match Review::load(&admin, &draft, &application).await {
-        Ok(review) => Ok(Reply::page(review.question().title, SCRIPTS, view(frame, &review))),
+        Ok(review) => Ok(page_reply(review.question().title, view(frame, &review))),
         Err(AdminError::Refused(refusal)) if has_form => {
             editor::reply(&admin, frame, &application, draft, Some(refusal)).await
         }
