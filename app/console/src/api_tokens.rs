@@ -8,10 +8,10 @@ use strum::VariantArray as _;
 
 use super::components::{
     Banner, Checkbox, Column, Confirmation, ConsolePage, EmptyState, Fieldset, FormPanel, Panel, Place, Select, Table,
-    Tags, url,
+    Tags,
 };
 use super::{Frame, action_summary, authorize, done, requested_id};
-use crate::components::page_reply;
+use crate::components::{id_url, page_reply, section_link};
 use crate::{ConsoleRoutes, paths};
 
 const LIST: Page = Page::ADMIN_API_TOKENS;
@@ -126,8 +126,7 @@ fn table(frame: &Frame, tokens: Vec<AdminToken>) -> AnyView {
 
     let row = |token: AdminToken| {
         let label = t!("console-revoke-api-token", "short");
-        let described = t!("console-action-on", action = label.as_str(), name = token.name.as_str());
-        let href = url(REVOKE, &[("id", &token.id.to_string())]);
+        let href = id_url(REVOKE, &token.id.to_string());
         let expiry = if token.expires_at <= frame.now {
             view! { <Badge text=t!("console-api-token-expired") /> }.into_any()
         } else {
@@ -137,7 +136,7 @@ fn table(frame: &Frame, tokens: Vec<AdminToken>) -> AnyView {
             view! { <span class="named">{token.name.clone()}</span> }.into_any(),
             scopes(&token),
             expiry,
-            view! { <ButtonLink label href described kind=Kind::Quiet /> }.into_any(),
+            section_link(label, &token.name, href),
         ]
     };
     let rows = tokens.into_iter().map(row).collect();

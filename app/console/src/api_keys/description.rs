@@ -6,7 +6,7 @@ use postern_core::model::Timestamp;
 use postern_identity::i18n::{self, SLOT};
 use postern_web::ui::prelude::*;
 
-use crate::components::{Item, Items, Section, TimeOrNever, in_one_line, section_link, url};
+use crate::components::{Item, Items, Section, TimeOrNever, id_url, in_one_line, section_link};
 use crate::{Frame, action_summary, authorize, paths};
 
 /// Renders the name, followed by what the owner cannot choose.
@@ -23,7 +23,7 @@ pub fn last_use(key: &ApiKeyView, now: Timestamp) -> AnyView {
 
 /// Links to a page that changes the key.
 pub fn action_link(key: &ApiKeyView, page: Page, label: String) -> AnyView {
-    section_link(label, &key.label(), url(page, &[("id", &key.handle)]))
+    section_link(label, &key.label(), id_url(page, &key.handle))
 }
 
 /// Describes the key that a page asks about.

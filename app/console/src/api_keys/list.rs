@@ -9,8 +9,8 @@ use postern_web::ui::prelude::*;
 
 use super::description::{action_link, key_name, last_use};
 use crate::components::{
-    Chips, Column, ConsolePage, EmptyState, Filters, NavLink, Pager, Place, Search, Status, Table, page_reply,
-    person_url, url,
+    Chips, Column, ConsolePage, EmptyState, Filters, NavLink, Pager, Place, Search, Status, Table, no_results,
+    page_reply, person_url, url,
 };
 use crate::{ConsoleRoutes, Frame, paths};
 
@@ -64,7 +64,7 @@ fn filters(filter: &ApiKeyFilter) -> AnyView {
 
 fn results(frame: &Frame, filter: &ApiKeyFilter, keys: Paged<ApiKeyView>, is_first_page: bool) -> AnyView {
     if keys.items.is_empty() && keys.next.is_none() && is_first_page {
-        return view! { <EmptyState icon=IconName::Search title=t!("console-api-keys", "no-match") /> }.into_any();
+        return no_results(t!("console-api-keys", "no-match"));
     }
 
     let mut columns = vec![

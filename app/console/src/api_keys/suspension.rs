@@ -6,7 +6,7 @@ use postern_core::model::SuspensionCause::{Deletion, ForgottenAddress, Report};
 use postern_web::ui::prelude::*;
 
 use super::description::{key_summary, summarize_change};
-use crate::components::{Banner, Confirmation, ConsolePage, page_reply};
+use crate::components::{Confirmation, ConsolePage, page_reply, warning_banner};
 use crate::{ConsoleRoutes, Frame, authorize, done, paths, requested_id};
 
 const LIST: Page = paths::API_KEYS;
@@ -84,7 +84,7 @@ pub fn resume_view(frame: Frame, key: ApiKeyView) -> AnyView {
     } else {
         (key.status == ApiKeyStatus::Suspended(Report)).then(|| t!("console-resume-key", "reported"))
     };
-    let warning = warning.map(|text| view! { <Banner tone=Tone::Warning>{text}</Banner> });
+    let warning = warning.map(warning_banner);
     let summary = key_summary(&key, frame.now);
     let hidden = vec![(field!(ResumeKey.id), key.handle)];
     let label = t!("console-resume-key");

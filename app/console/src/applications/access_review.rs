@@ -12,7 +12,7 @@ use postern_web::ui::Site;
 use postern_web::ui::prelude::*;
 use serde::Deserialize;
 
-use crate::components::{application_url, url};
+use crate::components::{application_url, id_url};
 use crate::download::download;
 use crate::{Frame, paths};
 
@@ -26,7 +26,7 @@ pub fn routes(authorizer: &Authorizer) -> Routes {
 
 /// Returns the link to the review of the application with this id, or else of all, if the operator may have it.
 pub fn review_link(frame: &Frame, id: Option<&str>) -> Option<AnyView> {
-    let href = url(PATH, &[("id", id.unwrap_or_default())]);
+    let href = id_url(PATH, id.unwrap_or_default());
     let label = t!("console-app-access-review");
 
     frame

@@ -9,7 +9,7 @@ use postern_web::ui::prelude::*;
 use super::page::{address, parents};
 use crate::components::{
     Banner, Columns, ConsolePage, Hidden, Panel, PeopleSearch, PersonPicker, describe_verdict, find_people, page_reply,
-    person_url,
+    person_url, quiet_link,
 };
 use crate::{ConsoleRoutes, Frame, paths, requested_id};
 
@@ -121,8 +121,7 @@ fn banner(answer: &Answer) -> AnyView {
         }
         verdict => Some(describe_verdict(verdict, None, answer.has_unapproved_key).text),
     };
-    let href = person_url(&answer.id);
-    let action = view! { <ButtonLink label=t!("console-app-check", "profile") href kind=Kind::Quiet /> }.into_any();
+    let action = quiet_link(t!("console-app-check", "profile"), person_url(&answer.id));
     view! { <Banner tone action><strong>{title}</strong>" "{reason}</Banner> }.into_any()
 }
 

@@ -5,7 +5,7 @@ use postern_admin::{Administration, Result};
 use postern_core::model::Permission::ManageApplications;
 use postern_web::ui::prelude::*;
 
-use crate::components::{ConsolePage, Item, Section, page_reply, url};
+use crate::components::{ConsolePage, Item, Section, hint_line, id_url, page_reply};
 use crate::{ConsoleRoutes, Frame, paths};
 
 const PAGE: Page = paths::NEW_APPLICATION;
@@ -21,7 +21,7 @@ async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
 
 pub fn view(frame: Frame, recipes: &[Recipe]) -> AnyView {
     let recipes: Vec<AnyView> = recipes.iter().map(recipe_card).collect();
-    let actions = view! { <p class="hint">{t!("console-recipes", "hint")}</p> }.into_any();
+    let actions = hint_line(t!("console-recipes", "hint"));
     let kinds = kind_cards();
     let lede =
         view! { {t!("console-app-add", "lede")}" "<a href="#other">{t!("console-recipes", "missing")}</a> }.into_any();
@@ -38,7 +38,7 @@ pub fn view(frame: Frame, recipes: &[Recipe]) -> AnyView {
 }
 
 fn recipe_card(recipe: &Recipe) -> AnyView {
-    let href = url(paths::NEW_RECIPE_APPLICATION, &[("id", recipe.id.as_str())]);
+    let href = id_url(paths::NEW_RECIPE_APPLICATION, &recipe.id);
     let name = recipe.name.clone();
     let summary = recipe.summary.get().to_owned();
     let badge = recipe.tested.then(|| view! { <Badge tone=Tone::Positive text=t!("console-recipes", "tested") /> });

@@ -16,7 +16,7 @@ use super::proxies::{Proxy, ProxyFile};
 use super::radius;
 use super::recipe::AppliedRecipe;
 use crate::Frame;
-use crate::components::{Banner, Bullets, Chips, Columns, Filters, NavLink, Panel, Section};
+use crate::components::{Bullets, Chips, Columns, Filters, NavLink, Panel, Section, warning_banner};
 
 /// For how long after its last request an application counts as connected.
 const CONNECTED_FOR: Duration = Duration::from_hours(7 * 24);
@@ -207,9 +207,8 @@ pub fn proxy_tab(
 
 /// Returns the files of a proxy, with what is left to do by hand.
 fn configuration(proxy: Proxy, hosts: &[String], files: Vec<ProxyFile>) -> AnyView {
-    let warning = |text: String| view! { <Banner tone=Tone::Warning>{text}</Banner> }.into_any();
     if files.is_empty() {
-        return warning(t!("console-app-needs-plain-http", proxy = proxy.name()));
+        return warning_banner(t!("console-app-needs-plain-http", proxy = proxy.name()));
     }
     let hint = match proxy {
         Proxy::Nginx => t!("console-app-configuration", "nginx"),
@@ -217,7 +216,8 @@ fn configuration(proxy: Proxy, hosts: &[String], files: Vec<ProxyFile>) -> AnyVi
         Proxy::Traefik | Proxy::Haproxy => t!("console-app-configuration", "files"),
     };
     let omitted = proxy.omitted_hosts(hosts);
-    let omitted = (!omitted.is_empty()).then(|| warning(t!("console-app-omitted-hosts", hosts = omitted.join(", "))));
+    let omitted =
+        (!omitted.is_empty()).then(|| warning_banner(t!("console-app-omitted-hosts", hosts = omitted.join(", "))));
     let show = |(index, file): (usize, ProxyFile)| copy(format!("proxy-file-{index}"), file.name, file.text);
     let files: Vec<AnyView> = files.into_iter().enumerate().map(show).collect();
     view! { <div class="proxy-files"><p>{hint}</p>{omitted}{files}</div> }.into_any()

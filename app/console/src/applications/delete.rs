@@ -6,7 +6,7 @@ use postern_identity::applications::Source;
 use postern_web::ui::prelude::*;
 
 use super::page::{Tab, parents, summarize};
-use crate::components::{Bullets, Confirmation, ConsolePage, Section, Tags, application_url, page_reply};
+use crate::components::{Bullets, Confirmation, ConsolePage, Section, Tags, application_url, page_reply, quiet_link};
 use crate::{ConsoleRoutes, Frame, authorize, done, paths, requested_id};
 
 const PAGE: Page = paths::DELETE_APPLICATION;
@@ -70,8 +70,7 @@ pub fn view(frame: Frame, application: &ApplicationView, people: AdmittedPeople)
 
 fn affected(id: &str, AdmittedPeople { items, total, .. }: AdmittedPeople) -> Option<AnyView> {
     let names: Vec<_> = items.into_iter().take(MAX_NAMED).map(|admitted| admitted.address).collect();
-    let all = (total > names.len())
-        .then(|| view! { <ButtonLink label=t!("console-show-all") href=Tab::People.url(id) kind=Kind::Quiet /> });
+    let all = (total > names.len()).then(|| quiet_link(t!("console-show-all"), Tab::People.url(id)));
     let title = t_count!("console-app-delete-people", count = total);
     (total > 0).then(|| {
         let actions = all.into_any();

@@ -90,6 +90,11 @@ impl<'a> Fields<'a> {
         view! { <TextArea name label value hint refused rows=2 maxlength=MAX_LIST_CHARS mono=true /> }.into_any()
     }
 
+    fn checkbox(&self, name: &'static str, saved: bool, label: String, hint: String) -> AnyView {
+        let checked = !self.value(name, saved.then_some("yes")).is_empty();
+        view! { <Checkbox name label hint checked /> }.into_any()
+    }
+
     pub fn name(&self) -> AnyView {
         self.line("name", self.saved.name.as_deref(), t!("console-name"), t!("console-app-name-hint"))
     }
@@ -115,11 +120,9 @@ impl<'a> Fields<'a> {
     }
 
     pub fn app_passwords(&self) -> AnyView {
-        let name = "allow_app_passwords";
-        let checked = !self.value(name, (self.saved.allow_app_passwords == Some(true)).then_some("yes")).is_empty();
+        let saved = self.saved.allow_app_passwords == Some(true);
         let label = t!("console-app-allow-app-passwords");
-        let hint = t!("console-app-allow-app-passwords", "hint");
-        view! { <Checkbox name label hint checked /> }.into_any()
+        self.checkbox("allow_app_passwords", saved, label, t!("console-app-allow-app-passwords", "hint"))
     }
 
     pub fn redirect_uris(&self) -> AnyView {
@@ -136,10 +139,8 @@ impl<'a> Fields<'a> {
     }
 
     pub fn allow_http(&self) -> AnyView {
-        let checked = !self.value("allow_http", self.saved.allow_http.filter(|it| *it).map(|_| "yes")).is_empty();
-        let label = t!("console-app-allow-http");
-        let hint = t!("console-app-allow-http", "hint");
-        view! { <Checkbox name="allow_http" label hint checked /> }.into_any()
+        let saved = self.saved.allow_http == Some(true);
+        self.checkbox("allow_http", saved, t!("console-app-allow-http"), t!("console-app-allow-http", "hint"))
     }
 
     pub fn radius_clients(&self) -> AnyView {
@@ -148,10 +149,8 @@ impl<'a> Fields<'a> {
             self.list("radius_clients", saved, t!("console-radius-clients"), t!("console-radius-clients", "hint"));
         let name = "allow_missing_message_authenticator";
         let is_excepted = self.saved.require_message_authenticator == Some(false);
-        let checked = !self.value(name, is_excepted.then_some("yes")).is_empty();
-        let label = t!("console-radius-exception");
         let hint = t!("console-radius-exception", "hint");
-        view! { {clients}<Checkbox name label hint checked /> }.into_any()
+        (clients, self.checkbox(name, is_excepted, t!("console-radius-exception"), hint)).into_any()
     }
 
     pub fn post_logout_uris(&self) -> AnyView {

@@ -9,8 +9,8 @@ use super::access::who_tags;
 use super::access_review::review_link;
 use super::page::{address, kind_name, source_name};
 use crate::components::{
-    ApplicationLink, Chips, Column, ConsolePage, EmptyState, Filters, NavLink, Place, Search, TimeOrNever, page_reply,
-    paged_table, requested_offset, url,
+    ApplicationLink, Chips, Column, ConsolePage, EmptyState, Filters, NavLink, Place, Search, TimeOrNever, isolated,
+    no_results, page_reply, paged_table, requested_offset, url,
 };
 use crate::{ConsoleRoutes, Frame, paths};
 
@@ -134,7 +134,7 @@ fn filters(query: &ListQuery, found: &[ApplicationView]) -> AnyView {
 
 fn table(frame: &Frame, query: &ListQuery, applications: Vec<ApplicationView>) -> AnyView {
     if applications.is_empty() {
-        return view! { <EmptyState icon=IconName::Search title=t!("console-app-no-match") /> }.into_any();
+        return no_results(t!("console-app-no-match"));
     }
     let columns = vec![
         Column::new(t!("console-name"), Place::FirstLine),
@@ -156,7 +156,7 @@ fn row(frame: &Frame, application: &ApplicationView) -> Vec<AnyView> {
     });
     vec![
         view! { <span class="with-badges">{link}{source}{warning}</span> }.into_any(),
-        view! { <bdi>{address(application)}</bdi> }.into_any(),
+        isolated(address(application)),
         kind_name(application.connection).into_any(),
         who_tags(application, application.settings.who.as_deref().unwrap_or_default()),
         view! { <Level level=application.level /> }.into_any(),

@@ -9,7 +9,7 @@ use super::access::{initial_fields, initial_radius_fields, parse_initial_fields}
 use super::fields::{Fields, entries, host_entries, yes_if_checked};
 use super::page::Tab;
 use super::secrets::show_credentials;
-use crate::components::{Banner, ConsolePage, Fieldset, FormPanel, NavLink, RadioCard, page_reply};
+use crate::components::{ConsolePage, Fieldset, FormPanel, NavLink, RadioCard, page_reply, warning_banner};
 use crate::{ConsoleRoutes, Frame, action_summary, authorize, done, paths};
 
 const CHOICE: Page = paths::NEW_APPLICATION;
@@ -224,7 +224,7 @@ pub fn proxy_view(frame: Frame, groups: Vec<GroupView>, settings: &ConnectionSet
         let hosts = fields.hosts(t!("console-app-hosts", "new-hint"));
         form(AddProxy::PATH, (fields.name(), hosts, initial_fields(groups, &frame.flash)).into_any())
     } else {
-        view! { <Banner tone=Tone::Warning>{t!("console-app-proxy", "not-ready")}</Banner> }.into_any()
+        warning_banner(t!("console-app-proxy", "not-ready"))
     };
     form_view(frame, t!("console-app-proxy"), content)
 }

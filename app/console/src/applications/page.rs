@@ -8,7 +8,7 @@ use postern_web::ui::Site;
 use postern_web::ui::prelude::*;
 use strum::{EnumIter, IntoEnumIterator as _};
 
-use crate::components::{Banner, ConsolePage, Menu, NavLink, TimeOrNever, application_url, quiet_link, url};
+use crate::components::{Banner, ConsolePage, Menu, NavLink, TimeOrNever, application_url, id_url, quiet_link, url};
 use crate::{Frame, action_summary, authorize, paths};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter)]
@@ -68,7 +68,7 @@ pub fn replace_secret_link(frame: &Frame, application: &ApplicationView) -> Opti
     let can_replace = application.settings.public != Some(true)
         && can_change(frame, application)
         && !application.warnings.contains(&Warning::PreviousSecret);
-    let href = url(paths::REPLACE_SECRET, &[("id", application.id.as_str())]);
+    let href = id_url(paths::REPLACE_SECRET, &application.id);
 
     can_replace.then(|| quiet_link(t!("console-app-replace-secret"), href))
 }
@@ -136,7 +136,7 @@ fn emblem(frame: &Frame, application: &ApplicationView) -> AnyView {
         return icon;
     }
 
-    let href = url(paths::APPLICATION_ICON, &[("id", application.id.as_str())]);
+    let href = id_url(paths::APPLICATION_ICON, &application.id);
     view! {
         <a class="change-icon" href=href aria-label=t!("console-app-icon") title=t!("console-app-icon")>
             {icon}
@@ -180,10 +180,8 @@ fn actions(frame: &Frame, profile: &ApplicationProfile) -> AnyView {
 pub fn warnings(frame: &Frame, application: &ApplicationView) -> AnyView {
     let banner = |warning: &Warning| {
         let text = warning.describe();
-        let remove = (*warning == Warning::PreviousSecret && can_change(frame, application)).then(|| {
-            let href = url(paths::REMOVE_SECRET, &[("id", application.id.as_str())]);
-            view! { <ButtonLink label=t!("console-app-remove-secret") href kind=Kind::Quiet /> }
-        });
+        let remove = (*warning == Warning::PreviousSecret && can_change(frame, application))
+            .then(|| quiet_link(t!("console-app-remove-secret"), id_url(paths::REMOVE_SECRET, &application.id)));
         let action = remove.into_any();
         view! { <Banner tone=Tone::Warning action>{text}</Banner> }
     };

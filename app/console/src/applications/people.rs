@@ -8,7 +8,7 @@ use super::access_review::review_link;
 use super::page::Tab;
 use crate::components::{
     AccessStatus, Column, EmptyState, Filters, NavLink, Pager, PersonLink, Place, Search, Status, Table,
-    account_status_name, describe_verdict, range_summary, url,
+    account_status_name, describe_verdict, hint_line, isolated, no_results, range_summary, url,
 };
 use crate::{Frame, paths};
 
@@ -22,7 +22,7 @@ pub fn people_tab(frame: &Frame, application: &ApplicationView, search: &str, pe
     }
     let hidden = vec![("id", id.clone()), ("tab", Tab::People.name().to_owned())];
     let value = search.to_owned();
-    let hint = path_rules_hint(application).map(|hint| view! { <p class="hint">{hint}</p> });
+    let hint = path_rules_hint(application).map(hint_line);
     let filters = view! {
         <Filters>
             <Search page=paths::APPLICATION label=t!("console-search-people") value hidden />{review}{hint}
@@ -37,7 +37,7 @@ fn path_rules_hint(application: &ApplicationView) -> Option<String> {
 
 fn table(id: &str, search: &str, AdmittedPeople { items, next, total, offset }: AdmittedPeople) -> AnyView {
     if items.is_empty() {
-        return view! { <EmptyState icon=IconName::Search title=t!("console-app-no-match") /> }.into_any();
+        return no_results(t!("console-app-no-match"));
     }
     let summary = range_summary(offset, items.len(), total);
     let page = |cursor: &str| Tab::People.url_with(id, &[("search", search), ("cursor", cursor)]);
@@ -68,7 +68,7 @@ fn row(id: &str, admitted: AdmittedPerson) -> Vec<AnyView> {
     let described = t!("console-app-check-person", name = name.as_str());
     vec![
         view! { <PersonLink id=person_id name is_invited /> }.into_any(),
-        view! { <bdi>{address}</bdi> }.into_any(),
+        isolated(address),
         (!is_invited).then(|| view! { <Level level /> }).into_any(),
         view! { <Status tone icon text /> }.into_any(),
         view! { <ButtonLink label=t!("console-check") href described kind=Kind::Quiet /> }.into_any(),

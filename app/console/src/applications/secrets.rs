@@ -11,7 +11,9 @@ use super::connection::{client_values, copy, recipe_tab, scopes};
 use super::page::{self, Tab, parents, summarize};
 use super::radius;
 use super::recipe::AppliedRecipe;
-use crate::components::{Banner, Bullets, Confirmation, ConsolePage, NavLink, Panel, application_url, page_reply};
+use crate::components::{
+    Banner, Bullets, Confirmation, ConsolePage, NavLink, Panel, application_url, page_reply, warning_banner,
+};
 use crate::{ConsoleRoutes, Frame, authorize, done, paths, requested_id};
 
 const REPLACE: Page = paths::REPLACE_SECRET;
@@ -140,7 +142,7 @@ pub fn credentials_view(
             .into_any()
     };
     let listener_off = warnings.iter().find(|warning| **warning == Warning::RadiusOff).map(Warning::describe);
-    let listener_off = listener_off.map(|text| view! { <Banner tone=Tone::Warning>{text}</Banner> });
+    let listener_off = listener_off.map(warning_banner);
 
     let panel = view! {
         <Panel is_narrow=true is_padded=true>

@@ -9,7 +9,7 @@ use strum::IntoEnumIterator as _;
 
 use super::baseline::Baseline;
 use super::page::{Tab, can_change};
-use crate::components::{Banner, Checkbox, Hidden, Panel, Select, Tags};
+use crate::components::{Checkbox, Hidden, Panel, Select, Tags, warning_banner};
 use crate::{Frame, action_summary, authorize, done, paths};
 
 /// The repeated fields come last, because only the first values of a refused form are echoed.
@@ -247,7 +247,7 @@ fn conflicts_banner(entered: &FlashMessage, shown: &Baseline, shown_at: &[Option
     }
 
     let text = t!("console-app-changed-meanwhile", "names", names = names.join(", "));
-    Some(view! { <Banner tone=Tone::Warning>{text}</Banner> }.into_any())
+    Some(warning_banner(text))
 }
 
 /// Renders each group beside its `name`.

@@ -11,7 +11,7 @@ use super::baseline::Baseline;
 use super::fields::{Fields, after_last_use, entries, host_entries, words, yes_if_checked};
 use super::new::client_type;
 use super::page::{self, Tab, can_change, summarize};
-use crate::components::{Banner, FormPanel, Panel, page_reply};
+use crate::components::{Banner, FormPanel, Panel, fact_list, isolated, page_reply};
 use crate::{ConsoleRoutes, Frame, authorize, done, paths, requested_id};
 
 const PAGE: Page = paths::APPLICATION_SETTINGS;
@@ -233,25 +233,22 @@ fn form(frame: &Frame, application: &ApplicationView) -> AnyView {
 fn changes_panel(settings: &ApplicationFields, changed: &[&str]) -> AnyView {
     let facts = labelled_settings(settings).into_iter().filter(|(field, ..)| changed.contains(field));
     let or_unset = |value: Option<String>| value.unwrap_or_else(|| t!("console-app-changed-meanwhile", "unset"));
-    let facts: Vec<_> = facts.map(|(_, label, value)| fact(label, or_unset(value))).collect();
+    let facts = fact_list(facts.map(|(_, label, value)| (label, isolated(or_unset(value)))));
 
     view! {
         <Panel title=t!("console-app-changed-meanwhile") is_narrow=true is_padded=true>
             <p class="hint">{t!("console-app-changed-meanwhile", "hint")}</p>
-            <Facts>{facts}</Facts>
+            {facts}
         </Panel>
     }
     .into_any()
 }
 
 fn read_only(settings: &ApplicationFields) -> AnyView {
-    let facts: Vec<_> =
-        labelled_settings(settings).into_iter().filter_map(|(_, label, value)| Some(fact(label, value?))).collect();
-    view! { <Panel is_narrow=true is_padded=true><Facts>{facts}</Facts></Panel> }.into_any()
-}
-
-fn fact(name: String, value: String) -> AnyView {
-    view! { <Fact name><bdi>{value}</bdi></Fact> }.into_any()
+    let facts = fact_list(
+        labelled_settings(settings).into_iter().filter_map(|(_, label, value)| Some((label, isolated(value?)))),
+    );
+    view! { <Panel is_narrow=true is_padded=true>{facts}</Panel> }.into_any()
 }
 
 /// Returns the field and the label of each setting, and its value if it has one.

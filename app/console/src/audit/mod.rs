@@ -23,10 +23,10 @@ pub use list::event_list;
 pub use samples::{sample_entries, samples};
 
 use self::filters::{AuditFilters, FORM_ID, filter_form};
-use super::components::{ConsolePage, EmptyState, Menu, NavLink, Pager};
+use super::components::{ConsolePage, Menu, NavLink, Pager};
 use super::download::download;
 use super::{Frame, authorize, done};
-use crate::components::page_reply;
+use crate::components::{no_results, page_reply};
 use postern_admin::{
     Administration, AuditChoices, AuditEntry, AuditRefusal, Authorizer, ExportQuery, PAGE_SIZE, Result, export_response,
 };
@@ -106,8 +106,8 @@ fn view(frame: Frame, listing: Listing) -> AnyView {
         let pager = pager(&filters, &found, is_first_page);
         let events = match &found.next {
             _ if !found.items.is_empty() || filters.is_empty() => event_list(found.items, frame.now),
-            Some(_) => view! { <EmptyState icon=IconName::Search title=t!("console-audit-no-match-yet") /> }.into_any(),
-            None => view! { <EmptyState icon=IconName::Search title=t!("console-audit-no-match") /> }.into_any(),
+            Some(_) => no_results(t!("console-audit-no-match-yet")),
+            None => no_results(t!("console-audit-no-match")),
         };
         (events, pager)
     });

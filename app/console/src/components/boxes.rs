@@ -2,6 +2,8 @@
 
 use postern_web::ui::prelude::*;
 
+use super::text::hint_line;
+
 /// A box with a border. Tables and lists reach to its edges, unless it `is_padded`.
 #[component]
 pub fn Panel(
@@ -40,7 +42,7 @@ pub fn Section(
     view! {
         <section class="section">
             {section_header(title, None, actions)}
-            {hint.map(|hint| view! { <p class="hint">{hint}</p> })}
+            {hint.map(hint_line)}
             {children()}
         </section>
     }
@@ -127,4 +129,19 @@ pub fn EmptyLine(#[prop(into)] text: String) -> impl IntoView {
 pub fn Banner(tone: Tone, #[prop(optional)] action: Option<AnyView>, children: Children) -> impl IntoView {
     let name = tone.icon();
     view! { <div class=tone.class("banner")><Icon name /><div>{children()}</div>{action}</div> }.into_any()
+}
+
+pub fn warning_banner(text: String) -> AnyView {
+    view! { <Banner tone=Tone::Warning>{text}</Banner> }.into_any()
+}
+
+/// Stands in place of a list in which a search or a filter has found nothing.
+pub fn no_results(title: String) -> AnyView {
+    view! { <EmptyState icon=IconName::Search title /> }.into_any()
+}
+
+/// Lists values under their names.
+pub fn fact_list(facts: impl IntoIterator<Item = (String, AnyView)>) -> AnyView {
+    let facts = facts.into_iter().map(|(name, value)| view! { <Fact name>{value}</Fact> }).collect_view();
+    view! { <Facts>{facts}</Facts> }.into_any()
 }

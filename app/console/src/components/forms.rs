@@ -4,6 +4,7 @@ use postern_web::ui::prelude::*;
 
 use super::boxes::Panel;
 use super::marks::Count;
+use super::text::hint_line;
 
 /// A form that changes something. It runs only once, however often it is submitted.
 #[component]
@@ -109,7 +110,7 @@ pub fn Fieldset(
     view! {
         <fieldset>
             <legend>{legend}</legend>
-            {hint.map(|hint| view! { <p class="hint">{hint}</p> })}
+            {hint.map(hint_line)}
             <div class="options">{children()}</div>
         </fieldset>
     }

@@ -6,6 +6,7 @@ use postern_identity::i18n;
 use postern_identity::people::{AccountStatus, LifecycleState};
 use postern_web::ui::prelude::*;
 
+use super::text::hint_line;
 use super::urls::{application_url, person_url};
 
 /// A quiet number after a label.
@@ -152,7 +153,7 @@ pub fn ShareBar(shares: Vec<Share>) -> impl IntoView {
             Some(href) => view! { <a href=href>{text}</a> }.into_any(),
             None => text.into_any(),
         };
-        view! { <li data-series=series>{text}{hint.map(|hint| view! { <p class="hint">{hint}</p> })}</li> }
+        view! { <li data-series=series>{text}{hint.map(hint_line)}</li> }
     });
     view! {
         <svg class="share-bar" viewBox=format!("0 0 {} 1", total.max(1)) preserveAspectRatio="none" aria-hidden="true">

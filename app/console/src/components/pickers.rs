@@ -7,6 +7,7 @@ use postern_web::ui::prelude::*;
 
 use super::forms::CheckboxChip;
 use super::marks::account_status_name;
+use super::text::hint_line;
 
 /// With more groups than this, those that are not chosen are in a disclosure with a search.
 const MAX_VISIBLE_GROUPS: usize = 12;
@@ -41,7 +42,7 @@ pub fn GroupPicker(
     view! {
         <fieldset>
             <legend>{legend}</legend>
-            {none.or(hint).map(|hint| view! { <p class="hint">{hint}</p> })}
+            {none.or(hint).map(hint_line)}
             <div class="options">{visible.into_iter().map(&chip).collect_view()}{children.map(|children| children())}</div>
             {(!others.is_empty()).then(|| more_groups(others.into_iter().map(&chip).collect()))}
         </fieldset>
@@ -127,7 +128,7 @@ pub fn PersonPicker(
     view! {
         <fieldset>
             <legend>{legend}</legend>
-            {hint.map(|hint| view! { <p class="hint">{hint}</p> })}
+            {hint.map(hint_line)}
             {(!options.is_empty()).then(|| view! { <div class="person-options">{options}</div> })}
         </fieldset>
     }

@@ -1,4 +1,4 @@
-//! Several names or statements in one line of text.
+//! Lines of text.
 
 use postern_identity::i18n;
 use postern_web::ui::prelude::*;
@@ -25,4 +25,14 @@ pub fn names_in_cell(names: &[impl ToString], width: usize) -> String {
 /// Joins short statements on one line.
 pub fn in_one_line(facts: impl IntoIterator<Item = AnyView>) -> AnyView {
     facts.into_iter().enumerate().map(|(index, fact)| ((index > 0).then_some(" · "), fact)).collect_view().into_any()
+}
+
+/// A paragraph of quieter text.
+pub fn hint_line(text: String) -> AnyView {
+    view! { <p class="hint">{text}</p> }.into_any()
+}
+
+/// Shows text that somebody has entered, so that its direction does not affect its surroundings.
+pub fn isolated(text: String) -> AnyView {
+    view! { <bdi>{text}</bdi> }.into_any()
 }

@@ -13,12 +13,17 @@ pub fn url(path: impl Display, parameters: &[(&str, &str)]) -> String {
     if query.is_empty() { path.to_string() } else { format!("{path}?{query}") }
 }
 
+/// Returns the URL of a page for the object with this id.
+pub fn id_url(path: impl Display, id: &str) -> String {
+    url(path, &[("id", id)])
+}
+
 pub fn person_url(id: &str) -> String {
-    url(paths::PERSON, &[("id", id)])
+    id_url(paths::PERSON, id)
 }
 
 pub fn group_url(id: &str) -> String {
-    url(paths::GROUP, &[("id", id)])
+    id_url(paths::GROUP, id)
 }
 
 /// Returns the URL of a guide with a name such as `tasks/back-up`.
@@ -27,5 +32,5 @@ pub fn guide_url(name: &str) -> String {
 }
 
 pub fn application_url(id: &str) -> String {
-    url(paths::APPLICATION, &[("id", id)])
+    id_url(paths::APPLICATION, id)
 }

@@ -21,6 +21,7 @@ pub fn describe_verdict(
 ) -> AccessStatus {
     let allowed = |text| AccessStatus { tone: Tone::Positive, icon: IconName::Check, text };
     let refused = |text| AccessStatus { tone: Tone::Neutral, icon: IconName::Ban, text };
+    let needs = |icon, text| AccessStatus { tone: Tone::Warning, icon, text };
 
     match verdict {
         AccessVerdict::Public => allowed(t!("console-person-allowed", "public")),
@@ -44,19 +45,13 @@ pub fn describe_verdict(
         AccessVerdict::LevelTooLow { level: level::PASSKEY, .. } => {
             let text =
                 if has_unapproved_key { t!("console-person-needs", "approval") } else { t!("console-needs-passkey") };
-            AccessStatus { tone: Tone::Warning, icon: IconName::Key, text }
+            needs(IconName::Key, text)
         }
-        AccessVerdict::LevelTooLow { .. } => {
-            AccessStatus { tone: Tone::Warning, icon: IconName::Smartphone, text: t!("console-needs-second-factor") }
-        }
-        AccessVerdict::NoAuthenticator => {
-            AccessStatus { tone: Tone::Warning, icon: IconName::Smartphone, text: t!("console-needs-authenticator") }
-        }
+        AccessVerdict::LevelTooLow { .. } => needs(IconName::Smartphone, t!("console-needs-second-factor")),
+        AccessVerdict::NoAuthenticator => needs(IconName::Smartphone, t!("console-needs-authenticator")),
         AccessVerdict::Locked => {
             AccessStatus { tone: Tone::Negative, icon: IconName::Lock, text: t!("console-radius-reason", "locked") }
         }
-        AccessVerdict::MailboxNotVerified => {
-            AccessStatus { tone: Tone::Warning, icon: IconName::Mail, text: t!("console-needs-email-code") }
-        }
+        AccessVerdict::MailboxNotVerified => needs(IconName::Mail, t!("console-needs-email-code")),
     }
 }

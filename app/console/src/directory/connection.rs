@@ -10,7 +10,7 @@ use postern_web::ui::prelude::*;
 
 use super::history::recently_requested;
 use super::lists::collapsible;
-use crate::components::{Banner, Item, Panel, Section, TimeOrNever, names_in_sentence};
+use crate::components::{Banner, Item, Panel, Section, TimeOrNever, fact_list, names_in_sentence};
 
 /// How many groups without members a warning names.
 const MAX_NAMED_GROUPS: usize = 5;
@@ -22,7 +22,7 @@ pub fn section(status: &DirectoryStatus, now: Timestamp) -> AnyView {
         t!("console-directory-invitations", "off")
     };
 
-    let facts = facts([
+    let facts = fact_list([
         (
             t!("console-directory-connection", "server"),
             view! { <code dir="ltr" data-as-is="">{status.url.clone()}</code> }.into_any(),
@@ -39,11 +39,6 @@ pub fn section(status: &DirectoryStatus, now: Timestamp) -> AnyView {
         (t!("console-directory-invitations"), invitations.into_any()),
     ]);
     view! { <Section title=t!("console-directory-connection")>{facts}</Section> }.into_any()
-}
-
-fn facts(facts: impl IntoIterator<Item = (String, AnyView)>) -> AnyView {
-    let facts = facts.into_iter().map(|(name, value)| view! { <Fact name>{value}</Fact> }).collect_view();
-    view! { <Facts>{facts}</Facts> }.into_any()
 }
 
 fn next_run(status: &DirectoryStatus, now: Timestamp) -> String {
@@ -65,7 +60,7 @@ pub fn test_panel(status: &DirectoryStatus, now: Timestamp) -> Option<AnyView> {
         (t!("console-directory-test", "with-address"), read.with_address),
         (t!("console-directory-test", "disabled"), read.disabled),
     ];
-    let counts = facts(counts.map(|(name, count)| (name, i18n::number(count).into_any())));
+    let counts = fact_list(counts.map(|(name, count)| (name, i18n::number(count).into_any())));
     let groups = (!read.members.is_empty()).then(|| groups(&read.members));
     let note = view! { <TimeOrNever at=test.started_at.clone() now /> }.into_any();
     let title = t!("console-directory-test");

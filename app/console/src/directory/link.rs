@@ -8,7 +8,7 @@ use postern_web::ui::prelude::*;
 
 use super::actions::start;
 use super::lists::entry_name;
-use crate::components::{Banner, Confirmation, ConsolePage, page_reply, person_url, url};
+use crate::components::{Banner, Confirmation, ConsolePage, fact_list, isolated, page_reply, person_url, url};
 use crate::{ConsoleRoutes, Frame, action_summary, authorize, paths};
 
 const PAGE: Page = paths::LINK_ENTRY;
@@ -110,16 +110,14 @@ fn facts(candidate: &Candidate) -> AnyView {
         Some(account) => view! { <a href=person_url(&account.id)>{description}</a> }.into_any(),
         None => description.into_any(),
     };
-    let name = |name: String| view! { <bdi>{name}</bdi> }.into_any();
+
     let summary = candidate.account.as_ref();
     let facts = [
         (t!("console-directory-link", "entry"), Some(entry_name(person))),
-        (t!("console-directory-link", "entry-name"), person.name.clone().map(name)),
+        (t!("console-directory-link", "entry-name"), person.name.clone().map(isolated)),
         (t!("console-directory-link", "account"), Some(account)),
-        (t!("console-directory-link", "account-name"), summary.and_then(|it| it.display_name.clone()).map(name)),
+        (t!("console-directory-link", "account-name"), summary.and_then(|it| it.display_name.clone()).map(isolated)),
         (t!("console-person-role"), summary.and_then(|it| it.role).map(|role| i18n::role(role).into_any())),
     ];
-    let facts = facts.into_iter().filter_map(|(name, value)| value.map(|value| view! { <Fact name>{value}</Fact> }));
-    let facts = facts.collect_view();
-    view! { <Facts>{facts}</Facts> }.into_any()
+    fact_list(facts.into_iter().filter_map(|(name, value)| Some((name, value?))))
 }

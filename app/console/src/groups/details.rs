@@ -7,7 +7,8 @@ use postern_web::ui::prelude::*;
 use super::{application_list, members_of, requested_group};
 use crate::components::{
     AccountStatusBadge, Column, Columns, ConsolePage, EmptyLine, EmptyState, Filters, NavLink, Pager, Panel, Place,
-    Search, Table, account_link, directory_badge, distinguished_name, page_reply, quiet_link, url,
+    Search, Table, account_link, directory_badge, distinguished_name, id_url, isolated, no_results, page_reply,
+    quiet_link, url,
 };
 use crate::{ConsoleRoutes, Frame, paths};
 
@@ -51,7 +52,7 @@ pub fn view(frame: Frame, GroupDetails { group, applications, .. }: GroupDetails
 }
 
 fn actions(id: &str) -> AnyView {
-    let href = |page: Page| url(page, &[("id", id)]);
+    let href = |page: Page| id_url(page, id);
     view! {
         <ButtonLink label=t!("console-edit") href=href(paths::EDIT_GROUP) kind=Kind::Outlined />
         <ButtonLink label=t!("console-delete") href=href(paths::DELETE_GROUP) kind=Kind::Danger />
@@ -96,7 +97,7 @@ fn member_list(frame: &Frame, group: &GroupView, Members { search, is_first_page
     columns.extend(frame.has(ManageAccounts).then(|| Column::new(t!("console-actions"), Place::Actions)));
     let rows: Vec<_> = people.items.into_iter().map(|person| row(frame, group, person)).collect();
     let table = if rows.is_empty() {
-        view! { <EmptyState icon=IconName::Search title=t!("console-picker-nobody") /> }.into_any()
+        no_results(t!("console-picker-nobody"))
     } else {
         view! { <Table columns rows /> }.into_any()
     };
@@ -123,11 +124,7 @@ fn row(frame: &Frame, group: &GroupView, person: AccountSummary) -> Vec<AnyView>
     });
     let status = view! { <AccountStatusBadge status=person.status is_in_list=true /> }.into_any();
     let origin = is_synced.then(|| (" ", directory_badge()));
-    let mut cells = vec![
-        (account_link(&person), origin).into_any(),
-        view! { <bdi>{person.address.address}</bdi> }.into_any(),
-        status,
-    ];
+    let mut cells = vec![(account_link(&person), origin).into_any(), isolated(person.address.address), status];
     cells.extend(frame.has(ManageAccounts).then(|| remove.into_any()));
     cells
 }

@@ -5,7 +5,7 @@ use postern_core::model::Permission::ManageAccounts;
 use postern_web::ui::prelude::*;
 
 use super::{explain_in_file, parents, requested_group};
-use crate::components::{Banner, ConsolePage, FormPanel, group_url, page_reply};
+use crate::components::{Banner, ConsolePage, FormPanel, group_url, page_reply, warning_banner};
 use crate::{ConsoleRoutes, Frame, action_summary, authorize, done, paths};
 
 const NEW: Page = paths::NEW_GROUP;
@@ -88,7 +88,7 @@ pub fn edit_view(frame: Frame, GroupDetails { group, is_in_file, .. }: GroupDeta
         let reason = explain_in_file(&group);
         view! { <Banner tone=Tone::Neutral>{reason}</Banner> }.into_any()
     } else {
-        let warning = view! { <Banner tone=Tone::Warning>{t!("console-group-rename-warning")}</Banner> };
+        let warning = warning_banner(t!("console-group-rename-warning"));
         (name_field(&frame, ChangeGroup::PATH, &group.name), warning).into_any()
     };
     let description = description_field(&frame, ChangeGroup::PATH, group.description.as_deref().unwrap_or_default());

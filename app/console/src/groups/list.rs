@@ -6,8 +6,8 @@ use postern_identity::search::fold;
 use postern_web::ui::prelude::*;
 
 use crate::components::{
-    Column, ConsolePage, EmptyState, Filters, Place, Search, directory_badge, group_url, names_in_cell, page_reply,
-    paged_table, requested_offset, url,
+    Column, ConsolePage, EmptyState, Filters, Place, Search, directory_badge, group_url, names_in_cell, no_results,
+    page_reply, paged_table, requested_offset, url,
 };
 use crate::{ConsoleRoutes, Frame, paths};
 
@@ -46,7 +46,7 @@ fn results(mut groups: Vec<GroupView>, search: &str, offset: usize) -> AnyView {
     let wanted = fold(search.trim());
     groups.retain(|group| group.description.iter().chain([&group.name]).any(|it| fold(it).contains(&*wanted)));
     if groups.is_empty() {
-        return view! { <EmptyState icon=IconName::Search title=t!("console-no-matching-groups") /> }.into_any();
+        return no_results(t!("console-no-matching-groups"));
     }
     let columns = vec![
         Column::new(t!("console-name"), Place::FirstLine),

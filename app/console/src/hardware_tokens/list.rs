@@ -6,8 +6,8 @@ use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_web::ui::prelude::*;
 
 use crate::components::{
-    Chips, Column, ConsolePage, EmptyState, Filters, NavLink, Pager, Place, Search, Status, Table, page_reply,
-    person_link, url,
+    Chips, Column, ConsolePage, EmptyState, Filters, NavLink, Pager, Place, Search, Status, Table, id_url, no_results,
+    page_reply, person_link, section_link, url,
 };
 use crate::{ConsoleRoutes, Frame, paths};
 
@@ -86,7 +86,7 @@ fn results(frame: &Frame, filter: &TokenFilter, tokens: Paged<InventoryToken>, i
     let count = tokens.items.len();
     let is_complete = first.is_none() && next.is_none();
     if count == 0 && is_complete {
-        return view! { <EmptyState icon=IconName::Search title=t!("console-no-matching-tokens") /> }.into_any();
+        return no_results(t!("console-no-matching-tokens"));
     }
 
     let mut columns = vec![
@@ -127,11 +127,7 @@ fn row(frame: &Frame, token: InventoryToken) -> Vec<AnyView> {
 }
 
 fn row_actions(frame: &Frame, token: &InventoryToken) -> AnyView {
-    let link = |page: Page, label: String| {
-        let href = url(page, &[("id", &token.serial)]);
-        let described = t!("console-action-on", action = label.as_str(), name = token.serial.as_str());
-        view! { <ButtonLink label href described kind=Kind::Quiet /> }
-    };
+    let link = |page: Page, label: String| section_link(label, &token.serial, id_url(page, &token.serial));
     let mut links = Vec::new();
     match &token.assignee {
         Some(assignee) if !frame.may_change(assignee.has_role, SupportAccounts) => {}

@@ -4,7 +4,7 @@ use postern_admin::{Administration, Result, TokenAssignee};
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_web::ui::prelude::*;
 
-use crate::components::{Banner, Confirmation, ConsolePage, page_reply, person_link, url};
+use crate::components::{Confirmation, ConsolePage, page_reply, person_link, url, warning_banner};
 use crate::{
     ConsoleRoutes, Frame, action_summary, authorize, describe_account, done, paths, requested_id, require_to_change,
 };
@@ -82,8 +82,7 @@ pub fn take_back_view(frame: Frame, serial: String, assignee: TokenAssignee) -> 
     } else {
         t!("console-take-back-token", "unconfirmed")
     };
-    let warning = (has_confirmed && !has_other_factor)
-        .then(|| view! { <Banner tone=Tone::Warning>{t!("console-take-back-token", "only")}</Banner> });
+    let warning = (has_confirmed && !has_other_factor).then(|| warning_banner(t!("console-take-back-token", "only")));
     let hidden = vec![(field!(TakeBack.serial), serial), (field!(TakeBack.account), person.id.to_string())];
     let label = t!("console-take-back-token", "submit");
     let link = person_link(&person);
@@ -102,7 +101,7 @@ pub fn take_back_view(frame: Frame, serial: String, assignee: TokenAssignee) -> 
 
 pub fn delete_view(frame: Frame, serial: String, was_used: bool) -> AnyView {
     let title = t!("console-delete-token", "question", serial = serial.as_str());
-    let warning = was_used.then(|| view! { <Banner tone=Tone::Warning>{t!("console-delete-token", "used")}</Banner> });
+    let warning = was_used.then(|| warning_banner(t!("console-delete-token", "used")));
     let hidden = vec![(field!(DeleteToken.serial), serial)];
     view! {
         <ConsolePage frame title>

@@ -14,7 +14,7 @@ use strum::VariantArray as _;
 use super::Report;
 use super::figures::{add_administrator_url, people_url};
 use crate::components::{
-    EmptyState, Item, Items, NavLink, Panel, application_url, guide_url, names_in_sentence, person_url, url,
+    EmptyState, Item, Items, NavLink, Panel, application_url, guide_url, id_url, names_in_sentence, person_url, url,
 };
 use crate::directory::health_problem;
 use crate::{Frame, paths};
@@ -157,30 +157,26 @@ fn old_sample_history(frame: &Frame, overview: &Overview) -> Option<Problem> {
     })
 }
 
+/// Returns a warning that names the first of `count` people or applications, unless there are none.
+fn warning_about(icon: IconName, title: String, names: &[String], count: usize, action: NavLink) -> Option<Problem> {
+    let message = Message::new(title, names_in_sentence(names, count));
+    (count > 0).then_some(Problem { icon, tone: Tone::Warning, message, action: Some(action) })
+}
+
+fn show_people(status: StatusFilter) -> NavLink {
+    NavLink::new(t!("console-overview-show-people"), people_url(status))
+}
+
 fn waiting_keys(waiting: &NamedPeople) -> Option<Problem> {
     let count = waiting.people;
-    (count > 0).then(|| Problem {
-        icon: IconName::Key,
-        tone: Tone::Warning,
-        message: Message::new(
-            t_count!("console-problem-waiting-keys", count = count),
-            names_in_sentence(&waiting.names, count),
-        ),
-        action: Some(NavLink::new(t!("console-overview-show-people"), people_url(StatusFilter::KeyWaiting))),
-    })
+    let title = t_count!("console-problem-waiting-keys", count = count);
+    warning_about(IconName::Key, title, &waiting.names, count, show_people(StatusFilter::KeyWaiting))
 }
 
 fn coming_end_dates(ending: &NamedPeople) -> Option<Problem> {
     let count = ending.people;
-    (count > 0).then(|| Problem {
-        icon: IconName::Clock,
-        tone: Tone::Warning,
-        message: Message::new(
-            t_count!("console-problem-end-dates", count = count),
-            names_in_sentence(&ending.names, count),
-        ),
-        action: Some(NavLink::new(t!("console-overview-show-people"), people_url(StatusFilter::EndingSoon))),
-    })
+    let title = t_count!("console-problem-end-dates", count = count);
+    warning_about(IconName::Clock, title, &ending.names, count, show_people(StatusFilter::EndingSoon))
 }
 
 fn rejected_invitations(frame: &Frame, rejected: &RejectedInvitations) -> Option<Problem> {
@@ -190,7 +186,7 @@ fn rejected_invitations(frame: &Frame, rejected: &RejectedInvitations) -> Option
             NavLink::new(t!("console-problem-rejected", "correct"), person_url(&first.id))
         }
         1 => NavLink::new(t!("console-problem-rejected", "reply"), person_url(&first.id)),
-        _ => NavLink::new(t!("console-overview-show-people"), people_url(StatusFilter::Rejected)),
+        _ => show_people(StatusFilter::Rejected),
     };
     let count = rejected.count;
     let addresses: Vec<_> = rejected.first.iter().map(|person| person.address.ascii_address.clone()).collect();
@@ -212,17 +208,10 @@ fn not_enrolled(frame: &Frame, overview: &Overview) -> Option<Problem> {
         let href = url(paths::BULK_ACTION, &[("action", "remind"), ("status", status.name()), ("all", "yes")]);
         NavLink::new(t!("console-problem-not-enrolled", "action"), href)
     } else {
-        NavLink::new(t!("console-overview-show-people"), people_url(status))
+        show_people(status)
     };
-    (count > 0).then(|| Problem {
-        icon: IconName::User,
-        tone: Tone::Warning,
-        message: Message::new(
-            t!("console-problem-not-enrolled", count = count, number = i18n::number(count)),
-            names_in_sentence(&overview.not_enrolled, count),
-        ),
-        action: Some(action),
-    })
+    let title = t!("console-problem-not-enrolled", count = count, number = i18n::number(count));
+    warning_about(IconName::User, title, &overview.not_enrolled, count, action)
 }
 
 fn expired_invitations(frame: &Frame, expired: &NamedPeople) -> Option<Problem> {
@@ -231,26 +220,19 @@ fn expired_invitations(frame: &Frame, expired: &NamedPeople) -> Option<Problem> 
         let href = url(paths::PEOPLE, &[("status", status.name()), ("select", "all")]);
         NavLink::new(t!("console-problem-expired", "action"), href)
     } else {
-        NavLink::new(t!("console-overview-show-people"), people_url(status))
+        show_people(status)
     };
 
     let count = expired.people;
-    (count > 0).then(|| Problem {
-        icon: IconName::Mail,
-        tone: Tone::Warning,
-        message: Message::new(
-            t_count!("console-problem-expired", count = count),
-            names_in_sentence(&expired.names, count),
-        ),
-        action: Some(action),
-    })
+    let title = t_count!("console-problem-expired", count = count);
+    warning_about(IconName::Mail, title, &expired.names, count, action)
 }
 
 /// Leads to the first of the applications, because each needs a decision of its own.
 fn previous_secrets(frame: &Frame, applications: &[(String, String)]) -> Option<Problem> {
     let (id, name) = applications.first()?;
     let action = if frame.has(Permission::ManageApplications) {
-        let href = url(paths::REMOVE_SECRET, &[("id", id.as_str())]);
+        let href = id_url(paths::REMOVE_SECRET, id);
         NavLink::new(t!("console-problem-previous-secret", "remove", name = name.as_str()), href)
     } else {
         NavLink::new(t!("console-problem-previous-secret", "show", name = name.as_str()), application_url(id))
@@ -258,15 +240,8 @@ fn previous_secrets(frame: &Frame, applications: &[(String, String)]) -> Option<
 
     let count = applications.len();
     let names: Vec<_> = applications.iter().take(MAX_NAMED_ENTRIES).map(|(_, name)| name.clone()).collect();
-    Some(Problem {
-        icon: IconName::Key,
-        tone: Tone::Warning,
-        message: Message::new(
-            t_count!("console-problem-previous-secret", count = count),
-            names_in_sentence(&names, count),
-        ),
-        action: Some(action),
-    })
+    let title = t_count!("console-problem-previous-secret", count = count);
+    warning_about(IconName::Key, title, &names, count, action)
 }
 
 fn old_signing_keys(frame: &Frame, since: Timestamp) -> Problem {

@@ -13,7 +13,9 @@ use url::form_urlencoded;
 use super::bulk_result::{self, BulkReport};
 use super::list_query::{ListQuery, parameter};
 use crate::api_keys::stopping_services;
-use crate::components::{Confirmation, ConsolePage, EmptyState, Panel, Section, Select, page_reply, ticked_ids};
+use crate::components::{
+    Confirmation, ConsolePage, EmptyState, Panel, Section, Select, hint_line, page_reply, ticked_ids,
+};
 use crate::person::actions::{bulk_texts, button_kind, label, skip_reason};
 use crate::{ConsoleRoutes, Frame, authorize, paths, query_string};
 
@@ -145,8 +147,7 @@ pub fn content(frame: &Frame, Proposal { action, group, groups, preview, keys, q
     let consequence = bulk_texts(action, "", affected.len()).consequence;
     let services = stopping_services(frame, &keys);
     let choice = needs_choice.then(|| group_field(action, groups, &list_query));
-    let remaining = (remaining > 0)
-        .then(|| view! { <p class="hint">{t!("console-bulk-remaining", count = i18n::number(remaining))}</p> });
+    let remaining = (remaining > 0).then(|| hint_line(t!("console-bulk-remaining", count = i18n::number(remaining))));
 
     view! {
         <Confirmation action=ChangePeople::PATH hidden label kind cancel>

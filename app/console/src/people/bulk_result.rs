@@ -6,7 +6,7 @@ use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use super::list_query::ListQuery;
-use crate::components::{Column, ConsolePage, Panel, Place, Status, Table, page_reply, person_link};
+use crate::components::{Column, ConsolePage, Panel, Place, Status, Table, isolated, page_reply, person_link};
 use crate::person::actions::{BulkTexts, bulk_texts, label, skip_reason};
 use crate::{ConsoleRoutes, Frame, paths, query_string};
 
@@ -80,11 +80,7 @@ pub fn view(
             Some(skip) => (Tone::Warning, IconName::Alert, skip_reason(&skip)),
             None => (Tone::Positive, IconName::Check, result.clone()),
         };
-        vec![
-            person_link(&person),
-            view! { <bdi>{address}</bdi> }.into_any(),
-            view! { <Status tone icon text /> }.into_any(),
-        ]
+        vec![person_link(&person), isolated(address), view! { <Status tone icon text /> }.into_any()]
     };
     let rows = entries.into_iter().map(row).collect();
     let columns = vec![

@@ -12,8 +12,8 @@ use postern_identity::i18n;
 use postern_web::ui::prelude::*;
 
 use crate::components::{
-    Banner, Bullets, Column, Columns, ConsolePage, FileField, GroupPicker, NavLink, Panel, Place, Section, Table, Tags,
-    page_reply,
+    Bullets, Column, Columns, ConsolePage, FileField, GroupPicker, NavLink, Panel, Place, Section, Table, Tags,
+    hint_line, isolated, page_reply, warning_banner,
 };
 use crate::end_date::last_moment;
 use crate::{ConsoleRoutes, Frame, IMPORT_SUMMARY_LIMIT, authorize, done, load, paths};
@@ -144,7 +144,7 @@ pub fn preview_view(frame: Frame, preview: ImportPreview, hidden: Vec<(&'static 
     }
     .into_any();
     let warning = report.external_warning(IMPORT_SUMMARY_LIMIT);
-    let warning = warning.map(|text| view! { <Banner tone=Tone::Warning>{text}</Banner> }.into_any());
+    let warning = warning.map(warning_banner);
     let table = planned_people(people);
     view! { <ConsolePage frame title parents lede actions>{warning}<Columns side=facts>{table}</Columns></ConsolePage> }
         .into_any()
@@ -155,7 +155,7 @@ fn planned_people(people: Vec<PlannedInvitation>) -> AnyView {
     let note =
         t!("console-import-counts", new = i18n::number(new), again = i18n::number(people.len() - new)).into_any();
     let omitted = people.len().saturating_sub(MAX_ROWS);
-    let omitted = (omitted > 0).then(|| view! { <p class="hint">{t!("import-more-entries", count = omitted)}</p> });
+    let omitted = (omitted > 0).then(|| hint_line(t!("import-more-entries", count = omitted)));
 
     let has_end_dates = people.iter().any(|person| person.invitation.ends_at.is_some());
     let rows = people.into_iter().take(MAX_ROWS).map(|person| planned_person(person, has_end_dates)).collect();
@@ -185,7 +185,7 @@ fn planned_person(person: PlannedInvitation, has_end_dates: bool) -> Vec<AnyView
 
     let mut cells = vec![
         view! { <bdi>{invitation.display_name}</bdi>{user_name} }.into_any(),
-        view! { <bdi>{invitation.address.ascii_address}</bdi> }.into_any(),
+        isolated(invitation.address.ascii_address),
         groups.join(", ").into_any(),
     ];
     cells.extend(has_end_dates.then(|| last_day.into_any()));

@@ -13,7 +13,7 @@ use super::list_query::{ListQuery, parameter};
 use super::selection::{self, Preselection};
 use crate::components::{
     AccountStatusBadge, Banner, Column, ConsolePage, Direction, EmptyState, Menu, NavLink, Pager, Place, Status, Table,
-    TickedPeople, Trigger, VIEW_FIELD, account_link, names_in_cell, page_reply, person_url,
+    TickedPeople, Trigger, VIEW_FIELD, account_link, isolated, names_in_cell, page_reply, person_url,
 };
 use crate::email::LastEmailStatus;
 use crate::end_date::last_moment;
@@ -140,7 +140,7 @@ fn cells(person: &ListedPerson, now: Timestamp) -> Vec<AnyView> {
     };
     vec![
         (account_link(account), role, end_date).into_any(),
-        view! { <bdi>{account.address.address.clone()}</bdi> }.into_any(),
+        isolated(account.address.address.clone()),
         view! { <AccountStatusBadge status=account.status is_in_list=true /> }.into_any(),
         level,
         names_in_cell(&account.groups, MAX_GROUPS_WIDTH).into_any(),

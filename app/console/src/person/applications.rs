@@ -95,16 +95,15 @@ fn table(context: &PersonContext, applications: Vec<&ApplicationAccess>) -> AnyV
 
 fn row(context: &PersonContext, application: &ApplicationAccess) -> Vec<AnyView> {
     let AccessStatus { tone, icon, text } = match application.upcoming_level {
-        Some(upcoming) if upcoming.needs_key() => AccessStatus {
-            tone: Tone::Warning,
-            icon: IconName::Clock,
-            text: t!("console-person-needs", "passkey-from", day = time::day(upcoming.from)),
-        },
-        Some(upcoming) => AccessStatus {
-            tone: Tone::Warning,
-            icon: IconName::Clock,
-            text: t!("console-person-needs", "factor-from", day = time::day(upcoming.from)),
-        },
+        Some(upcoming) => {
+            let day = time::day(upcoming.from);
+            let text = if upcoming.needs_key() {
+                t!("console-person-needs", "passkey-from", day = day)
+            } else {
+                t!("console-person-needs", "factor-from", day = day)
+            };
+            AccessStatus { tone: Tone::Warning, icon: IconName::Clock, text }
+        }
         None => describe_verdict(
             &application.verdict,
             application.admitted_as.as_ref(),

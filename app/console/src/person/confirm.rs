@@ -9,7 +9,7 @@ use super::change::{self, ChangePerson};
 use super::consequences::Question;
 use super::context::{PersonContext, Subpage};
 use crate::api_keys::stopping_services;
-use crate::components::{Banner, Bullets, Confirmation, Panel};
+use crate::components::{Banner, Bullets, Confirmation, Panel, warning_banner};
 use crate::{ConsoleRoutes, Frame, paths};
 
 const PAGE: Page = paths::PERSON_CONFIRM;
@@ -42,7 +42,7 @@ pub fn view(context: &PersonContext, action: AccountAction, item: &str, keys: &[
     }
     let Question { title, warning, consequences } =
         question(action, context, item).filter(|_| is_offered(action, context))?;
-    let warning = warning.map(|text| view! { <Banner tone=Tone::Warning>{text}</Banner> });
+    let warning = warning.map(warning_banner);
     let items = consequences.into_iter().flatten().collect();
     let services = stopping_services(&context.frame, keys);
     let hidden = change::fields(action, context, item);

@@ -11,7 +11,7 @@ use postern_core::model::{DisplayAddress, Permission};
 use postern_directory::LinkView;
 use postern_web::ui::prelude::*;
 
-use crate::components::{ConsolePage, NavLink, page_reply, person_url, url};
+use crate::components::{ConsolePage, NavLink, id_url, isolated, page_reply, person_url, url};
 use crate::{Frame, action_summary, authorize, describe_account, done, paths, require_to_change};
 
 pub struct PersonContext {
@@ -80,7 +80,7 @@ impl PersonContext {
 
     /// Returns the URL of one of the pages about this person.
     pub fn url(&self, page: Page) -> String {
-        url(page, &[("id", &self.account().id)])
+        id_url(page, &self.account().id)
     }
 
     pub fn tab_url(&self, tab: &str) -> String {
@@ -105,7 +105,7 @@ impl PersonContext {
     pub fn subpage(&self, title: String, content: AnyView) -> Subpage {
         let frame = self.frame.clone();
         let parents = vec![NavLink::new(self.name(), self.back())];
-        let lede = view! { <bdi>{describe_account(self.account())}</bdi> }.into_any();
+        let lede = isolated(describe_account(self.account()));
         let view = view! { <ConsolePage frame title=title.clone() parents lede>{content}</ConsolePage> }.into_any();
         Subpage { title, view }
     }

@@ -13,7 +13,7 @@ use super::context::PersonContext;
 use super::{activity, change, devices, directory, end_date, key, methods, recovery, role, status};
 use crate::components::{
     AccountStatusBadge, Chips, Columns, ConsolePage, EmptyLine, Menu, NavLink, Section, TimeOrNever, directory_badge,
-    group_url, in_one_line, page_reply, section_link,
+    fact_list, group_url, hint_line, in_one_line, page_reply, section_link,
 };
 use crate::email::last_email_section;
 use crate::end_date::last_moment;
@@ -156,9 +156,8 @@ fn details(context: &PersonContext) -> AnyView {
         (t!("console-person-details", "former-addresses"), former),
         (t!("console-person-details", "id"), Some(view! { <code>{account.id.clone()}</code> }.into_any())),
     ];
-    let facts = facts.into_iter().filter_map(|(name, value)| value.map(|value| view! { <Fact name>{value}</Fact> }));
-    let facts = facts.collect_view();
-    view! { <Section title actions=edit.into_any()><Facts>{facts}</Facts></Section> }.into_any()
+    let facts = fact_list(facts.into_iter().filter_map(|(name, value)| Some((name, value?))));
+    view! { <Section title actions=edit.into_any()>{facts}</Section> }.into_any()
 }
 
 fn groups(context: &PersonContext) -> AnyView {
@@ -176,7 +175,7 @@ fn groups(context: &PersonContext) -> AnyView {
     let synced = context.link().filter(|link| !link.groups.is_empty()).map(|link| {
         let names: Vec<_> = link.groups.iter().map(ToString::to_string).collect();
         let text = t!("console-person-directory", "groups", names = names.join(", "));
-        view! { <p class="hint">{text}</p> }
+        hint_line(text)
     });
     view! { <Section title actions=change.into_any()>{content}{synced}</Section> }.into_any()
 }

@@ -8,7 +8,7 @@ use postern_web::ui::prelude::*;
 
 use super::actions::label;
 use super::context::{PersonContext, Subpage, factor_name, summarize};
-use crate::components::{Banner, Checkbox, Confirmation, Panel};
+use crate::components::{Banner, Checkbox, Confirmation, Panel, warning_banner};
 use crate::{ConsoleRoutes, Frame, authorize, paths};
 
 const PAGE: Page = paths::PERSON_RECOVERY;
@@ -93,7 +93,7 @@ pub fn link_view(context: &PersonContext, link: &IssuedRecoveryLink, removed: &[
     let warning = (removed.is_empty() && !factors.is_empty()).then(|| {
         let methods: Vec<_> = factors.iter().map(factor_name).collect();
         let text = t!("console-person-recovery-link", "kept", methods = methods.join(", "));
-        view! { <Banner tone=Tone::Warning>{text}</Banner> }.into_any()
+        warning_banner(text)
     });
     let removed = (!removed.is_empty())
         .then(|| view! { <p>{t!("console-person-recovery-link", "removed", methods = removed.join(", "))}</p> });

@@ -8,7 +8,7 @@ use super::draft::{ChangeKind, Draft, NO_FRESHNESS_LIMIT};
 use super::fields::{Candidates, DraftForm, fresh_field, level_field, radius_level, who_fields};
 use super::words::{announcement, level_and_age, rules_table, uncounted, who_tags};
 use crate::applications::page::can_change;
-use crate::components::{Banner, Hidden, Panel, Section, url};
+use crate::components::{Banner, Hidden, Panel, Section, hint_line, id_url};
 use crate::{Frame, paths};
 
 /// Shows who may open an application, and how. For those who may change that, it is a form that offers `groups`.
@@ -55,7 +55,7 @@ pub fn application_form(
         let fresh = fresh_field(&draft, t!("console-access-fresh", "never"));
         view! { <div class="level-fields">{level}{fresh}</div> }.into_any()
     };
-    let secondary = view! { <p class="hint">{t!("console-access-review", "hint")}</p> }.into_any();
+    let secondary = hint_line(t!("console-access-review", "hint"));
     view! { <DraftForm draft secondary>{who}{level}</DraftForm> }.into_any()
 }
 
@@ -87,7 +87,7 @@ fn facts(application: &ApplicationView, coverage: LevelCoverage) -> AnyView {
         radius_level()
     } else {
         let level = level_and_age(application.level, application.settings.fresh);
-        let can_meet = can_meet(coverage, application.level).map(|text| view! { <p class="hint">{text}</p> });
+        let can_meet = can_meet(coverage, application.level).map(hint_line);
         view! { <Section title=t!("console-required-level")>{can_meet}<p>{level}</p></Section> }.into_any()
     };
     view! { <Section title=t!("console-access-who-can-open") hint=admitted(coverage)>{who}</Section>{level} }.into_any()
@@ -98,7 +98,7 @@ fn rules(application: &ApplicationView, is_editable: bool) -> Option<AnyView> {
         return None;
     }
     let add = is_editable.then(|| {
-        let href = url(paths::PATH_RULE, &[("id", &application.id)]);
+        let href = id_url(paths::PATH_RULE, &application.id);
         view! { <ButtonLink label=t!("console-access-add-rule") href kind=Kind::Outlined icon=IconName::Plus /> }
     });
     let table = rules_table(application, is_editable);

@@ -12,7 +12,10 @@ use postern_web::ui::prelude::*;
 
 use super::draft::Draft;
 use super::words::{age, announcement, rules_table, uncounted, who_tags};
-use crate::components::{Banner, Column, EmptyState, Panel, Place, Share, ShareBar, Table, TimeOrNever, account_link};
+use crate::components::{
+    Column, EmptyState, Panel, Place, Share, ShareBar, Table, TimeOrNever, account_link, fact_list, hint_line,
+    warning_banner,
+};
 
 /// How many people of each kind are shown.
 const MAX_SHOWN: usize = 50;
@@ -69,12 +72,13 @@ fn transition(before: AnyView, after: AnyView) -> AnyView {
 /// Returns the warnings, the settings that change, and how many people are ready.
 pub fn summary(review: &Review) -> AnyView {
     let Review { before, after, .. } = review;
-    let warning = |text| view! { <Banner tone=Tone::Warning>{text}</Banner> };
+
     let rules = (before.settings.paths != after.settings.paths).then(|| {
         let table = rules_table(after, false);
         view! { <Panel title=t!("console-access-rules-after")>{table}</Panel> }
     });
-    (warnings(review).into_iter().map(warning).collect_view(), settings(review), rules, readiness(review)).into_any()
+    (warnings(review).into_iter().map(warning_banner).collect_view(), settings(review), rules, readiness(review))
+        .into_any()
 }
 
 fn warnings(Review { before, after, impact, .. }: &Review) -> Vec<String> {
@@ -105,9 +109,9 @@ fn settings(review: &Review) -> Option<AnyView> {
     if let Some(upcoming) = before.upcoming_level().filter(|upcoming| Some(upcoming.level) != after.settings.level) {
         facts.push((t!("console-access-cancelled"), announcement(&before.name, upcoming).into_any()));
     }
-    let facts: Vec<_> = facts.into_iter().map(|(name, value)| view! { <Fact name>{value}</Fact> }).collect();
-    let at_once = at_once.map(|text| view! { <p class="hint">{text}</p> });
-    (!facts.is_empty()).then(|| view! { <Panel is_padded=true><Facts>{facts}</Facts>{at_once}</Panel> }.into_any())
+
+    let at_once = at_once.map(hint_line);
+    (!facts.is_empty()).then(|| view! { <Panel is_padded=true>{fact_list(facts)}{at_once}</Panel> }.into_any())
 }
 
 fn readiness(Review { impact, .. }: &Review) -> Option<AnyView> {
@@ -126,7 +130,7 @@ fn readiness(Review { impact, .. }: &Review) -> Option<AnyView> {
     let total = ready + lacking;
     let heading = t_count!("console-access-readiness", count = ready, total = i18n::number(total));
     let text = t!("console-access-would-be-asked", count = i18n::number(lacking), level = level);
-    let invited = uncounted(impact.invited).map(|text| view! { <p class="hint">{text}</p> });
+    let invited = uncounted(impact.invited).map(hint_line);
 
     let panel = view! {
         <Panel is_padded=true>
@@ -153,7 +157,7 @@ pub fn people(review: &Review, now: Timestamp) -> AnyView {
         let text = t!("console-access-nobody-affected", "text");
         panels.push(view! { <Panel><EmptyState icon=IconName::Users title text /></Panel> }.into_any());
     }
-    let notes = notes(review).into_iter().map(|text| view! { <p class="hint">{text}</p> });
+    let notes = notes(review).into_iter().map(hint_line);
     (panels, notes.collect_view()).into_any()
 }
 
