@@ -2,10 +2,11 @@
 
 use postern_identity::audit::Action;
 use postern_web::ui::prelude::*;
-use strum::EnumIter;
+use strum::{EnumIter, IntoStaticStr};
 
 /// Every action belongs to exactly one category.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Category {
     Opened,
     SignIns,
@@ -22,20 +23,8 @@ pub enum Category {
 
 impl Category {
     /// Returns its name in a URL, which differs from the names and prefixes of all actions.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Opened => "opened",
-            Self::SignIns => "sign-ins",
-            Self::Failures => "failures",
-            Self::Warnings => "warnings",
-            Self::Sessions => "sessions",
-            Self::Methods => "methods",
-            Self::Accounts => "accounts",
-            Self::Groups => "groups",
-            Self::Settings => "settings",
-            Self::Api => "api",
-            Self::System => "system",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 
     pub fn label(self) -> String {

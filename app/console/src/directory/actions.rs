@@ -4,7 +4,7 @@ use postern_admin::{AdminRefusal, Administration, DirectoryRefusal, DirectoryReq
 use postern_core::model::Permission::ManageAccounts;
 use postern_directory::{Health, Hold, Outcome, Report, Run, RunKind};
 use postern_web::ui::prelude::*;
-use strum::{EnumIter, IntoEnumIterator as _};
+use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr};
 
 use super::counts::counts_in_words;
 use super::{Directory, PAGE};
@@ -19,7 +19,8 @@ pub fn routes() -> Routes {
 }
 
 /// A button in the header of the page.
-#[derive(Clone, Copy, PartialEq, Eq, EnumIter)]
+#[derive(Clone, Copy, PartialEq, Eq, EnumIter, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 enum Action {
     Test,
     Preview,
@@ -33,12 +34,8 @@ impl Action {
             .ok_or_else(|| AdminRefusal::Request(RequestRefusal::invalid("action")))
     }
 
-    const fn name(self) -> &'static str {
-        match self {
-            Self::Test => "test",
-            Self::Preview => "preview",
-            Self::Sync => "sync",
-        }
+    fn name(self) -> &'static str {
+        self.into()
     }
 
     fn label(self) -> String {
