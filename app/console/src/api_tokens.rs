@@ -27,7 +27,7 @@ pub fn routes() -> Routes {
         .console_page(LIST, load_list)
         .console_page(NEW, load_new)
         .console_page(REVOKE, load_revoke)
-        .form::<Create>(NEW, &[field!(Create.name), field!(Create.scope), field!(Create.days)])
+        .form::<Create>(NEW, &fields!(Create { name, scope, days }))
         .with_summary(summarize_create)
         .form::<Revoke>(LIST, &[field!(Revoke.token)])
         .with_summary(summarize_revoke)

@@ -15,7 +15,7 @@ const PAGE: Page = paths::DELETE_ACCOUNT;
 pub fn routes() -> Routes {
     Routes::new()
         .account_page(PAGE, load_page)
-        .form::<Delete>(PAGE, &[field!(Delete.address), field!(Delete.release)])
+        .form::<Delete>(PAGE, &fields!(Delete { address, release }))
         .with_summary(summarize)
 }
 

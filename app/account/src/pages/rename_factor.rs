@@ -13,7 +13,7 @@ const PAGE: Page = paths::RENAME_FACTOR;
 pub fn routes() -> Routes {
     Routes::new()
         .account_page(PAGE, load_page)
-        .form::<Rename>(PAGE, &[field!(Rename.factor), field!(Rename.name)])
+        .form::<Rename>(PAGE, &fields!(Rename { factor, name }))
         .with_summary(summarize_rename)
 }
 

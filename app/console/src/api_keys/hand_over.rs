@@ -15,7 +15,7 @@ const PAGE: Page = paths::HAND_OVER_API_KEY;
 pub fn routes() -> Routes {
     Routes::new()
         .console_page(PAGE, load_page)
-        .form::<HandOverKey>(PAGE, &[field!(HandOverKey.id), field!(HandOverKey.account)])
+        .form::<HandOverKey>(PAGE, &fields!(HandOverKey { id, account }))
         .with_summary(summarize)
 }
 

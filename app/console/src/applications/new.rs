@@ -20,33 +20,21 @@ const RADIUS: Page = paths::NEW_RADIUS_APPLICATION;
 const PUBLIC: &str = "public";
 
 /// The groups come last, because only the first values of a refused form are kept.
-const PROXY_FIELDS: [&str; 6] = [
-    field!(AddProxy.name),
-    field!(AddProxy.hosts),
-    field!(AddProxy.level),
-    field!(AddProxy.enrol),
-    field!(AddProxy.everyone),
-    field!(AddProxy.group),
-];
-const OPENID_FIELDS: [&str; 10] = [
-    field!(AddOpenid.name),
-    field!(AddOpenid.redirect_uris),
-    field!(AddOpenid.allow_http),
-    field!(AddOpenid.post_logout_redirect_uris),
-    field!(AddOpenid.backchannel_logout_uri),
-    field!(AddOpenid.kind),
-    field!(AddOpenid.level),
-    field!(AddOpenid.enrol),
-    field!(AddOpenid.everyone),
-    field!(AddOpenid.group),
-];
-const RADIUS_FIELDS: [&str; 5] = [
-    field!(AddRadius.name),
-    field!(AddRadius.radius_clients),
-    field!(AddRadius.allow_missing_message_authenticator),
-    field!(AddRadius.everyone),
-    field!(AddRadius.group),
-];
+const PROXY_FIELDS: [&str; 6] = fields!(AddProxy { name, hosts, level, enrol, everyone, group });
+const OPENID_FIELDS: [&str; 10] = fields!(AddOpenid {
+    name,
+    redirect_uris,
+    allow_http,
+    post_logout_redirect_uris,
+    backchannel_logout_uri,
+    kind,
+    level,
+    enrol,
+    everyone,
+    group
+});
+const RADIUS_FIELDS: [&str; 5] =
+    fields!(AddRadius { name, radius_clients, allow_missing_message_authenticator, everyone, group });
 
 pub fn routes() -> Routes {
     Routes::new()

@@ -15,17 +15,8 @@ use crate::{ConsoleRoutes, Frame, authorize, paths, requested_id};
 const PAGE: Page = paths::NEW_RECIPE_APPLICATION;
 
 /// The groups come last, because only the first values of a refused form are kept.
-const FIELDS: [&str; 9] = [
-    field!(AddFromRecipe.id),
-    field!(AddFromRecipe.name),
-    field!(AddFromRecipe.url),
-    field!(AddFromRecipe.allow_http),
-    field!(AddFromRecipe.administrators),
-    field!(AddFromRecipe.level),
-    field!(AddFromRecipe.enrol),
-    field!(AddFromRecipe.everyone),
-    field!(AddFromRecipe.group),
-];
+const FIELDS: [&str; 9] =
+    fields!(AddFromRecipe { id, name, url, allow_http, administrators, level, enrol, everyone, group });
 
 pub fn routes() -> Routes {
     Routes::new().console_page(PAGE, load_page).form::<AddFromRecipe>(PAGE, &FIELDS).with_summary(

@@ -13,17 +13,8 @@ use crate::components::{Checkbox, Hidden, Panel, Select, Tags, warning_banner};
 use crate::{Frame, action_summary, authorize, done, paths};
 
 /// The repeated fields come last, because only the first values of a refused form are echoed.
-const FIELDS: [&str; 9] = [
-    field!(SendGroups.id),
-    field!(SendGroups.tab),
-    field!(SendGroups.baseline),
-    field!(SendGroups.radius_groups),
-    field!(SendGroups.new_group),
-    field!(SendGroups.new_name),
-    field!(SendGroups.send_all),
-    field!(SendGroups.remove),
-    field!(SendGroups.sent_as),
-];
+const FIELDS: [&str; 9] =
+    fields!(SendGroups { id, tab, baseline, radius_groups, new_group, new_name, send_all, remove, sent_as });
 
 pub fn routes() -> Routes {
     Routes::new().form::<SendGroups>(paths::APPLICATION, &FIELDS).with_summary(summarize)

@@ -16,33 +16,27 @@ use crate::{ConsoleRoutes, Frame, authorize, done, paths, requested_id};
 
 const PAGE: Page = paths::APPLICATION_SETTINGS;
 
-const FIELDS: [&str; 16] = [
-    field!(Change.id),
-    field!(Change.baseline),
-    field!(Change.name),
-    field!(Change.description),
-    field!(Change.url),
-    field!(Change.hosts),
-    field!(Change.allow_app_passwords),
-    field!(Change.redirect_uris),
-    field!(Change.allow_http),
-    field!(Change.post_logout_redirect_uris),
-    field!(Change.backchannel_logout_uri),
-    field!(Change.scope),
-    field!(Change.refresh_lifetime),
-    field!(Change.algorithm),
-    field!(Change.radius_clients),
-    field!(Change.allow_missing_message_authenticator),
-];
+const FIELDS: [&str; 16] = fields!(Change {
+    id,
+    baseline,
+    name,
+    description,
+    url,
+    hosts,
+    allow_app_passwords,
+    redirect_uris,
+    allow_http,
+    post_logout_redirect_uris,
+    backchannel_logout_uri,
+    scope,
+    refresh_lifetime,
+    algorithm,
+    radius_clients,
+    allow_missing_message_authenticator
+});
 
 /// The fields that are merged entry by entry after a conflict.
-const LISTS: [&str; 5] = [
-    field!(Change.hosts),
-    field!(Change.redirect_uris),
-    field!(Change.post_logout_redirect_uris),
-    field!(Change.scope),
-    field!(Change.radius_clients),
-];
+const LISTS: [&str; 5] = fields!(Change { hosts, redirect_uris, post_logout_redirect_uris, scope, radius_clients });
 
 pub fn routes() -> Routes {
     Routes::new().console_page(PAGE, load_page).form::<Change>(PAGE, &FIELDS).with_summary(summarize_change)

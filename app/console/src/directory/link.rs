@@ -16,7 +16,7 @@ const PAGE: Page = paths::LINK_ENTRY;
 pub fn routes() -> Routes {
     Routes::new()
         .console_page(PAGE, load_page)
-        .form::<LinkEntry>(super::PAGE, &[field!(LinkEntry.entry), field!(LinkEntry.address)])
+        .form::<LinkEntry>(super::PAGE, &fields!(LinkEntry { entry, address }))
         .with_summary(summarize)
 }
 

@@ -15,9 +15,9 @@ pub fn routes() -> Routes {
     Routes::new()
         .console_page(NEW, load_new)
         .console_page(EDIT, load_edit)
-        .form::<CreateGroup>(NEW, &[field!(CreateGroup.name), field!(CreateGroup.description)])
+        .form::<CreateGroup>(NEW, &fields!(CreateGroup { name, description }))
         .with_summary(summarize_create)
-        .form::<ChangeGroup>(EDIT, &[field!(ChangeGroup.id), field!(ChangeGroup.name), field!(ChangeGroup.description)])
+        .form::<ChangeGroup>(EDIT, &fields!(ChangeGroup { id, name, description }))
         .with_summary(summarize_change)
 }
 

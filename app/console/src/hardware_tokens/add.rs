@@ -16,8 +16,7 @@ const NEW: Page = paths::NEW_TOKEN;
 
 /// The forms have no summary for a step-up, which must not keep their secrets. The page is shown again instead.
 pub fn routes() -> Routes {
-    let echoed =
-        [field!(Add.serial), field!(Add.encoding), field!(Add.kind), field!(Add.algorithm), field!(Add.digits)];
+    let echoed = fields!(Add { serial, encoding, kind, algorithm, digits });
     Routes::new()
         .console_page(IMPORT, load_import)
         .console_page(NEW, load_new)

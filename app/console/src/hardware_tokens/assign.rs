@@ -26,7 +26,7 @@ pub struct Choices {
 pub fn routes() -> Routes {
     Routes::new()
         .console_page(PAGE, load_page)
-        .form::<Assign>(PAGE, &[field!(Assign.serial), field!(Assign.account), field!(Assign.search)])
+        .form::<Assign>(PAGE, &fields!(Assign { serial, account, search }))
         .with_summary(summarize)
 }
 

@@ -17,7 +17,7 @@ pub fn routes() -> Routes {
     Routes::new()
         .console_page(TAKE_BACK, load_take_back)
         .console_page(DELETE, load_delete)
-        .form::<TakeBack>(LIST, &[field!(TakeBack.serial), field!(TakeBack.account)])
+        .form::<TakeBack>(LIST, &fields!(TakeBack { serial, account }))
         .with_summary(summarize_take_back)
         .form::<DeleteToken>(LIST, &[field!(DeleteToken.serial)])
         .with_summary(summarize_delete)

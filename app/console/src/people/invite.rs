@@ -15,14 +15,7 @@ use crate::{ConsoleRoutes, Frame, action_summary, authorize, done, paths};
 const PAGE: Page = paths::INVITE;
 
 pub fn routes() -> Routes {
-    let echoed = [
-        field!(Invite.address),
-        field!(Invite.name),
-        field!(Invite.username),
-        field!(Invite.language),
-        field!(Invite.groups),
-        field!(Invite.end_date),
-    ];
+    let echoed = fields!(Invite { address, name, username, language, groups, end_date });
     Routes::new().console_page(PAGE, load_page).form::<Invite>(PAGE, &echoed).with_summary(summarize)
 }
 

@@ -9,7 +9,7 @@ use crate::components::{NavLink, url};
 use crate::{authorize, done, paths, require_to_change};
 
 pub fn routes() -> Routes {
-    let echoed = [field!(ChangePerson.id), field!(ChangePerson.action), field!(ChangePerson.item)];
+    let echoed = fields!(ChangePerson { id, action, item });
     Routes::new().form::<ChangePerson>(paths::PERSON, &echoed).with_summary(summarize_change)
 }
 

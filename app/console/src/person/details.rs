@@ -14,8 +14,7 @@ use crate::{ConsoleRoutes, Frame, authorize, paths};
 const PAGE: Page = paths::PERSON_DETAILS;
 
 pub fn routes() -> Routes {
-    let echoed =
-        [field!(SetDetails.id), field!(SetDetails.name), field!(SetDetails.shown_name), field!(SetDetails.address)];
+    let echoed = fields!(SetDetails { id, name, shown_name, address });
     Routes::new().console_page(PAGE, load_page).form::<SetDetails>(PAGE, &echoed).with_summary(summarize_details)
 }
 

@@ -19,7 +19,7 @@ const PAGE: Page = paths::PERSON_END_DATE;
 pub fn routes() -> Routes {
     Routes::new()
         .console_page(PAGE, load_page)
-        .form::<SetEndDate>(PAGE, &[field!(SetEndDate.id), field!(SetEndDate.end_date)])
+        .form::<SetEndDate>(PAGE, &fields!(SetEndDate { id, end_date }))
         .with_summary(summarize_date)
         .form::<RemoveEndDate>(PAGE, &[field!(RemoveEndDate.id)])
         .with_summary(summarize_removal)

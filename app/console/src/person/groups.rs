@@ -14,7 +14,7 @@ const PAGE: Page = paths::PERSON_GROUPS;
 pub fn routes() -> Routes {
     Routes::new()
         .console_page(PAGE, load_page)
-        .form::<SetGroups>(PAGE, &[field!(SetGroups.id), field!(SetGroups.group), field!(SetGroups.shown)])
+        .form::<SetGroups>(PAGE, &fields!(SetGroups { id, group, shown }))
         .with_summary(summarize_groups)
 }
 

@@ -14,7 +14,7 @@ const PAGE: Page = paths::PERSON_KEY;
 pub fn routes() -> Routes {
     Routes::new()
         .console_page(PAGE, load_page)
-        .form::<ApprovePersonKey>(PAGE, &[field!(ApprovePersonKey.id), field!(ApprovePersonKey.fingerprint)])
+        .form::<ApprovePersonKey>(PAGE, &fields!(ApprovePersonKey { id, fingerprint }))
         .with_summary(summarize_key)
 }
 

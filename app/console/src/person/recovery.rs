@@ -16,7 +16,7 @@ const PAGE: Page = paths::PERSON_RECOVERY;
 pub fn routes() -> Routes {
     Routes::new()
         .console_page(PAGE, load_page)
-        .form::<Recover>(paths::PERSON, &[field!(Recover.id), field!(Recover.lost)])
+        .form::<Recover>(paths::PERSON, &fields!(Recover { id, lost }))
         .with_summary(summarize_recovery)
 }
 

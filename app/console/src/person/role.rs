@@ -16,7 +16,7 @@ const PAGE: Page = paths::PERSON_ROLE;
 pub fn routes() -> Routes {
     Routes::new()
         .console_page(PAGE, load_page)
-        .form::<GrantRole>(PAGE, &[field!(GrantRole.id), field!(GrantRole.role), field!(GrantRole.fingerprint)])
+        .form::<GrantRole>(PAGE, &fields!(GrantRole { id, role, fingerprint }))
         .with_summary(summarize_role)
 }
 

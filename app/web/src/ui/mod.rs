@@ -84,5 +84,5 @@ pub mod prelude {
         ActionSummary, GuardedRoutes, HtmlForm, Input, Reply, Routes, SessionPolicy, UiError, UiResult, action, extract,
     };
     pub use super::{next_page, returning_to, with_return_address};
-    pub use crate::field;
+    pub use crate::{field, fields};
 }
