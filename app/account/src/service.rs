@@ -8,7 +8,7 @@ use postern_core::factor::email_code::{KIND as EMAIL, Purpose, STRENGTH};
 use postern_core::factor::security_key;
 use postern_core::model::{
     AppPasswordId, Code, DeviceHandle, EmailAddress, Event, FactorId, Language, Proof, Refusal, SessionContext,
-    SessionHandle, Timestamp, TrustedBrowser, User,
+    SessionHandle, Timestamp, TrustedBrowser, User, UserId,
 };
 use postern_directory::proposed_address;
 use postern_identity::accounts::{
@@ -79,9 +79,19 @@ impl Accounts {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn applications(&self, state: &SessionState) -> Result<Vec<ApplicationVerdict>> {
+        self.applications_of(state.session.user, state.user(), state.now).await
+    }
+
+    /// Like [`Self::applications`], for any account, such as one that is only invited.
+    pub(super) async fn applications_of(
+        &self,
+        id: UserId,
+        user: &User,
+        now: Timestamp,
+    ) -> Result<Vec<ApplicationVerdict>> {
         let catalog = self.registry.current().await?;
-        let principal = Principal::of(state.session.user, state.user(), catalog.groups(), &self.backend.settings)?;
-        let verdicts = principal.iter().flat_map(|principal| catalog.verdicts(principal, state.now));
+        let principal = Principal::of(id, user, catalog.groups(), &self.backend.settings)?;
+        let verdicts = principal.iter().flat_map(|principal| catalog.verdicts(principal, now));
         Ok(verdicts.filter(|verdict| verdict.access.is_entitled()).collect())
     }
 

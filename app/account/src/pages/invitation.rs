@@ -1,9 +1,8 @@
 //! `/invitation`: the target of the link in an invitation. Opening it changes nothing in the account, because mail
 //! scanners follow links.
 
-use postern_core::engine::{InternalError, UseCaseError};
+use postern_core::engine::UseCaseError;
 use postern_core::model::Refusal;
-use postern_identity::applications::Principal;
 use postern_identity::i18n::{self, time};
 use postern_sign_in::{InvitationOffer, SignIn};
 use postern_web::ui::prelude::*;
@@ -44,19 +43,13 @@ async fn load_page() -> UiResult {
         Err(UseCaseError::Refused(refusal)) => return Ok(void_link(&refusal)),
         offer => offer?,
     };
-    let applications = application_names(&expect_context(), &offer).await?;
+    let accounts = expect_context::<Accounts>();
+    let applications = accounts.applications_of(offer.id, &offer.user, accounts.backend.now()).await?;
+    let applications: Vec<String> = applications.into_iter().map(|application| application.name).collect();
     let signed_in_as = if request.context.is_signed_in() { request.state().await?.address()? } else { None };
     let signed_in_as = signed_in_as.map(|address| address.to_string());
     let page = view! { <InvitationPage offer applications signed_in_as ticket portal=site().name() /> };
     Ok(Reply::page(t!("invitation-title"), &[], page))
-}
-
-/// Returns the names of the applications that an account is meant to open, even if it needs a factor first.
-async fn application_names(accounts: &Accounts, offer: &InvitationOffer) -> Result<Vec<String>, InternalError> {
-    let catalog = accounts.registry.current().await?;
-    let principal = Principal::of(offer.id, &offer.user, catalog.groups(), &accounts.backend.settings)?;
-    let verdicts = principal.map(|principal| catalog.verdicts(&principal, accounts.backend.now())).unwrap_or_default();
-    Ok(verdicts.into_iter().filter(|verdict| verdict.access.is_entitled()).map(|verdict| verdict.name).collect())
 }
 
 fn void_link(refusal: &Refusal) -> Reply {

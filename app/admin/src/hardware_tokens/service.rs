@@ -299,8 +299,7 @@ impl HardwareTokenService {
     ///
     /// Fails if the operator may not read accounts.
     pub async fn list(&self, cursor: Option<String>) -> Result<Paged<HardwareTokenView>> {
-        let Paged { items, next } = self.find(&TokenFilter::default(), cursor).await?;
-        Ok(Paged { items: items.into_iter().map(Into::into).collect(), next })
+        Ok(self.find(&TokenFilter::default(), cursor).await?.map(HardwareTokenView::from))
     }
 
     /// Returns a page of the tokens that match. It searches at most 10,000, so a short page can have a next one.

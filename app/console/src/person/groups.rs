@@ -73,16 +73,12 @@ async fn set_groups(
 }
 
 async fn summarize_groups(form: SetGroups) -> UiResult<ActionSummary> {
-    let (mut summary, _) = summarize(&form.id, t!("console-person-set-groups")).await?;
+    let (summary, _) = summarize(&form.id, t!("console-person-set-groups")).await?;
     let join = difference(&form.group, &form.shown)?;
     let leave = difference(&form.shown, &form.group)?;
-    if !join.is_empty() {
-        summary = summary.detail(t!("console-person-set-groups", "join"), list(&join));
-    }
-    if !leave.is_empty() {
-        summary = summary.detail(t!("console-person-set-groups", "leave"), list(&leave));
-    }
-    Ok(summary)
+    Ok(summary
+        .detail(t!("console-person-set-groups", "join"), list(&join))
+        .detail(t!("console-person-set-groups", "leave"), list(&leave)))
 }
 
 /// Returns the groups that are not among `others`.
