@@ -24,7 +24,7 @@ mod service;
 pub use link::IssuedSetupLink;
 pub use pages::routes;
 #[cfg(debug_assertions)]
-pub use pages::samples;
+pub use pages::samples::samples;
 pub use service::{AdministratorDetails, NewAdministrator, Setup};
 
 translations!();

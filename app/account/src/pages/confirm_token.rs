@@ -83,7 +83,7 @@ async fn summarize(form: Confirm) -> UiResult<ActionSummary> {
 }
 
 #[component]
-fn ConfirmTokenPage(
+pub(super) fn ConfirmTokenPage(
     serial: String,
     demo_codes: Option<[String; 2]>,
     flash: FlashMessage,
@@ -134,14 +134,5 @@ struct TokenWording;
 impl Wording for TokenWording {
     fn wrong(&self, _: Option<&Hint>) -> Message {
         message!("hardware-token-wrong")
-    }
-}
-
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    let wrong = Refusal::Wrong { next: postern_core::model::NextAttempt::Left(1), hint: None };
-    for (name, flash) in [("new", FlashMessage::default()), ("wrong", wrong.into())] {
-        let page = || view! { <ConfirmTokenPage serial="TK0001".to_owned() demo_codes=None flash now=postern_web::ui::samples::at() /> };
-        samples.add(format!("hardware-token-{name}"), PAGE, page);
     }
 }

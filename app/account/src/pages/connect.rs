@@ -33,12 +33,12 @@ fn id_query(id: &str) -> String {
 }
 
 /// The view model of the page.
-struct Connect {
-    application: ApplicationVerdict,
-    user_name: String,
-    note: Option<NoteView>,
+pub(super) struct Connect {
+    pub application: ApplicationVerdict,
+    pub user_name: String,
+    pub note: Option<NoteView>,
     /// Where an authenticator app is added, with a return address.
-    add_app_url: String,
+    pub add_app_url: String,
 }
 
 async fn load_page() -> UiResult {
@@ -102,7 +102,7 @@ async fn summarize(form: UnlockApplication) -> UiResult<ActionSummary> {
 }
 
 #[component]
-fn ConnectPage(connect: Connect) -> impl IntoView {
+pub(super) fn ConnectPage(connect: Connect) -> impl IntoView {
     let Connect { application, user_name, note, add_app_url } = connect;
     let obstacle = obstacle(&application, add_app_url);
     let ApplicationVerdict { name, description, url, .. } = application;
@@ -160,41 +160,4 @@ fn obstacle(application: &ApplicationVerdict, add_app_url: String) -> Option<Any
         _ => return None,
     };
     Some(view! { <h2>{title}</h2><p>{text}</p><div class="actions">{action}</div> }.into_any())
-}
-
-#[cfg(debug_assertions)]
-pub(super) fn sample_application(access: AccessVerdict) -> ApplicationVerdict {
-    ApplicationVerdict {
-        id: "vpn".to_owned(),
-        name: "VPN".to_owned(),
-        description: None,
-        url: None,
-        uses_radius: true,
-        access,
-        needs_factor_by: None,
-    }
-}
-
-#[cfg(debug_assertions)]
-pub(super) fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    let described = ApplicationVerdict {
-        description: Some("The office network".to_owned()),
-        url: Some("https://wiki.example.org/vpn".to_owned()),
-        ..sample_application(AccessVerdict::Allowed { level: 2 })
-    };
-    let unlocked = FlashMessage::custom(&AccountOutcome::ApplicationUnlocked("VPN".to_owned()));
-    for (name, application, flash) in [
-        ("usual", described, FlashMessage::default()),
-        ("no-app", sample_application(AccessVerdict::NoAuthenticator), FlashMessage::default()),
-        ("mailbox", sample_application(AccessVerdict::MailboxNotVerified), FlashMessage::default()),
-        ("locked", sample_application(AccessVerdict::Locked), FlashMessage::default()),
-        ("unlocked", sample_application(AccessVerdict::Allowed { level: 2 }), unlocked),
-    ] {
-        samples.add(format!("connect-{name}"), PAGE, || {
-            let note = flash_note(&flash, 10, postern_web::ui::samples::at());
-            let add_app_url = Page::ADD_APP.to_string();
-            let connect = Connect { application, user_name: "ada".to_owned(), note, add_app_url };
-            view! { <ConnectPage connect /> }
-        });
-    }
 }

@@ -25,15 +25,15 @@ pub fn routes() -> GuardedRoutes {
 
 /// The view model of the page.
 #[derive(Default)]
-struct Home {
-    note: Option<NoteView>,
-    suggestion: Option<Suggestion>,
-    applications: Vec<ApplicationVerdict>,
+pub(super) struct Home {
+    pub note: Option<NoteView>,
+    pub suggestion: Option<Suggestion>,
+    pub applications: Vec<ApplicationVerdict>,
     /// Whether the account has a key that waits for approval, so that adding another would not help.
-    has_unapproved_key: bool,
-    tools: Vec<Link>,
-    support: Option<String>,
-    passkeys: Option<PasskeyDetails>,
+    pub has_unapproved_key: bool,
+    pub tools: Vec<Link>,
+    pub support: Option<String>,
+    pub passkeys: Option<PasskeyDetails>,
 }
 
 async fn load_page() -> UiResult {
@@ -70,7 +70,7 @@ async fn dismiss_suggestion() -> UiResult {
 }
 
 #[component]
-fn HomePage(home: Home) -> impl IntoView {
+pub(super) fn HomePage(home: Home) -> impl IntoView {
     let Home { note, suggestion, applications, has_unapproved_key, tools, support, passkeys } = home;
     let tiles = if applications.is_empty() {
         let text = t!("applications-none", "text", contact = support_contact(support.as_deref()));
@@ -196,48 +196,4 @@ fn nudge(suggestion: Suggestion) -> AnyView {
         </section>
     }
     .into_any()
-}
-
-#[cfg(debug_assertions)]
-pub(super) fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    use postern_identity::applications::UpcomingLevel;
-
-    let application = |name: &str, description: &str, access| ApplicationVerdict {
-        id: name.to_lowercase(),
-        name: name.to_owned(),
-        description: Some(description.to_owned()),
-        url: Some(format!("https://{}.example.org/", name.to_lowercase())),
-        uses_radius: false,
-        access,
-        needs_factor_by: None,
-    };
-    let applications = vec![
-        application("Payroll", "Salaries", AccessVerdict::LevelTooLow { level: 3, reachable: 2 }),
-        application("Wiki", "Handbook", AccessVerdict::Allowed { level: 2 }),
-    ];
-    let upcoming = UpcomingLevel { level: 3, from: postern_web::ui::samples::at() };
-
-    for (name, suggestion) in [
-        ("passkey", Suggestion::AddPasskey { needed_by: Some("Payroll".to_owned()) }),
-        ("factor", Suggestion::AddSecondFactor),
-        ("device", Suggestion::SetUpAnotherDevice),
-        ("codes", Suggestion::GetRecoveryCodes { left: 2 }),
-        ("address", Suggestion::ConfirmAddress { address: "ada.king@example.org".to_owned() }),
-        ("suspended", Suggestion::ReviewSuspended),
-        ("token", Suggestion::ConfirmToken { serial: "TK0001".to_owned() }),
-        ("upcoming", Suggestion::MeetUpcomingLevel { application: "Wiki".to_owned(), upcoming }),
-    ] {
-        let home = Home { suggestion: Some(suggestion), applications: applications.clone(), ..Home::default() };
-        samples.add(format!("home-{name}"), PAGE, || view! { <HomePage home /> });
-    }
-
-    let verdicts = [
-        AccessVerdict::Allowed { level: 2 },
-        AccessVerdict::NoAuthenticator,
-        AccessVerdict::MailboxNotVerified,
-        AccessVerdict::Locked,
-    ];
-    let home = Home { applications: verdicts.map(connect::sample_application).into(), ..Home::default() };
-    samples.add("home-radius", PAGE, || view! { <HomePage home /> });
-    samples.add("home-empty", PAGE, || view! { <HomePage home=Home::default() /> });
 }

@@ -80,7 +80,7 @@ async fn accept_invitation(ticket: Input) -> UiResult {
 }
 
 #[component]
-fn InvitationPage(
+pub(super) fn InvitationPage(
     offer: InvitationOffer,
     applications: Vec<String>,
     /// The address of another account that the browser is signed in to.
@@ -130,7 +130,7 @@ fn Applications(names: Vec<String>) -> impl IntoView {
 }
 
 #[component]
-fn UsedLinkPage(support: Option<String>) -> impl IntoView {
+pub(super) fn UsedLinkPage(support: Option<String>) -> impl IntoView {
     let contact = i18n::support_contact(support.as_deref());
     view! {
         <CardPage>
@@ -143,7 +143,7 @@ fn UsedLinkPage(support: Option<String>) -> impl IntoView {
 }
 
 #[component]
-fn ExpiredLinkPage(support: Option<String>) -> impl IntoView {
+pub(super) fn ExpiredLinkPage(support: Option<String>) -> impl IntoView {
     view! {
         <CardPage>
             <Emblem icon=IconName::Mail />
@@ -151,35 +151,4 @@ fn ExpiredLinkPage(support: Option<String>) -> impl IntoView {
             {support.map(|contact| view! { <p class="footnote">{t!("error-support", contact = contact)}</p> })}
         </CardPage>
     }
-}
-
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    let offer = |display_name: Option<&str>, inviter: Option<&str>| InvitationOffer {
-        id: [1; 16].into(),
-        address: "zoe@example.org".parse().expect("an address"),
-        display_name: display_name.map(str::to_owned),
-        inviter: inviter.map(str::to_owned),
-        expires_at: postern_web::ui::samples::at(),
-        user: postern_core::model::User::default(),
-    };
-    let few = ["Wiki", "Chat", "Files", "Expenses"].map(str::to_owned).to_vec();
-    let many = (1..=11).map(|number| format!("Application {number}")).collect();
-
-    for (name, offer, applications, signed_in_as) in [
-        ("invitation", offer(Some("Zoë"), Some("Ada Okafor")), few, None),
-        ("invitation-command-line", offer(None, None), Vec::new(), None),
-        ("invitation-other-account", offer(None, Some("ada@example.org")), many, Some("ada@example.org".to_owned())),
-    ] {
-        let ticket = "8f2kq9".to_owned();
-        samples.add(
-            name,
-            PAGE,
-            || view! { <InvitationPage offer applications signed_in_as ticket portal="Postern" /> },
-        );
-    }
-
-    let support = || Some("help@example.org".to_owned());
-    samples.add("invitation-used", PAGE, || view! { <UsedLinkPage support=support() /> });
-    samples.add("invitation-expired", PAGE, || view! { <ExpiredLinkPage support=support() /> });
 }

@@ -19,7 +19,7 @@ pub fn routes() -> Routes {
 
 /// What has to happen next for the key.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Step {
+pub(super) enum Step {
     /// The session has yet to show that it holds the key.
     Verify,
     /// The role works with no key.
@@ -47,14 +47,14 @@ impl Step {
 }
 
 /// The view model of the page.
-struct RoleKeyCard {
-    step: Step,
-    key: FactorRecord,
+pub(super) struct RoleKeyCard {
+    pub step: Step,
+    pub key: FactorRecord,
     /// Present once the session has verified the key.
-    fingerprint: Option<String>,
+    pub fingerprint: Option<String>,
     /// The names of the keys with which the role works.
-    role_keys: Vec<String>,
-    refusal: Option<Refusal>,
+    pub role_keys: Vec<String>,
+    pub refusal: Option<Refusal>,
 }
 
 async fn load_page() -> UiResult {
@@ -124,7 +124,7 @@ impl RoleKeyCard {
         Message::new(t!("role-key", name = name), text)
     }
 
-    fn view(self, origin: String, now: Timestamp) -> AnyView {
+    pub(super) fn view(self, origin: String, now: Timestamp) -> AnyView {
         let Message { title, text } = self.heading();
         let content = match self.step {
             Step::Verify => (self.notes(origin, now), self.verification_form()).into_any(),
@@ -208,28 +208,5 @@ struct RoleKeyWording;
 impl Wording for RoleKeyWording {
     fn unknown_key(&self) -> Message {
         message!("role-key-other")
-    }
-}
-
-#[cfg(debug_assertions)]
-pub(super) fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    use postern_core::model::Secret;
-    use postern_web::ui::samples::at;
-
-    let state = Secret::new(Vec::new());
-    let key = FactorRecord::confirmed([1; 16].into(), security_key::KIND, "The spare key".to_owned(), state, at());
-
-    for (name, step, refusal) in [
-        ("verify", Step::Verify, None),
-        ("ask-operator", Step::AskOperator, None),
-        ("approve", Step::Approve, None),
-        ("confirm", Step::Confirm, None),
-        ("other-key", Step::Confirm, Some(Refusal::BadAssertion(KeyResponseError::UnknownKey))),
-        ("done", Step::Done, None),
-    ] {
-        let fingerprint = Some("1A2B-3C4D-5E6F-7A8B-9C0D".to_owned());
-        let role_keys = vec!["The blue key".to_owned()];
-        let card = RoleKeyCard { step, key: key.clone(), fingerprint, role_keys, refusal };
-        samples.add(format!("role-key-{name}"), PAGE, || card.view("http://localhost:3000".to_owned(), at()));
     }
 }

@@ -3,10 +3,12 @@
 use postern_core::factor::{email_code, hotp, security_key, totp};
 use postern_core::model::{
     AddressError, AdminToken, AdminTokenValue, AppPassword, AppPasswordValue, BrowserName, Event, EventKind,
-    EventSource, FactorKind, FactorRecord, LastUse, NextAttempt, Permission, RadiusRefusal, Refusal, Secret, SendLimit,
-    Timestamp, TrustedBrowser,
+    EventSource, FactorKind, FactorRecord, KeyResponseError, LastUse, NextAttempt, Permission, RadiusRefusal, Refusal,
+    Secret, SendLimit, Timestamp, TrustedBrowser,
 };
+use postern_identity::applications::{AccessVerdict, ApplicationVerdict, UpcomingLevel};
 use postern_identity::email::ReportEffects;
+use postern_sign_in::InvitationOffer;
 use postern_sign_in::factors::built_in;
 use postern_sign_in::factors::email::EmailCode;
 use postern_sign_in::factors::webauthn::PasskeyDetails;
@@ -16,10 +18,15 @@ use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
 use super::activity::ActivityPage;
+use super::add_factor::{AddFactorCard, Reason};
 use super::change_address::ChangeAddressPage;
+use super::confirm_token::ConfirmTokenPage;
+use super::connect::{Connect, ConnectPage};
 use super::delete::DeletePage;
 use super::end_sessions::EndSessionsPage;
-use super::flash::AccountOutcome;
+use super::flash::{AccountOutcome, flash_note};
+use super::home::{Home, HomePage};
+use super::invitation::{ExpiredLinkPage, InvitationPage, UsedLinkPage};
 use super::lost_device::{LostDevice, LostDevicePage};
 use super::method::{Authenticator, Method};
 use super::profile::{FromDirectory, Profile, ProfilePage};
@@ -27,24 +34,26 @@ use super::release_address::ReleaseAddressPage;
 use super::remove_factor::RemoveFactorPage;
 use super::rename_factor::RenameFactorPage;
 use super::report::{ReportPage, Stage};
+use super::role_key::{RoleKeyCard, Step};
 use super::save_session::SaveSessionPage;
 use super::security::devices::{Access, ListedAppPassword};
 use super::security::{CodesLeft, Security, SecurityPage, SignInMethod};
 use crate::from_session::ClaimableFactor;
 use crate::paths;
 use crate::reports::{ReportLinkDetails, RestoreRequirement};
+use crate::suggestion::Suggestion;
 
 const ADDRESS: &str = "ada@example.org";
 const PHONE: &str = "Ada\u{2019}s phone";
 const SUPPORT: &str = "the front desk, extension 12";
 
 pub fn samples(samples: &mut Samples) {
-    super::invitation::samples(samples);
-    super::confirm_token::samples(samples);
-    super::home::samples(samples);
-    super::connect::samples(samples);
-    super::add_factor::samples(samples);
-    super::role_key::samples(samples);
+    invitation(samples);
+    confirm_token(samples);
+    home(samples);
+    connect(samples);
+    add_factor(samples);
+    role_key(samples);
     security(samples);
     activity_and_profile(samples);
     lost_device(samples);
@@ -409,5 +418,173 @@ fn report(samples: &mut Samples) {
         let page =
             || view! { <ReportPage stage ticket="8f2kq9".to_owned() restore support=Some(SUPPORT.to_owned()) /> };
         samples.add(format!("not-me-{name}"), paths::REPORT_CHANGE, page);
+    }
+}
+
+fn invitation(samples: &mut Samples) {
+    let offer = |display_name: Option<&str>, inviter: Option<&str>| InvitationOffer {
+        id: [1; 16].into(),
+        address: "zoe@example.org".parse().expect("an address"),
+        display_name: display_name.map(str::to_owned),
+        inviter: inviter.map(str::to_owned),
+        expires_at: at(),
+        user: postern_core::model::User::default(),
+    };
+    let few = ["Wiki", "Chat", "Files", "Expenses"].map(str::to_owned).to_vec();
+    let many = (1..=11).map(|number| format!("Application {number}")).collect();
+
+    for (name, offer, applications, signed_in_as) in [
+        ("invitation", offer(Some("Zoë"), Some("Ada Okafor")), few, None),
+        ("invitation-command-line", offer(None, None), Vec::new(), None),
+        ("invitation-other-account", offer(None, Some("ada@example.org")), many, Some("ada@example.org".to_owned())),
+    ] {
+        let ticket = "8f2kq9".to_owned();
+        samples.add(
+            name,
+            paths::INVITATION,
+            || view! { <InvitationPage offer applications signed_in_as ticket portal="Postern" /> },
+        );
+    }
+
+    let support = || Some("help@example.org".to_owned());
+    samples.add("invitation-used", paths::INVITATION, || view! { <UsedLinkPage support=support() /> });
+    samples.add("invitation-expired", paths::INVITATION, || view! { <ExpiredLinkPage support=support() /> });
+}
+
+fn confirm_token(samples: &mut Samples) {
+    let wrong = Refusal::Wrong { next: NextAttempt::Left(1), hint: None };
+    for (name, flash) in [("new", FlashMessage::default()), ("wrong", wrong.into())] {
+        let page = || view! { <ConfirmTokenPage serial="TK0001".to_owned() demo_codes=None flash now=at() /> };
+        samples.add(format!("hardware-token-{name}"), paths::CONFIRM_TOKEN, page);
+    }
+}
+
+fn home(samples: &mut Samples) {
+    let application = |name: &str, description: &str, access| ApplicationVerdict {
+        id: name.to_lowercase(),
+        name: name.to_owned(),
+        description: Some(description.to_owned()),
+        url: Some(format!("https://{}.example.org/", name.to_lowercase())),
+        uses_radius: false,
+        access,
+        needs_factor_by: None,
+    };
+    let applications = vec![
+        application("Payroll", "Salaries", AccessVerdict::LevelTooLow { level: 3, reachable: 2 }),
+        application("Wiki", "Handbook", AccessVerdict::Allowed { level: 2 }),
+    ];
+    let upcoming = UpcomingLevel { level: 3, from: at() };
+
+    for (name, suggestion) in [
+        ("passkey", Suggestion::AddPasskey { needed_by: Some("Payroll".to_owned()) }),
+        ("factor", Suggestion::AddSecondFactor),
+        ("device", Suggestion::SetUpAnotherDevice),
+        ("codes", Suggestion::GetRecoveryCodes { left: 2 }),
+        ("address", Suggestion::ConfirmAddress { address: "ada.king@example.org".to_owned() }),
+        ("suspended", Suggestion::ReviewSuspended),
+        ("token", Suggestion::ConfirmToken { serial: "TK0001".to_owned() }),
+        ("upcoming", Suggestion::MeetUpcomingLevel { application: "Wiki".to_owned(), upcoming }),
+    ] {
+        let home = Home { suggestion: Some(suggestion), applications: applications.clone(), ..Home::default() };
+        samples.add(format!("home-{name}"), Page::ACCOUNT, || view! { <HomePage home /> });
+    }
+
+    let verdicts = [
+        AccessVerdict::Allowed { level: 2 },
+        AccessVerdict::NoAuthenticator,
+        AccessVerdict::MailboxNotVerified,
+        AccessVerdict::Locked,
+    ];
+    let home = Home { applications: verdicts.map(radius_application).into(), ..Home::default() };
+    samples.add("home-radius", Page::ACCOUNT, || view! { <HomePage home /> });
+    samples.add("home-empty", Page::ACCOUNT, || view! { <HomePage home=Home::default() /> });
+}
+
+fn radius_application(access: AccessVerdict) -> ApplicationVerdict {
+    ApplicationVerdict {
+        id: "vpn".to_owned(),
+        name: "VPN".to_owned(),
+        description: None,
+        url: None,
+        uses_radius: true,
+        access,
+        needs_factor_by: None,
+    }
+}
+
+fn connect(samples: &mut Samples) {
+    let described = ApplicationVerdict {
+        description: Some("The office network".to_owned()),
+        url: Some("https://wiki.example.org/vpn".to_owned()),
+        ..radius_application(AccessVerdict::Allowed { level: 2 })
+    };
+    let unlocked = FlashMessage::custom(&AccountOutcome::ApplicationUnlocked("VPN".to_owned()));
+    for (name, application, flash) in [
+        ("usual", described, FlashMessage::default()),
+        ("no-app", radius_application(AccessVerdict::NoAuthenticator), FlashMessage::default()),
+        ("mailbox", radius_application(AccessVerdict::MailboxNotVerified), FlashMessage::default()),
+        ("locked", radius_application(AccessVerdict::Locked), FlashMessage::default()),
+        ("unlocked", radius_application(AccessVerdict::Allowed { level: 2 }), unlocked),
+    ] {
+        samples.add(format!("connect-{name}"), paths::CONNECT, || {
+            let note = flash_note(&flash, 10, at());
+            let add_app_url = Page::ADD_APP.to_string();
+            let connect = Connect { application, user_name: "ada".to_owned(), note, add_app_url };
+            view! { <ConnectPage connect /> }
+        });
+    }
+}
+
+fn add_factor(samples: &mut Samples) {
+    let first = |reason| AddFactorCard {
+        page: Page::ADD_FACTOR,
+        reason,
+        kinds: vec![security_key::KIND, totp::KIND, hotp::KIND],
+        tokens: Vec::new(),
+        address: "ada@example.org".to_owned(),
+        has_second_factor: false,
+        has_recovery_codes: false,
+        approver: None,
+        flash: FlashMessage::default(),
+    };
+    let another = |reason| AddFactorCard { has_second_factor: true, has_recovery_codes: true, ..first(reason) };
+    let passkey = |reason| AddFactorCard { kinds: vec![security_key::KIND], ..another(reason) };
+    let late = Refusal::BadRegistration(KeyResponseError::NoCeremony).into();
+
+    for (name, card) in [
+        ("first", first(Reason::Choice)),
+        ("required", AddFactorCard { tokens: vec!["TK0001".to_owned()], ..first(Reason::Required) }),
+        ("token-taken-back", AddFactorCard { flash: Refusal::NotEnrolled.into(), ..first(Reason::Required) }),
+        ("recovery", another(Reason::Recovery)),
+        ("another", another(Reason::Choice)),
+        ("device", another(Reason::AnotherDevice)),
+        ("for-application", first(Reason::Application("Wiki".to_owned()))),
+        ("passkey-for-application", passkey(Reason::Application("Payroll".to_owned()))),
+        ("passkey-upcoming", passkey(Reason::UpcomingLevel("Payroll".to_owned(), at()))),
+        ("passkey-needs-approval", AddFactorCard { approver: Some("IT".to_owned()), ..passkey(Reason::Choice) }),
+        ("passkey-offer", passkey(Reason::Offer)),
+        ("passkey-offer-late", AddFactorCard { flash: late, ..passkey(Reason::Offer) }),
+    ] {
+        let page = || card.view(&built_in(1), "http://localhost:3000", at());
+        samples.add(format!("add-{name}"), Page::ADD_FACTOR, page);
+    }
+}
+
+fn role_key(samples: &mut Samples) {
+    let state = Secret::new(Vec::new());
+    let key = FactorRecord::confirmed([1; 16].into(), security_key::KIND, "The spare key".to_owned(), state, at());
+
+    for (name, step, refusal) in [
+        ("verify", Step::Verify, None),
+        ("ask-operator", Step::AskOperator, None),
+        ("approve", Step::Approve, None),
+        ("confirm", Step::Confirm, None),
+        ("other-key", Step::Confirm, Some(Refusal::BadAssertion(KeyResponseError::UnknownKey))),
+        ("done", Step::Done, None),
+    ] {
+        let fingerprint = Some("1A2B-3C4D-5E6F-7A8B-9C0D".to_owned());
+        let role_keys = vec!["The blue key".to_owned()];
+        let card = RoleKeyCard { step, key: key.clone(), fingerprint, role_keys, refusal };
+        samples.add(format!("role-key-{name}"), Page::ROLE_KEY, || card.view("http://localhost:3000".to_owned(), at()));
     }
 }

@@ -31,7 +31,7 @@ async fn codes_page(request: &RequestContext, setup: &Setup) -> UiResult {
 }
 
 #[component]
-fn CodesPage(
+pub(super) fn CodesPage(
     server: ServerState,
     set: NewRecoveryCodes,
     #[prop(into)] portal: String,
@@ -45,14 +45,4 @@ fn CodesPage(
             <p class="next-step"><ButtonLink label=t!("recovery-codes-saved") href=Page::ADMIN.path() /></p>
         </SetupPage>
     }
-}
-
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    let codes = (0..10).map(|n| format!("k{n}qm-x3fp-9t2w-hc4v-b8n{n}").into()).collect();
-    let set = NewRecoveryCodes { codes, created_at: postern_web::ui::samples::at(), pending_set: None };
-    let server = ServerState::sample();
-    let address = "ada@example.org".to_owned();
-    let page = || view! { <CodesPage server set portal="Postern" origin="http://localhost:3000" address /> };
-    samples.add("recovery-codes-setup", Page::SETUP_PASSKEY, page);
 }

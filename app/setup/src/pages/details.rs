@@ -11,8 +11,8 @@ use crate::paths;
 use crate::service::{AdministratorDetails, Setup, USER_NAME_SETTING};
 
 const PAGE: Page = paths::SETUP;
-const NAME: &str = field!(SaveDetails.display_name);
-const ADDRESS: &str = field!(SaveDetails.address);
+pub(super) const NAME: &str = field!(SaveDetails.display_name);
+pub(super) const ADDRESS: &str = field!(SaveDetails.address);
 const USER_NAME: &str = field!(SaveDetails.username);
 
 pub fn routes() -> Routes {
@@ -46,7 +46,7 @@ async fn save_details(display_name: Input, address: Input, username: Input) -> U
 }
 
 #[component]
-fn DetailsPage(
+pub(super) fn DetailsPage(
     server: ServerState,
     /// What this session has submitted before.
     saved: Option<AdministratorDetails>,
@@ -100,18 +100,5 @@ fn DetailsPage(
             </PostForm>
             <Expiry secs=now.secs_until(expires_at) />
         </SetupPage>
-    }
-}
-
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    let now = postern_web::ui::samples::at();
-    let expires_at = now + std::time::Duration::from_mins(28);
-    let taken = FlashMessage::from(Refusal::AddressTaken).with(NAME, "Ada Okafor").with(ADDRESS, "ada@example.org");
-    for (name, server, flash) in [
-        ("setup-details", ServerState::sample(), FlashMessage::default()),
-        ("setup-details-address-taken", ServerState::sample_with_warnings(), taken),
-    ] {
-        samples.add(name, PAGE, || view! { <DetailsPage server saved=None flash portal="Postern" now expires_at /> });
     }
 }

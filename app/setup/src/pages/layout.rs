@@ -28,14 +28,14 @@ impl Step {
 
 /// What an operator should check before the first passkey ties the portal to its address.
 pub struct ServerState {
-    is_https: bool,
+    pub is_https: bool,
     /// The host to which passkeys belong.
-    relying_party: String,
-    accounts: usize,
-    mail: MailState,
+    pub relying_party: String,
+    pub accounts: usize,
+    pub mail: MailState,
 }
 
-enum MailState {
+pub enum MailState {
     /// The demo has no mail server.
     Demo,
     /// Holds the server's `host:port`.
@@ -126,17 +126,4 @@ pub fn SetupPage(step: Step, server: ServerState, children: Children) -> impl In
 pub fn Expiry(secs: u64) -> impl IntoView {
     let text = countdown!("setup-link-expires");
     view! { <p class="footnote"><Icon name=IconName::Clock /><Countdown text secs /></p> }
-}
-
-#[cfg(debug_assertions)]
-impl ServerState {
-    pub fn sample() -> Self {
-        let mail = MailState::Configured("mail.example.org:587".to_owned());
-        Self { is_https: true, relying_party: "id.example.org".to_owned(), accounts: 0, mail }
-    }
-
-    pub fn sample_with_warnings() -> Self {
-        let mail = MailState::Failing("535 5.7.8 Authentication failed".to_owned());
-        Self { is_https: false, relying_party: "localhost".to_owned(), accounts: 12, mail }
-    }
 }

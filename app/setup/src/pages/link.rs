@@ -69,7 +69,7 @@ pub async fn without_link(request: &RequestContext) -> UiResult {
 }
 
 #[component]
-fn NeedsLinkPage() -> impl IntoView {
+pub(super) fn NeedsLinkPage() -> impl IntoView {
     view! {
         <CardPage>
             <Emblem icon=IconName::Terminal />
@@ -87,7 +87,7 @@ fn NeedsLinkPage() -> impl IntoView {
 }
 
 #[component]
-fn CompletePage() -> impl IntoView {
+pub(super) fn CompletePage() -> impl IntoView {
     view! {
         <CardPage>
             <Emblem icon=IconName::Check />
@@ -98,10 +98,4 @@ fn CompletePage() -> impl IntoView {
             </div>
         </CardPage>
     }
-}
-
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    samples.add("setup-needs-link", paths::SETUP, || view! { <NeedsLinkPage /> });
-    samples.add("setup-complete", paths::SETUP, || view! { <CompletePage /> });
 }

@@ -6,6 +6,8 @@ mod draft;
 mod layout;
 mod link;
 mod passkey;
+#[cfg(debug_assertions)]
+pub(super) mod samples;
 
 use std::sync::Arc;
 
@@ -42,12 +44,4 @@ impl Wording for SetupWording {
     fn exists(&self) -> Message {
         message!("webauthn-already-registered")
     }
-}
-
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    details::samples(samples);
-    passkey::samples(samples);
-    codes::samples(samples);
-    link::samples(samples);
 }

@@ -99,7 +99,7 @@ fn refusal_note(refusal: &Refusal, now: Timestamp) -> Option<NoteView> {
 }
 
 #[component]
-fn PasskeyPage(
+pub(super) fn PasskeyPage(
     server: ServerState,
     draft: Draft,
     flash: FlashMessage,
@@ -132,27 +132,5 @@ fn PasskeyPage(
             </CeremonyForm>
             <Expiry secs=now.secs_until(expires_at) />
         </SetupPage>
-    }
-}
-
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    use crate::service::AdministratorDetails;
-
-    let now = postern_web::ui::samples::at();
-    let expires_at = now + std::time::Duration::from_mins(27);
-    let unverified = FlashMessage::from(Refusal::BadRegistration(KeyResponseError::UserNotVerified));
-    for (name, flash, signed_in_as) in [
-        ("setup-passkey", FlashMessage::default(), None),
-        ("setup-passkey-unverified", unverified, Some("grace@example.org".to_owned())),
-    ] {
-        let address = "ada@example.org".parse().expect("an address");
-        let draft = Draft {
-            id: "8f2kq9".to_owned(),
-            details: AdministratorDetails { name: "Ada Okafor".into(), address, chosen_user_name: None },
-        };
-        let server = ServerState::sample();
-        let origin = "https://id.example.org";
-        samples.add(name, PAGE, || view! { <PasskeyPage server draft flash signed_in_as origin now expires_at /> });
     }
 }
