@@ -6,7 +6,7 @@ use postern_core::assurance::AccountAction;
 use postern_core::engine::Result;
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
-    Account, AppPassword, Event, EventKind, GroupName, RadiusRefusal, Refusal, SessionContext, Timestamp,
+    Account, AppPassword, Event, EventKind, GroupName, RadiusRefusal, SessionContext, Timestamp,
 };
 use postern_directory::LinkView;
 use postern_identity::email::AccountChange;
@@ -106,7 +106,7 @@ impl Accounts {
         let state = self.sessions.load_state(context).await?;
         let Account {
             user_name, display_name, created_at, groups, app_passwords, radius_failures, last_accesses, ..
-        } = state.account().ok_or(Refusal::NoSession)?;
+        } = state.require_account()?;
         self.editor
             .update(context, |user, effects| {
                 self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;

@@ -172,7 +172,7 @@ impl Accounts {
         new: Option<&EmailAddress>,
     ) -> Result<SessionState> {
         let state = self.sessions.load_state(context).await?;
-        state.account().ok_or(Refusal::NoSession)?;
+        state.require_account()?;
         self.policy.authorize(address_action(state.user(), new), context, state.user(), state.now)?;
         Ok(state)
     }
@@ -275,7 +275,7 @@ impl Accounts {
     /// Returns what the owner enters as a name over RADIUS: their login name, or their address if they have none or the
     /// directory has given it to somebody else.
     pub(crate) async fn radius_name(&self, state: &SessionState) -> Result<String> {
-        if let Some(name) = state.account().ok_or(Refusal::NoSession)?.login_name()
+        if let Some(name) = state.require_account()?.login_name()
             && let Some((holder, _)) = self.repository.find_by_login(name, state.now).await?
             && holder.id == state.session.user
         {

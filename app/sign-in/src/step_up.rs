@@ -3,7 +3,7 @@
 use postern_core::assurance::AccountAction;
 use postern_core::factor::{email_code, security_key};
 use postern_core::metrics;
-use postern_core::model::{FactorId, FactorKind, FactorStrength, Refusal};
+use postern_core::model::{FactorId, FactorKind, FactorStrength};
 use postern_identity::factor_method::FactorAnswer;
 use postern_identity::sessions::{SessionState, UserSessions};
 use postern_web::ui::factor::FactorCatalog;
@@ -32,7 +32,7 @@ async fn load_page() -> UiResult {
     let (request, sign_in) = context::<SignIn>()?;
     let pending = PendingStepUp::load(&request).await?;
     let state = request.state().await?;
-    state.account().ok_or(Refusal::NoSession)?;
+    state.require_account()?;
 
     let reason = pending.as_ref().and_then(|pending| InsufficientProof::find(&state, pending));
     let (form, kinds, is_confirmed) = pending

@@ -1,6 +1,6 @@
 //! `/account/activity`: the recent events of an account.
 
-use postern_core::model::{Event, EventKind, Refusal, Timestamp, summarize};
+use postern_core::model::{Event, EventKind, Timestamp, summarize};
 use postern_identity::i18n::event_source;
 use postern_web::ui::activity::{describe_activity, is_suspicious};
 use postern_web::ui::factor::FactorCatalog;
@@ -19,7 +19,7 @@ pub fn routes() -> GuardedRoutes {
 async fn load_page() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let state = request.state().await?;
-    state.account().ok_or(Refusal::NoSession)?;
+    state.require_account()?;
     let events = accounts.activity.list(state.session.user, state.now).await?;
     let events = summarize(&events, MAX_EVENTS, MAX_EVENTS_PER_KIND).into_iter().cloned().collect();
     let page = view! { <ActivityPage events catalog=catalog() now=state.now /> };

@@ -79,7 +79,7 @@ async fn load_page() -> UiResult {
     if state.account().is_none() && query(RETURN_PARAMETER).is_none() {
         return Ok(sign_in_first(&site(), page, ""));
     }
-    state.account().ok_or(Refusal::NoSession)?;
+    state.require_account()?;
     let Some((reason, minimum)) = find_reason(&accounts, &state, page).await? else {
         return Ok(Reply::redirect(next_page()));
     };
@@ -157,7 +157,7 @@ async fn find_reason(
 async fn create_passkey(answer: Input) -> UiResult {
     let (request, Accounts { policy, security_keys, recovery_codes, .. }) = context()?;
     let state = request.state().await?;
-    state.account().ok_or(Refusal::NoSession)?;
+    state.require_account()?;
     // Authorise before parsing: when a step-up is needed, the client script submits an empty response.
     policy.authorize(AccountAction::AddFactor, &request.context, state.user(), state.now)?;
     let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;

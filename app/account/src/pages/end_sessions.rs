@@ -1,7 +1,6 @@
 //! `/account/sessions`: confirms ending all other sessions.
 
 use postern_core::assurance;
-use postern_core::model::Refusal;
 use postern_web::ui::prelude::*;
 
 use super::flash::AccountOutcome;
@@ -18,7 +17,7 @@ pub fn routes() -> Routes {
 async fn load_page() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let state = request.state().await?;
-    state.account().ok_or(Refusal::NoSession)?;
+    state.require_account()?;
     let others = accounts.devices(&state).await?.len().saturating_sub(1);
     let has_admin_tokens = assurance::valid_admin_tokens(state.user(), state.now).next().is_some();
     Ok(Reply::page(t!("end-sessions-title"), &[], view! { <EndSessionsPage others has_admin_tokens /> }))

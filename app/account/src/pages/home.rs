@@ -1,6 +1,6 @@
 //! `/account`: the person's applications as tiles, below at most one suggestion.
 
-use postern_core::model::{FactorStrength, Refusal};
+use postern_core::model::FactorStrength;
 use postern_identity::applications::{AccessVerdict, ApplicationVerdict};
 use postern_identity::i18n::support_contact;
 use postern_sign_in::factors::webauthn::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys};
@@ -39,7 +39,7 @@ pub(super) struct Home {
 async fn load_page() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let state = request.state().await?;
-    state.account().ok_or(Refusal::NoSession)?;
+    state.require_account()?;
     let site = &request.app;
     let flash = request.flash(PAGE).await?.unwrap_or_default();
     let codes_left = state.recovery_codes_left()?.map_or(0, |(left, _)| left);

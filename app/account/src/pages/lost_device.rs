@@ -47,7 +47,7 @@ pub struct LostDevice {
 async fn load_page() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let state = request.state().await?;
-    let account = state.account().ok_or(Refusal::NoSession)?;
+    let account = state.require_account()?;
     let kinds = assurance::kinds_with_strength(state.user(), FactorStrength::Code);
     if let Some(kind) = query("with").and_then(|chosen| kinds.into_iter().find(|kind| kind.as_str() == chosen)) {
         let form = RefusedForm::for_page(PAGE, Vec::new());

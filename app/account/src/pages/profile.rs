@@ -1,7 +1,7 @@
 //! `/account/profile`: name, email address, export and deletion.
 
 use postern_core::assurance::AccountAction;
-use postern_core::model::{Refusal, Timestamp};
+use postern_core::model::Timestamp;
 use postern_identity::i18n::SLOT;
 use postern_web::ui::prelude::*;
 
@@ -45,7 +45,7 @@ pub struct FromDirectory {
 async fn load_page() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let state = request.state().await?;
-    let account = state.account().ok_or(Refusal::NoSession)?;
+    let account = state.require_account()?;
     let may = |action| !accounts.policy.is_reserved_for_operators(action, state.user());
     let profile = Profile {
         address: state.account_address()?.to_string(),

@@ -1,6 +1,6 @@
 //! `/account/release-address`: allows a new account with a former address of this one.
 
-use postern_core::model::{Refusal, Timestamp};
+use postern_core::model::Timestamp;
 use postern_web::ui::prelude::*;
 
 use super::flash::AccountOutcome;
@@ -20,7 +20,7 @@ pub fn routes() -> GuardedRoutes {
 async fn load_page() -> UiResult {
     let request = request()?;
     let state = request.state().await?;
-    state.account().ok_or(Refusal::NoSession)?;
+    state.require_account()?;
     let flash = request.flash(PAGE).await?.unwrap_or_default();
 
     let page = view! { <ReleaseAddressPage flash now=state.now /> };

@@ -77,6 +77,14 @@ impl SessionState {
         self.user.account.as_ref()
     }
 
+    /// Like [`Self::account`], for what visitors may not do.
+    ///
+    /// # Errors
+    /// Fails with [`Refusal::NoSession`] if nobody is signed in.
+    pub fn require_account(&self) -> Result<&Account, Refusal> {
+        self.account().ok_or(Refusal::NoSession)
+    }
+
     /// Returns the factors suspended through a "This wasn't me" link.
     pub fn suspended(&self) -> impl Iterator<Item = &FactorRecord> {
         self.user.suspended()

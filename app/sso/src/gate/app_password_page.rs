@@ -24,7 +24,7 @@ pub fn routes() -> Routes {
 async fn load_page() -> UiResult {
     let (request, gate) = context::<Gate>()?;
     let state = request.state().await?;
-    state.account().ok_or(Refusal::NoSession)?;
+    state.require_account()?;
     let flash = request.flash(PAGE).await?;
     let offered = gate.offered_hosts(&state);
     let has_protected = offered.iter().any(|host| host.lowest_level < host.highest_level);
@@ -37,7 +37,7 @@ async fn load_page() -> UiResult {
 async fn create(name: Input, #[server(default)] host: Vec<String>, protected: Input, lifetime: Input) -> UiResult {
     let (request, gate) = context::<Gate>()?;
     let state = request.state().await?;
-    state.account().ok_or(Refusal::NoSession)?;
+    state.require_account()?;
     let name = checked_name(name.text())?;
     if !LIFETIMES.contains(&lifetime.text()) {
         return Err(Refusal::BadSetting(field!(Create.lifetime).to_owned()).into());

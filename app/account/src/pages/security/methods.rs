@@ -32,7 +32,7 @@ pub fn routes() -> Routes {
 async fn show_fingerprint(answer: Input) -> UiResult {
     let (request, keys) = context::<SecurityKeys>()?;
     let state = request.state().await?;
-    state.account().ok_or(Refusal::NoSession)?;
+    state.require_account()?;
     let answer = AuthenticationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadAssertion)?;
     let passed = keys.finish_authentication(&request.context, &answer).await?;
 

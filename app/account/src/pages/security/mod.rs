@@ -5,7 +5,7 @@ mod methods;
 
 use postern_core::assurance;
 use postern_core::factor::{is_second_factor, recovery_codes, security_key};
-use postern_core::model::{AdminToken, FactorStrength, Refusal, Timestamp};
+use postern_core::model::{AdminToken, FactorStrength, Timestamp};
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::i18n::SLOT;
 use postern_identity::sessions::SessionState;
@@ -102,7 +102,7 @@ impl SignInMethod {
 async fn load_page() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let state = request.state().await?;
-    let account = state.account().ok_or(Refusal::NoSession)?;
+    let account = state.require_account()?;
     let catalog = catalog();
     let codes = state.recovery_codes_left()?.zip(state.factor_by_kind(&recovery_codes::KIND));
 

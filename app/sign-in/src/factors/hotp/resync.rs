@@ -1,7 +1,7 @@
 //! `/account/resync`: resynchronises the hardware token of an account with two consecutive codes (RFC 4226 §7.4).
 
 use postern_core::factor::hotp::{KIND, Setting};
-use postern_core::model::{NextAttempt, Refusal, Timestamp};
+use postern_core::model::{NextAttempt, Timestamp};
 use postern_identity::services::IdentityServices;
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
@@ -24,7 +24,7 @@ pub(super) fn routes(identity: &IdentityServices) -> Routes {
 async fn load_page() -> UiResult {
     let (request, service) = context::<HotpService>()?;
     let state = request.state().await?;
-    state.account().ok_or(Refusal::NoSession)?;
+    state.require_account()?;
     let status = service.status(&state)?;
     let back = match status {
         HotpStatus::None => return Ok(Reply::redirect(paths::ADD_TOKEN)),
@@ -40,7 +40,7 @@ async fn load_page() -> UiResult {
 #[server(prefix = "/forms", endpoint = "account/hotp/resync", protocol = HtmlForm)]
 async fn resync_token(code: Input, next_code: Input) -> UiResult {
     let (request, service) = context::<HotpService>()?;
-    request.state().await?.account().ok_or(Refusal::NoSession)?;
+    request.state().await?.require_account()?;
     let passed = service.resync(&request.context, &code.code()?, &next_code.code()?).await?;
     after_verification(passed, Outcome::FactorResynced).await
 }

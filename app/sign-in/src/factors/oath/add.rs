@@ -61,7 +61,7 @@ async fn begin_adding() -> UiResult {
 async fn begin<S: OathPage>() -> UiResult {
     let (request, service) = context::<OathService<S>>()?;
     let state = request.state().await?;
-    state.account().ok_or(Refusal::NoSession)?;
+    state.require_account()?;
     // A secret that may have been scanned already is kept, for somebody who went back or has two tabs.
     if !matches!(service.status(&state)?, Status::Pending(_)) {
         let name = unused_name(&state, &S::default_name());
@@ -84,7 +84,7 @@ fn unused_name(state: &SessionState, name: &str) -> String {
 async fn load_page<S: OathPage>() -> UiResult {
     let (request, service) = context::<OathService<S>>()?;
     let state = request.state().await?;
-    state.account().ok_or(Refusal::NoSession)?;
+    state.require_account()?;
     let flash = request.flash(S::ADD_PAGE).await?.unwrap_or_default();
     let wording = S::default().enrolment_wording();
     let page = if let Status::Pending(enrolment) = service.status(&state)? {

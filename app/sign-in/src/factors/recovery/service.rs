@@ -78,7 +78,7 @@ impl RecoveryCodeService {
 
     async fn generate_set(&self, context: &SessionContext, follows_enrolment: bool) -> Result<NewRecoveryCodes> {
         let state = self.sessions.load_state(context).await?;
-        state.account().ok_or(Refusal::NoSession)?;
+        state.require_account()?;
         // Check early to avoid needless hashing. The transaction checks again.
         self.policy.authorize(AccountAction::Manage, context, state.user(), state.now)?;
         if !state.has_second_factor() {
