@@ -132,7 +132,7 @@ enum Command {
         json: bool,
     },
     /// Manages accounts, their groups and their roles
-    #[command(after_help = examples(&["accounts why ada@example.org"]))]
+    #[command(alias = "people", after_help = examples(&["accounts why ada@example.org"]))]
     Accounts(AccountsArgs),
     /// Creates, renames and deletes groups
     #[command(after_help = examples(&["groups create staff"]))]
@@ -476,7 +476,7 @@ mod tests {
         let command = |name| format!("{:?}", parse(["postern", name, "list"]).expect("a command").command);
         let help = definition().render_help().to_string();
 
-        for (former, current) in [("tokens", "hardware-tokens"), ("clients", "api-keys")] {
+        for (former, current) in [("tokens", "hardware-tokens"), ("clients", "api-keys"), ("people", "accounts")] {
             assert_eq!(command(former), command(current));
             assert!(!help.contains(&format!("  {former} ")), "{help}");
         }
