@@ -116,7 +116,11 @@ pub const fn irreversible_effect(action: AccountAction) -> Option<&'static str> 
 pub const fn sends_email(action: AccountAction) -> bool {
     !matches!(
         action,
-        AccountAction::SetName | AccountAction::SetEndDate | AccountAction::Disable | AccountAction::Enable
+        AccountAction::OpenEnrolment
+            | AccountAction::SetName
+            | AccountAction::SetEndDate
+            | AccountAction::Disable
+            | AccountAction::Enable
     )
 }
 

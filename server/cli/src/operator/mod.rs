@@ -298,6 +298,14 @@ mod tests {
     }
 
     #[test]
+    fn only_actions_that_notify_the_owner_announce_an_email() {
+        let sends_email = |name| parse(&format!("accounts {name} {ADA}")).expect("a command").0.sends_email();
+
+        assert!(sends_email("reset-factors"));
+        assert!(!sends_email("open-enrolment"));
+    }
+
+    #[test]
     fn malformed_request_is_rejected() {
         for (command, args) in [
             ("drop", json!(null)),
