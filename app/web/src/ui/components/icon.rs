@@ -4,106 +4,70 @@
 use leptos::prelude::*;
 use leptos::tachys::html::InertElement;
 
-macro_rules! lucide {
-    ($name:literal) => {
-        include_str!(concat!("../../../../../public/icons/vendor/", $name, ".svg"))
+/// Declares each icon with the name of its file.
+macro_rules! icons {
+    ($($name:ident = $file:literal;)+) => {
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum IconName {
+            $($name,)+
+        }
+
+        impl IconName {
+            const fn file(self) -> &'static str {
+                match self {
+                    $(Self::$name => include_str!(concat!("../../../../../public/icons/vendor/", $file, ".svg")),)+
+                }
+            }
+        }
     };
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum IconName {
-    Alert,
-    ArrowDown,
-    ArrowLeft,
-    ArrowRight,
-    ArrowUp,
-    ArrowUpRight,
-    Ban,
-    BookUser,
-    Chart,
-    Check,
-    ChevronDown,
-    ChevronRight,
-    ChevronsUpDown,
-    Clock,
-    Close,
-    Code,
-    Copy,
-    Database,
-    Download,
-    Ellipsis,
-    FileText,
-    Globe,
-    Grid,
-    Key,
-    Laptop,
-    LifeBuoy,
-    Lock,
-    LogIn,
-    Mail,
-    Menu,
-    Plus,
-    Search,
-    ShieldCheck,
-    Sliders,
-    Smartphone,
-    Terminal,
-    Token,
-    Upload,
-    Usb,
-    User,
-    Users,
-    Warning,
+icons! {
+    Alert = "circle-alert";
+    ArrowDown = "arrow-down";
+    ArrowLeft = "arrow-left";
+    ArrowRight = "arrow-right";
+    ArrowUp = "arrow-up";
+    ArrowUpRight = "arrow-up-right";
+    Ban = "ban";
+    BookUser = "book-user";
+    Chart = "chart-column";
+    Check = "check";
+    ChevronDown = "chevron-down";
+    ChevronRight = "chevron-right";
+    ChevronsUpDown = "chevrons-up-down";
+    Clock = "clock";
+    Close = "x";
+    Code = "code-xml";
+    Copy = "copy";
+    Database = "database";
+    Download = "download";
+    Ellipsis = "ellipsis";
+    FileText = "file-text";
+    Globe = "globe";
+    Grid = "layout-grid";
+    Key = "key";
+    Laptop = "laptop";
+    LifeBuoy = "life-buoy";
+    Lock = "lock";
+    LogIn = "log-in";
+    Mail = "mail";
+    Menu = "menu";
+    Plus = "plus";
+    Search = "search";
+    ShieldCheck = "shield-check";
+    Sliders = "settings-2";
+    Smartphone = "smartphone";
+    Terminal = "square-terminal";
+    Token = "rectangle-ellipsis";
+    Upload = "upload";
+    Usb = "usb";
+    User = "user";
+    Users = "users";
+    Warning = "triangle-alert";
 }
 
 impl IconName {
-    const fn file(self) -> &'static str {
-        match self {
-            Self::Alert => lucide!("circle-alert"),
-            Self::ArrowDown => lucide!("arrow-down"),
-            Self::ArrowLeft => lucide!("arrow-left"),
-            Self::ArrowRight => lucide!("arrow-right"),
-            Self::ArrowUp => lucide!("arrow-up"),
-            Self::ArrowUpRight => lucide!("arrow-up-right"),
-            Self::Ban => lucide!("ban"),
-            Self::BookUser => lucide!("book-user"),
-            Self::Chart => lucide!("chart-column"),
-            Self::Check => lucide!("check"),
-            Self::ChevronDown => lucide!("chevron-down"),
-            Self::ChevronRight => lucide!("chevron-right"),
-            Self::ChevronsUpDown => lucide!("chevrons-up-down"),
-            Self::Clock => lucide!("clock"),
-            Self::Close => lucide!("x"),
-            Self::Code => lucide!("code-xml"),
-            Self::Copy => lucide!("copy"),
-            Self::Database => lucide!("database"),
-            Self::Download => lucide!("download"),
-            Self::Ellipsis => lucide!("ellipsis"),
-            Self::FileText => lucide!("file-text"),
-            Self::Globe => lucide!("globe"),
-            Self::Grid => lucide!("layout-grid"),
-            Self::Key => lucide!("key"),
-            Self::Laptop => lucide!("laptop"),
-            Self::LifeBuoy => lucide!("life-buoy"),
-            Self::Lock => lucide!("lock"),
-            Self::LogIn => lucide!("log-in"),
-            Self::Mail => lucide!("mail"),
-            Self::Menu => lucide!("menu"),
-            Self::Plus => lucide!("plus"),
-            Self::Search => lucide!("search"),
-            Self::ShieldCheck => lucide!("shield-check"),
-            Self::Sliders => lucide!("settings-2"),
-            Self::Smartphone => lucide!("smartphone"),
-            Self::Terminal => lucide!("square-terminal"),
-            Self::Token => lucide!("rectangle-ellipsis"),
-            Self::Upload => lucide!("upload"),
-            Self::Usb => lucide!("usb"),
-            Self::User => lucide!("user"),
-            Self::Users => lucide!("users"),
-            Self::Warning => lucide!("triangle-alert"),
-        }
-    }
-
     /// Returns the icon as an inline `<svg>` element. The stylesheet sets its size and stroke.
     pub fn markup(self) -> String {
         let shapes: String = self.file().lines().map(str::trim).filter(|line| line.ends_with("/>")).collect();
