@@ -8,9 +8,10 @@ use std::path::{Path, PathBuf};
 use futures::TryStreamExt as _;
 use postern_backup::Upgrade;
 use postern_core::model::Timestamp;
+use postern_platform::files::create_private_dir;
 
 use super::catalog::highest_number;
-use super::files::{BackupFile, create_private_dir, list_partial_files, parent_dir};
+use super::files::{BackupFile, list_partial_files, parent_dir};
 use super::format::{Encoder, Header};
 
 /// Writes a backup to `dir`, reads it back, and returns its path.

@@ -1,8 +1,8 @@
 //! Names and writes the files of the backup directory. A backup gets its name only once it has been read back.
 
-use std::fs::{DirBuilder, File, OpenOptions};
+use std::fs::{File, OpenOptions};
 use std::io::{self, BufReader, Seek as _, Write as _};
-use std::os::unix::fs::{DirBuilderExt as _, MetadataExt as _, OpenOptionsExt as _, fchown};
+use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _, fchown};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -11,6 +11,7 @@ use postern_backup::MAX_COMMIT_DISTANCE;
 use postern_core::model::Timestamp;
 use postern_core::port::Entropy as _;
 use postern_platform::SystemEntropy;
+use postern_platform::files::create_private_file;
 use sha2::{Digest as _, Sha256};
 
 use super::format::{Decoder, FormatError, Header};
@@ -48,7 +49,7 @@ impl BackupFile {
         let mut partial_path = path.clone().into_os_string();
         partial_path.push(".part");
         let partial_path = PathBuf::from(partial_path);
-        let file = OpenOptions::new().read(true).write(true).create_new(true).mode(0o600).open(&partial_path);
+        let file = create_private_file(&partial_path);
         let file =
             file.map_err(|error| io::Error::new(error.kind(), format!("{}: {error}", partial_path.display())))?;
         Ok(Self { file, path, partial_path, is_numbered, written: Sha256::new() })
@@ -134,11 +135,6 @@ pub(super) fn number_in_name(name: &str) -> Option<u64> {
 fn timestamp_prefix(now: Timestamp) -> String {
     let seconds = now.rfc3339().replace([':', 'Z'], "");
     format!("{PREFIX}{seconds}.{:03}Z", now.as_millis().rem_euclid(1_000))
-}
-
-/// Creates the directory, accessible to its owner only.
-pub(super) fn create_private_dir(dir: &Path) -> io::Result<()> {
-    DirBuilder::new().recursive(true).mode(0o700).create(dir)
 }
 
 /// Creates a journal file that starts at commit `first`, and follows the backup with the number `backup`.

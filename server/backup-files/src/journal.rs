@@ -18,6 +18,7 @@ use postern_backup::{BackupSealer, MAX_COMMIT_DISTANCE};
 use postern_core::model::Timestamp;
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
+use postern_platform::files::create_private_dir;
 use postern_store::{Change, ChangeLog, JoinOnDrop};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
@@ -151,7 +152,7 @@ impl JournalWriter {
         let is_current =
             |file: &JournalFile| file.backup == backup && file.created_at.until(entry.at) < ROTATION_INTERVAL;
         if !self.file.as_ref().is_some_and(is_current) {
-            files::create_private_dir(&self.dir)?;
+            create_private_dir(&self.dir)?;
             let (path, file) = files::new_journal(&self.dir, entry.at, backup, entry.number)?;
             let header = [MAGIC, &self.coverage.since(entry.number).to_be_bytes()].concat();
             let hash = Sha256::new_with_prefix(&header);

@@ -1,12 +1,13 @@
 //! Decides which backups and journal files to delete. It reads no clock, and leaves the files of other portals alone.
 
 use std::collections::BTreeSet;
-use std::io::{self, ErrorKind};
+use std::io;
 use std::path::Path;
 
 use postern_config::Retention;
 use postern_core::model::Timestamp;
 use postern_core::port::Key;
+use postern_platform::files::remove_if_exists;
 
 use super::catalog::Backup;
 use super::files::{is_same_lineage, journals_after, list_journals};
@@ -28,7 +29,7 @@ pub(super) fn prune(
     for journal in journals.iter().filter(|journal| !needed.contains(journal)) {
         let mut positions = backups.iter().filter_map(|backup| backup.header.position);
         if positions.any(|position| is_same_lineage(position, journal.first)) {
-            remove(&journal.path)?;
+            remove_if_exists(&journal.path)?;
         }
     }
 
@@ -36,7 +37,7 @@ pub(super) fn prune(
     let plausible = backups.iter().filter(|backup| backup.header.created_at == backup.header.latest_time());
     kept.extend(periodic(plausible, retention, |header| header.created_at));
     kept.extend(periodic(backups.iter(), retention, |header| header.settled_at.unwrap_or(header.created_at)));
-    backups.iter().filter(|backup| !kept.contains(backup)).try_for_each(|backup| remove(&backup.path))
+    backups.iter().filter(|backup| !kept.contains(backup)).try_for_each(|backup| remove_if_exists(&backup.path))
 }
 
 /// Returns the `count` newest backups. Those made under a doubtful clock are counted apart, and push out no others.
@@ -96,14 +97,6 @@ fn periodic<'a>(
         }
     }
     kept
-}
-
-/// Removes a file, unless another instance has just done so.
-fn remove(path: &Path) -> io::Result<()> {
-    match std::fs::remove_file(path) {
-        Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
-        result => result,
-    }
 }
 
 #[cfg(test)]

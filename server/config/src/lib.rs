@@ -27,7 +27,7 @@ mod tls;
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::net::SocketAddr;
-use std::os::unix::fs::{DirBuilderExt as _, PermissionsExt as _};
+use std::os::unix::fs::PermissionsExt as _;
 use std::path::PathBuf;
 use std::sync::LazyLock;
 use std::time::Duration;
@@ -37,6 +37,7 @@ use ipnet::IpNet;
 use postern_identity::applications::{Declarations, GateSettings};
 use postern_identity::branding::{Accent, Branding, Logo};
 use postern_identity::settings;
+use postern_platform::files::create_private_dir;
 
 use postern_core::model::Secret;
 use postern_core::port::Entropy;
@@ -337,8 +338,7 @@ impl Config {
     ///
     /// Fails if the directory cannot be created.
     pub fn make_data_dir(&self) -> Result<(), DataDirError> {
-        let created = fs::DirBuilder::new().recursive(true).mode(0o700).create(&self.data_dir);
-        created.map_err(|error| DataDirError(self.data_dir.clone(), error))
+        create_private_dir(&self.data_dir).map_err(|error| DataDirError(self.data_dir.clone(), error))
     }
 
     pub fn needs_data_dir(&self) -> bool {

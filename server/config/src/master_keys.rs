@@ -1,8 +1,7 @@
 //! The master keys: configured by the operator, or generated once and stored in the data directory.
 
-use std::fs::{self, File, OpenOptions};
+use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write as _};
-use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::{Path, PathBuf};
 
 use data_encoding::{BASE64, HEXLOWER};
@@ -10,6 +9,7 @@ use postern_core::model::Secret;
 use postern_core::port::Entropy;
 use postern_core::seal::MasterBytes;
 use postern_identity::settings::{ParseResult, Reader};
+use postern_platform::files::create_private_file;
 
 use super::origin::public_origin;
 
@@ -83,7 +83,7 @@ pub(super) fn generate(directory: &Path, path: &Path, entropy: &dyn Entropy) -> 
     let mut suffix = [0; 8];
     entropy.fill(&mut suffix);
     let temp_path = directory.join(format!("master.key.{}", HEXLOWER.encode(&suffix)));
-    let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&temp_path)?;
+    let mut file = create_private_file(&temp_path)?;
     file.write_all(encoded.expose().as_bytes())?;
     file.sync_all()?;
     let link_result = fs::hard_link(&temp_path, path);

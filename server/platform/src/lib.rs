@@ -1,8 +1,9 @@
 //! What the process takes from the machine and reports to it: the clock, randomness, worker threads, resource limits,
-//! trusted certificates, logs and metrics.
+//! private files, trusted certificates, logs and metrics.
 //!
 //! May use only `postern-core`. Every crate in `server/` may use this one.
 
+pub mod files;
 pub mod process;
 mod system;
 pub mod telemetry;

@@ -1,12 +1,12 @@
 //! Persists the store ID in a marker file, so that a flushed Redis or deleted database is not mistaken for a first
 //! start.
 
-use std::fs::{DirBuilder, File, OpenOptions};
+use std::fs::File;
 use std::io::{ErrorKind, Write as _};
-use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
 use std::path::{Path, PathBuf};
 
 use super::error::OpenError;
+use postern_platform::files::{create_private_dir, create_private_file, remove_if_exists};
 
 const FILE_NAME: &str = "store-id";
 
@@ -41,14 +41,11 @@ pub fn write_marker(dir: &Path, identity: &str) {
 }
 
 fn write_atomically(dir: &Path, path: &Path, identity: &str) -> std::io::Result<()> {
-    DirBuilder::new().recursive(true).mode(0o700).create(dir)?;
+    create_private_dir(dir)?;
     let temp_path = path.with_extension("new");
     // Removes any leftover file, which could be a symlink planted by the directory's owner.
-    match std::fs::remove_file(&temp_path) {
-        Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),
-        _ => {}
-    }
-    let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&temp_path)?;
+    remove_if_exists(&temp_path)?;
+    let mut file = create_private_file(&temp_path)?;
     file.write_all(format!("{identity}\n").as_bytes())?;
     file.sync_all()?;
     std::fs::rename(&temp_path, path)?;

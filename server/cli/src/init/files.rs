@@ -1,14 +1,15 @@
 //! Writes the secrets and then the configuration. Each file appears completely or not at all, and only the
 //! configuration marks a directory as set up, so the command can be repeated after a crash.
 
-use std::fs::{self, DirBuilder, File, OpenOptions, Permissions};
+use std::fs::{self, File, Permissions};
 use std::io::{self, ErrorKind, Write as _};
-use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _, PermissionsExt as _, fchown};
+use std::os::unix::fs::{PermissionsExt as _, fchown};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result};
 use postern_config::{Config, ConfigSources, SETTINGS, Secrecy};
 use postern_core::model::Secret;
+use postern_platform::files::{create_private_dir, create_private_file, remove_if_exists};
 
 use super::draft::{Draft, path_text};
 use super::layout::Layout;
@@ -59,7 +60,7 @@ pub(super) fn write(draft: &Draft, layout: &Layout) -> Result<()> {
 /// Creates the directory, and locks it until the result is dropped.
 fn open_directory(layout: &Layout) -> io::Result<File> {
     let is_new = !layout.dir.exists();
-    DirBuilder::new().recursive(true).mode(0o700).create(&layout.dir)?;
+    create_private_dir(&layout.dir)?;
     let directory = File::open(&layout.dir)?;
     if is_new && layout.service_user.is_some() {
         directory.set_permissions(Permissions::from_mode(0o755))?;
@@ -121,11 +122,8 @@ impl TemporaryFile {
     fn write(layout: &Layout, text: &str, access: Access) -> io::Result<Self> {
         let temporary = Self(layout.dir.join(TEMPORARY_FILE));
         // A crash may have left it behind, even as a second name of the master key.
-        match fs::remove_file(&temporary.0) {
-            Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),
-            _ => {}
-        }
-        let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&temporary.0)?;
+        remove_if_exists(&temporary.0)?;
+        let mut file = create_private_file(&temporary.0)?;
         file.write_all(Secret::new(format!("{text}\n")).expose().as_bytes())?;
         access.apply(&file)?;
         file.sync_all()?;

@@ -17,6 +17,7 @@ use nix::unistd::Uid;
 use postern_admin::status_api::Process;
 use postern_config::Config;
 use postern_core::model::Secret;
+use postern_platform::files::remove_if_exists;
 use postern_platform::process;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::net::{UnixListener, UnixStream};
@@ -103,11 +104,7 @@ impl OperatorSocket {
     /// data directory, the last one to start gets the socket.
     fn open(dir: &Path) -> io::Result<Self> {
         let path = socket_path(dir);
-        if let Err(error) = fs::remove_file(&path)
-            && error.kind() != io::ErrorKind::NotFound
-        {
-            return Err(error);
-        }
+        remove_if_exists(&path)?;
 
         let listener = UnixListener::bind(&path)?;
         fs::set_permissions(&path, Permissions::from_mode(0o600))?;

@@ -7,15 +7,15 @@
 mod args;
 mod client;
 
-use std::fs::{self, OpenOptions};
+use std::fs;
 use std::io::{self, IsTerminal as _, Write as _};
-use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::Path;
 
 use anyhow::{Context as _, Result, anyhow, ensure};
 use postern_config::{Config, ConfigSources, PublicOrigin};
 use postern_core::model::Secret;
 use postern_platform::SystemEntropy;
+use postern_platform::files::create_private_file;
 use postern_quorum::api::{QuorumCode, QuorumDrill, QuorumDrillCustodian, QuorumProgress, QuorumSession};
 use postern_quorum::{Deal, DrillKey, MAX_SHARES, Share, ShareSet, is_armored, share_file_name};
 use reqwest::Method;
@@ -259,7 +259,7 @@ fn read(path: &Path) -> Result<String> {
 /// Writes a newline-terminated secret to a new file with mode 0600.
 fn write_secret(path: &Path, text: &Secret<String>) -> Result<()> {
     let write = || {
-        let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(path)?;
+        let mut file = create_private_file(path)?;
         file.write_all(text.expose().trim_end().as_bytes())?;
         file.write_all(b"\n")
     };

@@ -1,0 +1,36 @@
+//! Files and directories that only their owner can open.
+
+use std::fs::{self, DirBuilder, File};
+use std::io;
+use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
+use std::path::Path;
+
+/// Creates a file for reading and writing, with mode 600.
+///
+/// # Errors
+///
+/// Fails if the path exists, even as a symbolic link, or cannot be created.
+pub fn create_private_file(path: &Path) -> io::Result<File> {
+    File::options().read(true).write(true).create_new(true).mode(0o600).open(path)
+}
+
+/// Creates a directory and its missing parents, with mode 700. An existing one keeps its mode.
+///
+/// # Errors
+///
+/// Fails if one of them cannot be created.
+pub fn create_private_dir(path: &Path) -> io::Result<()> {
+    DirBuilder::new().recursive(true).mode(0o700).create(path)
+}
+
+/// Removes a file.
+///
+/// # Errors
+///
+/// Fails if the file exists and cannot be removed.
+pub fn remove_if_exists(path: &Path) -> io::Result<()> {
+    match fs::remove_file(path) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+        result => result,
+    }
+}
