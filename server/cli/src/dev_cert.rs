@@ -25,10 +25,10 @@ const RENEW_BEFORE: std::time::Duration = std::time::Duration::from_hours(30 * 2
 #[derive(Debug, Args)]
 pub struct DevCertArgs {
     /// The folder for ca.pem, certificate.pem and key.pem
-    #[arg(value_name = "FOLDER", default_value = "data/dev-cert")]
+    #[arg(default_value = "data/dev-cert")]
     pub folder: PathBuf,
     /// The host that the certificate is for, besides localhost
-    #[arg(long, value_name = "HOST", default_value = "postern.localhost")]
+    #[arg(long, default_value = "postern.localhost")]
     pub host: String,
 }
 

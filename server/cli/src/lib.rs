@@ -44,8 +44,8 @@ use doctor::DoctorArgs;
 use init::InitArgs;
 pub use operator::listen_for_commands;
 use operator::{
-    AccountsArgs, ApiKeysArgs, AppsArgs, AuditArgs, DirectoryArgs, GateArgs, GroupsArgs, HardwareTokensArgs,
-    InvitationsArgs, Request,
+    AccountsCommand, ApiKeysSubcommand, AppsCommand, AuditCommand, DirectoryCommand, GateCommand, GroupsCommand,
+    HardwareTokensCommand, InvitationsCommand, OperatorArgs, Request,
 };
 pub use portal::{OperatorServices, Portal};
 use quorum::QuorumArgs;
@@ -133,31 +133,31 @@ enum Command {
     },
     /// Manages accounts, their groups and their roles
     #[command(alias = "people", after_help = examples(&["accounts why ada@example.org"]))]
-    Accounts(AccountsArgs),
+    Accounts(OperatorArgs<AccountsCommand>),
     /// Creates, renames and deletes groups
     #[command(after_help = examples(&["groups create staff"]))]
-    Groups(GroupsArgs),
+    Groups(OperatorArgs<GroupsCommand>),
     /// Lists, resends and revokes invitations
     #[command(after_help = examples(&["invitations list"]))]
-    Invitations(InvitationsArgs),
+    Invitations(OperatorArgs<InvitationsCommand>),
     /// Syncs people and groups from LDAP or Active Directory
     #[command(after_help = examples(&["directory sync --dry-run"]))]
-    Directory(DirectoryArgs),
+    Directory(OperatorArgs<DirectoryCommand>),
     /// Imports and assigns hardware tokens
     #[command(alias = "tokens", after_help = examples(&["hardware-tokens import delivery.pskc"]))]
-    HardwareTokens(HardwareTokensArgs),
+    HardwareTokens(OperatorArgs<HardwareTokensCommand>),
     /// Manages applications and who may open them
     #[command(after_help = examples(&["apps add Wiki --redirect-uri https://wiki.example.org/callback"]))]
-    Apps(AppsArgs),
+    Apps(OperatorArgs<AppsCommand>),
     /// Exports and verifies the audit log
     #[command(after_help = examples(&["audit export --account ada"]))]
-    Audit(AuditArgs),
+    Audit(OperatorArgs<AuditCommand>),
     /// Explains the decisions of the gate
     #[command(after_help = examples(&["gate check ada https://wiki.example.org/"]))]
-    Gate(GateArgs),
+    Gate(OperatorArgs<GateCommand>),
     /// Manages MFA API keys, and imports or exports their users
     #[command(alias = "clients", after_help = examples(&["api-keys create ops@shop.example"]))]
-    ApiKeys(ApiKeysArgs),
+    ApiKeys(OperatorArgs<ApiKeysSubcommand>),
     /// Shares a TOTP secret among several custodians
     #[command(after_help = examples(&["quorum deal --shares 5 --threshold 3"]))]
     Quorum(QuorumArgs),
@@ -204,14 +204,12 @@ enum Command {
     #[command(after_help = examples(&["man /usr/local/share/man/man1"]))]
     Man {
         /// The output folder
-        #[arg(value_name = "FOLDER")]
         folder: PathBuf,
     },
     /// Prints shell completions
     #[command(after_help = examples(&["completions bash"]))]
     Completions {
         /// The target shell
-        #[arg(value_name = "SHELL")]
         shell: Shell,
     },
 }
@@ -244,7 +242,7 @@ fn run(portal: &dyn Portal, Invocation { command, mut sources }: Invocation) -> 
     match command {
         Command::Quorum(args) => quorum::run(&args, &sources)?,
         Command::Init(args) => init::run(&args, &sources)?,
-        Command::Apps(AppsArgs { command: operator::AppsCommand::Recipes, json }) => operator::print_recipes(json),
+        Command::Apps(OperatorArgs { command: AppsCommand::Recipes, json }) => operator::print_recipes(json),
         Command::Health => health::run(&sources)?,
         Command::HashPassword => password::run()?,
         Command::DevCert(args) => dev_cert::run(&args)?,

@@ -9,8 +9,9 @@ use postern_ldap::{LdapReader, ReadLimits};
 use postern_platform::SystemClock;
 
 use crate::operator::directory::{DirectorySummary, read_problem, read_summary};
+use crate::operator::{self, Request};
 use crate::portal::Portal;
-use crate::{operator, service};
+use crate::service;
 
 /// Returns nothing if the portal has no directory, and no account is linked to one.
 pub(super) async fn check(portal: &dyn Portal, config: &Config) -> Vec<Finding> {
@@ -20,7 +21,7 @@ pub(super) async fn check(portal: &dyn Portal, config: &Config) -> Vec<Finding> 
         findings.extend(check_plaintext(ldap));
     }
     // The store check reports a store that cannot be read.
-    if let Ok(summary) = operator::directory_summary(portal, config).await {
+    if let Ok(summary) = operator::fetch(portal, config, Request::DirectorySummary).await {
         findings.extend(check_connected(&summary, config.ldap.is_some()));
     }
     findings

@@ -10,6 +10,7 @@ use futures::stream::{self, Stream, StreamExt as _};
 use postern_config::Config;
 use postern_core::model::Secret;
 use postern_platform::process;
+use serde::de::DeserializeOwned;
 use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
 use tokio::net::UnixStream;
 use tokio::sync::mpsc;
@@ -48,6 +49,12 @@ pub(super) async fn send(
     let (sender, mut replies) = mpsc::channel(1);
     let replies = stream::poll_fn(move |context| replies.poll_recv(context));
     tokio::join!(Box::pin(execute(&services, request, &user, None, sender)), receive(replies, on_reply)).1
+}
+
+/// Runs a request that has only one reply, and decodes that.
+pub(crate) async fn fetch<T: DeserializeOwned>(portal: &dyn Portal, config: &Config, request: Request) -> Result<T> {
+    let output = send(portal, config, request, |_| Ok(())).await?;
+    Ok(serde_json::from_value(output.json)?)
 }
 
 /// Fails if the store does not exist, because opening it would create an empty store.

@@ -25,22 +25,18 @@ use std::io::{self, BufRead, IsTerminal as _, Write as _};
 use anyhow::{Result, bail, ensure};
 use clap::{Args, Subcommand};
 use indicatif::HumanCount;
-use postern_admin::ApplicationView;
 use postern_config::Config;
 use postern_core::model::{ApiKey, EmailAddress};
 use serde_json::json;
 
-use self::apps::GroupsCommand;
+pub use self::apps::{AppsCommand, GroupsCommand};
 use self::arguments::Confirmed;
-
-pub use self::apps::AppsCommand;
 pub use self::backup::backup;
-pub(super) use self::client::Connection;
-pub use self::protocol::Request;
-use self::protocol::{
-    AccountsCommand, ApiKeysCommand, AuditCommand, DirectoryCommand, DirectorySummary, Failure, GateCommand,
-    HardwareTokensCommand, InvitationsCommand, Output, Reply,
+pub(super) use self::client::{Connection, fetch};
+pub use self::protocol::{
+    AccountsCommand, AuditCommand, DirectoryCommand, GateCommand, HardwareTokensCommand, InvitationsCommand, Request,
 };
+use self::protocol::{ApiKeysCommand, Failure, Output, Reply};
 pub use self::recipes::print_recipes;
 pub(crate) use self::socket::is_world_writable;
 pub use self::socket::listen_for_commands;
@@ -48,16 +44,6 @@ use self::transfer::{ApiKeyCredentials, ImportArgs};
 use super::{examples, progress};
 use crate::output::outln;
 use crate::portal::Portal;
-
-pub type AccountsArgs = OperatorArgs<AccountsCommand>;
-pub type InvitationsArgs = OperatorArgs<InvitationsCommand>;
-pub type HardwareTokensArgs = OperatorArgs<HardwareTokensCommand>;
-pub type AppsArgs = OperatorArgs<AppsCommand>;
-pub type GroupsArgs = OperatorArgs<GroupsCommand>;
-pub type DirectoryArgs = OperatorArgs<DirectoryCommand>;
-pub type AuditArgs = OperatorArgs<AuditCommand>;
-pub type GateArgs = OperatorArgs<GateCommand>;
-pub type ApiKeysArgs = OperatorArgs<ApiKeysSubcommand>;
 
 #[derive(Debug, Args)]
 #[command(arg_required_else_help = false)]
@@ -86,7 +72,7 @@ pub enum ApiKeysSubcommand {
 /// # Errors
 ///
 /// Fails as [`run`] does, or if an input file is unreadable or belongs to another API key.
-pub async fn api_keys(portal: &dyn Portal, config: &Config, args: ApiKeysArgs) -> Result<()> {
+pub async fn api_keys(portal: &dyn Portal, config: &Config, args: OperatorArgs<ApiKeysSubcommand>) -> Result<()> {
     match args.command {
         ApiKeysSubcommand::Request(command) => run(portal, config, Request::ApiKeys(command), args.json).await,
         ApiKeysSubcommand::Import(files) => {
@@ -94,17 +80,6 @@ pub async fn api_keys(portal: &dyn Portal, config: &Config, args: ApiKeysArgs) -
         }
         ApiKeysSubcommand::Export(credentials) => transfer::export(portal, config, credentials).await,
     }
-}
-
-/// Returns all applications.
-pub(super) async fn applications(portal: &dyn Portal, config: &Config) -> Result<Vec<ApplicationView>> {
-    let output = client::send(portal, config, Request::Apps(AppsCommand::List), |_| Ok(())).await?;
-    Ok(serde_json::from_value(output.json)?)
-}
-
-/// Returns whether the portal has a directory, and how many accounts are linked.
-pub(super) async fn directory_summary(portal: &dyn Portal, config: &Config) -> Result<DirectorySummary> {
-    Ok(serde_json::from_value(client::send(portal, config, Request::DirectorySummary, |_| Ok(())).await?.json)?)
 }
 
 /// Runs a request and prints its result.

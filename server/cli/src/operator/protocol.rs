@@ -129,7 +129,7 @@ pub struct InviteArgs {
     #[serde(default)]
     pub groups: Vec<GroupName>,
     /// The language of the email, such as en or de. The default is that of an earlier invitation, or else en
-    #[arg(long, value_name = "LANGUAGE")]
+    #[arg(long)]
     pub language: Option<Language>,
     /// The last day of access in the portal's time zone, such as 2030-03-31, or an RFC 3339 time
     #[arg(long, value_name = "DATE")]
@@ -326,7 +326,6 @@ pub struct Membership {
     #[command(flatten)]
     pub account: Account,
     /// The name of the group: letters, digits, dots, dashes and underscores
-    #[arg(value_name = "GROUP")]
     pub group: GroupName,
 }
 
@@ -359,7 +358,7 @@ pub enum ApiKeysCommand {
 #[serde(transparent)]
 pub struct ApiKeyArg {
     /// The API key, 40 hex digits or a UUID
-    #[arg(value_name = "KEY", value_parser = parse_api_key)]
+    #[arg(value_parser = parse_api_key)]
     pub key: ApiKey,
 }
 
@@ -472,6 +471,11 @@ impl Output {
 
     pub(super) fn done() -> Self {
         Self { text: "Done.\n".to_owned(), json: json!({ "done": true }), has_failed: false }
+    }
+
+    /// Like [`Self::done`], with a value as its JSON.
+    pub(super) fn done_with(value: &impl Serialize) -> Self {
+        Self { json: json!(value), ..Self::done() }
     }
 
     pub(super) fn print(&self, as_json: bool) {

@@ -81,12 +81,15 @@ impl<'a> ServerlessMfa<'a> {
                 errors.push(format!("TOTP: {DECRYPTION_FAILED}"));
                 return Ok(Record::WithoutFactor);
             };
-            let algorithm = None;
-            let digits = None;
-            let period = None;
-            let label = None;
-            let last_step = None;
-            let totp = PortableTotp { uuid, secret, algorithm, digits, period, label, last_step };
+            let totp = PortableTotp {
+                uuid,
+                secret,
+                algorithm: None,
+                digits: None,
+                period: None,
+                label: None,
+                last_step: None,
+            };
             return Ok(Record::User(PortableUser::Totp(totp)));
         }
 

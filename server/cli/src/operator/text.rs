@@ -179,7 +179,7 @@ pub fn accounts(accounts: &[AccountSummary]) -> String {
         [
             address(&account.address),
             account.created_at.clone(),
-            last_used(account.last_used_at.as_deref()),
+            or_never(account.last_used_at.as_deref()),
             list(&account.factors),
             account.sessions.to_string(),
             account.app_passwords.to_string(),
@@ -193,7 +193,7 @@ pub fn accounts(accounts: &[AccountSummary]) -> String {
     table(heading, accounts.iter().map(row))
 }
 
-fn last_used(time: Option<&str>) -> String {
+fn or_never(time: Option<&str>) -> String {
     time.unwrap_or("never").to_owned()
 }
 
@@ -209,8 +209,8 @@ pub fn api_keys(clients: &[ClientSummary]) -> String {
             client.key.clone(),
             address(&client.address),
             client.state.clone(),
-            client.activated_at.clone().unwrap_or_else(|| "never".to_owned()),
-            client.last_used_at.clone().unwrap_or_else(|| "never".to_owned()),
+            or_never(client.activated_at.as_deref()),
+            or_never(client.last_used_at.as_deref()),
             client.totp.to_string(),
             client.webauthn.to_string(),
             client.failures.to_string(),
@@ -240,7 +240,7 @@ pub fn account(account: &AccountView) -> String {
         ("formerly", (!account.former_addresses.is_empty()).then(|| list(&account.former_addresses))),
         ("status", Some(account.status.name().to_owned())),
         ("created", Some(account.created_at.clone())),
-        ("last used", Some(last_used(account.last_used_at.as_deref()))),
+        ("last used", Some(or_never(account.last_used_at.as_deref()))),
         ("invited", account.has_unsent_invitation.then(|| "not yet".to_owned())),
         ("ends", account.ends_at.clone()),
         ("disabled", disabled(account)),

@@ -15,7 +15,7 @@ use postern_mfa_api::{ImportSummary, PortableClient, PortableUser, SkippedItem};
 use serde::Serialize;
 use serde_json::{Deserializer, Value};
 
-use super::client::send;
+use super::client::{fetch, send};
 use super::protocol::{Failure, Output, Reply, Request, parse_api_key};
 use super::serverless_mfa::{Record, ServerlessMfa, text};
 use super::text::{json_line, sanitize};
@@ -99,8 +99,7 @@ pub(super) async fn import(
         let users = next_batch(&mut remaining);
         let client = client.clone();
         let request = Request::Import { key: key.clone(), secret: secret.clone(), client, users, dry_run };
-        let output = send(portal, config, request, |_| Ok(())).await.map_err(add_hint)?;
-        report.imported += serde_json::from_value::<ImportSummary>(output.json)?;
+        report.imported += fetch::<ImportSummary>(portal, config, request).await.map_err(add_hint)?;
         bar.set_position((total - remaining.len()) as u64);
         if bar.is_hidden() {
             eprintln!("{} of {total} users", bar.position());

@@ -32,7 +32,7 @@ const STAGING_DIR: &str = "restoring";
 #[expect(clippy::struct_excessive_bools, reason = "one for each flag")]
 pub struct RestoreArgs {
     /// A backup file, or a folder from which to take the newest. The journal in the same folder is replayed
-    #[arg(value_name = "FILE", required_unless_present = "undo_move")]
+    #[arg(required_unless_present = "undo_move")]
     file: Option<PathBuf>,
     /// Point-in-time recovery of vaults, such as 2027-01-15T08:00:00Z. With --discard-newer, also of accounts and API keys
     #[arg(long, value_name = "TIME")]

@@ -33,8 +33,7 @@ pub async fn run(portal: &dyn Portal, config: &Config, command: DirectoryCommand
 }
 
 async fn status(portal: &dyn Portal, config: &Config) -> Result<Output> {
-    let reply = client::send(portal, config, Request::Directory(DirectoryCommand::Status), |_| Ok(())).await?;
-    let details: DirectoryDetails = serde_json::from_value(reply.json)?;
+    let details: DirectoryDetails = client::fetch(portal, config, Request::Directory(DirectoryCommand::Status)).await?;
     Ok(Output::new(&details, |details| status_text::status(details, service::operator_program())))
 }
 

@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use postern_admin::status_api::Process;
-use serde_json::json;
 use tokio::sync::mpsc::Sender;
 use tokio::time::timeout;
 
@@ -19,5 +18,5 @@ pub async fn execute(process: &dyn Process, replies: &Sender<Reply>) -> Output {
         let _ = replies.try_send(Reply::Progress(0));
     }
 
-    Output { json: json!(process.run_checks().await), ..Output::done() }
+    Output::done_with(&process.run_checks().await)
 }

@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use postern_admin::{Administration, DirectoryRequest, DirectoryRun, RunResult};
 use postern_core::engine::InternalError;
-use serde_json::json;
 use tokio::sync::mpsc::Sender;
 use tokio::time::sleep;
 
@@ -23,7 +22,7 @@ pub async fn execute(
 ) -> postern_admin::Result<Output> {
     let request = match command {
         DirectoryCommand::Status => {
-            return Ok(Output { json: json!(admin.directory().details().await?), ..Output::done() });
+            return Ok(Output::done_with(&admin.directory().details().await?));
         }
         DirectoryCommand::Unlink(account) => {
             admin.directory().unlink(&account.name).await?;
@@ -59,5 +58,5 @@ pub async fn summarize(admin: &Administration) -> postern_admin::Result<Output> 
         is_connected: admin.directory().status().await?.is_some(),
         linked_accounts: admin.directory().linked_accounts().await?,
     };
-    Ok(Output { json: json!(summary), ..Output::done() })
+    Ok(Output::done_with(&summary))
 }

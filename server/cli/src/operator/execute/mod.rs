@@ -118,10 +118,7 @@ async fn dispatch(
         }
         Request::Import { key, secret, client, users, dry_run } => {
             let pair = ApiCredentials { key: &key.to_string(), secret: secret.expose() };
-            Output {
-                json: json!(clients.import(pair, client.as_ref(), users, dry_run, admin.operator().actor()).await?),
-                ..Output::done()
-            }
+            Output::done_with(&clients.import(pair, client.as_ref(), users, dry_run, admin.operator().actor()).await?)
         }
         Request::Export { key, secret } => {
             let mut export =
@@ -340,7 +337,7 @@ async fn groups(admin: &Administration, command: GroupsCommand) -> postern_admin
         GroupsCommand::Describe { name, description } => {
             let group =
                 admin.groups().change(&name, &GroupFields { name: None, description: Some(description) }).await?;
-            Output { json: json!(group), ..Output::done() }
+            Output::done_with(&group)
         }
         GroupsCommand::Delete { name } => {
             let group = admin.groups().delete(&name).await?;
