@@ -51,23 +51,6 @@ impl Header {
     pub fn latest_time(&self) -> Timestamp {
         self.settled_at.map_or(self.created_at, |settled_at| settled_at.max(self.created_at))
     }
-
-    /// Returns the header of a backup that was made `days` after the start of 1970.
-    #[cfg(test)]
-    pub(super) fn sample(number: u64, position: Option<u64>, days: i64) -> Self {
-        let created_at = Timestamp::from_secs(days * 86_400);
-        Self {
-            version: "1".to_owned(),
-            store_version: 2,
-            created: created_at.rfc3339(),
-            created_at,
-            identity: "ab".to_owned(),
-            position,
-            is_move: false,
-            number,
-            settled_at: None,
-        }
-    }
 }
 
 /// Writes a backup. Its methods return the bytes to append to the file.
@@ -210,6 +193,24 @@ mod tests {
     use postern_core::rules::throttle::ThrottleState;
 
     use super::*;
+
+    impl Header {
+        /// Returns the header of a backup that was made `days` after the start of 1970.
+        pub(crate) fn sample(number: u64, position: Option<u64>, days: i64) -> Self {
+            let created_at = Timestamp::from_secs(days * 86_400);
+            Self {
+                version: "1".to_owned(),
+                store_version: 2,
+                created: created_at.rfc3339(),
+                created_at,
+                identity: "ab".to_owned(),
+                position,
+                is_move: false,
+                number,
+                settled_at: None,
+            }
+        }
+    }
 
     fn values() -> Vec<StoredValue> {
         let at = Timestamp::from_secs(7);
