@@ -235,8 +235,7 @@ impl Maintenance {
     async fn probe(&self) -> Result<(), NotReady> {
         let store = &*self.backend.store;
         let now = self.backend.now();
-        let mut value = [0; 16];
-        self.backend.entropy.fill(&mut value);
+        let value: [u8; 16] = self.backend.entropy.id();
         // Use a random store key, because instances may probe concurrently.
         let key = portal_key(&format!("probe:{}", HEXLOWER.encode(&value[..8])));
         let write = Write::new(key.clone(), Expect::Anything, value.to_vec(), Some(now + PROBE_TTL));

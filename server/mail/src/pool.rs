@@ -172,9 +172,9 @@ impl Pool {
         let server = (host.as_str(), *port);
         let ehlo = ClientId::Domain(self.settings.ehlo_name.clone());
         let connection = AsyncSmtpConnection::connect_tokio1(server, Some(SEND_TIMEOUT), &ehlo, implicit_tls, None);
-        let mut connection = connection.await.map_err(|error| (Step::Greeting, error))?;
+        let mut connection = connection.await.map_err(|error| Failure::Smtp(Step::Greeting, error))?;
         if let Some(parameters) = starttls {
-            connection.starttls(parameters, &ehlo).await.map_err(|error| (Step::Greeting, error))?;
+            connection.starttls(parameters, &ehlo).await.map_err(|error| Failure::Smtp(Step::Greeting, error))?;
         }
         if let Some(tls) = &self.tls {
             tls.check_pin(&connection)?;

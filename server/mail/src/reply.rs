@@ -34,12 +34,6 @@ pub(super) enum Failure {
     Setup(String),
 }
 
-impl From<(Step, Error)> for Failure {
-    fn from((step, error): (Step, Error)) -> Self {
-        Self::Smtp(step, error)
-    }
-}
-
 impl Failure {
     pub const fn step(&self) -> Step {
         match self {

@@ -95,7 +95,7 @@ impl<'a> StoreConfig<'a> {
 
     /// Returns whether the store already exists. Always `true` for Redis.
     pub fn exists(self) -> bool {
-        self.is_shared() || EmbeddedStore::exists_in(self.data_dir)
+        self.is_shared() || EmbeddedStore::path_in(self.data_dir).exists()
     }
 
     /// Gives the store's files the same owner as the data directory, after a command ran as root. Does not follow symlinks,

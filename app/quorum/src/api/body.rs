@@ -20,7 +20,7 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for JsonOrForm<T> {
         }
         match Json::from_request(request, state).await {
             Ok(Json(value)) => Ok(Self(value)),
-            Err(problem) if problem.has_status(StatusCode::UNSUPPORTED_MEDIA_TYPE) => Err(Problem::new(
+            Err(problem) if problem.status() == StatusCode::UNSUPPORTED_MEDIA_TYPE => Err(Problem::new(
                 problem_kind::MEDIA_TYPE,
                 "Send application/json or application/x-www-form-urlencoded.",
             )),

@@ -184,10 +184,6 @@ impl Problem {
         self.status
     }
 
-    pub fn has_status(&self, status: StatusCode) -> bool {
-        self.status == status
-    }
-
     pub fn no_session() -> Self {
         let detail = "There is no session, or it has ended. To start one, send GET /api/v1/session without a cookie.";
         Self::new(kind::NO_SESSION, detail)

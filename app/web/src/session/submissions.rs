@@ -119,8 +119,7 @@ impl Submissions {
     /// Generates an idempotency token for a page's forms.
     pub fn new_token(&self) -> SubmissionToken {
         let now = self.backend.now();
-        let mut random = [0; 16];
-        self.backend.entropy.fill(&mut random);
+        let random: [u8; 16] = self.backend.entropy.id();
         let text = format!("{}-{}", now.unix_secs(), BASE64URL_NOPAD.encode(&random));
         SubmissionToken { created_at: now, text }
     }

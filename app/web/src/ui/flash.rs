@@ -26,7 +26,6 @@ pub enum Outcome {
     KeyVerified,
     Renamed,
     Removed,
-    Scanned,
     /// Step-up succeeded, and no form waits for it.
     SteppedUp,
     /// Step-up succeeded, but the interrupted form was not kept in full, for example because it had a file or a secret.

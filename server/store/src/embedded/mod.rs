@@ -67,11 +67,6 @@ impl EmbeddedStore {
         dir.join(FILE_NAME)
     }
 
-    /// Returns whether `dir` contains a database file.
-    pub(crate) fn exists_in(dir: &Path) -> bool {
-        Self::path_in(dir).exists()
-    }
-
     /// Locks the database file exclusively, even if it is corrupt, until the returned handle is dropped.
     ///
     /// # Errors
