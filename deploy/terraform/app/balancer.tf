@@ -27,7 +27,7 @@ resource "aws_acm_certificate_validation" "portal" {
 
 resource "aws_lb" "portal" {
   #checkov:skip=CKV_AWS_91:Emailed links contain secrets, which an access log would record
-  #checkov:skip=CKV2_AWS_76:It also requires AWSManagedRulesAnonymousIpList, which blocks API clients at hosting providers
+  #checkov:skip=CKV2_AWS_76:It also requires AWSManagedRulesAnonymousIpList, which blocks API callers at hosting providers
   #checkov:skip=CKV_AWS_150:It holds no data, and `terraform destroy` has to work
   name                       = "postern"
   load_balancer_type         = "application"

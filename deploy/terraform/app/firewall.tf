@@ -67,7 +67,7 @@ resource "aws_wafv2_web_acl" "portal" {
             count {}
           }
         }
-        # Count only: API clients need not send a User-Agent.
+        # Count only: API callers need not send a User-Agent.
         rule_action_override {
           name = "NoUserAgent_HEADER"
           action_to_use {

@@ -44,7 +44,7 @@ variable "alarm_email" {
 variable "requests_per_address" {
   type        = number
   default     = 10000
-  description = "WAF rate limit per IP address and five minutes. All users of an API client share its address"
+  description = "WAF rate limit per IP address and five minutes. All users of an MFA API key share one address"
 }
 
 variable "settings" {

@@ -23,7 +23,7 @@ variable "region" {
 
 variable "domain" {
   type        = string
-  description = "Host name of the portal. Security keys are bound to it, and emails come from it"
+  description = "Host name of the portal. Passkeys are bound to it, and emails come from it"
 }
 
 variable "zone_id" {
