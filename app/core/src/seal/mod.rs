@@ -1,4 +1,4 @@
-//! Encryption at rest. Each record is encrypted under a master key and bound to its store key.
+//! Encryption at rest. To *seal* a record is to encrypt it under a master key, bound to its store key.
 //!
 //! Records are encrypted with XChaCha20-Poly1305. The encryption key is derived from a master key for the slot of the
 //! record (HKDF-SHA-256, RFC 5869). The record's key is the associated data, so that a record that was moved to another

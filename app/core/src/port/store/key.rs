@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 /// Separates the index from the position in the name of an ordered key.
 const POSITION_SEPARATOR: &str = "/#";
 
-/// The [placement](Key::placement) of identity data and of the job queue.
+/// The [placement](Key::placement) of the job queue and of *identity data*: accounts, groups, applications, API keys,
+/// hardware tokens and the audit log.
 pub const IDENTITY: &str = "identity";
 
 /// The slot for global records: the portal's identity and the health check record.

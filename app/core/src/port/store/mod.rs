@@ -7,6 +7,8 @@
 //! While `now` differs from the [settled time](Store::settled_time), logs and jobs are discarded only if they have
 //! expired by both, and attempt counts last until then.
 //!
+//! A *record* is bytes under a [`Key`], with a [`Revision`] and an optional expiry.
+//!
 //! Besides records there are four kinds of value: attempt counts ([`Store::attempt`]), windows ([`Store::count`]), sums
 //! ([`Store::tally`]) and logs ([`Store::append`]). They never share a key with a record, even under the same name.
 //!
