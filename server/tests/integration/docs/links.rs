@@ -4,12 +4,12 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-fn root() -> PathBuf {
+pub(super) fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
 }
 
 /// Returns the Markdown files below `dir`, without those of build output and installed tools.
-fn markdown_files(dir: &Path) -> Vec<PathBuf> {
+pub(super) fn markdown_files(dir: &Path) -> Vec<PathBuf> {
     let mut files = Vec::new();
     for entry in fs::read_dir(dir).expect("a directory").map(|entry| entry.expect("an entry")) {
         let name = entry.file_name().to_string_lossy().into_owned();
@@ -27,7 +27,7 @@ fn markdown_files(dir: &Path) -> Vec<PathBuf> {
 }
 
 /// Reads a Markdown file without its fenced code blocks.
-fn prose(path: &Path) -> String {
+pub(super) fn prose(path: &Path) -> String {
     fs::read_to_string(path).expect("a text file").split("```").step_by(2).collect()
 }
 

@@ -1,5 +1,6 @@
-//! The documentation's links and examples.
+//! The documentation's links, examples and words.
 
 mod examples;
 mod links;
 mod recipes;
+mod words;
