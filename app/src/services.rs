@@ -118,7 +118,7 @@ impl Services {
         let oidc = Provider::new(&identity, registry.clone(), monitor.clone());
         let hardware_tokens = HardwareTokens::new(&identity);
 
-        let api_keys: Arc<dyn ApiKeys> = Arc::new(clients.clone());
+        let api_keys: Arc<dyn ApiKeys> = clients.ownership.clone();
         let deletion = AccountDeletion {
             editor: identity.editor.clone(),
             sessions: identity.sessions.clone(),

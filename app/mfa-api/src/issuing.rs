@@ -18,7 +18,7 @@ use postern_identity::audit::{Action, Actor, ActorKind};
 use postern_identity::email::{self, Envelope};
 
 use super::error::{ClientRefusal, Result};
-use super::ownership::Requester;
+use super::ownership::{Requester, key_event};
 use super::secrets::verifier;
 use super::service::{Clients, revoke_other_secrets};
 use super::tables;
@@ -72,7 +72,7 @@ impl Clients {
         let requests = tables::key_requests(&self.backend.lookup, address, network);
         self.backend.count(&requests, &REQUEST_LIMIT, now).await?.or_refuse(|until| Refusal::SendTooSoon { until })?;
         self.emails.count_send(address, network, now).await?;
-        let client = Client { issuer: self.upcoming_issuer(address).await?, ..self.new_client(address) };
+        let client = Client { issuer: self.ownership.upcoming_issuer(address).await?, ..self.new_client(address) };
         if self.slot(client.key.as_str()).write(&client, Expect::Absent).await?.is_conflict() {
             return Err(InternalError::Contended.into());
         }
@@ -187,7 +187,7 @@ impl Clients {
             let Some(mut client) = tx.get(&slot.key).await?.filter(|client| client.is_owned_by(owner)) else {
                 return self.reject_credentials(network, key, ClientRefusal::UnknownApiKey).await;
             };
-            if client.activated.is_none() && self.is_request_void(&mut tx, &client).await? {
+            if client.activated.is_none() && self.ownership.is_request_void(&mut tx, &client).await? {
                 return self.reject_credentials(network, key, ClientRefusal::UnknownApiKey).await;
             }
             let may_replace_secret = is_from_ui && (1..MAX_UNSAVED_SECRETS).contains(&client.unsaved_secrets());
@@ -226,10 +226,10 @@ impl Clients {
         network: Network,
         requester: Option<Requester<'_>>,
     ) -> Result<()> {
-        self.tie_to_account(tx, &mut client, requester).await?;
-        self.add_to_owner(tx, &client).await?;
+        self.ownership.tie_to_account(tx, &mut client, requester).await?;
+        self.ownership.add_to_owner(tx, &client).await?;
         self.slot(client.key.as_str()).put(tx, &client)?;
-        Ok(self.audit.stage(tx, self.event(Action::ApiKeyActivated, actor, Some(network), &client))?)
+        Ok(self.audit.stage(tx, key_event(&self.audit, Action::ApiKeyActivated, actor, Some(network), &client))?)
     }
 
     /// Records that the owner saved a secret, and revokes the others.

@@ -1,7 +1,8 @@
 //! Clients: services that call the API to verify second factors of their own users. Users are encrypted with keys
 //! derived from the client's API secret, so the store and the master key are not enough to read them.
 //!
-//! [`Clients`] manages API keys. Authentication yields a [`Caller`], which enrols and verifies its users' factors.
+//! [`Clients`] manages API keys, and [`Ownership`] ties them to addresses and accounts. Authentication yields a
+//! [`Caller`], which enrols and verifies its users' factors.
 //!
 //! May use `postern-core`, `postern-identity`, `postern-web` and `postern-sign-in`.
 
@@ -31,6 +32,7 @@ mod user;
 pub use error::{ClientRefusal, Result, UseCaseError};
 pub use factors::{CeremonyParams, CredentialId, Preference, RegisteredKey, TotpEnrolment};
 pub use issuing::ShownSecret;
+pub use ownership::Ownership;
 #[cfg(debug_assertions)]
 pub use pages::samples::samples;
 pub use portable::{Export, ImportSummary, PortableClient, PortableKeys, PortableTotp, PortableUser, SkippedItem};

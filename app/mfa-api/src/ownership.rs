@@ -1,24 +1,25 @@
 //! What ties API keys to an address and its account: the owner's list, and the suspension of keys when the account is
 //! disabled, reported or deleted.
 
+use std::sync::Arc;
+
 use async_trait::async_trait;
-use postern_core::assurance::AccountAction;
 use postern_core::engine::{InternalError, Paged, Transaction};
-use postern_core::model::Network;
 use postern_core::model::{
-    Account, ApiKey, Client, ClientState, EmailAddress, Issuer, Refusal, SessionContext, SuspensionCause, Usage, User,
-    UserId,
+    Account, ApiKey, Client, ClientId, ClientState, EmailAddress, Issuer, Network, Refusal, SessionContext,
+    SuspensionCause, Usage, User, UserId,
 };
 use postern_core::rules::limits::MAX_API_KEYS;
-use postern_identity::accounts::address_of;
+use postern_identity::accounts::{AccountEditor, UserRepository, address_of};
 use postern_identity::api_keys::{ApiKeys, HandOver, Suspension};
-use postern_identity::audit::{Action, Actor, ActorKind};
-use postern_identity::email::AccountChange;
-use postern_identity::{email, i18n};
+use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog};
+use postern_identity::backend::Backend;
+use postern_identity::email::{self, AccountChange, EmailQueue};
+use postern_identity::i18n;
+use postern_identity::services::IdentityServices;
 
 use super::error::{ClientRefusal, Result, UseCaseError};
-use super::records::unexpired_keys;
-use super::service::{Clients, PAGE_SIZE};
+use super::records::{ClientSlot, unexpired_keys};
 use super::{rotation, tables};
 
 /// Who obtains the first secret of an API key, unless that is an operator.
@@ -38,8 +39,17 @@ impl Requester<'_> {
     }
 }
 
+/// Keeps the lists of each address's API keys, and makes the keys follow the account that has the address.
+pub struct Ownership {
+    backend: Arc<Backend>,
+    editor: Arc<AccountEditor>,
+    repository: UserRepository,
+    audit: AuditLog,
+    emails: EmailQueue,
+}
+
 #[async_trait]
-impl ApiKeys for Clients {
+impl ApiKeys for Ownership {
     /// The keys of an address that another account has or reserves now are that account's. Only a report reaches them,
     /// because an intruder could otherwise keep a key by moving its address to an account of their own.
     async fn suspend_keys(
@@ -81,7 +91,7 @@ impl ApiKeys for Clients {
 
             client.suspended_by = Some(SuspensionCause::ForgottenAddress);
             self.put(tx, &client)?;
-            self.audit.stage(tx, self.event(Action::ApiKeySuspended, &Actor::SYSTEM, None, &client))?;
+            self.audit.stage(tx, key_event(&self.audit, Action::ApiKeySuspended, &Actor::SYSTEM, None, &client))?;
             if matches!(client.state(), ClientState::Active | ClientState::Rotating) {
                 stopped.push(client.key);
             }
@@ -100,11 +110,11 @@ impl ApiKeys for Clients {
     }
 
     async fn page(&self, after: Option<String>) -> Result<Paged<Client>, InternalError> {
-        self.backend.records.page(&tables::clients(after, PAGE_SIZE), self.backend.now()).await
+        self.backend.records.page(&tables::clients(after), self.backend.now()).await
     }
 
     async fn usage(&self, key: &ApiKey) -> Result<Usage, InternalError> {
-        self.slot(key.as_str()).usage().await
+        self.slot(key).usage().await
     }
 
     async fn get(&self, tx: &mut Transaction<'_>, handle: &str) -> Result<Option<Client>, InternalError> {
@@ -112,7 +122,7 @@ impl ApiKeys for Clients {
     }
 
     fn put(&self, tx: &mut Transaction<'_>, client: &Client) -> Result<(), InternalError> {
-        self.slot(client.key.as_str()).put(tx, client)
+        self.slot(&client.key).put(tx, client)
     }
 
     async fn hand_over(
@@ -135,7 +145,21 @@ impl ApiKeys for Clients {
     }
 }
 
-impl Clients {
+impl Ownership {
+    pub(super) fn new(identity: &IdentityServices) -> Self {
+        Self {
+            backend: identity.backend.clone(),
+            editor: identity.editor.clone(),
+            repository: identity.repository.clone(),
+            audit: identity.audit.clone(),
+            emails: identity.emails.clone(),
+        }
+    }
+
+    fn slot(&self, key: &ApiKey) -> ClientSlot {
+        ClientSlot::new(&self.backend, key.as_str())
+    }
+
     /// Emails the account's current address, unless its owner has left. The keys' own address may be a stranger's by now.
     async fn notify_of_orphaned_keys(
         &self,
@@ -185,43 +209,11 @@ impl Clients {
             let list = tables::owned_keys(&self.backend.lookup, &address);
             let keys = InternalError::skip_unreadable(tx.get(&list).await)?.unwrap_or_default();
             for key in keys {
-                let found = InternalError::skip_unreadable(tx.get(&self.slot(key.as_str()).key).await)?;
+                let found = InternalError::skip_unreadable(tx.get(&self.slot(&key).key).await)?;
                 clients.extend(found.filter(|client| client.is_owned_by(&address)).map(|client| (client, is_own)));
             }
         }
         Ok(clients)
-    }
-
-    /// Resumes an API key that a report has suspended. That counts as issuing it, so a further report can suspend it.
-    ///
-    /// # Errors
-    ///
-    /// `UnknownApiKey` unless the client with this id awaits a review by the signed-in account; `StepUp`.
-    pub async fn keep_owned(&self, context: &SessionContext, id: &str) -> Result<()> {
-        let state = self.sessions.load_state(context).await?;
-        let owner = self.owner(&state).await?;
-        let slot = self.slot(self.find_owned(&owner, id).await?.key.as_str());
-        let account_id = context.session.user;
-
-        let mut tx = self.backend.begin();
-        loop {
-            let found = tx.get(&slot.key).await?.filter(|client| client.awaits_review_by(account_id));
-            let mut client = found.ok_or(ClientRefusal::UnknownApiKey)?;
-            let mut edit = self.editor.edit(&mut tx, account_id).await?.ok_or(Refusal::NoSession)?;
-            self.policy.authorize(AccountAction::Manage, context, &edit.user, tx.now)?;
-            let actor = Actor::account(ActorKind::Session, account_id, &edit.user);
-            let account = edit.user.account.as_mut().ok_or(Refusal::NoSession)?;
-            client.issuer = Some(Issuer { account: account_id, change: account.changes.advance(tx.now), token: None });
-            client.suspended_by = None;
-            self.editor.save(&mut tx, edit).await?;
-            slot.put(&mut tx, &client)?;
-            self.audit.stage(&mut tx, self.event(Action::ApiKeyResumed, &actor, Some(context.network), &client))?;
-            if tx.commit().await?.is_done() {
-                let by = context.network.to_string();
-                tracing::info!(target: "postern::auth", client = %client.id, result = "resumed", by, "client");
-                return Ok(());
-            }
-        }
     }
 
     /// Numbers an activation as a change to the account that has or reserves the address, if there is one, and gives the
@@ -278,10 +270,20 @@ impl Clients {
         let list = tables::owned_keys(&self.backend.lookup, owner);
         let mut clients = Vec::new();
         for key in self.backend.get(&list).await?.unwrap_or_default() {
-            let found = InternalError::skip_unreadable(self.slot(key.as_str()).load().await)?;
+            let found = InternalError::skip_unreadable(self.slot(&key).load().await)?;
             clients.extend(found.map(|(client, _)| client).filter(|client| client.is_owned_by(owner)));
         }
         Ok(clients)
+    }
+
+    pub(super) async fn find_owned(&self, owner: &EmailAddress, id: &str) -> Result<Client> {
+        let id: ClientId = id.parse().map_err(|_| ClientRefusal::UnknownApiKey)?;
+        Ok(self
+            .load_owned(owner)
+            .await?
+            .into_iter()
+            .find(|client| client.id == id)
+            .ok_or(ClientRefusal::UnknownApiKey)?)
     }
 
     /// Adds a client to its owner's list, and drops the entries of clients that have expired.
@@ -316,4 +318,15 @@ impl Clients {
             tx.put(&list, &keys, None)
         }
     }
+}
+
+/// Returns an audit event about an API key. It names the key by its first characters, and its owner by address.
+pub(super) fn key_event(
+    audit: &AuditLog,
+    action: Action,
+    actor: &Actor,
+    network: Option<Network>,
+    client: &Client,
+) -> AuditEvent {
+    audit.event(action, actor.clone(), network).address(&client.address).detail(client.key.prefix())
 }

@@ -91,6 +91,28 @@ pub struct Export {
     remaining: Vec<RecordKey<User>>,
 }
 
+impl Export {
+    /// Returns the next batch of users, or `None` when done. Skips pending enrolments and unreadable records.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn next_page(&mut self) -> Result<Option<Vec<PortableUser>>, InternalError> {
+        if self.remaining.is_empty() {
+            return Ok(None);
+        }
+        let now = self.caller.now();
+        let records = &self.caller.records;
+        let page = self.remaining.split_off(self.remaining.len().saturating_sub(PAGE_SIZE));
+        let users = page.into_iter().map(|key| async move {
+            let found = InternalError::skip_unreadable(records.load::<User>(&key, now).await)?;
+            InternalError::skip_unreadable(found.map_or(Ok(None), |(user_record, _)| export_user(&user_record)))
+        });
+        let users: Vec<_> = stream::iter(users).buffered(CONCURRENCY).try_collect().await?;
+        Ok(Some(users.into_iter().flatten().collect()))
+    }
+}
+
 /// The result of an import.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ImportSummary {
@@ -135,26 +157,6 @@ impl Clients {
         let Client { key, address: email, activated, options, .. } = caller.client.clone();
         let verifier = activated.map(|activation| Bytes(activation.verifier.to_vec()));
         Ok(Export { client: PortableClient { key, email, verifier, options }, caller, remaining })
-    }
-
-    /// Returns the next batch of users, or `None` when done. Skips pending enrolments and unreadable records.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
-    pub async fn next_page(&self, export: &mut Export) -> Result<Option<Vec<PortableUser>>, InternalError> {
-        if export.remaining.is_empty() {
-            return Ok(None);
-        }
-        let now = self.backend.now();
-        let records = &export.caller.records;
-        let page = export.remaining.split_off(export.remaining.len().saturating_sub(PAGE_SIZE));
-        let users = page.into_iter().map(|key| async move {
-            let found = InternalError::skip_unreadable(records.load::<User>(&key, now).await)?;
-            InternalError::skip_unreadable(found.map_or(Ok(None), |(user_record, _)| export_user(&user_record)))
-        });
-        let users: Vec<_> = stream::iter(users).buffered(CONCURRENCY).try_collect().await?;
-        Ok(Some(users.into_iter().flatten().collect()))
     }
 
     /// Imports users, first creating the API client from `client` if needed. Existing users are left unchanged, so an

@@ -7,13 +7,13 @@ use postern_core::assurance::AccountAction;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::factor::{Factors, email_code};
 use postern_core::model::{
-    ApiKey, ApiSecret, Client, ClientId, ClientOptions, DisplayAddress, EmailAddress, Network, Refusal, Secret,
+    ApiKey, ApiSecret, Client, ClientId, ClientOptions, DisplayAddress, EmailAddress, Issuer, Network, Refusal, Secret,
     SessionContext, Timestamp, Usage,
 };
 use postern_core::port::{Expect, Revision, WriteOutcome};
 use postern_core::rules::step_up;
 use postern_identity::accounts::{AccountEditor, AccountPolicy, UserRepository};
-use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
+use postern_identity::audit::{Action, Actor, ActorKind, AuditLog};
 use postern_identity::backend::Backend;
 use postern_identity::email::EmailQueue;
 use postern_identity::services::IdentityServices;
@@ -23,6 +23,7 @@ use strum::IntoEnumIterator as _;
 use subtle::ConstantTimeEq as _;
 
 use super::error::{ClientRefusal, Result, UseCaseError};
+use super::ownership::{Ownership, key_event};
 use super::records::{Caller, ClientSlot, delete_all};
 use super::rotation::{self, Rotation};
 use super::secrets::{DerivedKeys, verifier};
@@ -31,12 +32,10 @@ use super::tables::{self, UserKind, credential_index};
 /// Minimum interval between writes of `last_used_at`.
 const LAST_USE_INTERVAL: Duration = Duration::from_mins(1);
 
-/// Number of clients that a list reads at a time.
-pub(super) const PAGE_SIZE: usize = 500;
-
 /// Manages and authenticates API keys.
 #[derive(Clone)]
 pub struct Clients {
+    pub ownership: Arc<Ownership>,
     pub(super) backend: Arc<Backend>,
     pub(super) editor: Arc<AccountEditor>,
     pub(super) policy: Arc<AccountPolicy>,
@@ -82,6 +81,7 @@ pub struct ClientSummary {
 impl Clients {
     pub fn new(identity: &IdentityServices) -> Self {
         Self {
+            ownership: Arc::new(Ownership::new(identity)),
             backend: identity.backend.clone(),
             editor: identity.editor.clone(),
             policy: identity.policy.clone(),
@@ -108,12 +108,6 @@ impl Clients {
 
     pub(super) fn slot(&self, api_key: &str) -> ClientSlot {
         ClientSlot::new(&self.backend, api_key)
-    }
-
-    /// Returns an audit event about an API key. It names the key by its first characters.
-    pub(super) fn event(&self, action: Action, actor: &Actor, network: Option<Network>, client: &Client) -> AuditEvent {
-        let event = self.audit.event(action, actor.clone(), network);
-        event.address(&client.address).detail(client.key.prefix())
     }
 
     /// Authenticates a client.
@@ -208,7 +202,7 @@ impl Clients {
         if from.client.id == to.client.id {
             return Err(ClientRefusal::RotatedElsewhere.into());
         }
-        let event = self.event(Action::ApiKeyRotated, &Actor::ANONYMOUS, Some(network), &from.client);
+        let event = key_event(&self.audit, Action::ApiKeyRotated, &Actor::ANONYMOUS, Some(network), &from.client);
         let rotation = rotation::rotate(&from, &to, &self.audit, &event).await?;
         let client = from.client.id;
         let to = to.client.id;
@@ -242,7 +236,7 @@ impl Clients {
     /// Fails if the store is unavailable.
     pub async fn list_owned(&self, owner: &EmailAddress) -> Result<Vec<OwnedClient>, InternalError> {
         let mut owned = Vec::new();
-        for client in self.load_owned(owner).await? {
+        for client in self.ownership.load_owned(owner).await? {
             let slot = self.slot(client.key.as_str());
             owned.push(OwnedClient {
                 client,
@@ -251,16 +245,6 @@ impl Clients {
             });
         }
         Ok(owned)
-    }
-
-    pub(super) async fn find_owned(&self, owner: &EmailAddress, id: &str) -> Result<Client> {
-        let id: ClientId = id.parse().map_err(|_| ClientRefusal::UnknownApiKey)?;
-        Ok(self
-            .load_owned(owner)
-            .await?
-            .into_iter()
-            .find(|client| client.id == id)
-            .ok_or(ClientRefusal::UnknownApiKey)?)
     }
 
     pub(super) async fn change_options(
@@ -297,7 +281,42 @@ impl Clients {
             Some(_) => Actor::account(ActorKind::Session, context.session.user, state.user()),
             None => Actor::ANONYMOUS,
         };
-        self.disable(self.find_owned(&owner, id).await?.key.as_str(), &actor, Some(context.network)).await
+        self.disable(self.ownership.find_owned(&owner, id).await?.key.as_str(), &actor, Some(context.network)).await
+    }
+
+    /// Resumes an API key that a report has suspended. That counts as issuing it, so a further report can suspend it.
+    ///
+    /// # Errors
+    ///
+    /// `UnknownApiKey` unless the client with this id awaits a review by the signed-in account; `StepUp`.
+    pub async fn keep_owned(&self, context: &SessionContext, id: &str) -> Result<()> {
+        let state = self.sessions.load_state(context).await?;
+        let owner = self.owner(&state).await?;
+        let slot = self.slot(self.ownership.find_owned(&owner, id).await?.key.as_str());
+        let account_id = context.session.user;
+
+        let mut tx = self.backend.begin();
+        loop {
+            let found = tx.get(&slot.key).await?.filter(|client| client.awaits_review_by(account_id));
+            let mut client = found.ok_or(ClientRefusal::UnknownApiKey)?;
+            let mut edit = self.editor.edit(&mut tx, account_id).await?.ok_or(Refusal::NoSession)?;
+            self.policy.authorize(AccountAction::Manage, context, &edit.user, tx.now)?;
+            let actor = Actor::account(ActorKind::Session, account_id, &edit.user);
+            let account = edit.user.account.as_mut().ok_or(Refusal::NoSession)?;
+            client.issuer = Some(Issuer { account: account_id, change: account.changes.advance(tx.now), token: None });
+            client.suspended_by = None;
+            self.editor.save(&mut tx, edit).await?;
+            slot.put(&mut tx, &client)?;
+            self.audit.stage(
+                &mut tx,
+                key_event(&self.audit, Action::ApiKeyResumed, &actor, Some(context.network), &client),
+            )?;
+            if tx.commit().await?.is_done() {
+                let by = context.network.to_string();
+                tracing::info!(target: "postern::auth", client = %client.id, result = "resumed", by, "client");
+                return Ok(());
+            }
+        }
     }
 
     /// Disables a client, using its API secret as authorization.
@@ -350,7 +369,7 @@ impl Clients {
         }
         client.disabled_at = Some(tx.now);
         self.slot(client.key.as_str()).put(tx, client)?;
-        self.audit.stage(tx, self.event(Action::ApiKeyDisabled, actor, network, client))
+        self.audit.stage(tx, key_event(&self.audit, Action::ApiKeyDisabled, actor, network, client))
     }
 
     /// Deletes a client with its users. It is disabled first and deleted last, so an interrupted call can be repeated.
@@ -379,8 +398,8 @@ impl Clients {
         // Another call may have deleted the client meanwhile.
         while tx.get(&slot.key).await?.is_some_and(|current| current.id == client.id) {
             tx.delete(&slot.key);
-            self.remove_from_owner(&mut tx, &client.address, &client.key).await?;
-            self.audit.stage(&mut tx, self.event(Action::ApiKeyDeleted, operator, None, &client))?;
+            self.ownership.remove_from_owner(&mut tx, &client.address, &client.key).await?;
+            self.audit.stage(&mut tx, key_event(&self.audit, Action::ApiKeyDeleted, operator, None, &client))?;
             if tx.commit().await?.is_done() {
                 break;
             }
@@ -397,7 +416,7 @@ impl Clients {
     /// Fails if the store is unavailable.
     pub async fn list(&self) -> Result<Vec<ClientSummary>, InternalError> {
         let mut clients: Vec<Client> = Vec::new();
-        for entry in self.backend.records.range_all(&tables::clients(None, PAGE_SIZE), self.backend.now()).await? {
+        for entry in self.backend.records.range_all(&tables::clients(None), self.backend.now()).await? {
             clients.extend(InternalError::skip_unreadable::<Client>(entry.record.map(Some))?);
         }
         clients.sort_by_key(|client| client.requested_at);

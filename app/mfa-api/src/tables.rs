@@ -85,8 +85,14 @@ pub(super) fn client(api_key_hash: &str) -> RecordKey<Client> {
 }
 
 /// A page of all clients, in the order of their hashes.
-pub(super) fn clients(after: Option<String>, limit: usize) -> IndexRange {
-    IndexRange { slot: Key::identity_slot(CLIENTS), index: CLIENT.to_owned(), order: Order::Ascending, after, limit }
+pub(super) fn clients(after: Option<String>) -> IndexRange {
+    IndexRange {
+        slot: Key::identity_slot(CLIENTS),
+        index: CLIENT.to_owned(),
+        order: Order::Ascending,
+        after,
+        limit: 500,
+    }
 }
 
 /// The activated API keys of an address. A rotated client expires and leaves its entry behind, and its key can be

@@ -61,7 +61,7 @@ async fn load_page() -> UiResult {
     let id = id.or_else(|| selected.map(|id| id.to_string())).unwrap_or_default();
     let found = async {
         let owner = clients.owner(&state).await?;
-        Ok((clients.find_owned(&owner, &id).await?, owner))
+        Ok((clients.ownership.find_owned(&owner, &id).await?, owner))
     };
     let Some((client, owner)) = none_if_refused(found.await)? else {
         let is_refusal = flash.refusal_as::<ClientRefusal>().is_some();
@@ -93,7 +93,7 @@ async fn disable(client: Input) -> UiResult {
 
 async fn summarize_disable(form: Disable) -> UiResult<ActionSummary> {
     let (_, clients, owner) = owner_context().await?;
-    let client = clients.find_owned(&owner, form.client.text()).await?;
+    let client = clients.ownership.find_owned(&owner, form.client.text()).await?;
     let summary = ActionSummary::new(t!("step-up-intro-disable-key"), t!("step-up-submit-disable-key"));
     Ok(with_key(summary, &client).destructive())
 }

@@ -21,7 +21,7 @@ async fn load_page() -> UiResult {
     // The owner's list links here with the id of the old key, which keeps the key itself out of URLs.
     if let Some(id) = query("client") {
         let state = request.state().await?;
-        let found = async { clients.find_owned(&clients.owner(&state).await?, &id).await };
+        let found = async { clients.ownership.find_owned(&clients.owner(&state).await?, &id).await };
         if let Some(client) = none_if_refused(found.await)? {
             flash = FlashMessage::default().with(field!(Rotate.old_key), client.key.to_string());
         }

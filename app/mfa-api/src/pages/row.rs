@@ -20,7 +20,7 @@ pub fn routes() -> Routes {
 #[server(prefix = "/forms", endpoint = "clients/options", protocol = HtmlForm)]
 async fn set_status(client: Input, status: Input) -> UiResult {
     let (_, clients, owner) = owner_context().await?;
-    let client = clients.find_owned(&owner, client.text()).await?;
+    let client = clients.ownership.find_owned(&owner, client.text()).await?;
     clients.change_options(&client.key, |options| options.refuses_with_401 = status.text() == "401").await?;
     Ok(Reply::redirect(PAGE))
 }
@@ -37,7 +37,7 @@ async fn keep(client: Input) -> UiResult {
 
 async fn summarize_keep(form: Keep) -> UiResult<ActionSummary> {
     let (_, clients, owner) = owner_context().await?;
-    let client = clients.find_owned(&owner, form.client.text()).await?;
+    let client = clients.ownership.find_owned(&owner, form.client.text()).await?;
     let summary = ActionSummary::new(t!("step-up-intro-keep-api-key"), t!("step-up-submit-keep-api-key"));
     Ok(with_key(summary, &client))
 }

@@ -30,7 +30,7 @@ impl ExportedClient {
         service.start_totp().await;
         let mut export = service.app.portal.clients.begin_export(service.pair()).await.done();
         let mut users = Vec::new();
-        while let Some(page) = service.app.portal.clients.next_page(&mut export).await.expect("a store") {
+        while let Some(page) = export.next_page().await.expect("a store") {
             users.extend(page);
         }
         assert_eq!(users.len(), 3, "the unconfirmed enrolment is left out");

@@ -196,7 +196,7 @@ async fn slow_search_pauses_after_ten_thousand_keys() {
         backend.entropy.fill(&mut key);
         let requested = Client::new(backend.entropy.id(), key.into(), address(OUTSIDER), app.now());
         let mut tx = backend.begin();
-        app.portal.clients.put(&mut tx, &requested).expect("a record");
+        app.portal.clients.ownership.put(&mut tx, &requested).expect("a record");
         assert!(tx.commit().await.expect("a store").is_done());
     }
     let keys = app.portal.admin.api_keys();

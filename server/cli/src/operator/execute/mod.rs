@@ -125,7 +125,7 @@ async fn dispatch(
                 clients.begin_export(ApiCredentials { key: &key.to_string(), secret: secret.expose() }).await?;
             let mut lines = text::json_line(&json!({ "client": export.client }));
             while replies.send(Reply::Chunk(lines)).await.is_ok()
-                && let Some(users) = clients.next_page(&mut export).await?
+                && let Some(users) = export.next_page().await?
             {
                 lines = users.iter().map(text::json_line).collect();
             }
