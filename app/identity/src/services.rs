@@ -58,13 +58,13 @@ impl IdentityServices {
             factors: factors.clone(),
         });
 
-        let sessions = Arc::new(UserSessions::new(
-            backend.clone(),
-            repository.clone(),
-            editor.clone(),
-            audit.clone(),
-            policy.clone(),
-        ));
+        let sessions = Arc::new(UserSessions {
+            backend: backend.clone(),
+            repository: repository.clone(),
+            editor: editor.clone(),
+            audit: audit.clone(),
+            policy: policy.clone(),
+        });
         let verifier = Arc::new(Verifier {
             backend: backend.clone(),
             repository: repository.clone(),

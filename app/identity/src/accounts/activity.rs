@@ -51,7 +51,7 @@ impl ActivityLog {
         factor: &FactorKind,
         now: Timestamp,
     ) -> Result<LogEntry, InternalError> {
-        let at = self.backend.store.time_bounds(now).latest;
+        let at = self.backend.time_bounds_at(now).latest;
         let event = Event::new(at, kind, factor.clone(), context.network.into());
         // Anonymous users' events share one category, so the first entry after sign-up extends the TTL of them all.
         let (category, expires_at) = if context.is_signed_in() {
@@ -64,7 +64,7 @@ impl ActivityLog {
 
     /// Builds an activity log entry for an event triggered outside the account's sessions.
     pub(super) fn external_event(&self, account: UserId, event: &Event) -> Result<LogEntry, InternalError> {
-        let event = Event { at: self.backend.store.time_bounds(event.at).latest, ..event.clone() };
+        let event = Event { at: self.backend.time_bounds_at(event.at).latest, ..event.clone() };
         self.entry(account, &event, event.kind.category(), event.at + self.backend.settings.activity_retention)
     }
 

@@ -5,11 +5,9 @@ use std::sync::Arc;
 
 use postern_core::engine::{InternalError, RecordKey, Result, Transaction};
 use postern_core::model::{
-    DeviceHandle, DeviceId, Email, EmailAddress, FactorKind, Timestamp, User, UserId, UserName, normalized_login_name,
+    DeviceHandle, DeviceId, Email, EmailAddress, Timestamp, User, UserId, UserName, normalized_login_name,
 };
 use postern_core::port::{LoadedRecord, Revision};
-use postern_core::rules::limits;
-use postern_core::rules::throttle::ThrottleState;
 
 use super::addresses::{address_of, has_address, is_recipient};
 use super::cache::RecordCache;
@@ -68,14 +66,11 @@ impl UserRepository {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn load_accounts(&self, ids: &[UserId]) -> Result<Vec<FoundAccount>, InternalError> {
-        let keys: Vec<_> = ids.iter().map(|id| tables::user(*id).untyped()).collect();
-        let mut accounts = Vec::new();
-        for (&id, record) in ids.iter().zip(self.backend.store.load_each(&keys, self.backend.now()).await?) {
-            let user = record.map(|record| self.backend.records.open(&tables::user(id), &record.value)).transpose();
-            let user = InternalError::skip_unreadable(user)?.filter(|user| user.account.is_some());
-            accounts.extend(user.map(|user| FoundAccount { id, user }));
-        }
-        Ok(accounts)
+        let keys: Vec<_> = ids.iter().copied().map(tables::user).collect();
+        let records = self.backend.records.load_each_readable(&keys, self.backend.now()).await?;
+
+        let users = ids.iter().zip(records).filter_map(|(&id, record)| Some(FoundAccount { id, user: record?.0 }));
+        Ok(users.filter(|found| found.user.account.is_some()).collect())
     }
 
     /// Loads the index of an account's OpenID grants, which is empty if none is stored.
@@ -83,8 +78,7 @@ impl UserRepository {
     /// # Errors
     /// Fails if the store is unavailable or the account's index of grants is unreadable.
     pub async fn grant_index(&self, id: UserId) -> Result<GrantIndex, InternalError> {
-        let index = self.backend.records.load(&tables::grant_index(id), self.backend.now()).await?;
-        Ok(index.map(|(index, _)| index).unwrap_or_default())
+        Ok(self.backend.get(&tables::grant_index(id)).await?.unwrap_or_default())
     }
 
     /// Returns whether a device has a session or grants that a sign-out would end.
@@ -113,27 +107,15 @@ impl UserRepository {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn last_emails(&self, accounts: &[FoundAccount]) -> Result<Vec<Option<EmailRecord>>, InternalError> {
-        let keys: Vec<_> = accounts.iter().map(|found| tables::last_email(found.id).untyped()).collect();
-        let loaded = self.backend.store.load_each(&keys, self.backend.now()).await?;
-        let open = |FoundAccount { id, user }: &FoundAccount, sealed: &[u8]| {
-            let record = self.backend.records.open(&tables::last_email(*id), sealed)?;
-            Ok(has_address(user, &record.to)?.then_some(record))
-        };
-        let records = accounts.iter().zip(loaded);
-        records
-            .map(|(found, stored)| stored.map_or(Ok(None), |it| InternalError::skip_unreadable(open(found, &it.value))))
-            .collect()
-    }
+        let keys: Vec<_> = accounts.iter().map(|found| tables::last_email(found.id)).collect();
+        let records = self.backend.records.load_each_readable(&keys, self.backend.now()).await?;
 
-    /// Returns the state of a user's attempt counter for a kind of factor.
-    pub(crate) async fn factor_throttle(
-        &self,
-        id: UserId,
-        kind: &FactorKind,
-        now: Timestamp,
-    ) -> Result<ThrottleState, InternalError> {
-        let stored = self.backend.store.throttle_state(&tables::attempts(id, kind), now).await?;
-        Ok(limits::FACTOR.bounded(stored, now))
+        let emails = accounts.iter().zip(records).map(|(found, record)| {
+            let Some((email, _)) = record else { return Ok(None) };
+            let is_current = has_address(&found.user, &email.to).map_err(InternalError::from);
+            InternalError::skip_unreadable(is_current.map(|is_current| is_current.then_some(email)))
+        });
+        emails.collect()
     }
 
     /// Decrypts a record that the caller has loaded.
@@ -280,8 +262,7 @@ impl UserRepository {
     /// # Errors
     /// Fails if the store is unavailable or the name's index entry is unreadable.
     pub async fn find_by_name(&self, name: &UserName) -> Result<Option<UserId>, InternalError> {
-        let key = tables::user_name(&self.backend.lookup, name);
-        Ok(self.backend.records.load(&key, self.backend.now()).await?.map(|(id, _)| id))
+        self.backend.get(&tables::user_name(&self.backend.lookup, name)).await
     }
 
     /// Returns the account that has, can restore or reserves an address. It may have been deleted.
@@ -378,10 +359,5 @@ impl UserRepository {
     ) -> Result<Option<DeviceId>, InternalError> {
         let account = self.find_by_address(address, now).await?.and_then(|found| found.user.account);
         Ok(account.and_then(|account| devices.iter().copied().find(|device| account.is_known_device(*device))))
-    }
-
-    /// Returns whether an invitation was sent so recently that it may still be valid.
-    pub(crate) async fn has_recent_invitations(&self) -> Result<bool, InternalError> {
-        Ok(self.backend.store.load(&tables::last_invitation(), self.backend.now()).await?.is_some())
     }
 }

@@ -3,7 +3,6 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use data_encoding::BASE64URL_NOPAD;
 use itertools::Itertools as _;
 use postern_core::engine::InternalError;
 use postern_core::model::{EmailAddress, FactorStrength, GroupId, Timestamp, UserId};
@@ -71,7 +70,7 @@ impl People {
 
     /// Decrypts the `next` of a page. Returns `None` if it is anything else.
     pub fn open_cursor(&self, text: &str) -> Option<PeopleCursor> {
-        self.backend.records.open(&tables::people_cursor(), &BASE64URL_NOPAD.decode(text.as_bytes()).ok()?).ok()
+        self.backend.records.open_text(&tables::people_cursor(), text).ok()
     }
 
     /// Returns up to `limit` matching accounts that come after the cursor. A cursor holds a position rather than a
@@ -164,7 +163,7 @@ impl People {
     /// A cursor is encrypted because it can hold a name or an address, and URLs end up in logs.
     fn seal_cursor(&self, (number, text, id): SortKey<'_>) -> Result<String, InternalError> {
         let cursor = PeopleCursor { number, text: text.unwrap_or_default().to_owned(), id };
-        Ok(BASE64URL_NOPAD.encode(&self.backend.records.seal(&tables::people_cursor(), &cursor)?))
+        self.backend.records.seal_text(&tables::people_cursor(), &cursor)
     }
 
     /// Returns the number of accounts, including invited and disabled ones.
@@ -249,7 +248,7 @@ impl People {
     /// # Errors
     /// Fails while the rows are being rebuilt after a restore, and if the store is unavailable.
     pub async fn check_complete(&self) -> Result<(), InternalError> {
-        if self.repository.is_being_rebuilt().await? {
+        if self.backend.exists(&tables::rebuild_marker()).await? {
             return Err(StoreError::WrongState("the list of people is being rebuilt".to_owned()).into());
         }
         Ok(())

@@ -52,10 +52,6 @@ impl PeopleRepository {
         }
         Ok(buckets)
     }
-
-    pub async fn is_being_rebuilt(&self) -> Result<bool, InternalError> {
-        Ok(self.backend.store.load(&tables::rebuild_marker(), self.backend.now()).await?.is_some())
-    }
 }
 
 #[derive(Default)]

@@ -7,12 +7,12 @@
 //! | `devices`, `device_id` | recognising a browser, and signing it out without a session |
 //! | `access` | auditing the first access to an application |
 //! | `state` | what a session knows about its user |
-//! | `repository`, `tables` | the rate limits on new sessions, and the records that end with a session |
+//! | `cleanup`, `tables` | the records that end with a session |
 
 mod access;
+mod cleanup;
 mod device_id;
 mod devices;
-mod repository;
 mod service;
 mod sign_in;
 mod state;

@@ -11,40 +11,35 @@ use postern_core::model::{
     DeviceId, EventKind, Network, Refusal, Session, SessionContext, SessionHandle, SessionKind, Timestamp,
     TrustedBrowser, User, UserId,
 };
-use postern_core::port::{Count, Expect, Revision, WriteOutcome};
+use postern_core::port::{Count, Expect, Revision, Window, WriteOutcome};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits;
 
-use super::repository::SessionRepository;
 use super::state::SessionState;
+use super::tables::known_browser_sessions;
+use super::{cleanup, device_id};
 use crate::accounts::{
     AccountEditor, AccountPolicy, AuthEvent, UserRepository, check_session, is_superseded, log, tables,
 };
 use crate::audit::AuditLog;
 use crate::backend::Backend;
 
+/// Per-network rate limit on new sessions.
+const SESSION_RATE_LIMIT: Window = Window::new(120, Duration::from_mins(1)).deferred();
+
+/// How many more sessions the browsers of one account get in a network that is over its limit.
+const KNOWN_BROWSER_RATE_LIMIT: Window = Window::new(20, Duration::from_mins(1)).deferred();
+
 /// Begins, loads and ends the sessions of visitors and accounts.
 pub struct UserSessions {
-    pub(super) backend: Arc<Backend>,
-    pub(super) repository: UserRepository,
-    pub(super) editor: Arc<AccountEditor>,
-    pub(super) audit: AuditLog,
-    policy: Arc<AccountPolicy>,
-    session_repository: SessionRepository,
+    pub(crate) backend: Arc<Backend>,
+    pub(crate) repository: UserRepository,
+    pub(crate) editor: Arc<AccountEditor>,
+    pub(crate) audit: AuditLog,
+    pub(crate) policy: Arc<AccountPolicy>,
 }
 
 impl UserSessions {
-    pub(crate) fn new(
-        backend: Arc<Backend>,
-        repository: UserRepository,
-        editor: Arc<AccountEditor>,
-        audit: AuditLog,
-        policy: Arc<AccountPolicy>,
-    ) -> Self {
-        let session_repository = SessionRepository { backend: Arc::clone(&backend) };
-        Self { backend, repository, editor, audit, policy, session_repository }
-    }
-
     /// Creates an anonymous session. `devices` are the ids in the browser's device cookie.
     ///
     /// # Errors
@@ -52,10 +47,18 @@ impl UserSessions {
     /// over that of its account too.
     pub async fn begin(&self, network: Network, devices: &[DeviceId]) -> Result<Session> {
         let now = self.backend.now();
-        match self.session_repository.count_new(network, devices, now).await? {
-            Count::Within(_) => Ok(self.visitor_session(now)),
-            Count::Over(until) => Err(Refusal::TooManySessions { until }.into()),
+        let lookup = &self.backend.lookup;
+
+        let mut count = self.backend.count_by_network(network, "beginnings", &SESSION_RATE_LIMIT, now).await?;
+        if let Count::Over(_) = count
+            && let Some(account) = devices.iter().find_map(|device| device_id::account_hash(lookup, *device))
+        {
+            let key = known_browser_sessions(lookup, account, network);
+            count = self.backend.count(&key, &KNOWN_BROWSER_RATE_LIMIT, now).await?;
         }
+        count.or_refuse(|until| Refusal::TooManySessions { until })?;
+
+        Ok(self.visitor_session(now))
     }
 
     /// Returns when a network that is over its limit may begin the next session.
@@ -63,7 +66,7 @@ impl UserSessions {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn new_sessions_limited_until(&self, network: Network) -> Result<Option<Timestamp>, InternalError> {
-        self.session_repository.limited_until(network, self.backend.now()).await
+        self.backend.network_limited_until(network, "beginnings", &SESSION_RATE_LIMIT, self.backend.now()).await
     }
 
     /// Returns an anonymous session that no rate limit has counted.
@@ -181,7 +184,7 @@ impl UserSessions {
         } else {
             let now = self.backend.now();
             self.purge_visitor(context.session.user).await?;
-            self.session_repository.purge(&[context.session.handle], now).await;
+            cleanup::purge(&self.backend, &[context.session.handle], now).await;
         }
         metrics::count_session_end(context.session.kind);
         Ok(())
@@ -209,7 +212,7 @@ impl UserSessions {
                 Ok(effects.log(user, context, &EMAIL, EventKind::SignedOut)?)
             })
             .await?;
-        self.session_repository.purge(&[context.session.handle], now).await;
+        cleanup::purge(&self.backend, &[context.session.handle], now).await;
         log(context, &EMAIL, AuthEvent::SignedOut);
         Ok(())
     }
@@ -222,8 +225,8 @@ impl UserSessions {
 
     /// Deletes what these sessions have left, once the transaction has ended them.
     pub(crate) fn purge_after_commit(&self, tx: &mut Transaction<'_>, handles: Vec<SessionHandle>) {
-        let repository = self.session_repository.clone();
+        let backend = Arc::clone(&self.backend);
         let now = tx.now;
-        tx.after_commit(async move { repository.purge(&handles, now).await });
+        tx.after_commit(async move { cleanup::purge(&backend, &handles, now).await });
     }
 }

@@ -5,6 +5,7 @@ use postern_core::model::{EmailAddress, Network, Timestamp};
 use postern_core::rules::sign_up::SignUp;
 
 use super::verifier::Verifier;
+use crate::accounts::tables;
 use crate::email::Limit;
 
 impl Verifier {
@@ -14,7 +15,8 @@ impl Verifier {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn expects_known_addresses(&self) -> Result<bool, InternalError> {
-        Ok(self.backend.settings.sign_up != SignUp::Open || self.repository.has_recent_invitations().await?)
+        // The record of the last invitation exists for as long as one may be valid.
+        Ok(self.backend.settings.sign_up != SignUp::Open || self.backend.exists(&tables::last_invitation()).await?)
     }
 
     /// Returns the rate limits that the next sign-in code for an account counts against, in an unknown browser.

@@ -110,7 +110,7 @@ impl Verifier {
         kind: &FactorKind,
         now: Timestamp,
     ) -> Result<NextAttempt, InternalError> {
-        let throttle = self.repository.factor_throttle(id, kind, now).await?;
+        let throttle = self.throttle(id, kind, now).await?;
         Ok(if throttle.failures >= limits::FACTOR.blocked_at {
             let user = self.repository.load_or_default(id, now).await?;
             let is_unlocked = other_factor_verified_since_failure(&user, kind, throttle);
@@ -120,6 +120,12 @@ impl Verifier {
         } else {
             NextAttempt::Left(limits::FACTOR.free_attempts.saturating_sub(throttle.failures).max(1))
         })
+    }
+
+    /// Returns the state of a user's attempt counter for a kind of factor.
+    async fn throttle(&self, id: UserId, kind: &FactorKind, now: Timestamp) -> Result<ThrottleState, InternalError> {
+        let stored = self.backend.records.attempts(tables::attempts(id, kind)).state(now).await?;
+        Ok(limits::FACTOR.bounded(stored, now))
     }
 }
 
@@ -179,7 +185,7 @@ impl VerificationContext for UserVerification<'_> {
     async fn try_unlock(&self, kind: &FactorKind, now: Timestamp) -> Result<bool> {
         let mut tx = Transaction::new(self.records(), now);
         let Some(user) = tx.get(&self.key).await? else { return Ok(false) };
-        let throttle = self.verifier.repository.factor_throttle(self.request.context.session.user, kind, now).await?;
+        let throttle = self.verifier.throttle(self.request.context.session.user, kind, now).await?;
         if throttle.failures < limits::FACTOR.blocked_at {
             return Ok(true);
         }
