@@ -5,6 +5,7 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
+use super::string_conversions::string_conversions;
 use super::typed_text::{is_invisible, trim_invisible};
 
 /// An email address that Postern can send to: `local@domain` with an ASCII dot-atom before the `@` (RFC 5321 §4.1.2; no
@@ -106,18 +107,7 @@ fn is_atext(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || b"#$&'*+-/=?^_`{|}~".contains(&byte)
 }
 
-impl TryFrom<String> for EmailAddress {
-    type Error = AddressError;
-    fn try_from(text: String) -> Result<Self, AddressError> {
-        text.parse()
-    }
-}
-
-impl From<EmailAddress> for String {
-    fn from(address: EmailAddress) -> Self {
-        address.original
-    }
-}
+string_conversions!(EmailAddress);
 
 impl fmt::Display for EmailAddress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

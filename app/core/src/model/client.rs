@@ -9,6 +9,7 @@ use strum::IntoStaticStr;
 use subtle::{Choice, ConstantTimeEq as _};
 use uuid::Uuid;
 
+use super::string_conversions::string_conversions;
 use super::typed_text::token_chars;
 use super::{ClientId, ClientOptions, EmailAddress, IdError, Issuer, Secret, Timestamp, UserId};
 
@@ -49,18 +50,7 @@ impl FromStr for ApiKey {
     }
 }
 
-impl TryFrom<String> for ApiKey {
-    type Error = IdError;
-    fn try_from(text: String) -> Result<Self, IdError> {
-        text.parse()
-    }
-}
-
-impl From<ApiKey> for String {
-    fn from(key: ApiKey) -> Self {
-        key.0
-    }
-}
+string_conversions!(ApiKey);
 
 impl fmt::Display for ApiKey {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -146,18 +136,7 @@ impl FromStr for SubjectId {
     }
 }
 
-impl TryFrom<String> for SubjectId {
-    type Error = IdError;
-    fn try_from(text: String) -> Result<Self, IdError> {
-        text.parse()
-    }
-}
-
-impl From<SubjectId> for String {
-    fn from(id: SubjectId) -> Self {
-        id.to_string()
-    }
-}
+string_conversions!(SubjectId);
 
 impl fmt::Display for SubjectId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -7,6 +7,7 @@ use std::str::FromStr;
 use serde::{Deserialize, Serialize};
 
 use super::id::GroupId;
+use super::string_conversions::string_conversions;
 
 /// The maximum length of a name, in characters.
 const MAX_CHARS: usize = 32;
@@ -77,18 +78,7 @@ impl FromStr for GroupName {
     }
 }
 
-impl TryFrom<String> for GroupName {
-    type Error = InvalidGroup;
-    fn try_from(text: String) -> Result<Self, InvalidGroup> {
-        text.parse()
-    }
-}
-
-impl From<GroupName> for String {
-    fn from(name: GroupName) -> Self {
-        name.0
-    }
-}
+string_conversions!(GroupName);
 
 impl fmt::Display for GroupName {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -28,6 +28,7 @@ mod radius;
 mod refusal;
 mod role;
 pub mod secret;
+pub(crate) mod string_conversions;
 mod time;
 mod time_zone;
 mod trusted_browser;

@@ -7,6 +7,7 @@ use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 
 use super::EmailAddress;
+use super::string_conversions::string_conversions;
 
 /// The maximum length. It is below that of an account id, so that no text is both.
 const MAX_CHARS: usize = 20;
@@ -80,19 +81,7 @@ impl FromStr for UserName {
     }
 }
 
-impl TryFrom<String> for UserName {
-    type Error = InvalidUserName;
-
-    fn try_from(text: String) -> Result<Self, InvalidUserName> {
-        text.parse()
-    }
-}
-
-impl From<UserName> for String {
-    fn from(name: UserName) -> Self {
-        name.0
-    }
-}
+string_conversions!(UserName);
 
 impl fmt::Display for UserName {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -9,6 +9,8 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use url::{Host, Url};
 
+use crate::model::string_conversions::string_conversions;
+
 const MAX_APP_ID_BYTES: usize = 512;
 
 /// A relying party: the site a credential is scoped to (WebAuthn §5.4.2).
@@ -151,19 +153,7 @@ impl FromStr for AppId {
     }
 }
 
-impl TryFrom<String> for AppId {
-    type Error = AppIdError;
-
-    fn try_from(text: String) -> Result<Self, AppIdError> {
-        text.parse()
-    }
-}
-
-impl From<AppId> for String {
-    fn from(app_id: AppId) -> Self {
-        app_id.text
-    }
-}
+string_conversions!(AppId);
 
 impl fmt::Display for AppId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
