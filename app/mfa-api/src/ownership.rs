@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use postern_core::engine::{InternalError, Paged, Transaction};
+use postern_core::engine::{InternalError, Paged, Transaction, none_if_refused};
 use postern_core::model::{
     Account, ApiKey, Client, ClientId, ClientState, EmailAddress, Issuer, Network, Refusal, SessionContext,
     SuspensionCause, Usage, User, UserId,
@@ -18,7 +18,7 @@ use postern_identity::email::{self, AccountChange, EmailQueue};
 use postern_identity::i18n;
 use postern_identity::services::IdentityServices;
 
-use super::error::{ClientRefusal, Result, UseCaseError};
+use super::error::{ClientRefusal, Result};
 use super::records::{ClientSlot, unexpired_keys};
 use super::{rotation, tables};
 
@@ -137,11 +137,8 @@ impl ApiKeys for Ownership {
 
         self.put(tx, client)?;
         self.remove_from_owner(tx, former, &client.key).await?;
-        match self.add_to_owner(tx, client).await {
-            Ok(()) => Ok(HandOver::Staged),
-            Err(UseCaseError::Refused(_)) => Ok(HandOver::TooManyKeys),
-            Err(UseCaseError::InternalError(error)) => Err(error),
-        }
+        let added = none_if_refused(self.add_to_owner(tx, client).await)?;
+        Ok(if added.is_some() { HandOver::Staged } else { HandOver::TooManyKeys })
     }
 }
 

@@ -3,6 +3,7 @@
 
 use axum::extract::FromRequestParts;
 use http::request::Parts;
+use postern_core::engine::none_if_refused;
 use postern_core::model::Network;
 use postern_web::api::prelude::*;
 
@@ -157,10 +158,7 @@ async fn add(
     creator: Creator,
     Json(body): Json<NewEntries>,
 ) -> ApiResult<Json<Added>> {
-    let may_create = match creator.check(vaults.backend.settings.features.vault).await {
-        Err(postern_core::engine::UseCaseError::InternalError(error)) => return Err(error.into()),
-        checked => checked.is_ok(),
-    };
+    let may_create = none_if_refused(creator.check(vaults.backend.settings.features.vault).await)?.is_some();
     let added = vaults.add(&request.user, request.network, parse_entries(body.totps)?, may_create).await?;
     let totps = added.entries.into_iter().map(StoredEntry::from).collect();
     Ok(Json(Added { user_created: added.user_created, totps }))

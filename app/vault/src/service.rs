@@ -3,9 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_core::engine::{InternalError, UseCaseError};
+use postern_core::engine::{InternalError, none_if_refused};
 use postern_core::model::{Network, TimeBounds, Timestamp};
-use postern_core::port::{Count, Window, WriteOutcome};
+use postern_core::port::{Count, Window};
 use postern_identity::backend::Backend;
 
 use super::entry::{EncSecret, Entry, MAX_ENTRIES, Replacement, UserHash};
@@ -50,7 +50,7 @@ pub struct Vaults {
     pub(super) backend: Arc<Backend>,
     pub repository: VaultRepository,
     /// How long an unused vault is kept; `None` means forever.
-    unused_ttl: Option<Duration>,
+    pub(crate) unused_ttl: Option<Duration>,
 }
 
 impl Vaults {
@@ -83,10 +83,7 @@ impl Vaults {
         };
         if self.needs_touch(&vault, tx.now) {
             // After a conflict, the other write has updated `last_used_at`.
-            let saved = match self.repository.save(&mut tx, &keys, &vault).await {
-                Ok(WriteOutcome::Done(_) | WriteOutcome::Conflict) | Err(UseCaseError::Refused(_)) => Ok(()),
-                Err(UseCaseError::InternalError(error)) => Err(error),
-            };
+            let saved = none_if_refused(self.repository.save(&mut tx, &keys, &vault).await).map(drop);
             self.backend.check_last_use_write(saved)?;
         }
         Ok(vault.contents.into_entries())

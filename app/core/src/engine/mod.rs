@@ -12,7 +12,7 @@ mod verify;
 
 pub use attempts::AttemptCounter;
 pub use context::{VerificationContext, Verified, attempts_key};
-pub use outcome::{InternalError, ProductRefusal, Result, UseCaseError};
+pub use outcome::{InternalError, ProductRefusal, Result, UseCaseError, none_if_refused};
 pub use record_key::{KIB, RecordKey};
 pub use records::{Indexed, MAX_WRITE_ATTEMPTS, Paged, Records, Update};
 pub use transaction::Transaction;

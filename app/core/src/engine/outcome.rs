@@ -125,6 +125,17 @@ impl<R: ProductRefusal> From<UseCaseError> for UseCaseError<R> {
 }
 
 impl<R> UseCaseError<R> {
+    /// Returns the refusal, for a caller that handles it and passes any other error on.
+    ///
+    /// # Errors
+    /// Returns the internal error, if this is one.
+    pub fn into_refusal(self) -> Result<R, InternalError> {
+        match self {
+            Self::Refused(refusal) => Ok(refusal),
+            Self::InternalError(error) => Err(error),
+        }
+    }
+
     /// Maps the `Refused` variant with `convert`, leaving internal errors unchanged.
     pub fn map_refusal<S>(self, convert: impl FnOnce(R) -> S) -> UseCaseError<S> {
         match self {
@@ -142,3 +153,11 @@ impl<R, F: Into<InternalError>> From<F> for UseCaseError<R> {
 
 /// The result of a use case.
 pub type Result<T, E = UseCaseError> = std::result::Result<T, E>;
+
+/// Turns a refusal into `None`, for a caller to which the reason does not matter.
+///
+/// # Errors
+/// Propagates an internal error.
+pub fn none_if_refused<T, R>(result: Result<T, UseCaseError<R>>) -> Result<Option<T>, InternalError> {
+    result.map(Some).or_else(|error| error.into_refusal().map(|_| None))
+}

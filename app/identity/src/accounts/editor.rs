@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
+use postern_core::engine::{InternalError, Result, Transaction, none_if_refused};
 use postern_core::factor::Factors;
 use postern_core::model::{ActivityCategory, EmailAddress, Refusal, SessionContext, Timestamp, User, UserId};
 use postern_core::port::{Expect, Lane, LogEntry, NewJob};
@@ -156,10 +156,7 @@ impl AccountEditor {
         tx: &mut Transaction<'_>,
         edit: UserEdit<'_>,
     ) -> Result<(), InternalError> {
-        match self.save(tx, edit).await {
-            Err(UseCaseError::InternalError(error)) => Err(error),
-            Ok(()) | Err(UseCaseError::Refused(_)) => Ok(()),
-        }
+        none_if_refused(self.save(tx, edit).await).map(drop)
     }
 
     /// Adds the deletion of an account to the transaction. If `releases_address` is set, its address is free afterwards

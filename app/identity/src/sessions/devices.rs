@@ -1,6 +1,6 @@
 //! Recognises a browser at sign-in, and signs devices out, which works without a session.
 
-use postern_core::engine::{InternalError, UseCaseError};
+use postern_core::engine::{InternalError, none_if_refused};
 use postern_core::model::{
     Browser, DeviceHandle, DeviceId, EventKind, Network, SessionContext, SessionOrigin, User, UserId,
 };
@@ -113,10 +113,7 @@ impl UserSessions {
             effects.log_external(EventKind::SignedOut, network.into())?;
             Ok(())
         });
-        match ended.await {
-            Err(UseCaseError::InternalError(error)) => Err(error),
-            // The account was deleted meanwhile.
-            Ok(()) | Err(UseCaseError::Refused(_)) => Ok(()),
-        }
+        // A refusal means that the account was deleted meanwhile.
+        none_if_refused(ended.await).map(drop)
     }
 }

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use postern_core::engine::none_if_refused;
 use postern_core::factor::email_code::Purpose;
 use postern_core::model::{Client, ClientId, Timestamp};
 use postern_identity::email::CodeForm;
@@ -12,8 +13,7 @@ use postern_web::session::Notes;
 use postern_web::ui::prelude::*;
 
 use super::shared::{
-    CredentialFields, KeyOutcome, SCRIPTS, credential_inputs, key_name, none_if_refused, owner_context, refusal_note,
-    with_key,
+    CredentialFields, KeyOutcome, SCRIPTS, credential_inputs, key_name, owner_context, refusal_note, with_key,
 };
 use crate::error::{ClientRefusal, UseCaseError};
 use crate::paths;
@@ -61,7 +61,7 @@ async fn load_page() -> UiResult {
     let id = id.or_else(|| selected.map(|id| id.to_string())).unwrap_or_default();
     let found = async {
         let owner = clients.owner(&state).await?;
-        Ok((clients.ownership.find_owned(&owner, &id).await?, owner))
+        Ok::<_, UseCaseError>((clients.ownership.find_owned(&owner, &id).await?, owner))
     };
     let Some((client, owner)) = none_if_refused(found.await)? else {
         let is_refusal = flash.refusal_as::<ClientRefusal>().is_some();

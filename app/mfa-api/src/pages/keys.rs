@@ -1,5 +1,6 @@
 //! `/clients`: verifies an address, lists its API keys, and offers a new one.
 
+use postern_core::engine::none_if_refused;
 use postern_core::factor::email_code::{self, Purpose};
 use postern_core::model::{EmailAddress, Refusal, Timestamp, UserId};
 use postern_identity::email::CodeForm;
@@ -12,8 +13,7 @@ use postern_web::ui::{Destination, RefusedForm, ReturnAddress, handle_refusal};
 use super::row::KeyRow;
 use super::secret::{Activate, Create};
 use super::shared::{
-    CredentialFields, KeyOutcome, SCRIPTS, has_invalid_fields, none_if_refused, owner_context, reference_link,
-    refusal_note,
+    CredentialFields, KeyOutcome, SCRIPTS, has_invalid_fields, owner_context, reference_link, refusal_note,
 };
 use crate::paths;
 use crate::service::{Clients, OwnedClient};

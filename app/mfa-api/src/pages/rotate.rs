@@ -1,9 +1,10 @@
 //! `/clients/rotate`: the API key rotation page. Requires both the old and the new API secret.
 
+use postern_core::engine::none_if_refused;
 use postern_core::model::Timestamp;
 use postern_web::ui::prelude::*;
 
-use super::shared::{CredentialFields, SCRIPTS, credential_inputs, none_if_refused, refusal_note};
+use super::shared::{CredentialFields, SCRIPTS, credential_inputs, refusal_note};
 use crate::paths;
 use crate::rotation::Rotation;
 use crate::service::{ApiCredentials, Clients};

@@ -6,7 +6,7 @@ use postern_web::ui::path::API_REFERENCE;
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
-use crate::error::{ClientRefusal, Result, UseCaseError};
+use crate::error::ClientRefusal;
 use crate::service::Clients;
 
 pub const SCRIPTS: &[&str] = &["countdown.js", "submit-code.js"];
@@ -32,10 +32,6 @@ pub async fn owner_context() -> UiResult<(RequestContext, Clients, EmailAddress)
     let (request, clients) = context::<Clients>()?;
     let owner = clients.owner(&*request.state().await?).await?;
     Ok((request, clients, owner))
-}
-
-pub fn none_if_refused<T>(result: Result<T>) -> Result<Option<T>> {
-    if let Err(UseCaseError::Refused(_)) = result { Ok(None) } else { result.map(Some) }
 }
 
 /// Which credential fields a form has. Selects the wording of its error messages.

@@ -2,7 +2,7 @@
 //! `public/quorum/drill.js` reads it locally and sends only a signature.
 
 use http::StatusCode;
-use postern_core::engine;
+use postern_core::engine::{self, none_if_refused};
 use postern_core::model::{DrillId, Refusal, Timestamp};
 use postern_identity::i18n::SLOT;
 use postern_web::session::Creator;
@@ -11,7 +11,7 @@ use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use super::components::{InviteLink, Missing, SiteInfo, custodian_name};
-use super::form::{FormError, into_refusal, parse_lines, parse_number, path_id, quorum_context};
+use super::form::{FormError, parse_lines, parse_number, path_id, quorum_context};
 use crate::drill::{Drill, DrillCustodian};
 use crate::error::{QuorumRefusal, UseCaseError};
 use crate::service::Quorum;
@@ -89,9 +89,8 @@ async fn reply(id: DrillId, error: Option<UseCaseError>) -> UiResult {
     let (note, status) =
         error.map(FormError::from_use_case).transpose()?.map(|error| (error.note, error.status)).unzip();
     let note = note.or(public_flash().map(|DrillOutcome::Answered| NoteView::done(message!("quorum-drill-done"))));
-    let drill = match expect_context::<Quorum>().drill(&id).await {
-        Ok(drill) => drill,
-        Err(error) => return into_refusal(error).map(|_| Missing::UnknownDrill.reply()),
+    let Some(drill) = none_if_refused(expect_context::<Quorum>().drill(&id).await)? else {
+        return Ok(Missing::UnknownDrill.reply());
     };
     let page = view! { <DrillPage id drill note site=SiteInfo::current() /> };
     Ok(Reply::page(t!("quorum-drill-title"), SCRIPTS, page).status(status.unwrap_or_default()))

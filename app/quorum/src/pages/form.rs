@@ -49,14 +49,6 @@ pub fn parse_names(input: &Input, size: u64) -> Option<Vec<String>> {
     names.filter(|names| size < 2 || names.len() as u64 <= size)
 }
 
-/// Extracts the user-facing error, and propagates internal errors.
-pub fn into_refusal(error: UseCaseError) -> UiResult<QuorumRefusal> {
-    match error {
-        UseCaseError::Refused(refusal) => Ok(refusal),
-        UseCaseError::InternalError(error) => Err(error.into()),
-    }
-}
-
 /// The form field or field group that failed validation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Field {
@@ -87,7 +79,7 @@ macro_rules! message_with {
 impl FormError {
     /// Converts a service error into a form error, and propagates internal errors.
     pub fn from_use_case(error: UseCaseError) -> UiResult<Self> {
-        Ok(Self::new(&into_refusal(error)?, site().now()))
+        Ok(Self::new(&error.into_refusal()?, site().now()))
     }
 
     pub fn new(refusal: &QuorumRefusal, now: Timestamp) -> Self {

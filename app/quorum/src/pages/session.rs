@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use postern_core::engine::none_if_refused;
 use postern_core::model::{QuorumId, Secret, Timestamp};
 use postern_identity::i18n::{CountdownMessage, Message, SLOT, time};
 use postern_web::ui::page_cookie::{page_cookie, public_flash};
@@ -10,7 +11,7 @@ use postern_web::ui::resume_sign_in;
 use serde::{Deserialize, Serialize};
 
 use super::components::{InviteLink, Missing, QrUpload, RequestedBy, SiteInfo, custodian_name};
-use super::form::{FormError, into_refusal, path_id, quorum_context};
+use super::form::{FormError, path_id, quorum_context};
 use super::shares::SharesView;
 use super::trial::{Trial, trial_guide};
 use crate::error::{QuorumRefusal, UseCaseError};
@@ -80,7 +81,7 @@ async fn load_page() -> UiResult {
             SharesView::new(share_set, threshold.into(), names, Some(expires_at)).reply()
         }
         Ok(progress) => reply(id, progress, viewer, note),
-        Err(error) => match into_refusal(error)? {
+        Err(error) => match error.into_refusal()? {
             QuorumRefusal::SessionEnded if outcome == Some(SessionOutcome::Ended) => Missing::Ended.reply(),
             refusal => Missing::session(&refusal).reply(),
         },
@@ -99,7 +100,7 @@ async fn identify_viewer(id: QuorumId) -> UiResult<(Viewer, Option<NoteView>)> {
     }
     let refusal = match viewer {
         Ok(viewer) => return Ok((viewer, None)),
-        Err(error) => into_refusal(error)?,
+        Err(error) => error.into_refusal()?,
     };
     Ok(match refusal {
         QuorumRefusal::Forged | QuorumRefusal::TooManyRequests { .. } => {
@@ -125,7 +126,7 @@ async fn submit_share(share: Input) -> UiResult {
     };
     Ok(match quorum.progress(&id).await {
         Ok(progress) => reply(id, progress, Viewer::Custodian(share), Some(error.note)).status(error.status),
-        Err(error) => Missing::session(&into_refusal(error)?).reply(),
+        Err(error) => Missing::session(&error.into_refusal()?).reply(),
     })
 }
 
@@ -133,11 +134,9 @@ async fn submit_share(share: Input) -> UiResult {
 async fn replace_shares() -> UiResult {
     let (quorum, network) = quorum_context().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownSession.reply()) };
-    match quorum.redeal(&id, network, private_key().unwrap_or_default().expose()).await {
-        // Redirect either way: the session page shows the new shares or the error.
-        Ok(()) | Err(UseCaseError::Refused(_)) => Ok(Reply::redirect_to(&path(id))),
-        Err(UseCaseError::InternalError(error)) => Err(error.into()),
-    }
+    // Redirect either way: the session page shows the new shares or the error.
+    none_if_refused(quorum.redeal(&id, network, private_key().unwrap_or_default().expose()).await)?;
+    Ok(Reply::redirect_to(&path(id)))
 }
 
 #[server(prefix = "/quorum", endpoint = "{id}/end", protocol = HtmlForm)]
@@ -147,7 +146,8 @@ async fn end_session() -> UiResult {
     let path = path(id);
     if let Err(error) = quorum.end(&id, network, private_key().unwrap_or_default().expose()).await {
         // The session has already ended or this is not the requester; the session page covers both cases.
-        return into_refusal(error).map(|_| Reply::redirect_to(&path));
+        error.into_refusal()?;
+        return Ok(Reply::redirect_to(&path));
     }
     Ok(Reply::public_flash(SessionOutcome::Ended, &path).page_cookie(PRIVATE_KEY_COOKIE, "", &path, Duration::ZERO))
 }

@@ -23,7 +23,7 @@ use super::authorization::Authorization;
 use super::error::ErrorCode::{
     AccessDenied, ConsentRequired, InteractionRequired, LoginRequired, TemporarilyUnavailable,
 };
-use super::error::{OAuthError, UseCaseError};
+use super::error::OAuthError;
 use super::path::AUTHORIZE;
 use super::provider::Provider;
 use super::request::{AuthorizationRequest, Callback, Parameters, with_query};
@@ -102,8 +102,7 @@ async fn handle(parameters: &Parameters, resumed: Option<PendingAuthorization>, 
     let (request, provider) = context::<Provider>()?;
     let (application, callback) = match provider.find_callback(parameters, request.context.network).await {
         Ok(found) => found,
-        Err(UseCaseError::Refused(error)) => return Ok(error_page(&request.app, &error)),
-        Err(UseCaseError::InternalError(error)) => return Err(error.into()),
+        Err(error) => return Ok(error_page(&request.app, &error.into_refusal()?)),
     };
 
     let now = request.app.now();
@@ -134,8 +133,7 @@ async fn handle(parameters: &Parameters, resumed: Option<PendingAuthorization>, 
             }
             flow.decide(parameters, &authorization).await
         }
-        Err(UseCaseError::Refused(error)) => Ok(flow.respond(Err(error))),
-        Err(UseCaseError::InternalError(error)) => Err(error.into()),
+        Err(error) => Ok(flow.respond(Err(error.into_refusal()?))),
     }
 }
 
@@ -176,8 +174,7 @@ impl Flow<'_> {
             Ok(Authorization::Code(code)) => return Ok(self.respond(Ok(code))),
             Ok(Authorization::NeedsConfirmation) => return self.ask(parameters, authorization).await,
             Ok(Authorization::RateLimited { until }) => return Ok(self.rate_limited(authorization, until)),
-            Err(gate::UseCaseError::Refused(refusal)) => refusal,
-            Err(gate::UseCaseError::InternalError(error)) => return Err(error.into()),
+            Err(error) => error.into_refusal()?,
         };
 
         let error = match refusal {

@@ -74,8 +74,7 @@ impl Radius {
         let verification = Verification { radius: self, login, id: account.id, key, user: &account.user, revision };
         let refusal = match verification.verify(code).await {
             Ok(groups) => return Ok(Ok(groups)),
-            Err(UseCaseError::Refused(Refused(refusal))) => refusal,
-            Err(UseCaseError::InternalError(error)) => return Err(error),
+            Err(error) => error.into_refusal()?.0,
         };
         self.report_rejection(login, Some(&account), Rejection::Refused(refusal)).await;
         if refusal.is_failed_attempt() {

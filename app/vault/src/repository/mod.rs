@@ -5,14 +5,14 @@ mod quota;
 use std::collections::HashSet;
 use std::sync::Arc;
 
-use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction, records};
+use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction, none_if_refused, records};
 use postern_core::model::Timestamp;
 use postern_core::port::{Content, Expect, Key, LoadedRecord, Revision, Scope, StoredValue, WriteOutcome};
 use postern_core::seal::Sealer;
 use postern_identity::backend::Backend;
 
 use self::quota::Quota;
-use super::error::{Result, UseCaseError, VaultRefusal};
+use super::error::{Result, VaultRefusal};
 use super::records::{Contents, PageChanges, VaultRecord};
 use super::tables::{self, VAULT, VaultKeys};
 
@@ -146,11 +146,8 @@ impl VaultRepository {
         let mut tx = Transaction::new(&self.backend.records, now);
         let found = tx.get(&keys.vault()).await?;
         let Some(original) = found.filter(|record| record.last_used_at <= idle_cutoff) else { return Ok(false) };
-        match self.save(&mut tx, keys, &Vault::empty(original)).await {
-            Ok(outcome) => Ok(outcome.is_done()),
-            Err(UseCaseError::InternalError(error)) => Err(error),
-            Err(UseCaseError::Refused(_)) => Ok(false),
-        }
+        let outcome = none_if_refused(self.save(&mut tx, keys, &Vault::empty(original)).await)?;
+        Ok(outcome.is_some_and(|outcome| outcome.is_done()))
     }
 
     /// Returns the store keys of a vault's storage pages, or `None` if its record is unreadable.
