@@ -357,10 +357,7 @@ pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: imp
 /// Returns the credential ID of a security key. Returns `None` for other factors, and for a corrupt key, which must
 /// stay removable.
 fn credential_id(factor: &FactorRecord) -> Option<Vec<u8>> {
-    if factor.kind != security_key::KIND {
-        return None;
-    }
-    security_key::State::read(&factor.state).ok().map(|key| key.credential_id)
+    security_key::State::of(factor).map(|key| key.credential_id)
 }
 
 /// Revokes all sessions except `actor`, their pending enrolments, and all pending sign-ins, trusted browsers, app

@@ -1,6 +1,10 @@
 //! Reconstructs the secret when some shares may be forged. The hash commitment cannot verify individual shares, so
 //! subsets are tried in turn. Every subset includes the first share, which is the requester's.
 
+use std::collections::BTreeSet;
+
+use itertools::Itertools as _;
+
 use super::shamir::{self, CombineError};
 use super::share::{Group, Share};
 use super::shared_secret::SharedSecret;
@@ -64,9 +68,7 @@ impl Search<'_> {
     /// excluding each network in turn before falling back to exhaustive search.
     fn find_set(&mut self) -> Option<Vec<usize>> {
         let candidates = self.candidates;
-        let mut sources: Vec<&str> = candidates.iter().skip(1).map(|candidate| candidate.source).collect();
-        sources.sort_unstable();
-        sources.dedup();
+        let sources: BTreeSet<&str> = candidates.iter().skip(1).map(|candidate| candidate.source).collect();
         let excluded = std::iter::once(None).chain(sources.into_iter().map(Some));
         for excluded in excluded {
             let groups = self.by_index(|i| Some(candidates[i].source) != excluded);
@@ -136,7 +138,7 @@ impl Search<'_> {
 
 /// Yields every way to choose `count` groups and one element from each.
 fn candidate_sets(groups: &[Vec<usize>], count: usize) -> impl Iterator<Item = Vec<usize>> + use<'_> {
-    combinations(groups.len(), count).flat_map(move |chosen| {
+    (0..groups.len()).combinations(count).flat_map(move |chosen| {
         let sizes: Vec<usize> = chosen.iter().map(|i| groups[*i].len()).collect();
         let total = sizes.iter().fold(1_usize, |total, size| total.saturating_mul(*size));
         (0..total).map(move |number| {
@@ -148,20 +150,6 @@ fn candidate_sets(groups: &[Vec<usize>], count: usize) -> impl Iterator<Item = V
             };
             chosen.iter().zip(&sizes).map(pick).collect()
         })
-    })
-}
-
-/// Yields all `count`-element combinations of `0..total`, in lexicographic order.
-fn combinations(total: usize, count: usize) -> impl Iterator<Item = Vec<usize>> {
-    let first = (count <= total).then(|| (0..count).collect::<Vec<_>>());
-    std::iter::successors(first, move |set| {
-        let mut next = set.clone();
-        let i = (0..count).rev().find(|i| next[*i] < total - count + i)?;
-        next[i] += 1;
-        for j in i + 1..count {
-            next[j] = next[j - 1] + 1;
-        }
-        Some(next)
     })
 }
 
@@ -192,9 +180,6 @@ mod tests {
 
     #[test]
     fn each_combination_is_generated_once() {
-        let all: Vec<Vec<usize>> = combinations(4, 2).collect();
-        assert_eq!(all, [[0, 1], [0, 2], [0, 3], [1, 2], [1, 3], [2, 3]]);
-        assert_eq!((combinations(3, 3).count(), combinations(5, 3).count(), combinations(2, 3).count()), (1, 10, 0));
         let groups = [vec![1, 2], vec![3], vec![4, 5, 6]];
         let mut all: Vec<Vec<usize>> = candidate_sets(&groups, 2).collect();
         assert_eq!(all.len(), 2 + 6 + 3);

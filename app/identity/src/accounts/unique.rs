@@ -238,6 +238,5 @@ fn restorable_addresses(user: &User, now: Timestamp) -> impl Iterator<Item = (St
 
 /// Returns the credential IDs of the user's readable security keys, including suspended ones.
 pub(super) fn credentials(user: &User) -> impl Iterator<Item = Vec<u8>> {
-    let keys = user.all_factors().filter(|factor| factor.kind == security_key::KIND);
-    keys.filter_map(|factor| security_key::State::read(&factor.state).ok()).map(|key| key.credential_id)
+    user.all_factors().filter_map(security_key::State::of).map(|key| key.credential_id)
 }

@@ -312,12 +312,12 @@ pub fn expiry_notice(
 ) -> Email {
     let (Message { title, text }, button, path) = match kind {
         ExpiringKind::AppPassword => (
-            Message::new(t!("mail-app-password-expires"), t!("mail-app-password-expires", "text", name = name)),
+            message!("mail-app-password-expires", name = name),
             t!("mail-app-password-expires", "button"),
             "/account/app-password",
         ),
         ExpiringKind::AdminToken => (
-            Message::new(t!("mail-admin-token-expires"), t!("mail-admin-token-expires", "text", name = name)),
+            message!("mail-admin-token-expires", name = name),
             t!("mail-admin-token-expires", "button"),
             "/admin/api-tokens",
         ),

@@ -98,7 +98,7 @@ pub fn ShareCards(view: SharesView, site: SiteInfo, by_browser: bool) -> impl In
             Message::new(t!("quorum-new-shares-kept"), t!("quorum-new-shares-kept", "text", day = time::full(until)))
         }
         None => {
-            Message::new(t!("quorum-not-stored"), t!("quorum-not-stored", "text", size = &size, threshold = &threshold))
+            message!("quorum-not-stored", size = &size, threshold = &threshold)
         }
     });
 
