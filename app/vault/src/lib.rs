@@ -35,7 +35,7 @@ use postern_web::ui::path::Page;
 pub use entry::{EncSecret, Entry, InvalidText, MAX_ENTRIES, Name, Replacement, UserHash};
 pub use error::{Result, UseCaseError, VaultRefusal};
 #[cfg(debug_assertions)]
-pub use page::samples;
+pub use page::samples::samples;
 pub use repository::VaultRepository;
 pub use service::{AddOutcome, Vaults, sweep_vaults};
 

@@ -34,7 +34,7 @@ async fn load_page() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "account/app-password", protocol = HtmlForm)]
-async fn create(name: Input, #[server(default)] host: Vec<String>, protected: Input, lifetime: Input) -> UiResult {
+pub async fn create(name: Input, #[server(default)] host: Vec<String>, protected: Input, lifetime: Input) -> UiResult {
     let (request, gate) = context::<Gate>()?;
     let state = request.state().await?;
     state.require_account()?;
@@ -69,7 +69,7 @@ fn lifetime_choices() -> impl Iterator<Item = (&'static str, String)> {
 }
 
 #[component]
-fn NewAppPasswordPage(
+pub fn NewAppPasswordPage(
     hosts: Vec<String>,
     /// Whether any application has paths that require a higher assurance level.
     has_protected: bool,
@@ -172,7 +172,7 @@ fn lifetimes(flash: &FlashMessage) -> AnyView {
 }
 
 #[component]
-fn CreatedPage(name: String, hosts: Vec<String>, password: Secret<String>) -> impl IntoView {
+pub fn CreatedPage(name: String, hosts: Vec<String>, password: Secret<String>) -> impl IntoView {
     view! {
         <CardPage>
             <Heading title=t!("app-password-created-heading", name = &name) lede=t!("app-password-created-intro") />
@@ -211,29 +211,4 @@ impl Wording for AppPasswordWording {
     fn too_many_credentials(&self) -> Message {
         message!("app-password-too-many")
     }
-}
-
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    let now = postern_web::ui::samples::at();
-    let hosts = ["calendar.example.org", "*.apps.example.org"].map(str::to_owned);
-    let refused = |refusal: Refusal| {
-        let flash = FlashMessage::from(refusal).with("name", "Calendar").with("protected", "1");
-        Some(flash.with("host", &hosts[0]).with("host", &hosts[1]))
-    };
-    let bad = |member: &str| refused(Refusal::BadSetting(member.to_owned()));
-    for (name, hosts, flash) in [
-        ("new", &hosts[..], None),
-        ("bad-name", &hosts, bad("name")),
-        ("no-hosts", &hosts, bad("host")),
-        ("no-duration", &hosts, bad("lifetime")),
-        ("too-many", &hosts, refused(Refusal::TooManyCredentials)),
-        ("nothing-to-open", &[], None),
-    ] {
-        let page = || view! { <NewAppPasswordPage hosts=hosts.to_vec() has_protected=flash.is_some() flash now /> };
-        samples.add(format!("app-password-{name}"), PAGE, page);
-    }
-    let password = Secret::new(format!("postern_{}", "q3Zl0VvT".repeat(8)));
-    let page = || view! { <CreatedPage name="Calendar".to_owned() hosts=hosts[..1].to_vec() password /> };
-    samples.add("app-password-created", Create::PATH, page);
 }

@@ -10,17 +10,19 @@ mod missing_cookie;
 mod page;
 mod prefetch;
 mod problems;
+#[cfg(debug_assertions)]
+mod samples;
 mod service;
 mod tables;
 mod token_service;
 mod tokens;
 
-#[cfg(debug_assertions)]
-pub use app_password_page::samples;
 pub use app_passwords::{AppPasswordRequest, OfferedHost};
 pub use error::{AppPasswordRefusal, GateRefusal, PassState, Result, UseCaseError};
 pub(crate) use level_prompt::claim_level_prompt;
 pub(crate) use page::{RefusalPage, expired_link};
+#[cfg(debug_assertions)]
+pub use samples::samples;
 pub use service::{Gate, GateRequest, Identity};
 pub(crate) use service::{RefusedUser, check_session, principal_of};
 pub use tokens::PassCookie;

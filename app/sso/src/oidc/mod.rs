@@ -25,6 +25,8 @@ pub mod path;
 mod provider;
 mod repository;
 mod request;
+#[cfg(debug_assertions)]
+mod samples;
 mod tables;
 mod token;
 
@@ -38,6 +40,8 @@ pub use logout::{DeliveryFailure, Logout, LogoutQueue};
 pub use provider::Provider;
 pub use request::with_query;
 pub use request::{AuthorizationRequest, Callback, Parameters};
+#[cfg(debug_assertions)]
+pub use samples::samples;
 
 use postern_web::ui::Routes;
 
@@ -46,9 +50,4 @@ pub fn routes(provider: Provider) -> Routes {
     Routes::from_iter([page::routes(), logout_page::routes()])
         .provide(provider.clone())
         .api(api::routes().with_state(provider))
-}
-
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    page::samples(samples);
 }

@@ -275,7 +275,7 @@ impl Flow<'_> {
 
 /// Asks whether to sign in to the application `name` with the account that has this id and address.
 #[component]
-fn ConfirmationPage(name: String, account: String, address: String, is_native: bool) -> impl IntoView {
+pub fn ConfirmationPage(name: String, account: String, address: String, is_native: bool) -> impl IntoView {
     let hidden = vec![(field!(Proceed.account), account)];
     let label = t!("oidc-confirm", "continue", address = &address);
     let warning = is_native.then(|| t!("oidc-confirm", "program", name = &name));
@@ -322,14 +322,4 @@ fn error_page(site: &Site, OAuthError { code, description, .. }: &OAuthError) ->
     let notice =
         Notice::new(t!("oidc-bad-request"), text, t!("gate-home"), format!("{}{}", site.origin(), Page::OVERVIEW));
     notice.reply(site).status(StatusCode::BAD_REQUEST)
-}
-
-#[cfg(debug_assertions)]
-pub(super) fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    for (sample, is_native) in [("oidc-select-account", false), ("oidc-confirm-program", true)] {
-        samples.add(sample, Page::AUTHORIZATION, || {
-            let [name, account, address] = ["Wiki", "p9Qmdm3yT0mXcJ9mUuVZ1g", "ada@example.org"].map(str::to_owned);
-            view! { <ConfirmationPage name account address is_native /> }
-        });
-    }
 }

@@ -3,6 +3,8 @@
 
 mod controls;
 mod dialogs;
+#[cfg(debug_assertions)]
+pub mod samples;
 mod templates;
 
 use controls::{MessageArea, ScriptForm, Select, VaultButton};
@@ -33,7 +35,7 @@ fn content(site: &Site, vaults: &Vaults) -> AnyView {
 }
 
 #[component]
-fn VaultPage(
+pub fn VaultPage(
     #[prop(into)] portal: String,
     #[prop(into)] origin: String,
     now: Timestamp,
@@ -258,15 +260,5 @@ fn QrCodes() -> impl IntoView {
             </template>
             <div class="made-id" data-codes=""></div>
         </section>
-    }
-}
-
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    let now = postern_web::ui::samples::at();
-    for (name, unused_days) in [("vault", None), ("vault-with-an-end", Some(400))] {
-        samples.add(name, Page::VAULT, || {
-            view! { <VaultPage portal="Postern" origin="http://localhost:3000" now unused_days availability=Availability::Everyone /> }
-        });
     }
 }
