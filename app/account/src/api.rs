@@ -17,7 +17,7 @@ const TAG: Tag = Tag {
 };
 
 pub(super) fn routes() -> ApiRouter<Arc<UserSessions>> {
-    ApiRouter::tagged(TAG).merge(routes!(show, end))
+    ApiRouter::tagged(TAG, routes!(show, end))
 }
 
 /// The state of a session.
@@ -64,7 +64,6 @@ struct FactorResponse {
     get,
     path = "/api/v1/session",
     operation_id = "showSession",
-    tag = TAG.name,
     security((), ("session" = [])),
     responses(
         (status = OK, description = "The session.", body = SessionResponse,
@@ -97,7 +96,6 @@ async fn show(State(sessions): State<Arc<UserSessions>>, request: Parts) -> ApiR
     delete,
     path = "/api/v1/session",
     operation_id = "endSession",
-    tag = TAG.name,
     security(("session" = [])),
     responses(
         (status = NO_CONTENT, description = "The session has ended and the cookie is deleted."),

@@ -142,21 +142,21 @@ fn api_routes(process: Arc<dyn status_api::Process>) -> ApiRouter<Authorizer> {
         invitations::problems::ALL,
     ];
 
-    let accounts = ApiRouter::tagged(api::ACCOUNTS_TAG)
-        .merge(inspection::api::routes())
+    let accounts = inspection::api::routes()
         .merge(diagnosis::api::routes(process))
         .merge(actions::api::routes())
         .merge(accounts::api::routes());
+    let accounts = ApiRouter::tagged(api::ACCOUNTS_TAG, accounts);
 
     ApiRouter::new()
         .problems(&problems.concat())
         .merge(accounts)
-        .merge(ApiRouter::tagged(api::INVITATIONS_TAG).merge(invitations::api::routes()))
-        .merge(ApiRouter::tagged(api::INVENTORY_TAG).merge(hardware_tokens::api::routes()))
-        .merge(ApiRouter::tagged(api::AUDIT_LOG_TAG).merge(audit::api::routes()))
-        .merge(ApiRouter::tagged(api::APPLICATIONS_TAG).merge(applications::api::routes()))
-        .merge(ApiRouter::tagged(api::GROUPS_TAG).merge(groups::api::routes()))
-        .merge(ApiRouter::tagged(api::DIRECTORY_TAG).merge(directory::api::routes()))
+        .merge(ApiRouter::tagged(api::INVITATIONS_TAG, invitations::api::routes()))
+        .merge(ApiRouter::tagged(api::INVENTORY_TAG, hardware_tokens::api::routes()))
+        .merge(ApiRouter::tagged(api::AUDIT_LOG_TAG, audit::api::routes()))
+        .merge(ApiRouter::tagged(api::APPLICATIONS_TAG, applications::api::routes()))
+        .merge(ApiRouter::tagged(api::GROUPS_TAG, groups::api::routes()))
+        .merge(ApiRouter::tagged(api::DIRECTORY_TAG, directory::api::routes()))
         .with_prefix(api::PREFIX)
         .describe(api::description)
 }

@@ -23,7 +23,7 @@ const TAG: Tag = Tag {
 
 pub fn routes() -> ApiRouter<Vaults> {
     let routes = routes!(status).merge(routes!(status_with_slash)).merge(routes!(list, add, replace, remove));
-    ApiRouter::tagged(TAG).problems(problems::ALL).merge_with_large_bodies(routes)
+    ApiRouter::tagged(TAG, ApiRouter::new().merge_with_large_bodies(routes)).problems(problems::ALL)
 }
 
 #[derive(IntoParams)]
@@ -67,7 +67,6 @@ struct Status {
     get,
     path = "/api/v1/vault",
     operation_id = "vaultStatus",
-    tag = TAG.name,
     security(()),
     responses((status = OK, description = "It is available.", body = Status), ErrorResponses<(ApiRoute, LargeBody)>),
 )]
@@ -82,7 +81,6 @@ async fn status() -> Json<Status> {
     get,
     path = "/api/v1/vault/",
     operation_id = "vaultStatusBelow",
-    tag = TAG.name,
     security(()),
     responses((status = OK, description = "It is available.", body = Status), ErrorResponses<(ApiRoute, LargeBody)>),
 )]
@@ -105,7 +103,6 @@ struct EntryList {
     get,
     path = "/api/v1/vault/totps",
     operation_id = "listVault",
-    tag = TAG.name,
     security(()),
     params(UserHashHeader),
     responses((status = OK, description = "The entries.", body = EntryList), ErrorResponses<(ApiRoute, LargeBody, VaultRoute, VaultRead)>),
@@ -143,7 +140,6 @@ struct Added {
     post,
     path = "/api/v1/vault/totps",
     operation_id = "addToVault",
-    tag = TAG.name,
     security(()),
     params(UserHashHeader),
     request_body(content = NewEntries, description = "The entries. At most 4.5 MiB."),
@@ -172,7 +168,6 @@ async fn add(
     put,
     path = "/api/v1/vault/totps",
     operation_id = "replaceInVault",
-    tag = TAG.name,
     security(()),
     params(UserHashHeader),
     request_body(content = Replacement, description = "The old and the new entry."),
@@ -204,7 +199,6 @@ struct Removed {
     delete,
     path = "/api/v1/vault/totps",
     operation_id = "removeFromVault",
-    tag = TAG.name,
     security(()),
     params(UserHashHeader),
     request_body(content = NewEntries, description = "The entries. Names are ignored. At most 4.5 MiB."),

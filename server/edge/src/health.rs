@@ -111,7 +111,7 @@ const TAG: Tag = Tag {
 };
 
 pub fn routes<S: Clone + Send + Sync + 'static>(health: Health) -> ApiRouter<S> {
-    let router = ApiRouter::tagged(TAG).merge(routes!(alive)).merge(routes!(ready)).with_state(health);
+    let router = ApiRouter::tagged(TAG, routes!(alive).merge(routes!(ready))).with_state(health);
     PATHS.into_iter().fold(router, |router, path| router.route(path, options(allowed_methods)))
 }
 
@@ -145,7 +145,6 @@ struct Ready {
     get,
     path = "/healthz",
     operation_id = "alive",
-    tag = TAG.name,
     security(()),
     responses((status = OK, description = "The process is alive.", body = Alive), ErrorResponses<(MonitoringRoute,)>),
 )]
@@ -158,7 +157,6 @@ async fn alive() -> Json<Alive> {
     get,
     path = "/readyz",
     operation_id = "ready",
-    tag = TAG.name,
     security(()),
     responses(
         (status = OK, description = "The process can handle requests.", body = Ready),

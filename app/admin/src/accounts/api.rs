@@ -5,7 +5,7 @@ use postern_web::api::prelude::*;
 use super::problems::AddressRelease;
 use crate::access::Authorizer;
 use crate::administration::Administration;
-use crate::api::{ACCOUNTS_TAG, AddressPath};
+use crate::api::AddressPath;
 use crate::error::parse;
 use crate::problems::TokenRoute;
 
@@ -20,7 +20,6 @@ pub(crate) fn routes() -> ApiRouter<Authorizer> {
     delete,
     path = "/reserved-addresses/{address}",
     operation_id = "releaseAddress",
-    tag = ACCOUNTS_TAG.name,
     security(("adminToken" = ["accounts:manage"])),
     params(AddressPath),
     responses(

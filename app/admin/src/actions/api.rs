@@ -6,7 +6,7 @@ use super::list::{AccountOperation, ActionOutcome};
 use crate::access::Authorizer;
 use crate::accounts::{AccountUpdate, IssuedRecoveryLink};
 use crate::administration::Administration;
-use crate::api::{ACCOUNTS_TAG, AccountPath};
+use crate::api::AccountPath;
 use crate::groups::MembershipUpdate;
 use crate::hardware_tokens::TokenAssignment;
 use crate::problems::{TargetAccount, TokenRoute};
@@ -20,7 +20,6 @@ pub(crate) fn routes() -> ApiRouter<Authorizer> {
     post,
     path = "/accounts/{account}/actions",
     operation_id = "changeAccount",
-    tag = ACCOUNTS_TAG.name,
     security(("adminToken" = ["accounts:support"])),
     params(AccountPath),
     request_body(content = AccountOperation, description = "The change."),

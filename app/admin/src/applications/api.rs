@@ -10,7 +10,7 @@ use super::problems::{
 use super::views::{ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView};
 use crate::access::Authorizer;
 use crate::administration::Administration;
-use crate::api::{APPLICATIONS_TAG, NoParameters};
+use crate::api::NoParameters;
 use crate::problems::TokenRoute;
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
@@ -49,7 +49,6 @@ struct ApplicationList {
     get,
     path = "/applications",
     operation_id = "listApplications",
-    tag = APPLICATIONS_TAG.name,
     security(("adminToken" = ["accounts:read"])),
     responses(
         (status = OK, description = "The applications.", body = ApplicationList),
@@ -65,7 +64,6 @@ async fn list_applications(admin: Administration) -> ApiResult<Json<ApplicationL
     post,
     path = "/applications",
     operation_id = "addApplication",
-    tag = APPLICATIONS_TAG.name,
     security(("adminToken" = ["applications:manage"])),
     request_body(content = ApplicationFields, description = "The settings."),
     responses(
@@ -87,7 +85,6 @@ async fn register_application(
     get,
     path = "/applications/{application}",
     operation_id = "getApplication",
-    tag = APPLICATIONS_TAG.name,
     security(("adminToken" = ["accounts:read"])),
     params(ApplicationPath),
     responses(
@@ -109,7 +106,6 @@ async fn get_application(
     patch,
     path = "/applications/{application}",
     operation_id = "changeApplication",
-    tag = APPLICATIONS_TAG.name,
     security(("adminToken" = ["applications:manage"])),
     params(ApplicationPath, DryRun),
     request_body(content = ApplicationFields, description = "The settings that change."),
@@ -135,7 +131,6 @@ async fn change_application(
     delete,
     path = "/applications/{application}",
     operation_id = "removeApplication",
-    tag = APPLICATIONS_TAG.name,
     security(("adminToken" = ["applications:manage"])),
     params(ApplicationPath),
     responses(
@@ -159,7 +154,6 @@ async fn remove_application(
     post,
     path = "/applications/{application}/secrets",
     operation_id = "createClientSecret",
-    tag = APPLICATIONS_TAG.name,
     security(("adminToken" = ["applications:manage"])),
     params(ApplicationPath),
     responses(
@@ -180,7 +174,6 @@ async fn replace_secret(
     delete,
     path = "/applications/{application}/secrets/previous",
     operation_id = "removePreviousClientSecret",
-    tag = APPLICATIONS_TAG.name,
     security(("adminToken" = ["applications:manage"])),
     params(ApplicationPath),
     responses(

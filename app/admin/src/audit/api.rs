@@ -12,7 +12,7 @@ use super::export::ExportFormat;
 use super::service::AuditQuery;
 use crate::access::Authorizer;
 use crate::administration::Administration;
-use crate::api::{AUDIT_LOG_TAG, Cursor};
+use crate::api::Cursor;
 use crate::problems::{NamedAccount, TokenRoute};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
@@ -35,7 +35,6 @@ struct AuditEventList {
     get,
     path = "/audit/events",
     operation_id = "listAuditEvents",
-    tag = AUDIT_LOG_TAG.name,
     security(("adminToken" = ["audit:read"])),
     params(AuditQuery, Cursor),
     responses(
@@ -67,7 +66,6 @@ pub struct ExportQuery {
     get,
     path = "/audit/export",
     operation_id = "exportAuditEvents",
-    tag = AUDIT_LOG_TAG.name,
     security(("adminToken" = ["audit:read"])),
     params(AuditQuery, ExportQuery),
     responses(
@@ -103,7 +101,6 @@ pub async fn export_response(admin: &Administration, query: &AuditQuery, export:
     get,
     path = "/audit/verification",
     operation_id = "verifyAuditLog",
-    tag = AUDIT_LOG_TAG.name,
     security(("adminToken" = ["audit:read"])),
     responses(
         (status = OK, description = "The result.", body = Verification),

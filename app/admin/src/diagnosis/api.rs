@@ -9,7 +9,7 @@ use postern_web::api::prelude::*;
 use super::views::Diagnosis;
 use crate::access::Authorizer;
 use crate::administration::Administration;
-use crate::api::{ACCOUNTS_TAG, AccountPath};
+use crate::api::AccountPath;
 use crate::problems::{NamedAccount, TokenRoute};
 use crate::status_api::Process;
 
@@ -24,7 +24,6 @@ pub(crate) fn routes(process: Arc<dyn Process>) -> ApiRouter<Authorizer> {
     get,
     path = "/accounts/{account}/diagnosis",
     operation_id = "diagnoseAccount",
-    tag = ACCOUNTS_TAG.name,
     security(("adminToken" = ["accounts:read"])),
     params(AccountPath),
     responses(
@@ -64,7 +63,6 @@ struct AccessCheck {
     get,
     path = "/accounts/{account}/access",
     operation_id = "checkAccess",
-    tag = ACCOUNTS_TAG.name,
     security(("adminToken" = ["accounts:read"])),
     params(AccountPath, AccessQuery),
     responses(

@@ -11,7 +11,7 @@ use super::run::{DirectoryRequest, RunResult};
 use super::service::DirectoryDetails;
 use crate::access::Authorizer;
 use crate::administration::Administration;
-use crate::api::{AccountPath, DIRECTORY_TAG, NoParameters, PREFIX};
+use crate::api::{AccountPath, NoParameters, PREFIX};
 use crate::error::{RequestRefusal, parse};
 use crate::problems::{TargetAccount, TokenRoute};
 
@@ -94,7 +94,6 @@ impl From<RunResult> for DirectoryRunResult {
     get,
     path = "/directory",
     operation_id = "getDirectory",
-    tag = DIRECTORY_TAG.name,
     security(("adminToken" = ["accounts:read"])),
     responses(
         (status = OK, description = "The state.", body = DirectoryDetails),
@@ -112,7 +111,6 @@ async fn get_directory(admin: Administration) -> ApiResult<Json<DirectoryDetails
     post,
     path = "/directory/runs",
     operation_id = "startDirectoryRun",
-    tag = DIRECTORY_TAG.name,
     security(("adminToken" = ["accounts:manage"])),
     request_body(content = DirectoryRunFields, description = "What to do."),
     responses(
@@ -144,7 +142,6 @@ async fn start_run(
     delete,
     path = "/accounts/{account}/directory-link",
     operation_id = "unlinkAccount",
-    tag = DIRECTORY_TAG.name,
     security(("adminToken" = ["accounts:manage"])),
     params(AccountPath),
     responses(

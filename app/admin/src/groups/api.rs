@@ -7,7 +7,7 @@ use super::problems::{GroupCreation, GroupDeletion, GroupUpdate};
 use super::views::{GroupFields, GroupView};
 use crate::access::Authorizer;
 use crate::administration::Administration;
-use crate::api::{GROUPS_TAG, NoParameters};
+use crate::api::NoParameters;
 use crate::error::parse;
 use crate::problems::TokenRoute;
 
@@ -36,7 +36,6 @@ struct GroupList {
     get,
     path = "/groups",
     operation_id = "listGroups",
-    tag = GROUPS_TAG.name,
     security(("adminToken" = ["accounts:read"])),
     responses(
         (status = OK, description = "The groups.", body = GroupList),
@@ -52,7 +51,6 @@ async fn list_groups(admin: Administration) -> ApiResult<Json<GroupList>> {
     post,
     path = "/groups",
     operation_id = "createGroup",
-    tag = GROUPS_TAG.name,
     security(("adminToken" = ["accounts:manage"])),
     request_body(content = GroupFields, description = "The name and the description."),
     responses(
@@ -76,7 +74,6 @@ async fn create_group(
     patch,
     path = "/groups/{group}",
     operation_id = "changeGroup",
-    tag = GROUPS_TAG.name,
     security(("adminToken" = ["accounts:manage"])),
     params(GroupPath),
     request_body(content = GroupFields, description = "The settings that change."),
@@ -101,7 +98,6 @@ async fn change_group(
     delete,
     path = "/groups/{group}",
     operation_id = "deleteGroup",
-    tag = GROUPS_TAG.name,
     security(("adminToken" = ["accounts:manage"])),
     params(GroupPath),
     responses(

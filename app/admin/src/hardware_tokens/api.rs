@@ -9,7 +9,7 @@ use super::problems::TokenLookup;
 use super::views::{HardwareTokenView, TokenImportReport};
 use crate::access::Authorizer;
 use crate::administration::Administration;
-use crate::api::{Cursor, INVENTORY_TAG};
+use crate::api::Cursor;
 use crate::problems::{FileImport, TokenRoute};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
@@ -30,7 +30,6 @@ struct HardwareTokenList {
     get,
     path = "/hardware-tokens",
     operation_id = "listHardwareTokens",
-    tag = INVENTORY_TAG.name,
     security(("adminToken" = ["accounts:read"])),
     params(Cursor),
     responses(
@@ -61,7 +60,6 @@ struct KeyFile {
     post,
     path = "/hardware-tokens/import",
     operation_id = "importHardwareTokens",
-    tag = INVENTORY_TAG.name,
     security(("adminToken" = ["accounts:manage"])),
     request_body(content = KeyFile, description = "The file. At most 4.5 MiB."),
     responses(
@@ -87,7 +85,6 @@ struct SerialPath {
     delete,
     path = "/hardware-tokens/{serial}/holder",
     operation_id = "unassignHardwareToken",
-    tag = INVENTORY_TAG.name,
     security(("adminToken" = ["accounts:support"])),
     params(SerialPath),
     responses(

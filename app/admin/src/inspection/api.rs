@@ -7,7 +7,7 @@ use super::service::AccountQuery;
 use super::views::{AccountPage, AccountView};
 use crate::access::Authorizer;
 use crate::administration::Administration;
-use crate::api::{ACCOUNTS_TAG, AccountPath, Cursor};
+use crate::api::{AccountPath, Cursor};
 use crate::problems::{NamedAccount, TokenRoute};
 
 pub(crate) fn routes() -> ApiRouter<Authorizer> {
@@ -21,7 +21,6 @@ pub(crate) fn routes() -> ApiRouter<Authorizer> {
     get,
     path = "/accounts",
     operation_id = "listAccounts",
-    tag = ACCOUNTS_TAG.name,
     security(("adminToken" = ["accounts:read"])),
     params(AccountQuery, Cursor),
     responses(
@@ -42,7 +41,6 @@ async fn list_accounts(
     get,
     path = "/accounts/{account}",
     operation_id = "getAccount",
-    tag = ACCOUNTS_TAG.name,
     security(("adminToken" = ["accounts:read"])),
     params(AccountPath),
     responses(

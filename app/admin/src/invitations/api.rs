@@ -10,7 +10,7 @@ use super::problems::{InvitationRevocation, InvitationSending};
 use super::views::{Invitation, InvitationReport};
 use crate::access::Authorizer;
 use crate::administration::Administration;
-use crate::api::{AddressPath, Cursor, INVITATIONS_TAG};
+use crate::api::{AddressPath, Cursor};
 use crate::error::parse;
 use crate::problems::{FileImport, TokenRoute};
 
@@ -36,7 +36,6 @@ struct InvitationList {
     get,
     path = "/invitations",
     operation_id = "listInvitations",
-    tag = INVITATIONS_TAG.name,
     security(("adminToken" = ["accounts:read"])),
     params(Cursor),
     responses(
@@ -56,7 +55,6 @@ async fn list_invitations(admin: Administration, Query(query): Query<Cursor>) ->
     post,
     path = "/invitations",
     operation_id = "invite",
-    tag = INVITATIONS_TAG.name,
     security(("adminToken" = ["accounts:support"])),
     request_body(content = InviteeFields, description = "The person."),
     responses(
@@ -88,7 +86,6 @@ struct InvitationFile {
     post,
     path = "/invitations/import",
     operation_id = "importInvitations",
-    tag = INVITATIONS_TAG.name,
     security(("adminToken" = ["accounts:support"])),
     request_body(content = InvitationFile, description = "The file. At most 4.5 MiB."),
     responses(
@@ -109,7 +106,6 @@ async fn import_invitations(
     delete,
     path = "/invitations/{address}",
     operation_id = "revokeInvitation",
-    tag = INVITATIONS_TAG.name,
     security(("adminToken" = ["accounts:support"])),
     params(AddressPath),
     responses(

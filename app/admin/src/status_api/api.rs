@@ -22,10 +22,8 @@ const TAG: Tag = Tag {
 };
 
 pub fn routes<S: Clone + Send + Sync + 'static>(operators: Operators) -> ApiRouter<S> {
-    let routes = ApiRouter::<Operators>::tagged(TAG)
-        .merge(routes!(server))
-        .merge(routes!(database))
-        .merge(routes!(logging, set_log_filter));
+    let routes = routes!(server).merge(routes!(database)).merge(routes!(logging, set_log_filter));
+    let routes = ApiRouter::<Operators>::tagged(TAG, routes);
     routes.with_prefix("/api/v1/admin").with_state(operators).describe(description)
 }
 
@@ -50,7 +48,6 @@ struct Server {
     get,
     path = "/server",
     operation_id = "aboutServer",
-    tag = TAG.name,
     security(("operator" = [])),
     responses((status = OK, description = "The server is running.", body = Server), ErrorResponses<AdminRoute>),
 )]
@@ -94,7 +91,6 @@ enum Kind {
     get,
     path = "/database",
     operation_id = "aboutDatabase",
-    tag = TAG.name,
     security(("operator" = [])),
     responses((status = OK, description = "The status.", body = Database), ErrorResponses<AdminRoute>),
 )]
@@ -118,7 +114,6 @@ struct Logging {
     get,
     path = "/logging",
     operation_id = "logging",
-    tag = TAG.name,
     security(("operator" = [])),
     responses((status = OK, description = "The log level.", body = Logging), ErrorResponses<AdminRoute>),
 )]
@@ -133,7 +128,6 @@ async fn logging(Authenticated(state): Authenticated) -> Json<Logging> {
     put,
     path = "/logging",
     operation_id = "setLogging",
-    tag = TAG.name,
     security(("operator" = [])),
     request_body(content = Logging, description = "The new log level."),
     responses(

@@ -27,13 +27,12 @@ const TAG: Tag = Tag {
 };
 
 pub fn routes() -> ApiRouter<Clients> {
-    ApiRouter::tagged(TAG)
-        .problems(problems::ALL)
-        .merge(routes!(request_key))
+    let routes = routes!(request_key)
         .merge(routes!(activate))
         .merge(routes!(rotate))
         .merge(routes!(status))
-        .merge(routes!(options, change_options))
+        .merge(routes!(options, change_options));
+    ApiRouter::tagged(TAG, routes).problems(problems::ALL)
 }
 
 /// Admits requests from the gateway, or all requests if no gateway is configured. Runs before the body is read.
@@ -79,7 +78,6 @@ struct MadeApiKey {
     post,
     path = "/api-key",
     operation_id = "askApiKey",
-    tag = TAG.name,
     security((), ("gateway" = [])),
     request_body(content = AskApiKey, description = "The address for the key."),
     responses(
@@ -158,7 +156,6 @@ struct AboutApiKey {
     post,
     path = "/api-key/activate",
     operation_id = "activateApiKey",
-    tag = TAG.name,
     security((), ("gateway" = [])),
     request_body(content = ActivateApiKey, description = "The API key, and the address that it was sent to."),
     responses(
@@ -255,7 +252,6 @@ enum RotationCounts {
     post,
     path = "/api-key/rotate",
     operation_id = "rotateApiKey",
-    tag = TAG.name,
     security(()),
     request_body(content = RotateApiKey, description = "The old and the new API key with their secrets."),
     responses(
@@ -301,7 +297,6 @@ async fn rotate(
     get,
     path = "/status",
     operation_id = "clientStatus",
-    tag = TAG.name,
     security(()),
     responses((status = NO_CONTENT, description = "The service is available."), ErrorResponses<MonitoringRoute>),
 )]
@@ -355,7 +350,6 @@ fn throttled_status_schema() -> Object {
     get,
     path = "/options",
     operation_id = "clientOptions",
-    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     responses((status = OK, description = "The options.", body = Options), ErrorResponses<ClientRoute>),
 )]
@@ -370,7 +364,6 @@ async fn options(caller: Caller) -> Json<Options> {
     put,
     path = "/options",
     operation_id = "changeClientOptions",
-    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     request_body(content = ChangeOptions, description = "The options to change."),
     responses(

@@ -20,8 +20,9 @@ const TAG: Tag = Tag {
 };
 
 pub fn routes() -> ApiRouter<Clients> {
-    let router = ApiRouter::tagged(TAG).merge(routes!(begin)).merge(routes!(validate));
-    router.merge(routes!(remove)).merge(routes!(unblock)).merge(routes!(waiting))
+    let routes =
+        routes!(begin).merge(routes!(validate)).merge(routes!(remove)).merge(routes!(unblock)).merge(routes!(waiting));
+    ApiRouter::tagged(TAG, routes)
 }
 
 /// TOTP parameters (RFC 6238) and the labels shown in the authenticator app. Some apps ignore non-default parameters.
@@ -86,7 +87,6 @@ struct ClientTotp {
     post,
     path = "/totp",
     operation_id = "beginClientTotp",
-    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     request_body(content = BeginClientTotp, description = "The settings. All members are optional. A `secret` is rejected."),
     responses(
@@ -129,7 +129,6 @@ struct Code {
     post,
     path = "/totp/{uuid}/validate",
     operation_id = "validateClientTotp",
-    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
@@ -176,7 +175,6 @@ struct ClientWait {
     get,
     path = "/totp/waiting",
     operation_id = "waitingClientTotps",
-    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     responses((status = OK, description = "The users.", body = Waiting), ErrorResponses<ClientRoute>),
 )]
@@ -196,7 +194,6 @@ async fn waiting(caller: Caller) -> ApiResult<Json<Waiting>> {
     post,
     path = "/totp/{uuid}/unblock",
     operation_id = "unblockClientTotp",
-    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
@@ -214,7 +211,6 @@ async fn unblock(caller: Caller, Path(uuid): Path<String>) -> ApiResult<StatusCo
     delete,
     path = "/totp/{uuid}",
     operation_id = "removeClientTotp",
-    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),

@@ -20,7 +20,8 @@ const TAG: Tag = Tag {
 };
 
 pub fn routes() -> ApiRouter<Clients> {
-    ApiRouter::tagged(TAG).merge(routes!(begin)).merge(routes!(finish, remove)).merge(routes!(begin_auth, finish_auth))
+    let routes = routes!(begin).merge(routes!(finish, remove)).merge(routes!(begin_auth, finish_auth));
+    ApiRouter::tagged(TAG, routes)
 }
 
 /// The U2F AppID of a new key.
@@ -66,7 +67,6 @@ struct RegisterRequest {
     post,
     path = "/u2f",
     operation_id = "beginU2f",
-    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     request_body(content = BeginU2f, description = "The application of the key."),
     responses(
@@ -100,7 +100,6 @@ struct SignResult<T> {
     put,
     path = "/u2f/{uuid}",
     operation_id = "finishU2f",
-    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
@@ -142,7 +141,6 @@ struct SignRequest {
     post,
     path = "/u2f/{uuid}/auth",
     operation_id = "beginU2fSigning",
-    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
@@ -172,7 +170,6 @@ async fn begin_auth(caller: Caller, Path(uuid): Path<String>) -> ApiResult<Json<
     put,
     path = "/u2f/{uuid}/auth",
     operation_id = "finishU2fSigning",
-    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
@@ -198,7 +195,6 @@ async fn finish_auth(
     delete,
     path = "/u2f/{uuid}",
     operation_id = "removeU2f",
-    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),

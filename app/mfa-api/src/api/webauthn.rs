@@ -30,12 +30,12 @@ const TAG: Tag = Tag {
 };
 
 pub fn routes() -> ApiRouter<Clients> {
-    ApiRouter::tagged(TAG)
-        .merge(routes!(begin_registration, finish_registration))
+    let routes = routes!(begin_registration, finish_registration)
         .merge(routes!(begin_login, finish_login))
         .merge(routes!(list_credentials))
         .merge(routes!(remove_user))
-        .merge(routes!(remove_credential))
+        .merge(routes!(remove_credential));
+    ApiRouter::tagged(TAG, routes)
 }
 
 #[derive(Serialize)]
@@ -54,7 +54,6 @@ struct WithUuid<O> {
     post,
     path = "/webauthn/register",
     operation_id = "beginClientRegistration",
-    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(CeremonyHeaders, OptionalUserHeader, ResidentKeyHeader, UserVerificationHeader),
     request_body(content = ClientRegistrationParams, description = "The relying party and the user. Ignored if they are sent as headers."),
@@ -86,7 +85,6 @@ struct ClientKey {
     put,
     path = "/webauthn/register",
     operation_id = "finishClientRegistration",
-    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(CeremonyHeaders, CeremonyUserHeader),
     request_body(content = ClientRegistrationResponse, description = "The response of the browser, with its context. If the context is sent as headers, the body is the value of `credential` alone, as JSON or plain text."),
@@ -111,7 +109,6 @@ async fn finish_registration(
     post,
     path = "/webauthn/login",
     operation_id = "beginClientLogin",
-    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(CeremonyHeaders, CeremonyUserHeader, UserVerificationHeader),
     request_body(content = ClientLoginParams, description = "The relying party and the user. Ignored if they are sent as headers."),
@@ -147,7 +144,6 @@ struct ClientKeyPassed {
     put,
     path = "/webauthn/login",
     operation_id = "finishClientLogin",
-    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(CeremonyHeaders, CeremonyUserHeader),
     request_body(content = ClientLoginResponse, description = "The response of the browser, with its context. If the context is sent as headers, the body is the value of `credential` alone, as JSON or plain text."),
@@ -222,7 +218,6 @@ impl From<RegisteredKey> for ClientCredential {
     get,
     path = "/webauthn/credentials",
     operation_id = "listClientKeys",
-    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(UserHeader),
     responses(
@@ -242,7 +237,6 @@ async fn list_credentials(caller: Caller, headers: HeaderMap) -> ApiResult<Json<
     delete,
     path = "/webauthn/user",
     operation_id = "removeClientUser",
-    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(AnyUserHeader),
     responses((status = NO_CONTENT, description = "The user does not exist any more."), ErrorResponses<(ClientRoute, StateChange, BoundedInput)>),
@@ -261,7 +255,6 @@ async fn remove_user(caller: Caller, headers: HeaderMap) -> ApiResult<StatusCode
     delete,
     path = "/webauthn/credential/{key_handle_hash}",
     operation_id = "removeClientKey",
-    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(
         UserHeader,

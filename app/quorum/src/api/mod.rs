@@ -31,9 +31,7 @@ const TAG: Tag = Tag {
 };
 
 pub(super) fn routes(max_shares: u8) -> ApiRouter<Quorum> {
-    let routes = ApiRouter::tagged(TAG)
-        .problems(problems::ALL)
-        .merge(routes!(deal))
+    let routes = routes!(deal)
         .merge(routes!(create_drill))
         .merge(routes!(get_drill))
         .merge(routes!(restart_drill))
@@ -42,6 +40,7 @@ pub(super) fn routes(max_shares: u8) -> ApiRouter<Quorum> {
         .merge(routes!(get_session, end_session))
         .merge(routes!(submit_share))
         .merge(routes!(create_code));
+    let routes = ApiRouter::tagged(TAG, routes).problems(problems::ALL);
     routes.with_prefix("/api/v1/quorum").map_description(move |document| limit_shares(document, max_shares))
 }
 
@@ -125,7 +124,6 @@ struct QuorumShare(Secret<String>);
     post,
     path = "/shares",
     operation_id = "dealShares",
-    tag = TAG.name,
     security(()),
     request_body(
         content((DealShares = "application/json"), (DealShares = "application/x-www-form-urlencoded")),
@@ -238,7 +236,6 @@ fn drill_response(id: &DrillId, drill: Drill) -> Json<QuorumDrill> {
     post,
     path = "/drills",
     operation_id = "createDrill",
-    tag = TAG.name,
     security(()),
     request_body(
         content((CreateDrill = "application/json"), (CreateDrill = "application/x-www-form-urlencoded")),
@@ -265,7 +262,6 @@ async fn create_drill(
     get,
     path = "/drills/{id}",
     operation_id = "showDrill",
-    tag = TAG.name,
     security(()),
     params(("id" = String, Path, description = "The drill's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     responses((status = OK, description = "The drill.", body = QuorumDrill), ErrorResponses<(ApiRoute, QuorumDrillRoute)>),
@@ -282,7 +278,6 @@ async fn get_drill(State(quorum): State<Quorum>, Path(id): Path<String>) -> ApiR
     post,
     path = "/drills/{id}/restart",
     operation_id = "restartDrill",
-    tag = TAG.name,
     security(()),
     params(("id" = String, Path, description = "The drill's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     responses(
@@ -318,7 +313,6 @@ struct AnswerDrill {
     post,
     path = "/drills/{id}/answers",
     operation_id = "answerDrill",
-    tag = TAG.name,
     security(()),
     params(("id" = String, Path, description = "The drill's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     request_body(
@@ -399,7 +393,6 @@ pub struct QuorumSession {
     post,
     path = "/sessions",
     operation_id = "askTogether",
-    tag = TAG.name,
     security(()),
     request_body(
         content((AskTogether = "application/json"), (AskTogether = "application/x-www-form-urlencoded")),
@@ -463,7 +456,6 @@ pub struct QuorumProgress {
     get,
     path = "/sessions/{id}",
     operation_id = "showTogether",
-    tag = TAG.name,
     security(()),
     params(("id" = String, Path, description = "The session's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     responses((status = OK, description = "The state.", body = QuorumProgress), ErrorResponses<(ApiRoute, QuorumRoute)>),
@@ -519,7 +511,6 @@ enum ShareBody {
     post,
     path = "/sessions/{id}/shares",
     operation_id = "bringShare",
-    tag = TAG.name,
     security(()),
     params(("id" = String, Path, description = "The session's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     request_body(
@@ -577,7 +568,6 @@ pub struct QuorumCode {
     post,
     path = "/sessions/{id}/totp",
     operation_id = "makeQuorumCode",
-    tag = TAG.name,
     security(()),
     params(("id" = String, Path, description = "The session's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     request_body(
@@ -606,7 +596,6 @@ async fn create_code(
     delete,
     path = "/sessions/{id}",
     operation_id = "endTogether",
-    tag = TAG.name,
     security(()),
     params(("id" = String, Path, description = "The session's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     request_body(

@@ -124,7 +124,7 @@ const TAG: Tag = Tag {
 
 /// Returns the forward auth routes.
 pub fn routes() -> ApiRouter<Arc<ForwardAuth>> {
-    ApiRouter::tagged(TAG).problems(problems::ALL).merge(routes!(forward_auth)).merge(routes!(auth_request))
+    ApiRouter::tagged(TAG, routes!(forward_auth).merge(routes!(auth_request))).problems(problems::ALL)
 }
 
 /// Authorize a request for Caddy, Traefik or HAProxy
@@ -136,7 +136,6 @@ pub fn routes() -> ApiRouter<Arc<ForwardAuth>> {
     get,
     path = FORWARD_AUTH,
     operation_id = "forwardAuth",
-    tag = TAG.name,
     security(()),
     responses(
         (status = OK, description = "Let the request through. `Remote-User`, `Remote-Email`, `Remote-Name`, `Remote-Groups` and `Remote-Level` say who sends it; all are empty if everybody may."),
@@ -155,7 +154,6 @@ async fn forward_auth(auth: State<Arc<ForwardAuth>>, network: Extension<Network>
     get,
     path = AUTH_REQUEST,
     operation_id = "authRequest",
-    tag = TAG.name,
     security(()),
     responses(
         (status = OK, description = "As `/api/v1/forward-auth`. Status 401 has a `Location` if a browser should be sent there."),

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use axum::Router;
 use utoipa::openapi::info::{InfoBuilder, LicenseBuilder};
-use utoipa::openapi::path::{Operation, PathItem};
 use utoipa::openapi::request_body::RequestBody;
 use utoipa::openapi::schema::{Object, Schema, SchemaType, Type};
 use utoipa::openapi::security::{ApiKey, ApiKeyValue, SecurityScheme};
@@ -13,7 +12,7 @@ use utoipa::openapi::{ComponentsBuilder, OpenApi, OpenApiBuilder, RefOr, Require
 use super::components;
 use super::problem::Body;
 use super::problem_kind::{self, Kind};
-use super::router::{ApiRouter, Describe, merge};
+use super::router::{ApiRouter, Describe, merge, operations};
 use super::tag::Tag;
 use crate::session::cookies;
 
@@ -146,11 +145,6 @@ fn cookie_scheme(cookie: &str) -> SecurityScheme {
 
 fn header_scheme(name: &str, description: &str) -> SecurityScheme {
     SecurityScheme::ApiKey(ApiKey::Header(ApiKeyValue::with_description(name, description)))
-}
-
-fn operations(path: &mut PathItem) -> impl Iterator<Item = &mut Operation> {
-    let PathItem { get, put, post, delete, patch, .. } = path;
-    [get, put, post, delete, patch].into_iter().flatten()
 }
 
 /// Makes the URL-encoded body schema non-nullable, since forms cannot express `null`.

@@ -5,6 +5,7 @@
 use axum::Router;
 use axum::handler::Handler;
 use axum::routing::MethodRouter;
+use utoipa::openapi::path::{Operation, PathItem};
 use utoipa::openapi::{HttpMethod, OpenApi, RefOr, Schema};
 use utoipa_axum::PathItemExt as _;
 use utoipa_axum::router::{OpenApiRouter, UtoipaMethodRouter};
@@ -56,9 +57,15 @@ impl<S: Clone + Send + Sync + 'static> ApiRouter<S> {
         }
     }
 
-    /// Returns an empty router that adds an area to the API reference.
-    pub fn tagged(tag: Tag) -> Self {
-        Self { tags: vec![tag], ..Self::new() }
+    /// Makes `routes` an area of the API reference, and gives each of their operations its tag.
+    pub fn tagged(tag: Tag, mut routes: Self) -> Self {
+        routes.tags.push(tag);
+        routes.map_description(move |mut document| {
+            for operation in document.paths.paths.values_mut().flat_map(operations) {
+                operation.tags = Some(vec![tag.name.to_owned()]);
+            }
+            document
+        })
     }
 
     /// Adds a feature's problem types to the API reference.
@@ -136,6 +143,11 @@ impl<S: Clone + Send + Sync + 'static> ApiRouter<S> {
         let Self { router, parts, tags, problems, paths, large_body_paths } = self;
         ApiRouter { router: change(router), parts, tags, problems, paths, large_body_paths }
     }
+}
+
+pub(super) fn operations(path: &mut PathItem) -> impl Iterator<Item = &mut Operation> {
+    let PathItem { get, put, post, delete, patch, .. } = path;
+    [get, put, post, delete, patch].into_iter().flatten()
 }
 
 /// Builds and merges parts of the document.

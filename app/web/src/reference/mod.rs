@@ -52,7 +52,7 @@ fn lazy<T>(build: impl FnOnce() -> T + Send + 'static) -> Lazy<T> {
 
 /// Returns the API reference routes. Call after registering all other routers with `description`.
 pub fn routes(mut description: Description) -> Router<Site> {
-    let router: Router<Site> = description.register(ApiRouter::tagged(TAG).merge(routes!(openapi)));
+    let router: Router<Site> = description.register(ApiRouter::tagged(TAG, routes!(openapi)));
     let tags = description.tags();
     let paths = description.paths().to_vec();
     let problems = description.problems();
@@ -127,7 +127,6 @@ async fn show_area(
     get,
     path = OPENAPI,
     operation_id = "showDescription",
-    tag = TAG.name,
     security(()),
     responses((status = OK, description = "An OpenAPI document.", body = Object), ErrorResponses<(ApiRoute,)>),
 )]

@@ -16,7 +16,7 @@ const TAG: Tag = Tag {
 };
 
 pub(super) fn routes() -> ApiRouter<EmailCodes> {
-    ApiRouter::tagged(TAG).merge(routes!(send)).merge(routes!(verify))
+    ApiRouter::tagged(TAG, routes!(send).merge(routes!(verify)))
 }
 
 /// The email address to verify.
@@ -49,7 +49,6 @@ struct OtpSent {
     post,
     path = "/api/v1/otp",
     operation_id = "sendEmailCode",
-    tag = TAG.name,
     security(("session" = [])),
     request_body(content = SendOtp, description = "The email address."),
     responses(
@@ -80,7 +79,6 @@ async fn send(
     post,
     path = "/api/v1/otp/verify",
     operation_id = "verifyEmailCode",
-    tag = TAG.name,
     security(("session" = [])),
     request_body(content = Otp, description = "The code from the email."),
     responses(

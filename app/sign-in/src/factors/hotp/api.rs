@@ -17,7 +17,8 @@ const TAG: Tag = Tag {
 };
 
 pub fn routes() -> ApiRouter<HotpService> {
-    ApiRouter::tagged(TAG).merge(routes!(begin, remove)).merge(routes!(verify)).merge(routes!(resync))
+    let routes = routes!(begin, remove).merge(routes!(verify)).merge(routes!(resync));
+    ApiRouter::tagged(TAG, routes)
 }
 
 /// HOTP parameters (RFC 4226). Some authenticator apps ignore everything but the counter.
@@ -68,7 +69,6 @@ struct HotpEnrolmentResponse {
     post,
     path = "/api/v1/hotp",
     operation_id = "beginHotp",
-    tag = TAG.name,
     security(("session" = [])),
     request_body(content = BeginHotp, description = "All members are optional, and so is the body. A `secret` is rejected."),
     responses(
@@ -100,7 +100,6 @@ async fn begin(
     post,
     path = "/api/v1/hotp/verify",
     operation_id = "verifyHotp",
-    tag = TAG.name,
     security(("session" = [])),
     request_body(content = Otp, description = "The code that the token shows."),
     responses(
@@ -136,7 +135,6 @@ struct TwoOtps {
     post,
     path = "/api/v1/hotp/resync",
     operation_id = "resyncHotp",
-    tag = TAG.name,
     security(("session" = [])),
     request_body(content = TwoOtps, description = "Two consecutive codes."),
     responses(
@@ -180,7 +178,6 @@ async fn respond(verified: Result<Passed>, service: &HotpService, context: &Sess
     delete,
     path = "/api/v1/hotp",
     operation_id = "removeHotp",
-    tag = TAG.name,
     security(("session" = [])),
     responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
 )]

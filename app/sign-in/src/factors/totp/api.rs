@@ -14,7 +14,7 @@ const TAG: Tag = Tag {
 };
 
 pub fn routes() -> ApiRouter<TotpService> {
-    ApiRouter::tagged(TAG).merge(routes!(begin, remove)).merge(routes!(verify))
+    ApiRouter::tagged(TAG, routes!(begin, remove).merge(routes!(verify)))
 }
 
 /// TOTP parameters (RFC 6238). Some authenticator apps ignore them and use the defaults.
@@ -57,7 +57,6 @@ struct BeginTotp {
     post,
     path = "/api/v1/totp",
     operation_id = "beginTotp",
-    tag = TAG.name,
     security(("session" = [])),
     request_body(content = BeginTotp, description = "All members are optional, and so is the body. A `secret` is rejected."),
     responses(
@@ -85,7 +84,6 @@ async fn begin(
     post,
     path = "/api/v1/totp/verify",
     operation_id = "verifyTotp",
-    tag = TAG.name,
     security(("session" = [])),
     request_body(content = Otp, description = "The code that the app shows."),
     responses(
@@ -110,7 +108,6 @@ async fn verify(
     delete,
     path = "/api/v1/totp",
     operation_id = "removeTotp",
-    tag = TAG.name,
     security(("session" = [])),
     responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
 )]

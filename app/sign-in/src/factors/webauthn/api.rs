@@ -15,12 +15,13 @@ pub const TAG: Tag = Tag {
 };
 
 pub(super) fn routes(vault: Availability) -> ApiRouter<SecurityKeys> {
-    let routes = ApiRouter::tagged(TAG)
-        .merge(routes!(begin_registration, finish_registration))
+    let routes = routes!(begin_registration, finish_registration)
         .merge(routes!(begin_authentication, finish_authentication))
         .merge(routes!(begin_role_confirmation))
         .merge(routes!(rename, remove));
-    if vault == Availability::Off { routes } else { routes.merge(routes!(list_vault_keys, store_vault_id)) }
+    let routes =
+        if vault == Availability::Off { routes } else { routes.merge(routes!(list_vault_keys, store_vault_id)) };
+    ApiRouter::tagged(TAG, routes)
 }
 
 /// The name of the new key.
@@ -41,7 +42,6 @@ struct BeginRegistration {
     post,
     path = "/api/v1/security-keys/registration",
     operation_id = "beginKeyRegistration",
-    tag = TAG.name,
     security(("session" = [])),
     request_body(content = BeginRegistration, description = "All members are optional, and so is the body."),
     responses(
@@ -77,7 +77,6 @@ struct KeySummary {
     put,
     path = "/api/v1/security-keys/registration",
     operation_id = "finishKeyRegistration",
-    tag = TAG.name,
     security(("session" = [])),
     request_body(content = RegistrationResponseJSON, description = "The response of the browser."),
     responses(
@@ -102,7 +101,6 @@ async fn finish_registration(
     post,
     path = "/api/v1/security-keys/authentication",
     operation_id = "beginKeyAuthentication",
-    tag = TAG.name,
     security(("session" = [])),
     responses(
         (status = OK, description = "The options for the browser.", body = RequestOptions),
@@ -136,7 +134,6 @@ pub struct Verified {
     put,
     path = "/api/v1/security-keys/authentication",
     operation_id = "finishKeyAuthentication",
-    tag = TAG.name,
     security(("session" = [])),
     request_body(content = AuthenticationResponseJSON, description = "The response of the browser."),
     responses(
@@ -162,7 +159,6 @@ async fn finish_authentication(
     post,
     path = "/api/v1/security-keys/{id}/role-confirmation",
     operation_id = "beginRoleConfirmation",
-    tag = TAG.name,
     security(("session" = [])),
     params(("id" = String, Path, description = "The id of the key to confirm.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     responses(
@@ -195,7 +191,6 @@ struct Rename {
     patch,
     path = "/api/v1/security-keys/{id}",
     operation_id = "renameKey",
-    tag = TAG.name,
     security(("session" = [])),
     params(("id" = String, Path, description = "The factor's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     request_body(content = Rename, description = "The new name."),
@@ -222,7 +217,6 @@ async fn rename(
     delete,
     path = "/api/v1/security-keys/{id}",
     operation_id = "removeKey",
-    tag = TAG.name,
     security(("session" = [])),
     params(("id" = String, Path, description = "The factor's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
@@ -262,7 +256,6 @@ struct VaultKey {
     get,
     path = "/api/v1/security-keys/vault-ids",
     operation_id = "listVaultKeys",
-    tag = TAG.name,
     security(("session" = [])),
     responses((status = OK, description = "The keys.", body = VaultKeys), ErrorResponses<(SessionRoute,)>),
 )]
@@ -304,7 +297,6 @@ struct StoreVaultId {
     put,
     path = "/api/v1/security-keys/vault-ids",
     operation_id = "storeVaultId",
-    tag = TAG.name,
     security(("session" = [])),
     request_body(content = StoreVaultId, description = "A key of the account, and the encrypted ID."),
     responses(
