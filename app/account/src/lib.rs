@@ -1,5 +1,7 @@
 //! Account self-service: creation from an anonymous session, management, and reporting unauthorised changes.
 //!
+//! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
+//!
 //! May use `postern-core`, `postern-identity`, `postern-web`, `postern-sign-in`, `postern-sso` and `postern-directory`.
 
 // Leptos view types nest deeper than the default limit.

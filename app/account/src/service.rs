@@ -75,9 +75,6 @@ impl Accounts {
     }
 
     /// Returns the applications that are meant for the account, including those for which it needs another factor.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn applications(&self, state: &SessionState) -> Result<Vec<ApplicationVerdict>> {
         self.applications_of(state.session.user, state.user(), state.now).await
     }
@@ -96,9 +93,6 @@ impl Accounts {
     }
 
     /// Returns the browsers and programs that are signed in to the account, most recently used first.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn devices(&self, state: &SessionState) -> Result<Vec<Device>> {
         Ok(self.provider.devices(state.session.user, state.user()).await?)
     }

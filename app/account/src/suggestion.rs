@@ -46,9 +46,6 @@ pub enum Suggestion {
 
 impl Accounts {
     /// Returns the most urgent suggestion for an account that has these `applications`.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn suggestion(
         &self,
         state: &SessionState,
@@ -90,9 +87,6 @@ impl Accounts {
 
     /// Returns the names of the applications that will soon need a factor that the account lacks, each with its
     /// upcoming level. The earliest comes first.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn upcoming_levels(&self, state: &SessionState) -> Result<Vec<(String, UpcomingLevel)>> {
         let catalog = self.registry.current().await?;
         let principal = Principal::of(state.session.user, state.user(), catalog.groups(), &self.backend.settings)?;

@@ -3,6 +3,8 @@
 //! Each area is a folder with its service and, where it has any, its refusals, problem types and routes. Services come
 //! from an [`Administration`], which is bound to one [`Operator`]. Routes get that only from the [`Authorizer`].
 //!
+//! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
+//!
 //! May use `postern-core`, `postern-identity`, `postern-web`, `postern-sso` and `postern-directory`.
 //!
 //! | folder | service | contents |

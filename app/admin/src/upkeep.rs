@@ -49,7 +49,7 @@ impl Upkeep {
     /// Runs the follow-ups that are due, and writes the failures and requests that this process has noted.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. Nothing is lost then.
+    /// Nothing is lost after an error.
     pub async fn catch_up(&self) -> Result<()> {
         self.record_failures().await?;
         self.monitor.store_requests().await?;
@@ -64,7 +64,7 @@ impl Upkeep {
     /// Runs the follow-ups that are due.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. The follow-up is then repeated when its lease has ended.
+    /// After an error, the follow-up is repeated when its lease has ended.
     pub async fn run_follow_ups(&self) -> Result<()> {
         let purpose = tables::follow_up();
         while let Some((follow_up, job)) =
@@ -168,7 +168,7 @@ impl Upkeep {
     /// Writes the failures that this process has counted, each with the account that it was for.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. The failures are then kept for the next call.
+    /// After an error, the failures are kept for the next call.
     pub async fn record_failures(&self) -> Result<(), InternalError> {
         let mut events = self.audit.take_failures();
         let recorded = async {
@@ -225,9 +225,6 @@ impl Upkeep {
     /// Dates back the email codes that were verified on a clock that was ahead, which rules that admit a domain refuse.
     /// Only accounts with OpenID grants need that, because a token refresh cannot ask for another code. A failure for
     /// one account is only logged.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn correct_email_code_times(&self) -> Result<(), InternalError> {
         for slot in self.backend.slots(tables::GRANT_INDEX).await? {
             if let Some(id) = tables::owner_of_slot(&slot) {
@@ -252,9 +249,6 @@ impl Upkeep {
 
     /// Erases the activity of accounts and the refusals of applications that are past their retention. A log expires by
     /// itself only with its newest entry, so never while it is in use. A failure for one of them is only logged.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn erase_expired_activity(&self) -> Result<(), InternalError> {
         let activity = ActivityLog::new(Arc::clone(&self.backend));
 
@@ -275,7 +269,7 @@ impl Upkeep {
     /// switched on since the last call. It approves no key, so a mailbox reaches no more than it did without the setting.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. The next call then starts over.
+    /// After an error, the next call starts over.
     pub async fn phase_in_second_factor(&self) -> Result<()> {
         let key = tables::second_factor_required_since();
         let TimeBounds { now, latest, .. } = self.backend.time_bounds();
@@ -327,9 +321,6 @@ impl Upkeep {
 
     /// Emails the owners of the app passwords and admin tokens that are in use and expire soon, once for each. A
     /// failure for one account is only logged.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn announce_expiries(&self) -> Result<(), InternalError> {
         for id in self.people.with_expiring_credentials(self.backend.now()).await? {
             metrics::best_effort("expiry notice", announce_expiries(&self.backend, &self.emails, id).await);
@@ -339,9 +330,6 @@ impl Upkeep {
 
     /// Disables the accounts whose end date has passed, which queues their logouts. They are refused already. This goes
     /// by the settled time, because it cannot be undone. A failure for one account is only logged.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn disable_ended_accounts(&self) -> Result<(), InternalError> {
         let earliest = self.backend.time_bounds().earliest;
         let mut ids = Vec::new();
@@ -374,9 +362,6 @@ impl Upkeep {
     /// Deletes the accounts that nobody has used for `accounts.delete_unused_after`, except those that are invited, are
     /// disabled, have a role or an end date, or follow the directory. Time before the first call with that setting does
     /// not count, so that switching it on deletes nobody at once. A failure for one account is only logged.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn delete_unused_accounts(&self) -> Result<(), InternalError> {
         let key = tables::deleting_unused_since();
         let TimeBounds { earliest, latest, .. } = self.backend.time_bounds();

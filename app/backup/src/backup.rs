@@ -69,7 +69,7 @@ impl Maintenance {
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable, or was emptied or replaced.
+    /// Fails if the store was emptied or replaced.
     pub async fn backup(&self) -> Result<(Option<u64>, impl Stream<Item = Result<Vec<StoredValue>>> + use<>)> {
         let now = self.backend.now();
         // Backing up a wiped store would rotate good backups out of retention.
@@ -150,10 +150,6 @@ impl Maintenance {
     }
 
     /// Marks the store as migrated elsewhere, which prevents it from being opened again.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn mark_moved(&self) -> Result<()> {
         Ok(write_version(&*self.backend.store, State::Moved, self.backend.now()).await?)
     }
@@ -202,7 +198,7 @@ pub fn is_unique_key(key: &Key) -> bool {
 ///
 /// # Errors
 ///
-/// Fails if the store is unavailable, or is from Postern 0.1.0.
+/// Fails if the store is from Postern 0.1.0.
 pub async fn undo_move(store: &dyn Store, now: Timestamp) -> Result<(), OpenError> {
     if is_unconverted(store, now).await? {
         return Err(OpenError::Unconverted);

@@ -29,17 +29,11 @@ impl Certificates {
     }
 
     /// Returns the most recently issued certificate.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn load(&self) -> Result<Option<IssuedCertificate>, InternalError> {
         self.load_record(&tables::certificate()).await
     }
 
     /// Saves a new certificate. The next one may be ordered after `cooldown`.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn save(&self, certificate: &IssuedCertificate, cooldown: Duration) -> Result<(), InternalError> {
         let now = self.backend.now();
         let mut tx = Transaction::new(&self.backend.records, now);
@@ -49,26 +43,17 @@ impl Certificates {
     }
 
     /// Returns the account at a certificate authority, if there is one.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn authority_account(&self) -> Result<Option<AcmeAccount>, InternalError> {
         self.load_record(&tables::authority_account()).await
     }
 
     /// Saves the account at a certificate authority.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn save_authority_account(&self, account: &AcmeAccount) -> Result<(), InternalError> {
         self.backend.put(&tables::authority_account(), account, None).await
     }
 
     /// Tries to take the lease for ordering a certificate. It is held for `ttl` even if the order fails, because
     /// certificate authorities rate limit orders.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn begin_order(&self, ttl: Duration) -> Result<bool, InternalError> {
         let now = self.backend.now();
         let key = tables::order_lease();
@@ -82,17 +67,11 @@ impl Certificates {
     }
 
     /// Saves the key authorization for an HTTP-01 token (RFC 8555 §8.3).
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn save_challenge(&self, token: &str, key_authorization: &str) -> Result<(), InternalError> {
         self.backend.put(&tables::challenge(token), &key_authorization.to_owned(), Some(CHALLENGE_TTL)).await
     }
 
     /// Returns the key authorization for an HTTP-01 token. `token` is untrusted input.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn challenge(&self, token: &str) -> Result<Option<String>, InternalError> {
         let is_token = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
         if token.len() > MAX_TOKEN_LEN || !token.bytes().all(is_token) {

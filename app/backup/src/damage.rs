@@ -36,10 +36,6 @@ impl fmt::Display for DamagedRecord {
 
 impl Maintenance {
     /// Decrypts every long-lived value of the store, and returns those that fail.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn damaged_records(&self) -> Result<Vec<DamagedRecord>> {
         let now = self.backend.now();
         let sealer = &self.backend.records.sealer;

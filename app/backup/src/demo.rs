@@ -16,7 +16,7 @@ use super::version::OpenError;
 /// Marks the store as a demo's. Returns `false`, and stages nothing, if it is that of a real portal.
 ///
 /// # Errors
-/// Fails if the store is unavailable or the marker of a real portal is unreadable.
+/// Fails if the marker of a real portal is unreadable.
 pub async fn stage_demo_marker(tx: &mut Transaction<'_>) -> Result<bool, InternalError> {
     if tx.get(&tables::portal_marker()).await?.is_some() {
         return Ok(false);

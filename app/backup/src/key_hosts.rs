@@ -37,10 +37,6 @@ impl KeyHosts {
 impl Maintenance {
     /// Counts the accounts by the hosts of their keys. Scans the store, and skips damaged records. A demo answers at
     /// any host, so nothing is counted there.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn key_hosts(&self) -> Result<KeyHosts> {
         let backend = &self.backend;
         let mut hosts = KeyHosts::default();

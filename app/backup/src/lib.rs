@@ -1,5 +1,7 @@
 //! Opening, checking, upgrading, backing up and restoring the store, and master key rotation.
 //!
+//! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
+//!
 //! May use `postern-core` and `postern-identity`.
 
 mod backup;

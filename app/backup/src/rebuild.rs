@@ -14,9 +14,6 @@ const CONCURRENCY: usize = 64;
 
 impl Maintenance {
     /// Calls [`Self::rebuild`] if a restore has not got that far.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn rebuild_if_needed(&self) -> Result<()> {
         if self.backend.store.load(&tables::rebuild_marker(), self.backend.now()).await?.is_some() {
             self.rebuild().await?;
@@ -26,9 +23,6 @@ impl Maintenance {
 
     /// Makes the unique keys, the list of people and the inventory of hardware tokens agree with the accounts. Scans the
     /// store. Corrupt records are logged and skipped.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn rebuild(&self) -> Result<()> {
         let rebuilds = stream::iter(self.user_ids().await?).map(|id| self.rebuild_unless_corrupt(id));
         rebuilds.buffer_unordered(CONCURRENCY).try_collect::<()>().await?;

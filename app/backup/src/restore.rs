@@ -492,10 +492,6 @@ impl RestorePlan {
     /// restore can be retried. The store cannot be opened until the final write.
     ///
     /// `on_progress` is called after each batch with the number of values written and the total.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable or full.
     pub async fn write(
         self,
         store: &dyn Store,
@@ -556,10 +552,6 @@ impl RestorePlan {
 impl Maintenance {
     /// Rebuilds the derived records of a restored store, repeats follow-ups and, except after a migration, queues an
     /// email to every account that is enabled when the email is sent. `as_of` is the time of the snapshot.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn complete_restore(&self, report: &RestoreReport, as_of: Timestamp) -> Result<()> {
         self.rebuild_if_needed().await?;
 

@@ -46,10 +46,6 @@ impl Maintenance {
     /// Re-encrypts all records until a pass finds nothing to change, and then retires the older keys: at once if
     /// `drop_old`, else after [`OLD_KEY_GRACE_PERIOD`]. Returns `None` if records changed during every pass.
     /// `on_progress` is called after each page with the number of records re-encrypted so far.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn rotate_keys(&self, drop_old: bool, on_progress: impl Fn(u64)) -> Result<Option<RotationCounts>> {
         let grace = if drop_old { Duration::ZERO } else { OLD_KEY_GRACE_PERIOD };
         let mut changed = 0;
@@ -74,10 +70,6 @@ impl Maintenance {
     /// up-to-date records are skipped.
     ///
     /// Includes what is about to expire, because a new entry extends a log, and a restore extends a record.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn reseal(&self) -> Result<impl Stream<Item = Result<RotationCounts>>> {
         let mut scan = self.backend.store.scan(Scope::Everything, self.backend.time_bounds().earliest).await?;
         scan.release_snapshot();
@@ -94,10 +86,6 @@ impl Maintenance {
     }
 
     /// Schedules all but the newest master key for retirement after `grace`.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn retire_older_keys(&self, grace: Duration) -> Result<()> {
         let store = &*self.backend.store;
         // A clock that is behind must not shorten the grace period.

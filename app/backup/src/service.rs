@@ -111,10 +111,6 @@ impl Maintenance {
     }
 
     /// Marks the store as a demo's or a real portal's, whichever this is.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store cannot be written.
     pub async fn mark_store(&self) -> Result<(), InternalError> {
         write_marker(&self.backend).await
     }
@@ -140,10 +136,6 @@ impl Maintenance {
     }
 
     /// Returns whether this process has found the store wiped, or another one has within a day and no restore followed.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn was_store_emptied(&self) -> Result<bool> {
         let store = &self.backend.store;
         Ok(self.store_emptied_at().is_some() || store.load(&emptied_key(), self.backend.now()).await?.is_some())

@@ -98,7 +98,7 @@ impl<'a> Upgrade<'a> {
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable or full. The stream ends with an error if another upgrade has begun.
+    /// The stream ends with an error if another upgrade has begun.
     pub async fn backup(
         &self,
     ) -> Result<(Option<u64>, impl Stream<Item = Result<Vec<StoredValue>, StoreError>>), StoreError> {
@@ -127,7 +127,7 @@ impl<'a> Upgrade<'a> {
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable or full, or another upgrade has begun.
+    /// Fails if another upgrade has begun.
     pub async fn begin(&mut self) -> Result<(), StoreError> {
         self.write_stamp(self.stamp.version, State::Upgrading).await
     }
@@ -136,7 +136,7 @@ impl<'a> Upgrade<'a> {
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable or full, another process writes to it, or a step fails.
+    /// Fails if another process writes to the store, or a step fails.
     pub async fn finish(mut self) -> Result<(), InternalError> {
         for (index, migration) in self.pending.iter().enumerate() {
             let (before, reached) = self.load(migration).await?;

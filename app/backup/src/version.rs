@@ -157,19 +157,11 @@ pub(super) fn check_version(bytes: &[u8]) -> Result<(), OpenError> {
 }
 
 /// Returns whether the store has records of an earlier version.
-///
-/// # Errors
-///
-/// Fails if the store is unavailable.
 pub async fn is_outdated(store: &dyn Store, now: Timestamp) -> Result<bool, StoreError> {
     Ok(Stamp::load(store, now).await?.is_some_and(|stamp| stamp.version < STORE_VERSION))
 }
 
 /// Returns whether the store has data of Postern 0.1.0 that Postern 0.2.0 has not finished converting.
-///
-/// # Errors
-///
-/// Fails if the store is unavailable.
 pub async fn is_unconverted(store: &dyn Store, now: Timestamp) -> Result<bool, StoreError> {
     let Some(stamp) = store.load(&version_key(), now).await? else { return Ok(false) };
 

@@ -2,6 +2,8 @@
 //! and no HTML, opens no sockets or files, and does not read the clock. Everything that it needs from outside is a
 //! trait in [`port`].
 //!
+//! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
+//!
 //! May use only `postern-crypto`. A module imports only modules above it in this list:
 //!
 //! | module | contents |

@@ -135,7 +135,7 @@ impl ActiveRun {
     /// Records in `tx` that an administrator has confirmed a plan, so that later runs need not be previewed.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the history of runs exceeds its size limit.
+    /// Fails if the history of runs exceeds its size limit.
     pub async fn stage_confirmation(&self, tx: &mut Transaction<'_>) -> Result<(), InternalError> {
         let mut history = load_history(tx).await?;
         history.is_confirmed = true;
@@ -147,8 +147,8 @@ impl ActiveRun {
     /// Stores the result and releases the lease. `is_printed` says whether the command line shows the report.
     ///
     /// # Errors
-    /// Fails with [`InternalError::Contended`] if the run has lost its lease. Also fails if the store is unavailable or
-    /// the report exceeds its size limit.
+    /// Fails with [`InternalError::Contended`] if the run has lost its lease. Also fails if the report exceeds its size
+    /// limit.
     pub async fn end(&self, mut run: Run, report: Option<&Report>, is_printed: bool) -> Result<Run, InternalError> {
         let mut tx = self.backend.begin();
         run.duration_ms = self.started_at.until(tx.now).as_millis().try_into().unwrap_or(u64::MAX);

@@ -1,6 +1,8 @@
 //! Accounts that follow a directory. A directory can take access away and grant mapped groups, but never takes over an
 //! account. The use cases that apply a plan are those of `DirectoryService` in `postern-admin`.
 //!
+//! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
+//!
 //! May use `postern-core` and `postern-identity`.
 //!
 //! | file | contents |

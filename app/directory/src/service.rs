@@ -46,9 +46,6 @@ impl DirectorySync {
     }
 
     /// Returns `None` if the portal has no directory.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn status(&self) -> Result<Option<DirectoryStatus>, InternalError> {
         let Some(settings) = self.settings() else { return Ok(None) };
         let now = self.backend.now();
@@ -87,7 +84,7 @@ impl DirectorySync {
     /// Returns the report of the latest run that has made a plan.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. An unreadable report is logged and counts as none.
+    /// An unreadable report is logged and counts as none.
     pub async fn report(&self) -> Result<Option<Report>, InternalError> {
         InternalError::skip_unreadable(self.backend.get(&tables::report()).await)
     }
@@ -96,7 +93,7 @@ impl DirectorySync {
     /// run is not due.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, the lease is unreadable, or the commit keeps conflicting.
+    /// Fails if the lease is unreadable, or the commit keeps conflicting.
     pub async fn begin(&self, kind: RunKind, started_by: Option<String>) -> Result<Option<ActiveRun>, InternalError> {
         let Some(connection) = self.connection.get() else { return Ok(None) };
         ActiveRun::begin(&self.backend, connection, kind, started_by).await

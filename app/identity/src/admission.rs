@@ -53,8 +53,8 @@ impl Invitee {
 /// Returns the account for somebody who signs up.
 ///
 /// # Errors
-/// Fails with [`Refusal::SignUpClosed`] unless `sign_up` admits the address, and with [`Refusal::AccountDisabled`]
-/// if it reaches the mailbox of a disabled account. Also fails if the store is unavailable.
+/// Fails with [`Refusal::SignUpClosed`] unless `sign_up` admits the address, and with [`Refusal::AccountDisabled`] if
+/// it reaches the mailbox of a disabled account.
 pub async fn admit(
     backend: &Backend,
     repository: &UserRepository,
@@ -76,7 +76,7 @@ pub async fn admit(
 /// Revokes an account's invitation, with the groups and the user name that it gave. What is from the directory stays.
 ///
 /// # Errors
-/// Fails if the store is unavailable, the account's address is unreadable, or no free user name is found.
+/// Fails if the account's address is unreadable, or no free user name is found.
 pub async fn revoke_invitation(
     backend: &Backend,
     tx: &mut Transaction<'_>,
@@ -99,7 +99,7 @@ pub async fn revoke_invitation(
 /// whether either was so.
 ///
 /// # Errors
-/// Fails if the store is unavailable, a sender's account is unreadable, or the invitation cannot be revoked.
+/// Fails if a sender's account is unreadable, or the invitation cannot be revoked.
 pub async fn end_withdrawn_invitation(
     backend: &Backend,
     tx: &mut Transaction<'_>,
@@ -123,7 +123,7 @@ pub async fn end_withdrawn_invitation(
 /// have led to a factor. Returns whether the account has changed.
 ///
 /// # Errors
-/// Fails if the store is unavailable or an issuer's account is unreadable.
+/// Fails if an issuer's account is unreadable.
 pub async fn end_withdrawn_enrolment(
     backend: &Backend,
     audit: &AuditLog,
@@ -163,7 +163,7 @@ pub async fn end_withdrawn_enrolment(
 /// Returns whether an invitation admits its person now.
 ///
 /// # Errors
-/// Fails if the store is unavailable, or the account that issued or resent it is unreadable.
+/// Fails if the account that issued or resent it is unreadable.
 pub async fn is_valid_invitation(
     tx: &mut Transaction<'_>,
     invitation: PendingInvitation,
@@ -194,7 +194,7 @@ pub async fn check_invitation_link(
 /// this, because a display name is free text and could pass for a message from the portal.
 ///
 /// # Errors
-/// Fails if the store is unavailable or the inviter's account is unreadable.
+/// Fails if the inviter's account is unreadable.
 pub async fn inviter_address(
     tx: &mut Transaction<'_>,
     invitation: PendingInvitation,
@@ -207,7 +207,7 @@ pub async fn inviter_address(
 /// Returns the inviter's display name, or else their address, for operators. `None` for the command line.
 ///
 /// # Errors
-/// Fails if the store is unavailable or the inviter's account is unreadable.
+/// Fails if the inviter's account is unreadable.
 pub async fn inviter_name(
     tx: &mut Transaction<'_>,
     invitation: PendingInvitation,

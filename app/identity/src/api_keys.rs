@@ -35,9 +35,6 @@ pub enum HandOver {
 pub trait ApiKeys: Send + Sync {
     /// Stages what a change to the account `id` means for the API keys of its current and former addresses. Call it
     /// before a deletion is staged.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     async fn suspend_keys(
         &self,
         tx: &mut Transaction<'_>,
@@ -48,9 +45,6 @@ pub trait ApiKeys: Send + Sync {
 
     /// Stages the suspension of the keys of an address that the account `id` no longer remembers, and an email to it.
     /// They stay as they are if another account has or reserves the address.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     async fn suspend_orphaned_keys(
         &self,
         tx: &mut Transaction<'_>,
@@ -59,30 +53,21 @@ pub trait ApiKeys: Send + Sync {
     ) -> Result<(), InternalError>;
 
     /// Returns the activated keys that disabling or deleting the account `id` affects.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     async fn of_account(&self, id: UserId, user: &User) -> Result<Vec<Client>, InternalError>;
 
     /// Returns the text that stands for a key in URLs and forms, and does not reveal it.
     fn handle(&self, key: &ApiKey) -> String;
 
     /// Returns some of the keys that follow the handle `after`, in the order of their handles.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     async fn page(&self, after: Option<String>) -> Result<Paged<Client>, InternalError>;
 
     /// Returns the counters of a key.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     async fn usage(&self, key: &ApiKey) -> Result<Usage, InternalError>;
 
     /// Reads the key with this handle.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the record is unreadable.
+    /// Fails if the record is unreadable.
     async fn get(&self, tx: &mut Transaction<'_>, handle: &str) -> Result<Option<Client>, InternalError>;
 
     /// Stages a key whose owner has not changed.
@@ -92,9 +77,6 @@ pub trait ApiKeys: Send + Sync {
     fn put(&self, tx: &mut Transaction<'_>, client: &Client) -> Result<(), InternalError>;
 
     /// Stages a key that belonged to `former` until [`Client::hand_over`], with the lists of both owners.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     async fn hand_over(
         &self,
         tx: &mut Transaction<'_>,

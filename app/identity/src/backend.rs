@@ -172,9 +172,6 @@ impl Backend {
 
     /// Counts a request against the per-network rate limit named `counter` and, for IPv6, a ten times higher limit for
     /// the /48. Returns [`Count::Over`] if either is exceeded.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn count_by_network(
         &self,
         network: Network,
@@ -197,9 +194,6 @@ impl Backend {
     ///
     /// Valid requests are never counted or throttled, so knowing a credential's id is not enough to lock its owner out.
     /// The limits only protect against load.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn count_auth_failure(
         &self,
         network: Network,
@@ -217,9 +211,6 @@ impl Backend {
     }
 
     /// Returns when a rate-limited network may retry, without counting a request; `None` if it is not limited.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn network_limited_until(
         &self,
         network: Network,

@@ -32,8 +32,7 @@ impl AccountDeletion {
     /// keys are suspended.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, or the account's address or a record that depends on the account is
-    /// unreadable.
+    /// Fails if the account's address or a record that depends on the account is unreadable.
     pub async fn stage(
         &self,
         tx: &mut Transaction<'_>,

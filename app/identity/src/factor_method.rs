@@ -73,7 +73,7 @@ pub trait ChallengeSender: Send + Sync {
     /// Returns the destination and delivery status of the current code.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is corrupt.
+    /// Fails if a record is corrupt.
     async fn status(&self, identity: &IdentityServices, to: Recipient<'_>) -> Result<Delivery>;
 }
 

@@ -1,5 +1,7 @@
 //! What all features share below the pages: accounts, groups, applications, settings, the audit log and emails.
 //!
+//! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
+//!
 //! May use `postern-core`.
 //!
 //! | module | contents |

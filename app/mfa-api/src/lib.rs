@@ -4,6 +4,8 @@
 //! [`Clients`] manages API keys, and [`Ownership`] ties them to addresses and accounts. Authentication yields a
 //! [`Caller`], which enrols and verifies its users' factors.
 //!
+//! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
+//!
 //! May use `postern-core`, `postern-identity`, `postern-web` and `postern-sign-in`.
 
 // Leptos view types nest deeper than the default limit.

@@ -93,10 +93,6 @@ pub struct Export {
 
 impl Export {
     /// Returns the next batch of users, or `None` when done. Skips pending enrolments and unreadable records.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn next_page(&mut self) -> Result<Option<Vec<PortableUser>>, InternalError> {
         if self.remaining.is_empty() {
             return Ok(None);

@@ -230,10 +230,6 @@ impl Clients {
     }
 
     /// Returns the activated clients owned by an email address, oldest first.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn list_owned(&self, owner: &EmailAddress) -> Result<Vec<OwnedClient>, InternalError> {
         let mut owned = Vec::new();
         for client in self.ownership.load_owned(owner).await? {
@@ -410,10 +406,6 @@ impl Clients {
     }
 
     /// Returns all clients, oldest first. Unreadable records are logged and skipped.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn list(&self) -> Result<Vec<ClientSummary>, InternalError> {
         let mut clients: Vec<Client> = Vec::new();
         for entry in self.backend.records.range_all(&tables::clients(None), self.backend.now()).await? {

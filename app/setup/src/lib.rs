@@ -1,6 +1,8 @@
 //! Creates the first administrator. `postern setup-link` prints a link, and `/setup` leads whoever opens it through
 //! three steps: their details, a passkey, and recovery codes.
 //!
+//! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
+//!
 //! May use `postern-core`, `postern-identity`, `postern-web`, `postern-sign-in` and `postern-admin`.
 //!
 //! | file | contents |

@@ -26,20 +26,12 @@ pub struct IssuedSetupLink {
 
 impl Setup {
     /// Returns whether an enabled account has the role of an administrator.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn has_administrator(&self) -> Result<bool, InternalError> {
         has_administrator(&mut self.backend.begin()).await
     }
 
     /// Issues a link that is valid for 30 minutes, in place of any earlier one. Returns `None` if the portal has an
     /// administrator. `issuer` must have access to the store, because the link grants the role in their name.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn issue_link(&self, issuer: &Actor) -> Result<Option<IssuedSetupLink>, InternalError> {
         let mut random = [0; 32];
         self.backend.entropy.fill(&mut random);

@@ -1,5 +1,7 @@
 //! The [`factors`] with their pages and API, signing in and out, step-up, and recovery links.
 //!
+//! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
+//!
 //! May use `postern-core`, `postern-identity` and `postern-web`.
 //!
 //! | file | contents |

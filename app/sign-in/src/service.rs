@@ -320,7 +320,7 @@ impl SignIn {
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable or a factor cannot be decoded.
+    /// Fails if a factor cannot be decoded.
     pub async fn pending(&self, context: &SessionContext) -> Result<Option<PendingSignInState>> {
         let now = self.backend.now();
         let Some((pending, user)) = self.pending_account(context, now).await? else { return Ok(None) };
@@ -370,10 +370,6 @@ impl SignIn {
     }
 
     /// Cancels the pending sign-in and returns the updated session for the caller to save.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn cancel(&self, context: &SessionContext) -> Result<Session> {
         self.email_codes.cancel(context, Purpose::SignIn).await?;
         Ok(Session { pending: None, ..context.session.clone() })
@@ -384,7 +380,7 @@ impl SignIn {
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable or a factor cannot be decoded.
+    /// Fails if a factor cannot be decoded.
     pub async fn step_up_choices(
         &self,
         context: &SessionContext,
@@ -512,10 +508,6 @@ impl SignIn {
     }
 
     /// Returns the language of the account that the link in an invitation is for, even if it is used or has expired.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn invitation_language(&self, text: &str) -> Result<Option<Language>> {
         let Some(ticket) = self.backend.open_link(&tables::invitation_ticket(), text) else { return Ok(None) };
         let user = self.repository.load_or_default(ticket.user, self.backend.now()).await?;

@@ -1,5 +1,7 @@
 //! Forward auth, OpenID Connect and RADIUS.
 //!
+//! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
+//!
 //! May use `postern-core`, `postern-identity` and `postern-web`.
 //!
 //! | module | contents |

@@ -1,6 +1,8 @@
 //! Vaults: storage for TOTP secrets that are encrypted client-side. The server sees only ciphertexts, entry names and
 //! the vault's credential ([`UserHash`]), which it stores as a keyed hash.
 //!
+//! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
+//!
 //! May use `postern-core`, `postern-identity` and `postern-web`.
 //!
 //! | Module | Contents |

@@ -164,7 +164,7 @@ impl Vaults {
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable or the vault cannot be decrypted.
+    /// Fails if the vault cannot be decrypted.
     pub async fn remove(&self, user: &UserHash, secrets: &[EncSecret]) -> Result<usize> {
         let keys = VaultKeys::new(&self.backend.lookup, user);
         let mut tx = self.backend.begin();
@@ -178,10 +178,6 @@ impl Vaults {
     }
 
     /// Recomputes total quota usage and deletes vaults idle for longer than `unused_ttl`. Returns the number deleted.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn sweep(&self) -> Result<usize, InternalError> {
         let idle_cutoff = self.idle_cutoff().await?;
         self.repository.sweep(idle_cutoff).await

@@ -13,6 +13,8 @@
 //! | `company` | what the demo's sample company adds to these pages |
 //! | `install` | the demo's page about installing Postern |
 //!
+//! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
+//!
 //! May use `postern-core`, `postern-identity`, `postern-web`, `postern-sign-in` and `postern-admin`.
 
 // Leptos view types nest deeper than the default limit.

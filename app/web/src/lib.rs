@@ -1,5 +1,7 @@
 //! Sessions, pages, forms and the conventions of the JSON API.
 //!
+//! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
+//!
 //! May use `postern-core` and `postern-identity`.
 //!
 //! | module | contents |

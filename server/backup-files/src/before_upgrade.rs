@@ -18,7 +18,7 @@ use super::format::{Encoder, Header};
 ///
 /// # Errors
 ///
-/// Fails if the store is unavailable, or the file cannot be written or reads back differently.
+/// Fails if the file cannot be written or reads back differently.
 pub async fn back_up_before(upgrade: &Upgrade<'_>, dir: &Path, now: Timestamp) -> io::Result<PathBuf> {
     create_dir_for_service(dir)?;
     // Attempts that are killed again and again must not fill the disk.

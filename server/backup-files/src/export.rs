@@ -27,7 +27,7 @@ pub trait VaultReader: Send + Sync {
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable, or a vault keeps changing while it is read.
+    /// Fails if a vault keeps changing while it is read.
     async fn with_pages(&self, values: Vec<StoredValue>) -> Result<Vec<StoredValue>, InternalError>;
 }
 
@@ -54,7 +54,7 @@ impl Export {
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable, or a vault keeps changing while it is read.
+    /// Fails if a vault keeps changing while it is read.
     pub async fn begin(source: &BackupSource, after: u64, is_move: bool) -> Result<Self> {
         let now = SystemClock.now();
         let sealer = source.maintenance.backup_sealer();
@@ -82,7 +82,7 @@ impl Export {
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable, or a vault keeps changing while it is read.
+    /// Fails if a vault keeps changing while it is read.
     pub async fn next_chunk(&mut self) -> Result<Option<Vec<u8>>> {
         if self.header.is_some() {
             return Ok(self.header.take());
@@ -107,7 +107,7 @@ impl Export {
 ///
 /// # Errors
 ///
-/// Fails if the store cannot be read or the file cannot be written.
+/// Fails if the file cannot be written.
 pub async fn write_file(
     source: &BackupSource,
     file: &mut BackupFile,

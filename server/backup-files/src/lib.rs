@@ -2,6 +2,8 @@
 //!
 //! A journal records what changes in the embedded store between backups, for point-in-time recovery.
 //!
+//! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
+//!
 //! May use the configuration, the stores, and `postern-backup`, which decides what a backup contains. It reads vaults
 //! through a [`VaultReader`].
 

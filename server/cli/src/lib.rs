@@ -1,6 +1,8 @@
 //! The command line. A new command is a variant of `Command`, and has a place in the list in `help`. Settings get their
 //! flags from [`SETTINGS`].
 //!
+//! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
+//!
 //! May use the adapters in `server/`, and the services of `postern-admin`, `postern-backup`, `postern-mfa-api`,
 //! `postern-quorum`, `postern-setup` and the crates below them. It reaches the assembled portal through [`Portal`], so
 //! that it does not depend on the console, the vault or the demo.

@@ -1,6 +1,8 @@
 //! Email delivery. Each email is stored encrypted until the [`Queue`] worker passes it to a [`Transport`]: an SMTP
 //! server or the demo [`Outbox`].
 //!
+//! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
+//!
 //! May use the configuration, and the queued emails of `postern-identity`. It knows no particular store.
 
 mod auth;

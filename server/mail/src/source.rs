@@ -17,7 +17,7 @@ pub trait EmailSource: Send + Sync + 'static {
     ///
     /// # Errors
     ///
-    /// Fails if the job is corrupt or rate-limited, or if the store is unavailable.
+    /// Fails if the job is corrupt or rate-limited.
     async fn open(&self, job: &LeasedJob) -> Result<Option<Email>, OpenEmailError>;
 
     /// Returns the account that an email goes to, or `None` if anybody could have invented its address.

@@ -120,20 +120,12 @@ impl Authorizer {
 
     /// Makes a session the demo's administrator for an hour. The sample company must exist, because its creation marks
     /// the store as a demo's.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn admit_as_demo_administrator(&self, context: &SessionContext) -> Result<(), InternalError> {
         self.notes().put_with_ttl(context, DEMO_NOTE, &true, VISITOR_SESSION_LIFETIME).await
     }
 
     /// Returns the demo's administrator, if the portal is a demo and the session was admitted. It cannot manage roles,
     /// because that needs a key that was confirmed for the role.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn for_demo(&self, context: &SessionContext) -> Result<Option<Administration>, InternalError> {
         if !self.0.dependencies.backend.settings.is_demo
             || self.notes().get::<bool>(context, DEMO_NOTE).await?.is_none()

@@ -123,10 +123,6 @@ impl Administration {
 
 impl OverviewService {
     /// Returns the totals, which every operator may see.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn totals(&self) -> Result<Totals, InternalError> {
         let catalog = self.registry.current().await?;
         Ok(Totals {

@@ -30,10 +30,6 @@ impl Administration {
 
 impl LogFilters {
     /// Records that an operator has changed the log filter, and publishes it to all instances.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub(super) async fn save(&self, filter: &str, actor: Actor, network: Network) -> Result<()> {
         let event = self.audit.event(Action::LogLevelChanged, actor, Some(network)).detail(filter);
         // The filter applies even during an outage, when it is needed most. Its event then waits with the failures.
@@ -44,10 +40,6 @@ impl LogFilters {
     }
 
     /// Returns the latest log filter published within the past hour.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn latest(&self) -> Result<Option<LogFilter>> {
         Ok(InternalError::skip_unreadable(self.backend.get(&tables::log_filter()).await)?)
     }

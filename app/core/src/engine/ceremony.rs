@@ -71,7 +71,7 @@ pub async fn store<T: Serialize>(
 /// Returns and deletes a ceremony, so that at most one caller gets it.
 ///
 /// # Errors
-/// Fails if the store is unavailable or a record is unreadable.
+/// Fails if a record is unreadable.
 pub async fn take<T: DeserializeOwned>(
     records: &Records,
     (slot, kind): (&str, CeremonyKind),

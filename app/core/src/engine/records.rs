@@ -77,7 +77,7 @@ impl Records {
     /// Returns a record with its revision, if there is one.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is unreadable.
+    /// Fails if a record is unreadable.
     pub async fn load<T: DeserializeOwned>(
         &self,
         key: &RecordKey<T>,
@@ -92,7 +92,7 @@ impl Records {
     /// Loads the records at `keys`, in order. All keys must share a placement.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is unreadable.
+    /// Fails if a record is unreadable.
     pub async fn load_each<T: DeserializeOwned>(
         &self,
         keys: &[RecordKey<T>],
@@ -157,7 +157,7 @@ impl Records {
     /// Returns a page of an ordered index.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. Corrupt records are logged and skipped.
+    /// Corrupt records are logged and skipped.
     pub async fn page<T: DeserializeOwned>(
         &self,
         range: &IndexRange,
@@ -210,7 +210,7 @@ impl Records {
     /// Returns and deletes a record, so that at most one caller gets it.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or a record is unreadable.
+    /// Fails if a record is unreadable.
     pub async fn take<T: DeserializeOwned>(
         &self,
         key: &RecordKey<T>,
@@ -260,7 +260,7 @@ impl Records {
     /// Encodes, encrypts and writes a record if the precondition `expect` holds.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the record is too large.
+    /// Fails if the record is too large.
     pub async fn write<T: Serialize>(
         &self,
         key: &RecordKey<T>,
@@ -289,7 +289,7 @@ impl Records {
     /// Creates or replaces a record, without a condition.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the record is too large.
+    /// Fails if the record is too large.
     pub async fn put<T: Serialize>(
         &self,
         key: &RecordKey<T>,
@@ -304,7 +304,7 @@ impl Records {
     /// Like [`Self::put`], but [deferred](crate::port::Durability::Deferred).
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the record is too large.
+    /// Fails if the record is too large.
     pub async fn put_deferred<T: Serialize>(
         &self,
         key: &RecordKey<T>,
@@ -318,7 +318,7 @@ impl Records {
     /// Creates a record under a key that cannot be in use, such as one with a new random id.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the record is too large, and with [`InternalError::Contended`] if it exists.
+    /// Fails if the record is too large, and with [`InternalError::Contended`] if it exists.
     pub async fn create<T: Serialize>(
         &self,
         key: &RecordKey<T>,
@@ -441,7 +441,7 @@ impl<T> Update<'_, T> {
     /// Writes the record, unless it has changed since it was loaded.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the record is too large.
+    /// Fails if the record is too large.
     pub async fn write(&self, value: &T, expires_at: Option<Timestamp>) -> Result<WriteOutcome, InternalError>
     where
         T: Serialize,
@@ -450,9 +450,6 @@ impl<T> Update<'_, T> {
     }
 
     /// Deletes the record that was loaded, unless it has changed.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn delete(&self) -> Result<WriteOutcome<()>, InternalError> {
         Ok(self.records.store.delete(self.key, self.expect, self.now).await?)
     }

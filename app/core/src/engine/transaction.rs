@@ -63,7 +63,7 @@ impl<'a> Transaction<'a> {
     /// Returns a record as this transaction would leave it. The commit fails if somebody else changes or creates it.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the record is unreadable.
+    /// Fails if the record is unreadable.
     pub async fn get<T: DeserializeOwned>(&mut self, key: &RecordKey<T>) -> Result<Option<T>, InternalError> {
         match self.commit.records.iter().find(|change| change.key == **key).map(|change| &change.operation) {
             Some(Operation::Put { value, .. }) => return self.records.open(key, value).map(Some),
@@ -136,8 +136,7 @@ impl<'a> Transaction<'a> {
     /// Applies all changes, or none if a record has changed since it was read.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, and with [`InternalError::Contended`] at conflict number
-    /// [`MAX_WRITE_ATTEMPTS`].
+    /// [`InternalError::Contended`] at conflict number [`MAX_WRITE_ATTEMPTS`].
     pub async fn commit(&mut self) -> Result<WriteOutcome, InternalError> {
         let reservation = self.reservation.take();
         let commit =
@@ -169,7 +168,7 @@ impl<'a> Transaction<'a> {
     /// Commits a transaction that is not retried, usually because it has no condition.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, and with [`InternalError::Contended`] on a conflict.
+    /// [`InternalError::Contended`] on a conflict.
     pub async fn commit_once(mut self) -> Result<(), InternalError> {
         match self.commit().await? {
             WriteOutcome::Done(_) => Ok(()),

@@ -74,9 +74,6 @@ pub async fn count_attempt<D: VerificationContext>(
 
 /// Loads the user record, bypassing the attempt counter and lockout. Use only for unguessable credentials, where
 /// counting would let somebody else lock the user out.
-///
-/// # Errors
-/// Fails if the store is unavailable.
 pub async fn load_uncounted(
     context: &impl VerificationContext,
     now: Timestamp,

@@ -27,7 +27,7 @@ impl ActivityLog {
     /// Adds an entry to the activity log of an account, without changing the account.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the entry exceeds its size limit.
+    /// Fails if the entry exceeds its size limit.
     pub async fn append(&self, id: UserId, event: &Event) -> Result<(), InternalError> {
         Ok(self.backend.store.append(self.external_event(id, event)?, event.at).await?)
     }
@@ -83,7 +83,7 @@ impl ActivityLog {
     /// Returns a user's events, newest first. The caller must authorise access.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. Unreadable records are logged and skipped.
+    /// Unreadable records are logged and skipped.
     pub async fn list(&self, id: UserId, now: Timestamp) -> Result<Vec<Event>, InternalError> {
         let logs: Vec<_> = ActivityCategory::iter().map(|category| tables::activity(id, category)).collect();
         let keys: Vec<_> = logs.iter().map(RecordKey::untyped).collect();
@@ -102,9 +102,6 @@ impl ActivityLog {
     }
 
     /// Erases a user's events that are past their retention.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn erase_expired(&self, id: UserId) -> Result<(), InternalError> {
         let logs: Vec<_> = ActivityCategory::iter().map(|category| tables::activity(id, category)).collect();
         let retention = self.backend.settings.activity_retention;

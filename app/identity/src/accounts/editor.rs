@@ -51,7 +51,7 @@ impl AccountEditor {
     /// Begins a change to an account. Returns `None` if there is none with this id.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the account is unreadable.
+    /// Fails if the account is unreadable.
     pub async fn edit(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<Option<UserEdit<'_>>, InternalError> {
         let user = tx.get(&tables::user(id)).await?.filter(|user| user.account.is_some());
         Ok(user.map(|user| self.edit_of(id, user, tx.now)))
@@ -60,8 +60,7 @@ impl AccountEditor {
     /// Begins a change that a session makes to its own user.
     ///
     /// # Errors
-    /// Fails with [`Refusal::NoSession`] if the session has ended. Also fails if the store is unavailable or the record
-    /// is unreadable.
+    /// Fails with [`Refusal::NoSession`] if the session has ended. Also fails if the record is unreadable.
     pub async fn edit_own(&self, tx: &mut Transaction<'_>, context: &SessionContext) -> Result<UserEdit<'_>> {
         let session = &context.session;
         session.check_live(tx.now)?;
@@ -237,9 +236,6 @@ impl AccountEditor {
 
     /// Queues the follow-up that a restored account may have been waiting for at `as_of`, as far as its record tells.
     /// Backups hold no jobs, so this also stands in for logouts that were not delivered yet.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn repeat_follow_up(&self, id: UserId, user: &User, as_of: Timestamp) -> Result<(), InternalError> {
         let is_recent = last_written(user).is_some_and(|at| as_of < at + FOLLOW_UP_LIFETIME);
         let Some(account) = user.account.as_ref().filter(|_| is_recent) else { return Ok(()) };

@@ -17,7 +17,7 @@ use crate::i18n;
 /// or hold it back.
 ///
 /// # Errors
-/// Fails if the store is unavailable or the account is unreadable.
+/// Fails if the account is unreadable.
 pub async fn announce_expiries(backend: &Backend, emails: &EmailQueue, id: UserId) -> Result<(), InternalError> {
     let mut tx = backend.begin();
     let now = tx.now;

@@ -9,7 +9,7 @@ use super::tables;
 /// Returns whether an invitation or a recovery link still has the backing of its issuer, if it has one.
 ///
 /// # Errors
-/// Fails if the store is unavailable or the issuer's account is unreadable.
+/// Fails if the issuer's account is unreadable.
 pub async fn is_upheld(tx: &mut Transaction<'_>, issuer: Option<Issuer>) -> Result<bool, InternalError> {
     let now = tx.now;
     is_upheld_at(tx, issuer, now).await

@@ -53,9 +53,6 @@ impl AccountEditor {
     /// Records an attempt to deliver an email, if its recipient is the current address of an account, in the same
     /// spelling: anybody can request a code for another, and mailboxes may be case-sensitive. A rejected invitation
     /// stays the last email until it is sent again, accepted or revoked.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn record_delivery(&self, email: &Email, result: Result<(), &DeliveryError>) -> Result<()> {
         let mut tx = self.backend.begin();
         let Some(entry) = self.repository.address_entry(&email.to, tx.now).await? else { return Ok(()) };

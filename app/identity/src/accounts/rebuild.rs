@@ -20,7 +20,7 @@ use crate::people::{self, PersonRow};
 /// it up since, so that one gets a new name. If two have one login name, both lose it.
 ///
 /// # Errors
-/// Fails if the store is unavailable, an account or a unique key is unreadable, or no free user name is found.
+/// Fails if an account or a unique key is unreadable, or no free user name is found.
 pub async fn rebuild_derived(
     backend: &Backend,
     audit: &AuditLog,

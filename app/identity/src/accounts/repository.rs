@@ -44,7 +44,7 @@ impl UserRepository {
     /// Loads a user's record and its revision, or returns `None` if there is none.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the user's record is unreadable.
+    /// Fails if the user's record is unreadable.
     pub async fn load(&self, id: UserId, now: Timestamp) -> Result<Option<(User, Revision)>, InternalError> {
         let key = tables::user(id);
         let Some(LoadedRecord { value, revision }) = self.backend.store.load(&key, now).await? else {
@@ -56,15 +56,12 @@ impl UserRepository {
     /// Loads a [`User`], defaulting to an empty record.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the user's record is unreadable.
+    /// Fails if the user's record is unreadable.
     pub async fn load_or_default(&self, id: UserId, now: Timestamp) -> Result<User, InternalError> {
         Ok(self.load(id, now).await?.map(|(user, _)| user).unwrap_or_default())
     }
 
     /// Loads accounts in one round trip. Deleted ones are left out, and so are corrupt ones, which are logged.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn load_accounts(&self, ids: &[UserId]) -> Result<Vec<FoundAccount>, InternalError> {
         let keys: Vec<_> = ids.iter().copied().map(tables::user).collect();
         let records = self.backend.records.load_each_readable(&keys, self.backend.now()).await?;
@@ -76,7 +73,7 @@ impl UserRepository {
     /// Loads the index of an account's OpenID grants, which is empty if none is stored.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the account's index of grants is unreadable.
+    /// Fails if the account's index of grants is unreadable.
     pub async fn grant_index(&self, id: UserId) -> Result<GrantIndex, InternalError> {
         Ok(self.backend.get(&tables::grant_index(id)).await?.unwrap_or_default())
     }
@@ -84,7 +81,7 @@ impl UserRepository {
     /// Returns whether a device has a session or grants that a sign-out would end.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, or the account or its index of grants is unreadable.
+    /// Fails if the account or its index of grants is unreadable.
     pub async fn is_signed_in_on(&self, id: UserId, device: DeviceHandle) -> Result<bool, InternalError> {
         // The account is read first: without a session in it, the device can get no further grant.
         let user = self.load_or_default(id, self.backend.now()).await?;
@@ -103,9 +100,6 @@ impl UserRepository {
 
     /// Loads the last email to each account in one round trip. One to a former address is left out, and so is a corrupt
     /// one, which is logged.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn last_emails(&self, accounts: &[FoundAccount]) -> Result<Vec<Option<EmailRecord>>, InternalError> {
         let keys: Vec<_> = accounts.iter().map(|found| tables::last_email(found.id)).collect();
         let records = self.backend.records.load_each_readable(&keys, self.backend.now()).await?;
@@ -148,7 +142,7 @@ impl UserRepository {
     /// Returns the account that has an address now. Hits and misses take the same number of round trips.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, or the address's index entry or account is unreadable.
+    /// Fails if the address's index entry or account is unreadable.
     pub async fn find_by_address(
         &self,
         address: &EmailAddress,
@@ -164,7 +158,7 @@ impl UserRepository {
     /// same number of round trips.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, or the address's index entry or account is unreadable.
+    /// Fails if the address's index entry or account is unreadable.
     pub async fn stored_spelling(
         &self,
         address: &EmailAddress,
@@ -175,9 +169,6 @@ impl UserRepository {
     }
 
     /// Returns the account whose current address is the recipient of an email, in the same spelling.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn recipient_account(&self, email: &Email) -> Result<Option<UserId>> {
         let Some(found) = self.find_by_address(&email.to, self.backend.now()).await? else {
             return Ok(None);
@@ -188,7 +179,7 @@ impl UserRepository {
     /// Returns the account that has a security key. Hits and misses take the same number of round trips.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, or the key's index entry or account is unreadable.
+    /// Fails if the key's index entry or account is unreadable.
     pub async fn find_by_credential(
         &self,
         credential: &[u8],
@@ -204,7 +195,7 @@ impl UserRepository {
     /// cache, because a login changes the record.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, or the index entry or the account is unreadable.
+    /// Fails if the index entry or the account is unreadable.
     pub async fn find_by_login(
         &self,
         text: &str,
@@ -260,7 +251,7 @@ impl UserRepository {
     /// Returns the id of the account that has or had a user name.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the name's index entry is unreadable.
+    /// Fails if the name's index entry is unreadable.
     pub async fn find_by_name(&self, name: &UserName) -> Result<Option<UserId>, InternalError> {
         self.backend.get(&tables::user_name(&self.backend.lookup, name)).await
     }
@@ -268,7 +259,7 @@ impl UserRepository {
     /// Returns the account that has, can restore or reserves an address. It may have been deleted.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the address's index entry is unreadable.
+    /// Fails if the address's index entry is unreadable.
     pub async fn address_owner(
         &self,
         tx: &mut Transaction<'_>,
@@ -280,15 +271,12 @@ impl UserRepository {
     /// Returns whether an address stays taken although its account has given it up or was deleted.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the address's index entry is unreadable.
+    /// Fails if the address's index entry is unreadable.
     pub async fn is_reserved(&self, address: &EmailAddress) -> Result<bool, InternalError> {
         Ok(self.address_entry(address, self.backend.now()).await?.is_some_and(|entry| entry.is_reserved))
     }
 
     /// Returns those of these normalised addresses that an account has, can restore or reserves.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn in_use(&self, addresses: &[String]) -> Result<HashSet<String>, InternalError> {
         let mut in_use = HashSet::new();
         for batch in addresses.chunks(ADDRESS_BATCH) {
@@ -302,7 +290,7 @@ impl UserRepository {
     /// Returns whether an address belongs to an account, or is reserved for one.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, or the address's index entry or account is unreadable.
+    /// Fails if the address's index entry or account is unreadable.
     pub async fn has_account(&self, address: &EmailAddress, now: Timestamp) -> Result<bool, InternalError> {
         Ok(self.find_by_address(address, now).await?.is_some() || self.is_reserved(address).await?)
     }
@@ -310,7 +298,7 @@ impl UserRepository {
     /// Returns whether an address belongs to a disabled account, or is reserved for one.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, or the address's index entry or account is unreadable.
+    /// Fails if the address's index entry or account is unreadable.
     pub async fn is_disabled(&self, address: &EmailAddress, now: Timestamp) -> Result<bool, InternalError> {
         let Some(entry) = self.address_entry(address, now).await? else { return Ok(false) };
         Ok(self.load_or_default(entry.user, now).await?.is_disabled_or_ended(now))
@@ -319,7 +307,7 @@ impl UserRepository {
     /// Returns whether an address such as `ada+x@example.org` reaches the mailbox of a disabled account.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, or the address's index entry or account is unreadable.
+    /// Fails if the address's index entry or account is unreadable.
     pub async fn is_subaddress_of_disabled_account(&self, address: &EmailAddress) -> Result<bool, InternalError> {
         match address.without_subaddress().parse() {
             Ok(mailbox) if address.without_subaddress() != address.normalized() => {
@@ -332,7 +320,7 @@ impl UserRepository {
     /// Returns whether the store remembers the removal of a security key.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the key's index entry is unreadable.
+    /// Fails if the key's index entry is unreadable.
     pub async fn is_removed(&self, credential: &[u8], now: Timestamp) -> Result<bool, InternalError> {
         let entry = self.backend.records.load(&tables::credential(&self.backend.lookup, credential), now).await?;
         Ok(entry.is_some_and(|(entry, _)| entry.is_removed))
@@ -341,7 +329,7 @@ impl UserRepository {
     /// Returns the account that has a credential, or had it until a removal that the store remembers.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, or the credential's index entry is unreadable.
+    /// Fails if the credential's index entry is unreadable.
     pub async fn last_holder(&self, credential: &[u8], now: Timestamp) -> Result<Option<UserId>, InternalError> {
         let entry = self.backend.records.load(&tables::credential(&self.backend.lookup, credential), now).await?;
         Ok(entry.map(|(entry, _)| entry.user))
@@ -350,7 +338,7 @@ impl UserRepository {
     /// Returns the first id from the device cookie that is known to the account with this address.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, or the address's index entry or account is unreadable.
+    /// Fails if the address's index entry or account is unreadable.
     pub async fn known_device(
         &self,
         address: &EmailAddress,

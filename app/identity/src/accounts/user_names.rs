@@ -13,7 +13,7 @@ const MAX_COUNTED_SUFFIX: u32 = 9;
 /// Returns whether the account `id` can have a name. The commit fails if somebody takes it meanwhile.
 ///
 /// # Errors
-/// Fails if the store is unavailable or the name's index entry is unreadable.
+/// Fails if the name's index entry is unreadable.
 pub async fn is_available(
     backend: &Backend,
     tx: &mut Transaction<'_>,
@@ -28,7 +28,7 @@ pub async fn is_available(
 /// A demo derives every name, because anybody can have any address there.
 ///
 /// # Errors
-/// Fails if the store is unavailable, the index entry of a name is unreadable, or every name that is tried is taken.
+/// Fails if the index entry of a name is unreadable, or every name that is tried is taken.
 pub async fn generate(
     backend: &Backend,
     tx: &mut Transaction<'_>,
@@ -43,7 +43,7 @@ pub async fn generate(
 /// Returns an available name that is derived from `wanted`, or a random one without it.
 ///
 /// # Errors
-/// Fails if the store is unavailable, the index entry of a name is unreadable, or every name that is tried is taken.
+/// Fails if the index entry of a name is unreadable, or every name that is tried is taken.
 pub async fn generate_from(
     backend: &Backend,
     tx: &mut Transaction<'_>,

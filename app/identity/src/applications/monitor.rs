@@ -69,7 +69,7 @@ impl Monitor {
     /// Stores the requests that were noted, so that other instances see them.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. They are then kept for the next call.
+    /// After an error, they are kept for the next call.
     pub async fn store_requests(&self) -> Result<(), InternalError> {
         let noted: Vec<(String, Timestamp)> = self.state().requests.clone().into_iter().collect();
         for batch in noted.chunks(MAX_COMMIT_SIZE) {
@@ -92,7 +92,7 @@ impl Monitor {
     /// Returns when each of these applications last reached the portal.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. Unreadable records are logged and skipped.
+    /// Unreadable records are logged and skipped.
     pub async fn last_requests(&self, ids: &[&str]) -> Result<Vec<Option<Timestamp>>, InternalError> {
         let keys: Vec<_> = ids.iter().map(|id| tables::last_request(id)).collect();
         let records = self.backend.records.load_each_readable(&keys, self.backend.now()).await?;
@@ -144,7 +144,7 @@ impl Monitor {
     /// Returns an application's last refusals within 30 days, newest first.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. Unreadable records are logged and skipped.
+    /// Unreadable records are logged and skipped.
     pub async fn refusals(&self, id: &str) -> Result<Vec<RefusedRequest>, InternalError> {
         let now = self.backend.now();
         let mut refusals = Vec::new();
@@ -159,9 +159,6 @@ impl Monitor {
     }
 
     /// Erases an application's refusals that are older than 30 days.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn erase_expired_refusals(&self, id: &str) -> Result<(), InternalError> {
         let logs = [tables::refused_accounts(id), tables::refused_requests(id)];
         self.backend.erase_expired_entries(&logs, |refusal| refusal.at + REFUSAL_RETENTION).await

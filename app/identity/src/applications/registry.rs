@@ -63,7 +63,7 @@ impl Registry {
     /// Loads the stored applications and groups. Nothing is declared yet.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. Unreadable records are logged and skipped.
+    /// Unreadable records are logged and skipped.
     pub async fn open(backend: Arc<Backend>, audit: AuditLog) -> Result<Self, InternalError> {
         let catalog = Catalog::new(Arc::default(), Arc::new(load(&backend).await?), &backend.settings, backend.now());
         let state = State {
@@ -96,9 +96,6 @@ impl Registry {
     }
 
     /// Returns a catalog with all changes that were complete when this was called. Takes one read if there are none.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn refresh(&self) -> Result<Arc<Catalog>, InternalError> {
         let now = self.backend.now();
         let revision = load_revision(&self.backend).await?;
@@ -121,7 +118,7 @@ impl Registry {
     /// instance is found too.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or this application's record is unreadable.
+    /// Fails if this application's record is unreadable.
     pub async fn find_client(&self, client_id: &str) -> Result<Option<Arc<OpenIdApplication>>, InternalError> {
         match self.current().await?.client(client_id)? {
             None if Application::is_client_id(client_id) => self.refresh().await?.client(client_id),
@@ -133,7 +130,7 @@ impl Registry {
     /// found too.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the icon's record is unreadable.
+    /// Fails if the icon's record is unreadable.
     pub async fn load_icon(&self, icon_id: &str) -> Result<Option<IconImage>, InternalError> {
         let owner_in = |catalog: Arc<Catalog>| {
             catalog.applications().find(|it| it.icon_id.as_deref() == Some(icon_id)).map(|it| it.id.clone())
@@ -256,9 +253,6 @@ impl Registry {
     }
 
     /// Returns the catalog for a transaction, whose commit then fails if an application or a group changes meanwhile.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn read(&self, tx: &mut Transaction<'_>) -> Result<Arc<Catalog>, InternalError> {
         let catalog = self.refresh().await?;
         tx.expect(&tables::marker(), catalog.stored.revision.map_or(Expect::Absent, Expect::Revision));

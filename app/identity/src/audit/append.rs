@@ -30,7 +30,7 @@ impl AuditLog {
     /// processes call this, because theirs is the log that a SIEM reads. Returns early if another one is at work.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, or the head of the log is unreadable.
+    /// Fails if the head of the log is unreadable.
     pub async fn chain_pending(&self) -> Result<usize, InternalError> {
         let mut chained = 0;
         let mut after = None;
@@ -74,9 +74,6 @@ impl AuditLog {
     }
 
     /// Logs the events that a process has chained just before it died or lost the store.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn log_abandoned(&self) -> Result<(), InternalError> {
         let now = self.backend.now();
         for entry in self.backend.records.range::<Unlogged>(&tables::unlogged_range(MAX_ABANDONED), now).await? {

@@ -30,7 +30,7 @@ impl AuditSnapshot {
     /// backup then holds the log as it finds it.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the log keeps changing.
+    /// Fails if the log keeps changing.
     pub async fn take(backend: &Arc<Backend>) -> Result<Option<Self>, InternalError> {
         let key = tables::head();
         let range = tables::pending_range(Order::Ascending, None, MAX_PENDING);
@@ -81,7 +81,7 @@ impl AuditSnapshot {
     /// Returns the values that complete the backup after its scan: the head and the pending events.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the head of the log is unreadable.
+    /// Fails if the head of the log is unreadable.
     pub async fn finish(self) -> Result<Vec<StoredValue>, InternalError> {
         let Self { backend, mut head, record, pending: mut values } = self;
         let key = tables::head();

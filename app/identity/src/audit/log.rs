@@ -62,9 +62,6 @@ impl AuditLog {
 
     /// Creates the empty log of a new store, unless there is a log. Verification reports a log that was never begun as
     /// lost, so this must not be called for any other store.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn begin(&self) -> Result<(), InternalError> {
         let now = self.backend.now();
         // After a conflict, there is a log already.
@@ -132,9 +129,6 @@ impl AuditLog {
 
     /// Records an event in a commit of its own. Call it before the action takes effect, so that a crash cannot leave an
     /// action without its event.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn record(&self, event: AuditEvent) -> Result<(), InternalError> {
         self.record_all(vec![event]).await
     }
@@ -142,7 +136,7 @@ impl AuditLog {
     /// Records events, in as many commits as they need.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. Some of the events may have been recorded then.
+    /// After an error, some of the events may have been recorded.
     pub async fn record_all(&self, events: Vec<AuditEvent>) -> Result<(), InternalError> {
         let mut events = events.into_iter();
         while events.len() > 0 {
@@ -178,7 +172,7 @@ impl AuditLog {
     /// Returns the time of the newest event in a chain.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, or the head of the log is unreadable.
+    /// Fails if the head of the log is unreadable.
     pub async fn last_event_at(&self) -> Result<Option<Timestamp>, InternalError> {
         Ok(self.stored_head().await?.as_ref().and_then(Head::last_event_at))
     }

@@ -124,7 +124,7 @@ impl AuditLog {
     /// bounded, so a filter that few events match gives short or empty pages with a cursor.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the head of the log is unreadable.
+    /// Fails if the head of the log is unreadable.
     pub async fn page(
         &self,
         filter: &AuditFilter,
@@ -203,7 +203,7 @@ impl AuditLog {
     /// Returns the counts of the last 30 days, oldest first, with the start of each day.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the head of the log is unreadable.
+    /// Fails if the head of the log is unreadable.
     pub async fn daily_counts(&self) -> Result<Vec<(Timestamp, DailyCounts)>, InternalError> {
         let zone = &self.backend.settings.time_zone;
         let mut head = self.head().await?;

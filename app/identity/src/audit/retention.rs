@@ -169,7 +169,7 @@ impl AuditLog {
     /// Returns the size of the log, without pending events.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, or the head of the log is unreadable.
+    /// Fails if the head of the log is unreadable.
     pub async fn usage(&self) -> Result<Usage, InternalError> {
         let head = self.stored_head().await?.unwrap_or_default();
         Ok(Usage {
@@ -184,7 +184,7 @@ impl AuditLog {
     /// Drops the segments that have expired or exceed the limit, oldest first, and records that as events.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. It must then be called again soon, because a drop may not be recorded yet.
+    /// After an error, it must be called again soon, because a drop may not be recorded yet.
     pub async fn prune(&self, limit: Limit) -> Result<(), InternalError> {
         let mut result = Ok(());
         for class in Class::iter() {

@@ -19,7 +19,7 @@ impl AuditLog {
     /// Replaces the sample history by `events`, which are ordered by id. Records the deletion of an earlier history.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, the head of the log is unreadable, or a segment exceeds its size limit.
+    /// Fails if the head of the log is unreadable, or a segment exceeds its size limit.
     pub async fn stage_sample_history(
         &self,
         tx: &mut Transaction<'_>,
@@ -46,7 +46,7 @@ impl AuditLog {
     /// Returns the start of the last day of the sample history, or `None` if there is no such history.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the head of the log is unreadable.
+    /// Fails if the head of the log is unreadable.
     pub async fn last_sample_day(&self) -> Result<Option<Timestamp>, InternalError> {
         let head = self.backend.begin().get(&tables::head()).await?;
         let day = head.and_then(|head| head.sample_days.into_keys().next_back());

@@ -55,7 +55,7 @@ impl AuditLog {
     /// Walks all chains, in constant memory. Events may be appended and dropped meanwhile.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. Damage to the log is reported in the [`Verification`].
+    /// Damage to the log is reported in the [`Verification`].
     pub async fn verify(&self) -> Result<Verification, InternalError> {
         let mut result = Verification::default();
         let head = match self.head().await {

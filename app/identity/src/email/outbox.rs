@@ -31,10 +31,6 @@ impl DemoOutbox {
 
     /// Adds an email to the outbox of the session that requested it, or else to the shared one. The outbox expires
     /// after an hour, or with its session if that is sooner.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn deliver(&self, email: &Email) -> Result<(), InternalError> {
         let log = email.requested_by.map_or_else(tables::shared_outbox, tables::outbox);
         let now = self.backend.now();
@@ -44,19 +40,11 @@ impl DemoOutbox {
     }
 
     /// Returns the emails that a session requested, newest first.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn emails(&self, session: SessionHandle) -> Result<Vec<Email>, InternalError> {
         self.read(tables::outbox(session)).await
     }
 
     /// Returns the emails that no session requested, such as invitations, newest first.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn shared_emails(&self) -> Result<Vec<Email>, InternalError> {
         self.read(tables::shared_outbox()).await
     }

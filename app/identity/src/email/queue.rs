@@ -68,7 +68,7 @@ impl EmailQueue {
     /// Queues an email. Does not depend on the mail server.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the email exceeds its size limit.
+    /// Fails if the email exceeds its size limit.
     pub async fn enqueue(&self, lane: Lane, email: &Email) -> Result<(), InternalError> {
         // The demo bypasses the queue, so that the page after the form already shows the email.
         if self.backend.settings.is_demo && email.requested_by.is_some() {
@@ -142,7 +142,7 @@ impl EmailQueue {
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable or the job cannot be decrypted.
+    /// Fails if the job cannot be decrypted.
     pub async fn open_job(&self, job: &LeasedJob) -> Result<Option<Email>, InternalError> {
         match self.backend.records.open(&tables::job(), &job.value)? {
             EmailJob::Notification(notification) if job.lease_count == 1 => {
@@ -164,9 +164,6 @@ impl EmailQueue {
     ///
     /// The recipient is looked up at delivery. A restore undoes later changes, and the operator repeats them before
     /// starting the server: somebody who has left must not be invited to sign in again.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn enqueue_restore_notice(
         &self,
         account: Key,
@@ -254,7 +251,7 @@ impl EmailQueue {
     /// Counts an email against all applicable rate limits.
     ///
     /// # Errors
-    /// Fails with [`Refusal::TooManySends`] if a limit is exceeded. Also fails if the store is unavailable.
+    /// Fails with [`Refusal::TooManySends`] if a limit is exceeded.
     pub async fn count_send(&self, to: &EmailAddress, network: Network, now: Timestamp) -> Result<()> {
         self.count_against_limits(self.send_limits(to, Some(network)), now).await
     }
@@ -263,7 +260,7 @@ impl EmailQueue {
     /// All addresses are counted alike, so that the limits do not reveal which ones are.
     ///
     /// # Errors
-    /// Fails with [`Refusal::TooManySends`] if a limit is exceeded. Also fails if the store is unavailable.
+    /// Fails with [`Refusal::TooManySends`] if a limit is exceeded.
     pub async fn count_known_address_send(&self, to: &EmailAddress, network: Network, now: Timestamp) -> Result<()> {
         self.count_against_limits(self.known_address_limits(to, network), now).await
     }
@@ -294,7 +291,7 @@ impl EmailQueue {
     /// attacker cannot lock the owner out by exhausting them.
     ///
     /// # Errors
-    /// Fails with [`Refusal::TooManySends`] if the device is over its limit. Also fails if the store is unavailable.
+    /// Fails with [`Refusal::TooManySends`] if the device is over its limit.
     pub async fn count_device_send(&self, to: &EmailAddress, device: DeviceId, now: Timestamp) -> Result<()> {
         self.count_against_limits(vec![self.device_limit(to, device)], now).await
     }
@@ -348,18 +345,12 @@ impl EmailQueue {
     }
 
     /// Counts an invitation or a reminder against the limit of its recipient's mailbox.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn count_invitation(&self, to: &EmailAddress) -> Result<Count, InternalError> {
         let key = tables::invitation_sends(&self.backend.lookup, to);
         self.backend.count(&key, &INVITATIONS_PER_MAILBOX, self.backend.now()).await
     }
 
     /// Returns when a mailbox can get an invitation or a reminder beyond `planned` others, or `None` if it can now.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn next_invitation_at(
         &self,
         to: &EmailAddress,
@@ -372,10 +363,6 @@ impl EmailQueue {
 
     /// Returns when the global rate limit next allows the delivery of an email of this lane, or `None` if it does now.
     /// Only invitations wait. Strangers can use the limit up, and must not be able to hold back a notification.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn next_delivery_at(&self, lane: Lane) -> Result<Option<Timestamp>, InternalError> {
         let Some((key, window)) = self.delivery_limit(lane).filter(|_| lane == Lane::Invitation) else {
             return Ok(None);
@@ -386,16 +373,12 @@ impl EmailQueue {
     /// Returns when the mail server last accepted an email, to the minute, if it did in the last 24 hours.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. An unreadable time is logged and counts as none.
+    /// An unreadable time is logged and counts as none.
     pub async fn last_sent_at(&self) -> Result<Option<Timestamp>, InternalError> {
         InternalError::skip_unreadable(self.backend.get(&tables::last_sent()).await)
     }
 
     /// Notes that the mail server has accepted an email.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn record_sent(&self) -> Result<(), InternalError> {
         let last_sent_at = self.last_sent_at().await?;
         let now = self.backend.now();
@@ -406,10 +389,6 @@ impl EmailQueue {
     }
 
     /// Counts an email of this lane that was delivered.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn count_delivery(&self, lane: Lane) -> Result<(), InternalError> {
         if let Some((key, window)) = self.delivery_limit(lane) {
             self.backend.count(&key, &window, self.backend.now()).await?;

@@ -43,7 +43,7 @@ impl HardwareTokens {
     /// Loads the token with this serial number from the inventory.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the token's record is unreadable.
+    /// Fails if the token's record is unreadable.
     pub async fn load(&self, serial: &str) -> Result<Option<InventoryRecord>, InternalError> {
         self.backend.get(&tables::token(serial)).await
     }
@@ -51,7 +51,7 @@ impl HardwareTokens {
     /// Returns a page of the inventory, ordered by serial number.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. Unreadable records are logged and skipped.
+    /// Unreadable records are logged and skipped.
     pub async fn page(&self, after: Option<String>, limit: usize) -> Result<Paged<InventoryRecord>, InternalError> {
         self.backend.records.page(&tables::tokens(after, limit), self.backend.now()).await
     }
@@ -60,7 +60,7 @@ impl HardwareTokens {
     /// inventory gets the token's state, so that used codes stay used.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, or the token's record or state is unreadable.
+    /// Fails if the token's record or state is unreadable.
     pub async fn take_back(
         tx: &mut Transaction<'_>,
         user: &mut User,
@@ -87,8 +87,7 @@ impl HardwareTokens {
     /// keeps it.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, an account or a token is unreadable, or the account that loses a token cannot
-    /// be saved.
+    /// Fails if an account or a token is unreadable, or the account that loses a token cannot be saved.
     pub async fn rebuild(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<()> {
         let Some(mut edit) = self.editor.edit(tx, id).await? else { return Ok(()) };
         let mut has_lost_token = false;

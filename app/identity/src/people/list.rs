@@ -75,9 +75,6 @@ impl People {
 
     /// Returns up to `limit` matching accounts that come after the cursor. A cursor holds a position rather than a
     /// number of rows, so changes between two pages make the list neither skip nor repeat other accounts.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn page(
         &self,
         filter: &AccountFilter,
@@ -89,9 +86,6 @@ impl People {
     }
 
     /// Like [`Self::page`], with a further condition.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn page_where(
         &self,
         filter: &AccountFilter,
@@ -134,9 +128,6 @@ impl People {
     }
 
     /// Returns, for each status, how many accounts have it and the first `limit` of them by name.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn first_by_status<const N: usize>(
         &self,
         statuses: [StatusFilter; N],
@@ -167,17 +158,11 @@ impl People {
     }
 
     /// Returns the number of accounts, including invited and disabled ones.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn total(&self) -> Result<usize, InternalError> {
         Ok(self.repository.refresh().await?.iter().map(|bucket| bucket.rows.len()).sum())
     }
 
     /// Returns the number of members of each group that has any.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn group_sizes(&self) -> Result<HashMap<GroupId, usize>, InternalError> {
         let mut sizes = HashMap::new();
         for (group, size) in self.repository.refresh().await?.iter().flat_map(|bucket| &bucket.group_sizes) {
@@ -187,9 +172,6 @@ impl People {
     }
 
     /// Counts the accounts.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn coverage(&self) -> Result<Coverage, InternalError> {
         let now = self.backend.now();
         let mut coverage = Coverage::default();
@@ -208,9 +190,6 @@ impl People {
     }
 
     /// Returns the accounts that have or had an address.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn with_address(&self, address: &EmailAddress) -> Result<Vec<UserId>, InternalError> {
         let address = address.normalized();
         self.select(|row| row.addresses.contains(&address)).await
@@ -218,17 +197,11 @@ impl People {
 
     /// Returns the accounts with an open invitation from `issuer`, and those that have used an invitation or a
     /// recovery link from `issuer` that has not led to a factor yet.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn with_link_from(&self, issuer: UserId) -> Result<Vec<UserId>, InternalError> {
         self.select(|row| row.link_issuers.contains(&issuer)).await
     }
 
     /// Returns at least those active accounts that can expire and have not signed in since `time`.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn absent_since(&self, time: Timestamp) -> Result<Vec<UserId>, InternalError> {
         let can_expire =
             |row: &PersonRow| !row.has_role && row.entry.is_none() && row.standing.state == LifecycleState::Active;
@@ -236,9 +209,6 @@ impl People {
     }
 
     /// Returns at least those accounts for which an expiry notice is due.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn with_expiring_credentials(&self, now: Timestamp) -> Result<Vec<UserId>, InternalError> {
         self.select(|row| row.notice_periods.iter().any(|period| period.contains(&now))).await
     }
@@ -246,7 +216,7 @@ impl People {
     /// Checks that every account has its row.
     ///
     /// # Errors
-    /// Fails while the rows are being rebuilt after a restore, and if the store is unavailable.
+    /// Fails while the rows are being rebuilt after a restore.
     pub async fn check_complete(&self) -> Result<(), InternalError> {
         if self.backend.exists(&tables::rebuild_marker()).await? {
             return Err(StoreError::WrongState("the list of people is being rebuilt".to_owned()).into());
@@ -269,9 +239,6 @@ impl People {
     }
 
     /// Calls `inspect` with the row of each account.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn for_each(&self, mut inspect: impl FnMut(UserId, &PersonRow)) -> Result<(), InternalError> {
         rows(&self.repository.refresh().await?).for_each(|(id, row)| inspect(id, row));
         Ok(())

@@ -24,9 +24,6 @@ impl UserSessions {
     /// Names the browser that signs in to an account. It keeps its handle only if the account knows its current id, so
     /// that a copy of its cookies becomes another device once either has signed in again. The handle must also still
     /// have a live session or grants, so that a copy of the accounts cookie ends nothing that follows a sign-out.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn new_device(&self, id: UserId, user: &User, browser: &Browser) -> Result<SignInDevice, InternalError> {
         let device_id = device_id::issue(&self.backend.lookup, id, self.backend.entropy.id());
 
@@ -55,7 +52,7 @@ impl UserSessions {
     /// Returns where the browser is still signed in, apart from its current session. Corrupt accounts are skipped.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the current user's record is unreadable.
+    /// Fails if the current user's record is unreadable.
     pub async fn earlier_sign_ins(
         &self,
         context: &SessionContext,
@@ -95,7 +92,7 @@ impl UserSessions {
     /// Signs a device out at the request of somebody who has no session on it. `application` has asked for it.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the account cannot be read or saved. A deleted account is not an error.
+    /// Fails if the account cannot be read or saved. A deleted account is not an error.
     pub async fn sign_out_without_session(
         &self,
         id: UserId,

@@ -62,9 +62,6 @@ impl UserSessions {
     }
 
     /// Returns when a network that is over its limit may begin the next session.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn new_sessions_limited_until(&self, network: Network) -> Result<Option<Timestamp>, InternalError> {
         self.backend.network_limited_until(network, "beginnings", &SESSION_RATE_LIMIT, self.backend.now()).await
     }
@@ -82,8 +79,7 @@ impl UserSessions {
     /// Loads the current user's record.
     ///
     /// # Errors
-    /// Fails with [`Refusal::NoSession`] if the session has ended. Also fails if the store is unavailable or the record
-    /// is unreadable.
+    /// Fails with [`Refusal::NoSession`] if the session has ended. Also fails if the record is unreadable.
     pub async fn load_user(&self, context: &SessionContext, now: Timestamp) -> Result<Option<(User, Revision)>> {
         let stored = self.repository.load(context.session.user, now).await?;
         check_session(context, stored.as_ref().map(|(user, _)| user), self.backend.settings.session_timeouts, now)?;
@@ -158,7 +154,7 @@ impl UserSessions {
     /// Returns whether a verification within the last `period` has invalidated this request's session id.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the user's record is unreadable.
+    /// Fails if the user's record is unreadable.
     pub async fn was_just_superseded(&self, context: &SessionContext, period: Duration) -> Result<bool, InternalError> {
         let now = self.backend.now();
         let user = self.repository.load_or_default(context.session.user, now).await?;
@@ -193,7 +189,7 @@ impl UserSessions {
     /// Ends this session so that another account can sign in. Applications stay signed in.
     ///
     /// # Errors
-    /// Fails with [`Refusal::NoSession`] if the session has already ended. Also fails if the store is unavailable.
+    /// Fails with [`Refusal::NoSession`] if the session has already ended.
     pub async fn switch_account(&self, context: &SessionContext) -> Result<()> {
         self.leave(context, false).await?;
         metrics::count_session_end(context.session.kind);

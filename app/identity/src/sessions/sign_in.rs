@@ -97,7 +97,7 @@ impl UserSessions {
     /// Returns the pending sign-in and its account, or `None` if it expired, was revoked or the email address changed.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the account is unreadable.
+    /// Fails if the account is unreadable.
     pub async fn pending_sign_in<'v>(
         &self,
         context: &'v SessionContext,
@@ -118,7 +118,7 @@ impl UserSessions {
     /// Returns the account targeted by the pending sign-in, and the current time.
     ///
     /// # Errors
-    /// Fails with [`Refusal::NoSignIn`] if no valid sign-in is pending. Also fails if the store is unavailable.
+    /// Fails with [`Refusal::NoSignIn`] if no valid sign-in is pending.
     pub async fn account_of_pending_sign_in(&self, context: &SessionContext) -> Result<(User, Timestamp)> {
         let now = self.backend.now();
         let (_, user) = self.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
@@ -141,9 +141,6 @@ impl UserSessions {
     }
 
     /// Prepares the session for a passkey sign-in. Also returns the post-sign-in [`SessionContext`].
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn prepare_passkey_session(
         &self,
         context: &SessionContext,

@@ -11,18 +11,12 @@ use crate::email::Limit;
 impl Verifier {
     /// Returns whether a network that is over its limit can still request sign-in codes for people whom the portal
     /// knows. With open sign-up it knows no newcomers, unless they were invited.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn expects_known_addresses(&self) -> Result<bool, InternalError> {
         // The record of the last invitation exists for as long as one may be valid.
         Ok(self.backend.settings.sign_up != SignUp::Open || self.backend.exists(&tables::last_invitation()).await?)
     }
 
     /// Returns the rate limits that the next sign-in code for an account counts against, in an unknown browser.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn sign_in_limits(
         &self,
         to: &EmailAddress,

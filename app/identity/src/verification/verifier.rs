@@ -50,7 +50,7 @@ impl Verifier {
     /// Counts an attempt, then verifies the submission.
     ///
     /// # Errors
-    /// Fails if the answer is wrong or replayed, the factor is throttled or locked, or the store is unavailable.
+    /// Fails if the answer is wrong or replayed, or the factor is throttled or locked.
     pub async fn verify(
         &self,
         request: VerificationRequest<'_>,
@@ -68,7 +68,7 @@ impl Verifier {
     /// Verifies an attempt that was already counted.
     ///
     /// # Errors
-    /// Fails if the answer is wrong or replayed, the factor is throttled or locked, or the store is unavailable.
+    /// Fails if the answer is wrong or replayed, or the factor is throttled or locked.
     pub async fn verify_attempt(
         &self,
         request: VerificationRequest<'_>,
@@ -103,7 +103,7 @@ impl Verifier {
     /// Returns when the user `id` may next try this factor kind. Does not count as an attempt.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, or the factor is locked and the user's record is unreadable.
+    /// Fails if the factor is locked and the user's record is unreadable.
     pub async fn next_attempt(
         &self,
         id: UserId,

@@ -89,9 +89,6 @@ impl LogoutQueue {
     }
 
     /// Leases the next logout that is due. Pass the result of its delivery to [`Self::record_attempt`].
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn lease(&self) -> Result<Option<Logout>, InternalError> {
         let purpose = tables::logout_job();
         let now = self.backend.now();
@@ -138,7 +135,7 @@ impl LogoutQueue {
     /// Returns a logout to the queue without an attempt.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. The logout is then due when its lease ends.
+    /// After an error, the logout is due when its lease ends.
     pub async fn postpone(&self, logout: Logout) -> Result<(), InternalError> {
         let due = self.backend.now() + backoff(logout.lease_count).min(MAX_POSTPONEMENT);
         self.backend.postpone_job(logout.job, due).await
@@ -147,7 +144,7 @@ impl LogoutQueue {
     /// Removes a logout that was delivered. After a failure that may pass, schedules another attempt.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. The logout is then sent again.
+    /// After an error, the logout is sent again.
     pub async fn record_attempt(
         &self,
         logout: Logout,

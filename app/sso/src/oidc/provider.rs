@@ -84,9 +84,6 @@ impl Provider {
     }
 
     /// Ends all grants that are no longer valid, and queues their back-channel logouts. Scans the store.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn end_invalid_grants(&self) -> Result<(), InternalError> {
         if self.is_enabled().await? { self.grants.sweep().await } else { Ok(()) }
     }
@@ -95,7 +92,7 @@ impl Provider {
     /// stricter since the last. Until then its tokens are only refused, and it gets no logouts.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. The next call then tries again.
+    /// After an error, the next call tries again.
     pub async fn enforce_restrictions(&self) -> Result<(), InternalError> {
         let mut enforced = self.enforced_restrictions.lock().await;
         let count = Some(self.registry.restriction_count());
@@ -112,7 +109,7 @@ impl Provider {
     /// attempt would not help.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the commit keeps conflicting.
+    /// Fails if the commit keeps conflicting.
     pub async fn end_invalid_grants_of(
         &self,
         id: UserId,
@@ -124,7 +121,7 @@ impl Provider {
     /// Tells every application that an account has ever signed in to that all its sessions have ended.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. An unreadable record is logged and skipped.
+    /// An unreadable record is logged and skipped.
     pub async fn log_out_everywhere(&self, id: UserId) -> Result<(), InternalError> {
         InternalError::skip_unreadable(self.grants.log_out_everywhere(id).await.map(Some)).map(drop)
     }
@@ -133,7 +130,7 @@ impl Provider {
     /// logout. Their own sessions outlast the account.
     ///
     /// # Errors
-    /// Fails if the store is unavailable. An unreadable record is logged and skipped.
+    /// An unreadable record is logged and skipped.
     pub async fn applications_without_logout(&self, id: UserId, user: &User) -> Result<Vec<String>, InternalError> {
         if !user.account.as_ref().is_some_and(|account| account.has_grants) {
             return Ok(Vec::new());
@@ -222,7 +219,7 @@ impl Provider {
     /// Returns when the newest signing keys began or will begin to sign, or `None` if there are none yet.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the keys are unreadable.
+    /// Fails if the keys are unreadable.
     pub async fn newest_keys_sign_from(&self) -> Result<Option<Timestamp>, InternalError> {
         self.keys.newest_signs_from().await
     }
@@ -230,8 +227,7 @@ impl Provider {
     /// Publishes new signing keys and returns when they begin to sign: after a day, or with `drop_old` at once.
     ///
     /// # Errors
-    /// Fails if the store is unavailable, keys cannot be generated, or the stored keys are unreadable and `drop_old` is
-    /// not set.
+    /// Fails if keys cannot be generated, or the stored keys are unreadable and `drop_old` is not set.
     pub async fn rotate_keys(&self, drop_old: bool, event: AuditEvent) -> Result<Timestamp, InternalError> {
         self.keys.rotate(drop_old, &self.audit, event).await
     }

@@ -42,9 +42,6 @@ impl Radius {
 }
 
 /// Returns when an account may try again at the application with this id, or `None` if it need not wait.
-///
-/// # Errors
-/// Fails if the store is unavailable.
 pub async fn back_off_end(
     backend: &Backend,
     account: UserId,

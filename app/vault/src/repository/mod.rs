@@ -162,7 +162,7 @@ impl VaultRepository {
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable, or a vault keeps changing while it is read.
+    /// Fails if a vault keeps changing while it is read.
     pub async fn with_pages(&self, values: Vec<StoredValue>) -> Result<Vec<StoredValue>, InternalError> {
         let mut complete = Vec::with_capacity(values.len());
         for StoredValue { key, content } in values {

@@ -50,10 +50,6 @@ impl LazySession {
 
     /// Saves the session and sets its cookies, or removes all cookies from a server error. Does nothing unless the
     /// session was loaded since the last call.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn commit(&self, response: &mut Response) -> Result<(), InternalError> {
         let Some(session) = self.loaded().take() else { return Ok(()) };
         if response.status().is_server_error() {
@@ -182,10 +178,6 @@ impl Creator {
     }
 
     /// Returns the sender's account, unless they have none or still have to enrol a required factor.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn signed_in(&self) -> Result<Option<Arc<SessionState>>, UseCaseError> {
         let state = ActiveSession::signed_in(&self.0).await?.and_then(|session| session.state);
         Ok(state.filter(|state| !state.must_enrol))

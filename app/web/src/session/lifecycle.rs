@@ -71,10 +71,6 @@ impl Sessions {
     }
 
     /// Loads the session for the first known cookie ID. Unknown IDs are never adopted, to prevent session fixation.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn load(self: Arc<Self>, headers: &HeaderMap, network: Network) -> Result<CurrentSession, InternalError> {
         let ids = self.ids(headers);
         let (stored, session) = self.find(&ids).await?.unzip();
@@ -251,7 +247,7 @@ impl CurrentSession {
     ///
     /// # Errors
     ///
-    /// Fails if the per-network session rate limit is exceeded or the store is unavailable.
+    /// Fails if the per-network session rate limit is exceeded.
     pub async fn begin(&self) -> Result<SessionContext> {
         let session = self.0.sessions.service.begin(self.0.network, &self.0.browser.devices).await?;
         self.update(&session).await?;
@@ -276,7 +272,7 @@ impl CurrentSession {
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable or the account cannot be read.
+    /// Fails if the account cannot be read.
     pub async fn resume_or_begin(&self) -> Result<SessionContext> {
         match self.resume().await? {
             SessionStatus::Active(context, _) => Ok(context),
@@ -324,7 +320,7 @@ impl CurrentSession {
     ///
     /// # Errors
     ///
-    /// Fails if the session was already revoked, or the store is unavailable.
+    /// Fails if the session was already revoked.
     pub async fn end(&self, context: &SessionContext) -> Result<()> {
         self.0.sessions.service.end(context).await?;
         Ok(self.discard().await?)
@@ -347,7 +343,7 @@ impl CurrentSession {
     /// `application` has asked for it.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or an account cannot be updated. The browser then keeps its list.
+    /// Fails if an account cannot be updated. The browser then keeps its list.
     pub async fn end_earlier_sign_ins(
         &self,
         context: &SessionContext,
@@ -375,7 +371,7 @@ impl CurrentSession {
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable. No cookie is set then.
+    /// No cookie is set after an error.
     pub async fn commit(self, response: &mut HeaderMap) -> Result<(), InternalError> {
         let State { session, cookies, is_being_rotated, is_read_only } = std::mem::take(&mut *self.state());
         let new_id = match session {

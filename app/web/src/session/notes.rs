@@ -31,7 +31,7 @@ impl Notes {
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable or the note is too large.
+    /// Fails if the note is too large.
     pub async fn put<T: Serialize>(
         &self,
         context: &SessionContext,
@@ -44,7 +44,7 @@ impl Notes {
     /// Like [`Self::put`], with a custom TTL.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the note exceeds its size limit.
+    /// Fails if the note exceeds its size limit.
     pub async fn put_with_ttl<T: Serialize>(
         &self,
         context: &SessionContext,
@@ -84,9 +84,6 @@ impl Notes {
     }
 
     /// Counts a note of a kind of which a session can have many. Returns `false` if it already has `limit` of them.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn reserve(&self, context: &SessionContext, kind: &str, limit: u32) -> Result<bool, InternalError> {
         let key = tables::notes(context.session.handle, kind);
         let window = Window::new(limit, NOTE_LIFETIME);
@@ -97,7 +94,7 @@ impl Notes {
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable or the value is not a `T`.
+    /// Fails if the value is not a `T`.
     pub async fn get<T: DeserializeOwned>(
         &self,
         context: &SessionContext,
@@ -108,9 +105,6 @@ impl Notes {
     }
 
     /// Deletes the value stored for `page`, if any.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn delete(&self, context: &SessionContext, page: impl Display) -> Result<(), InternalError> {
         let key = tables::note::<()>(context.session.handle, page);
         self.backend.remove(&key).await

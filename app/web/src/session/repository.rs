@@ -57,10 +57,6 @@ impl EncryptedSessionStore {
     }
 
     /// Deletes a session. Of several concurrent callers, only one gets `true`.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn remove(&self, id: &Id) -> Result<bool, Error> {
         self.records.remove(hash_id(id)).await.map_err(backend_error)
     }

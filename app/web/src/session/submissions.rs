@@ -144,10 +144,6 @@ impl Submissions {
     }
 
     /// Maps a session ID to its stable handle, so that retries are recognised after ID rotation.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn remember_submitter(&self, session_id: &str, handle: SessionHandle) -> Result<(), InternalError> {
         let key = tables::submitter(&self.backend.lookup, session_id);
         let now = self.backend.now();
@@ -155,10 +151,6 @@ impl Submissions {
     }
 
     /// Looks up the session handle for a pre-rotation session ID.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn recall_submitter(&self, session_id: &str) -> Result<Option<SessionHandle>, InternalError> {
         self.backend.get(&tables::submitter(&self.backend.lookup, session_id)).await
     }
@@ -167,7 +159,7 @@ impl Submissions {
     ///
     /// # Errors
     ///
-    /// Fails if the store is unavailable, or every attempt to take the lease conflicts.
+    /// Fails if every attempt to take the lease conflicts.
     pub async fn begin(&self, submission: &Submission) -> Result<SubmissionState> {
         let now = self.backend.now();
         let Submission { marker, submitter, .. } = submission;
@@ -216,10 +208,6 @@ impl Submissions {
     }
 
     /// Marks a submission complete and caches its response. Pass `None` if the response is too large.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn finish(
         &self,
         submission: &Submission,
@@ -243,10 +231,6 @@ impl Submissions {
     }
 
     /// Releases the lease after a submission had no effect, allowing a retry.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn release(&self, submission: &Submission, lease: Lease) -> Result<(), InternalError> {
         let now = self.backend.now();
         // On a conflict, the lease had expired and is not ours to release.

@@ -73,7 +73,7 @@ impl RequestContext {
     /// Returns the session and user state. If signed in, this is the snapshot from the start of the request.
     ///
     /// # Errors
-    /// Fails if the session has ended or the store is unavailable.
+    /// Fails if the session has ended.
     pub async fn state(&self) -> Result<Arc<SessionState>> {
         match &self.loaded {
             Some(state) => Ok(Arc::clone(state)),
@@ -106,7 +106,7 @@ impl RequestContext {
     /// sees a message that carries values. A transient session gets no message.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the message exceeds its size limit.
+    /// Fails if the message exceeds its size limit.
     pub async fn set_flash(&self, page: Page, message: &FlashMessage) -> Result<(), InternalError> {
         if self.session.is_transient() {
             return Ok(());
@@ -121,7 +121,7 @@ impl RequestContext {
     /// Returns the flash message for a page, and removes it if it reports a success.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the message is unreadable.
+    /// Fails if the message is unreadable.
     pub async fn flash(&self, page: Page) -> Result<Option<FlashMessage>, InternalError> {
         let found: Option<(Page, FlashMessage)> = self.app.notes.get(&self.context, FLASH_KEY).await?;
         let message = found.filter(|(target, _)| *target == page).map(|(_, message)| message);
@@ -144,9 +144,6 @@ impl RequestContext {
     }
 
     /// Clears the session's flash message.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn clear_flash(&self) -> Result<(), InternalError> {
         self.app.notes.delete_deferred(&self.context, FLASH_KEY).await
     }
@@ -154,7 +151,7 @@ impl RequestContext {
     /// Returns whether the browser is signed in anywhere apart from its current session.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the current user's record is unreadable.
+    /// Fails if the current user's record is unreadable.
     pub async fn has_earlier_sign_ins(&self) -> Result<bool, InternalError> {
         Ok(!self.app.sessions.earlier_sign_ins(&self.context).await?.is_empty())
     }
@@ -162,8 +159,7 @@ impl RequestContext {
     /// Ends this session and returns the context for a new anonymous session.
     ///
     /// # Errors
-    /// Fails if the session has already ended, the network is over its limit on new sessions, or the store is
-    /// unavailable.
+    /// Fails if the session has already ended, or the network is over its limit on new sessions.
     pub async fn start_over(&self) -> Result<Self> {
         self.app.sessions.end(&self.context).await?;
         self.replace_with_visitor_session().await
@@ -172,7 +168,7 @@ impl RequestContext {
     /// Like [`Self::start_over`], but the limit on new sessions does not refuse it.
     ///
     /// # Errors
-    /// Fails if the session has already ended or the store is unavailable.
+    /// Fails if the session has already ended.
     pub async fn sign_out(&self) -> Result<()> {
         self.app.sessions.end(&self.context).await?;
         provide_context(Self { context: self.session.begin_or_transient().await?, loaded: None, ..self.clone() });
@@ -182,7 +178,7 @@ impl RequestContext {
     /// Switches to a new anonymous session and returns its context.
     ///
     /// # Errors
-    /// Fails if the network is over its limit on new sessions or the store is unavailable.
+    /// Fails if the network is over its limit on new sessions.
     pub async fn replace_with_visitor_session(&self) -> Result<Self> {
         let request = Self { context: self.session.begin().await?, loaded: None, ..self.clone() };
         // Ensure that the reply's flash message is stored in the new session.
@@ -205,15 +201,12 @@ pub(super) fn provide_request(site: &Site) {
 /// Returns the session of the current request, whether or not it is valid.
 ///
 /// # Errors
-/// Fails if the store is unavailable or the route lacks the session middleware.
+/// Fails if the route lacks the session middleware.
 pub async fn current_session() -> Result<CurrentSession, InternalError> {
     CurrentSession::extract(&expect_context()).await
 }
 
 /// Gives a page that needs no session the frame and the language of whoever is signed in.
-///
-/// # Errors
-/// Fails if the store is unavailable.
 pub async fn resume_sign_in() -> Result<()> {
     if request().is_ok() {
         return Ok(());

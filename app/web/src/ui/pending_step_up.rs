@@ -21,7 +21,7 @@ const MAX_FORMS: u32 = 32;
 /// message.
 ///
 /// # Errors
-/// Fails if the store is unavailable, or the form or the message is too large to store.
+/// Fails if the form or the message is too large to store.
 pub async fn handle_refusal(
     request: &RequestContext,
     form: RefusedForm,
@@ -82,7 +82,7 @@ impl PendingStepUp {
     /// Returns the form that this browser submitted last, if it still waits.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the stored form is unreadable.
+    /// Fails if the stored form is unreadable.
     pub async fn load(request: &RequestContext) -> Result<Option<Self>, InternalError> {
         let Some(nonce) = NonceCookie::StepUp.read(request.app.is_https()) else { return Ok(None) };
         for note in [own_note(&nonce), NOTE.to_owned()] {
@@ -118,15 +118,12 @@ impl PendingStepUp {
     /// Stores the form in the session, where it waits for the step-up.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the form exceeds its size limit.
+    /// Fails if the form exceeds its size limit.
     pub async fn save(&self, request: &RequestContext) -> Result<(), InternalError> {
         request.app.notes.put(&request.context, &self.note, self).await
     }
 
     /// Removes the waiting form from the session.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn delete(&self, request: &RequestContext) -> Result<(), InternalError> {
         request.app.notes.delete(&request.context, &self.note).await
     }

@@ -21,8 +21,8 @@ use crate::progress;
 ///
 /// # Errors
 ///
-/// Fails if the store cannot be read, the file exists or cannot be written, or a portal runs during a move. Also fails,
-/// but keeps the file, if it has damaged records.
+/// Fails if the file exists or cannot be written, or a portal runs during a move. Also fails, but keeps the file, if it
+/// has damaged records.
 pub async fn backup(portal: &dyn Portal, config: &Config, target: &Path, is_move: bool) -> Result<()> {
     let mut file = BackupFile::create(target, SystemClock.now())?;
     let after = highest_number(if target.is_dir() { target } else { parent_dir(target) });

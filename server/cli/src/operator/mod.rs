@@ -86,7 +86,7 @@ pub async fn api_keys(portal: &dyn Portal, config: &Config, args: OperatorArgs<A
 ///
 /// # Errors
 ///
-/// Fails if the operator does not confirm it, the store is unavailable, or the portal rejects it.
+/// Fails if the operator does not confirm it, or the portal rejects it.
 pub async fn run(portal: &dyn Portal, config: &Config, request: Request, as_json: bool) -> Result<()> {
     confirm(&request, io::stdin().is_terminal().then(|| io::stdin().lock()))?;
 

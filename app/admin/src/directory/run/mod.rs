@@ -114,9 +114,6 @@ impl DirectoryRun {
 
     /// Does the run and stores its result. A directory that cannot be read is a result, not an error. Dropping the future
     /// leaves each account either as it was or in line with its entry.
-    ///
-    /// # Errors
-    /// Fails if the result cannot be stored.
     pub async fn finish(self) -> Result<RunResult, InternalError> {
         let mut run = self.active.run.clone();
         let result = tokio::select! {

@@ -92,9 +92,6 @@ mod byte_strings {
 #[async_trait]
 pub trait Scan: Send {
     /// Returns the next batch, which may be empty, or `None` when the scan is complete.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     async fn next(&mut self) -> Result<Option<Vec<StoredValue>>>;
 
     /// Returns the sequence number of the last long-lived change in the scan, or `None` if the scan is not a consistent

@@ -187,7 +187,7 @@ impl EmailCodes {
     /// Returns the session's pending code for `purpose`, even if it has expired.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the record is corrupt.
+    /// Fails if the record is corrupt.
     pub async fn pending(&self, context: &SessionContext, purpose: Purpose) -> Result<Option<EmailCode>> {
         let now = self.backend.now();
         let handle = context.session.handle;
@@ -203,9 +203,6 @@ impl EmailCodes {
     }
 
     /// Deletes the session's code, so that another address can be entered.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
     pub async fn cancel(&self, context: &SessionContext, purpose: Purpose) -> Result<()> {
         self.backend.remove(&tables::email_code(context.session.handle, purpose)).await?;
         Ok(())
@@ -227,7 +224,7 @@ impl EmailCodes {
     /// is refunded if an internal error prevented verifying or consuming it.
     ///
     /// # Errors
-    /// Fails if the code is missing, wrong, expired or out of attempts, or the store is unavailable.
+    /// Fails if the code is missing, wrong, expired or out of attempts.
     pub async fn consume(&self, context: &SessionContext, purpose: Purpose, code: &Code) -> Result<EmailAddress> {
         let now = self.backend.now();
         let handle = context.session.handle;

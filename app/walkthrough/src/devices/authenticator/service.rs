@@ -102,10 +102,6 @@ impl DemoAuthenticator {
     }
 
     /// Returns the codes of the session's pending enrolments and of all entries of the browser.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn codes(&self, context: &SessionContext, browser: Option<DeviceId>) -> Result<Vec<DemoCode>> {
         let entries = self.load(browser).await?;
         let mut users: Vec<_> = entries.iter().map(|entry| entry.user).chain([context.session.user]).collect();
@@ -136,10 +132,6 @@ impl DemoAuthenticator {
     }
 
     /// Adds an entry for a factor that this session has just enrolled. Returns the browser's id, which may be new.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
     pub async fn add(&self, context: &SessionContext, browser: Option<DeviceId>, factor: FactorId) -> Result<DeviceId> {
         self.update(browser, |entries| _ = find_or_insert(entries, context, factor)).await
     }
@@ -166,7 +158,7 @@ impl DemoAuthenticator {
     /// Removes an entry. The factor stays enrolled.
     ///
     /// # Errors
-    /// Fails if the store is unavailable or the browser's entries are unreadable.
+    /// Fails if the browser's entries are unreadable.
     pub async fn remove(&self, browser: DeviceId, factor: FactorId) -> Result<()> {
         self.update(Some(browser), |entries| entries.retain(|entry| entry.factor != factor)).await.map(drop)
     }
