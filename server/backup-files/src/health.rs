@@ -1,10 +1,12 @@
 //! How the last scheduled backup and the last upload have ended.
 
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use parking_lot::Mutex;
 
 /// The health of scheduled backups, updated by the schedule.
 #[derive(Debug, Default)]
-pub struct BackupHealth(Mutex<BackupFailures>);
+pub struct BackupHealth {
+    pub(crate) failures: Mutex<BackupFailures>,
+}
 
 /// The errors of the last attempts, if they failed.
 #[derive(Clone, Debug, Default)]
@@ -15,10 +17,6 @@ pub struct BackupFailures {
 
 impl BackupHealth {
     pub fn failures(&self) -> BackupFailures {
-        self.lock().clone()
-    }
-
-    pub(crate) fn lock(&self) -> MutexGuard<'_, BackupFailures> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.failures.lock().clone()
     }
 }

@@ -10,10 +10,11 @@
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Read as _, Write as _};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use postern_backup::{BackupSealer, MAX_COMMIT_DISTANCE};
 use postern_core::model::Timestamp;
 use postern_core::port::Clock as _;
@@ -94,20 +95,20 @@ struct CommitRange {
 impl JournalCoverage {
     /// Returns whether the journal has all changes since a backup.
     pub fn covers_changes_since(&self, backup: &Header) -> bool {
-        let since = self.0.lock().unwrap_or_else(PoisonError::into_inner).since;
+        let since = self.0.lock().since;
         // The last commit of the backup may not be in the journal yet.
         backup.position.is_some_and(|position| (since..since + MAX_COMMIT_DISTANCE).contains(&position))
     }
 
     /// Returns the start of the contiguous range after appending commit `number`.
     fn since(&self, number: u64) -> u64 {
-        let commits = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let commits = self.0.lock();
         if commits.last + 1 == number { commits.since } else { number - 1 }
     }
 
     fn add(&self, number: u64) {
         let since = self.since(number);
-        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = CommitRange { since, last: number };
+        *self.0.lock() = CommitRange { since, last: number };
     }
 }
 

@@ -71,7 +71,7 @@ impl BackupSchedule {
                     }),
                     next => next,
                 };
-                health.lock().backup = outcome.as_ref().err().map(ToString::to_string);
+                health.failures.lock().backup = outcome.as_ref().err().map(ToString::to_string);
 
                 let wait = outcome.unwrap_or_else(|error| {
                     tracing::error!(%error, retry_minutes = POLL_INTERVAL.as_secs() / 60, "backup failed (backup.dir)");
@@ -89,7 +89,7 @@ impl BackupSchedule {
         let copied = async { Bucket::open(bucket)?.copy(dir).await };
         match copied.await {
             Ok(files) => {
-                health.lock().upload = None;
+                health.failures.lock().upload = None;
                 if files > 0 {
                     tracing::info!(files, "backups copied");
                 }
@@ -97,7 +97,7 @@ impl BackupSchedule {
             }
             Err(error) => {
                 let error = format_error_chain(&error);
-                health.lock().upload = Some(error.clone());
+                health.failures.lock().upload = Some(error.clone());
                 tracing::error!(error, "cannot upload backups to {bucket} (backup.bucket)");
             }
         }

@@ -5,12 +5,13 @@
 
 use std::fmt::Debug;
 use std::io::ErrorKind;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, anyhow, bail};
 use futures::FutureExt as _;
 use futures::future::{BoxFuture, join_all};
+use parking_lot::Mutex;
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, CheckReport, Finding};
 use postern_admin::status_api::BackupStatus;
@@ -88,7 +89,7 @@ impl Checker {
             ])
             .await;
 
-            let mut findings = self.last_scrub().clone();
+            let mut findings = self.last_scrub.lock().clone();
             findings.push(data::judge_clock(sources.backend.time_bounds()));
             findings.extend(sources.check_mail());
             findings.extend(sources.check_certificate());
@@ -132,7 +133,7 @@ impl Checker {
 
             let backup = self.sources.verify_backup().await;
             findings.extend(backup.unwrap_or_else(|error| Some(failure(Check::Backup, &error))));
-            *self.last_scrub() = findings;
+            *self.last_scrub.lock() = findings;
         })
     }
 
@@ -141,7 +142,7 @@ impl Checker {
         sleep(FIRST_SCRUB_DELAY).await;
         loop {
             self.scrub().await;
-            let worst = self.last_scrub().iter().map(|finding| finding.severity).max();
+            let worst = self.last_scrub.lock().iter().map(|finding| finding.severity).max();
             let is_intact = matches!(worst, Some(Good | Advice));
             sleep(if is_intact { SCRUB_INTERVAL } else { DAMAGED_SCRUB_INTERVAL }).await;
         }
@@ -153,10 +154,6 @@ impl Checker {
         let newest = self.sources.newest_backup(settings).await.unwrap_or_default();
         let now = self.sources.backend.now();
         Some(BackupStatus { age: newest.map(|backup| backup.age(now).unwrap_or_default()) })
-    }
-
-    fn last_scrub(&self) -> MutexGuard<'_, Vec<Finding>> {
-        self.last_scrub.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

@@ -1,10 +1,10 @@
 //! Per-connection state, used for timeouts and idle eviction.
 
 use std::collections::HashMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use metrics::{Counter, counter};
+use parking_lot::Mutex;
 use postern_config::ConnectionLimits;
 use postern_core::model::Network;
 use postern_platform::telemetry::metrics::CONNECTIONS_CLOSED;
@@ -96,19 +96,19 @@ impl Activity {
 
     /// Marks the connection as HTTP/2, so that control frames do not reset the idle timeout.
     pub(super) fn set_http2(&self) {
-        self.lock().is_http2 = true;
+        self.state.lock().is_http2 = true;
     }
 
     pub(super) fn request_linger(&self) {
-        self.lock().needs_linger = true;
+        self.state.lock().needs_linger = true;
     }
 
     pub(super) fn needs_linger(&self) -> bool {
-        self.lock().needs_linger
+        self.state.lock().needs_linger
     }
 
     pub(super) fn on_read(&self) {
-        let mut state = self.lock();
+        let mut state = self.state.lock();
         if matches!(state.phase, Phase::Idle(_)) && !state.is_http2 {
             state.phase = Phase::Header(Instant::now());
         }
@@ -116,7 +116,7 @@ impl Activity {
 
     /// Records a write. On HTTP/1, a write with no request in flight means that hyper rejected a malformed request.
     pub(super) fn on_write(&self) {
-        let mut state = self.lock();
+        let mut state = self.state.lock();
         if matches!(state.phase, Phase::Header(_) | Phase::Idle(_)) && !state.is_http2 && !state.needs_linger {
             state.needs_linger = true;
             self.count_close(CloseReason::MalformedRequest);
@@ -124,7 +124,7 @@ impl Activity {
     }
 
     pub(super) fn begin_response(&self) {
-        let mut state = self.lock();
+        let mut state = self.state.lock();
         state.client = None;
         state.phase = match state.phase {
             Phase::Responding(count) => Phase::Responding(count + 1),
@@ -133,27 +133,27 @@ impl Activity {
     }
 
     pub(super) fn set_client(&self, client: Option<Network>) {
-        self.lock().client = client;
+        self.state.lock().client = client;
     }
 
     /// Returns the network of the client that a proxy's connection is serving. An HTTP/2 connection may serve many.
     pub(super) fn client(&self) -> Option<Network> {
-        let state = self.lock();
+        let state = self.state.lock();
         state.client.filter(|_| !state.is_http2 && matches!(state.phase, Phase::Responding(_) | Phase::Flushing))
     }
 
     /// Marks the current HTTP/1 response as an event stream, which is open only while the peer is connected.
     pub(super) fn begin_event_stream(&self) {
-        self.lock().is_streaming = true;
+        self.state.lock().is_streaming = true;
     }
 
     pub(super) fn is_streaming(&self) -> bool {
-        self.lock().is_streaming
+        self.state.lock().is_streaming
     }
 
     /// Records that a response is complete or was cancelled.
     pub(super) fn end_response(&self, response: usize) {
-        let mut state = self.lock();
+        let mut state = self.state.lock();
         state.transfers.remove(&response);
         state.is_streaming = false;
         state.phase = match state.phase {
@@ -164,16 +164,16 @@ impl Activity {
 
     /// Starts or restarts the write timeout of an HTTP/2 response.
     pub(super) fn begin_transfer(&self, response: usize) {
-        self.lock().transfers.insert(response, Instant::now());
+        self.state.lock().transfers.insert(response, Instant::now());
     }
 
     /// Stops the write timeout of an HTTP/2 response.
     pub(super) fn end_transfer(&self, response: usize) {
-        self.lock().transfers.remove(&response);
+        self.state.lock().transfers.remove(&response);
     }
 
     pub(super) fn flush(&self) {
-        let mut state = self.lock();
+        let mut state = self.state.lock();
         if matches!(state.phase, Phase::Flushing) {
             state.phase = Phase::Idle(Instant::now());
         }
@@ -181,7 +181,7 @@ impl Activity {
 
     /// Returns the peer's next deadline, or `None` while the peer is waiting for the server.
     pub(super) fn deadline(&self, limits: &ConnectionLimits) -> Option<(Instant, CloseReason)> {
-        let state = self.lock();
+        let state = self.state.lock();
         match state.phase {
             Phase::Header(since) => Some((since + limits.header, CloseReason::HeaderTimeout)),
             Phase::Idle(since) => Some((since + limits.idle, CloseReason::IdleTimeout)),
@@ -194,7 +194,7 @@ impl Activity {
 
     /// Returns when the connection became idle. Slow headers count as idle, which defeats Slowloris attacks.
     pub(super) fn idle_since(&self, now: Instant) -> Option<Instant> {
-        match self.lock().phase {
+        match self.state.lock().phase {
             Phase::Idle(since) => Some(since),
             Phase::Header(since) if now >= since + SLOW_HEADER_THRESHOLD => Some(since),
             _ => None,
@@ -204,24 +204,20 @@ impl Activity {
     /// Evicts the connection. Only an idle one gets a grace period, so that slow peers cannot hold file descriptors
     /// beyond the limit.
     pub(super) fn evict(&self) {
-        let is_idle = matches!(self.lock().phase, Phase::Idle(_));
+        let is_idle = matches!(self.state.lock().phase, Phase::Idle(_));
         self.close(if is_idle { EVICTION_GRACE } else { Duration::ZERO });
     }
 
     /// Starts a graceful close, which is forced after `grace`.
     pub(super) fn close(&self, grace: Duration) {
-        self.lock().grace = grace;
+        self.state.lock().grace = grace;
         self.close.notify_one();
     }
 
     /// Waits for [`Self::close`] and returns the grace period.
     pub(super) async fn closed(&self) -> Duration {
         self.close.notified().await;
-        self.lock().grace
-    }
-
-    fn lock(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+        self.state.lock().grace
     }
 }
 
@@ -233,7 +229,7 @@ mod tests {
     fn connection_with_slow_headers_counts_as_idle() {
         let activity = Activity::new();
         let since = Instant::now();
-        activity.lock().phase = Phase::Header(since);
+        activity.state.lock().phase = Phase::Header(since);
         assert!(activity.idle_since(since).is_none());
         assert_eq!(activity.idle_since(since + SLOW_HEADER_THRESHOLD), Some(since));
         activity.begin_response();

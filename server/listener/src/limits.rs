@@ -6,8 +6,9 @@
 
 use std::collections::HashMap;
 use std::net::IpAddr;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
+use parking_lot::Mutex;
 use postern_core::model::Network;
 use postern_core::rules::quota::{Permit, Quota, QuotaExceeded};
 use postern_platform::process;
@@ -99,7 +100,7 @@ impl Registry {
     }
 
     pub fn count(&self) -> usize {
-        lock(&self.table).open.len()
+        self.table.lock().open.len()
     }
 
     pub fn is_near_limit(&self) -> bool {
@@ -108,7 +109,7 @@ impl Registry {
 
     /// Admits or rejects a connection from `network`, which is `None` for trusted proxies.
     pub fn admit(&self, network: Option<Network>, activity: &Arc<Activity>) -> Admission {
-        let mut table = lock(&self.table);
+        let mut table = self.table.lock();
         let permit = self.quota.acquire(network);
         let is_full = permit.is_err();
         let permit = permit.or_else(|exceeded| {
@@ -122,10 +123,6 @@ impl Registry {
         let registration = Registration { id, table: Arc::clone(&self.table) };
         if is_full { Admission::Replaced(registration) } else { Admission::Admitted(registration) }
     }
-}
-
-fn lock(table: &Mutex<Table>) -> MutexGuard<'_, Table> {
-    table.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 impl Table {
@@ -171,7 +168,7 @@ impl Table {
 impl Drop for Registration {
     fn drop(&mut self) {
         // An evicted connection was already removed.
-        lock(&self.table).open.remove(&self.id);
+        self.table.lock().open.remove(&self.id);
     }
 }
 

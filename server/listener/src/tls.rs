@@ -2,11 +2,12 @@
 
 use std::io::{self, ErrorKind};
 use std::path::Path;
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, anyhow, ensure};
 use async_trait::async_trait;
+use parking_lot::RwLock;
 use postern_config::CertificateFiles;
 use postern_core::model::Timestamp;
 use postern_core::port::Clock as _;
@@ -108,14 +109,14 @@ impl CertificateResolver {
 
     /// Returns the certificate in use, or `None` until one is issued.
     pub fn current(&self) -> Option<Certificate> {
-        self.current.read().unwrap_or_else(PoisonError::into_inner).clone()
+        self.current.read().clone()
     }
 
     /// Switches to `certificate`, unless it is already in use.
     pub(super) fn update(&self, certificate: Certificate) {
         if self.current().is_none_or(|current| current.key.cert != certificate.key.cert) {
             tracing::info!(expires = %certificate.not_after, "new certificate");
-            *self.current.write().unwrap_or_else(PoisonError::into_inner) = Some(certificate);
+            *self.current.write() = Some(certificate);
         }
     }
 

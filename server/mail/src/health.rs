@@ -1,9 +1,9 @@
 //! The state of mail delivery, for `/readyz` and as a circuit breaker: during an outage, the worker tries one email at
 //! a time with growing pauses, however many are waiting. Changes are logged.
 
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use postern_core::model::{Timestamp, UserId};
 use postern_core::port::{DeliveryError, Lane};
 
@@ -117,11 +117,11 @@ impl MailState {
 
 impl MailHealth {
     pub fn state(&self) -> MailState {
-        self.lock().clone()
+        self.0.lock().clone()
     }
 
     pub fn is_up(&self) -> bool {
-        self.lock().is_up()
+        self.0.lock().is_up()
     }
 
     /// Returns why mail does not work, or `None` if it does.
@@ -132,25 +132,25 @@ impl MailHealth {
 
     /// Allows the next attempt at once. Call it when the mail settings have been reloaded.
     pub fn end_pause(&self) {
-        if let Some(outage) = &mut self.lock().outage {
+        if let Some(outage) = &mut self.0.lock().outage {
             outage.paused_at = None;
         }
     }
 
     /// Returns whether a delivery may start. `is_idle` says that no other is in progress.
     pub(super) fn allows_delivery(&self, lane: Lane, is_idle: bool, now: Timestamp) -> bool {
-        let outage = self.lock().outage.filter(|outage| outage.pause(lane).is_some());
+        let outage = self.0.lock().outage.filter(|outage| outage.pause(lane).is_some());
         outage.is_none_or(|outage| is_idle && !outage.is_paused(lane, now))
     }
 
     /// Returns the minimum time from the last attempt to a probe, if there is an outage that a probe can end.
     pub(super) fn pause_before_probe(&self) -> Option<Duration> {
-        let outage = self.lock().outage.filter(|outage| !outage.needs_delivery)?;
+        let outage = self.0.lock().outage.filter(|outage| !outage.needs_delivery)?;
         if outage.paused_at.is_some() { outage.pause(Lane::Notification) } else { Some(Duration::ZERO) }
     }
 
     pub(super) fn record_delivery(&self, now: Timestamp) {
-        let mut state = self.lock();
+        let mut state = self.0.lock();
         state.refused_account = None;
         state.record_success(now);
     }
@@ -158,7 +158,7 @@ impl MailHealth {
     /// Records a failed delivery. An unattributed refusal counts only if its recipient has an `account`, and another
     /// account's email has been refused since the last delivery.
     pub(super) fn record_failed_delivery(&self, error: &DeliveryError, account: Option<UserId>, now: Timestamp) {
-        let mut state = self.lock();
+        let mut state = self.0.lock();
         let Some(cause) = Cause::of(error) else {
             // The server is reachable. A burst of invented addresses may have exceeded its limit on connections.
             if state.outage.is_some_and(|outage| outage.cause == Cause::Unavailable && !outage.needs_delivery) {
@@ -174,7 +174,7 @@ impl MailHealth {
     }
 
     pub(super) fn record_probe(&self, result: Result<(), DeliveryError>, now: Timestamp) {
-        let mut state = self.lock();
+        let mut state = self.0.lock();
         match result {
             Ok(()) if state.outage.is_some_and(|outage| outage.needs_delivery) => {}
             Ok(()) => state.record_success(now),
@@ -182,10 +182,6 @@ impl MailHealth {
                 state.record_failure(Cause::of(&error).unwrap_or(Cause::Unavailable), error.reason(), false, now);
             }
         }
-    }
-
-    fn lock(&self) -> MutexGuard<'_, MailState> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

@@ -1,7 +1,6 @@
 //! The pool of SMTP connections. It sends commands one by one instead of using lettre's transport, so that an error
 //! names the step that failed.
 
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use lettre::Address;
@@ -9,6 +8,7 @@ use lettre::transport::smtp::Error;
 use lettre::transport::smtp::client::AsyncSmtpConnection;
 use lettre::transport::smtp::commands::{self, Data, Rcpt, Rset};
 use lettre::transport::smtp::extension::{ClientId, Extension, MailBodyParameter, MailParameter};
+use parking_lot::Mutex;
 use postern_config::{SmtpEncryption, SmtpServer, SmtpSettings};
 use tokio::time::{Instant, timeout};
 
@@ -74,7 +74,7 @@ impl Pool {
             return Err(self.abort(connection, failure).await);
         }
 
-        self.idle().push((connection, Instant::now()));
+        self.idle.lock().push((connection, Instant::now()));
         Ok(())
     }
 
@@ -92,7 +92,7 @@ impl Pool {
     }
 
     pub fn close_idle_connections(&self) {
-        let mut idle = self.idle();
+        let mut idle = self.idle.lock();
         for (connection, _) in idle.extract_if(.., |(_, last_used)| last_used.elapsed() >= self.idle_timeout) {
             tokio::spawn(connection.quit());
         }
@@ -118,7 +118,7 @@ impl Pool {
         if connection.resets >= MAX_RESETS {
             connection.quit().await;
         } else if timeout(CLEANUP_TIMEOUT, connection.smtp.command(Rset)).await.is_ok_and(|reply| reply.is_ok()) {
-            self.idle().push((connection, Instant::now()));
+            self.idle.lock().push((connection, Instant::now()));
         }
     }
 
@@ -140,7 +140,7 @@ impl Pool {
 
     async fn reuse_or_connect(&self, is_8bit: bool) -> Result<Box<Connection>, Failure> {
         self.close_idle_connections();
-        let idle = self.idle().pop();
+        let idle = self.idle.lock().pop();
         // The server may have closed the connection, or may limit the emails on each. Trying it saves the round trip of
         // a `NOOP`, and is safe because no part of the email has been sent yet.
         if let Some((mut connection, _)) = idle {
@@ -183,9 +183,5 @@ impl Pool {
             authenticate(&mut connection, &ehlo, credentials).await?;
         }
         Ok(connection)
-    }
-
-    fn idle(&self) -> MutexGuard<'_, Vec<(Box<Connection>, Instant)>> {
-        self.idle.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -4,7 +4,6 @@
 //! the work of whoever chose the address or a name in the text. So the client repeats the step with something that they
 //! did not choose. See `docs/decisions/mail-outages.md`.
 
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use anyhow::bail;
@@ -12,6 +11,7 @@ use async_trait::async_trait;
 use data_encoding::HEXLOWER;
 use lettre::Address;
 use lettre::transport::smtp::Error;
+use parking_lot::Mutex;
 use postern_config::{Config, Mail, SmtpServer, SmtpSettings};
 use postern_core::model::{Email, EmailAddress, Language, Timestamp};
 use postern_core::port::{DeliveryError, Entropy, MailServer, Mailer};
@@ -69,7 +69,8 @@ impl Smtp {
 
     /// Attributes a failed `RCPT TO` by offering the server other recipients.
     async fn attribute_recipient_failure(&self, failure: &Failure, to: &Address) -> DeliveryError {
-        let mut others: Vec<_> = self.known_recipients().iter().rev().filter(|known| *known != to).cloned().collect();
+        let mut others: Vec<_> =
+            self.known_recipients.lock().iter().rev().filter(|known| *known != to).cloned().collect();
         if others.is_empty() && failure.is_bad_address() {
             return failure.for_one_email();
         }
@@ -122,15 +123,11 @@ impl Smtp {
     }
 
     fn remember_recipient(&self, to: Address) {
-        let mut known = self.known_recipients();
+        let mut known = self.known_recipients.lock();
         if !known.contains(&to) {
             known.truncate(1);
             known.push(to);
         }
-    }
-
-    fn known_recipients(&self) -> MutexGuard<'_, Vec<Address>> {
-        self.known_recipients.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

@@ -1,9 +1,10 @@
 //! The transport trait, the demo outbox, and a transport that can be replaced on reload.
 
 use std::io::{self, Write as _};
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::Arc;
 
 use async_trait::async_trait;
+use parking_lot::RwLock;
 use postern_core::model::Email;
 use postern_core::port::{DeliveryError, MailServer, Mailer};
 use postern_identity::email::DemoOutbox;
@@ -69,11 +70,11 @@ impl ReloadableTransport {
 
     /// Replaces the transport for further emails. Deliveries in progress keep the old one.
     pub fn replace(&self, transport: Arc<dyn Transport>) {
-        *self.0.write().unwrap_or_else(PoisonError::into_inner) = transport;
+        *self.0.write() = transport;
     }
 
     fn current(&self) -> Arc<dyn Transport> {
-        Arc::clone(&self.0.read().unwrap_or_else(PoisonError::into_inner))
+        Arc::clone(&self.0.read())
     }
 }
 

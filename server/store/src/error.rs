@@ -1,8 +1,9 @@
 //! Store error types and corruption reporting.
 
 use std::fmt::Display;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
+use parking_lot::Mutex;
 use postern_core::port::{Key, StoreError};
 use postern_platform::telemetry::metrics::CORRUPT_VALUES;
 
@@ -40,11 +41,11 @@ impl DamagedKeys {
     pub fn report(&self, key: &Key, is_record: bool, error: impl Display) {
         tracing::error!(name = key.name(), %error, "corrupt value skipped in scan");
         if is_record {
-            self.0.lock().unwrap_or_else(PoisonError::into_inner).push(key.clone());
+            self.0.lock().push(key.clone());
         }
     }
 
     pub fn to_vec(&self) -> Vec<Key> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).clone()
+        self.0.lock().clone()
     }
 }

@@ -1,8 +1,9 @@
 //! Password authentication for the admin API. Attempts are counted before they are verified.
 
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use postern_core::engine::Result;
 use postern_core::metrics;
 use postern_core::model::{FactorKind, Network, Refusal, Secret, Timestamp};
@@ -88,7 +89,9 @@ impl AdminAuthenticator {
         }
 
         let hash = self.key.hash("login", &[login.user.expose().as_bytes(), login.password.expose().as_bytes()]);
-        let is_cached = lock(&self.last_accepted)
+        let is_cached = self
+            .last_accepted
+            .lock()
             .is_some_and(|(accepted, until)| accepted == hash && now.is_within_last(CACHE_TTL, until));
         // Reserve a pool slot first, so that a full queue does not consume an attempt.
         let order = WorkOrder::new(WorkPriority::Verification, network);
@@ -109,7 +112,7 @@ impl AdminAuthenticator {
             if verified.is_err() && is_stored {
                 let _ = attempts.refund(attempt, now).await;
             } else if verified.is_err() {
-                let mut state = lock(&self.local_attempts);
+                let mut state = self.local_attempts.lock();
                 *state = state.refund(state.failures);
             }
             if !verified? {
@@ -121,19 +124,19 @@ impl AdminAuthenticator {
                 return Ok(false);
             }
             log(network, metrics::PASSED);
-            *lock(&self.last_accepted) = Some((hash, now + CACHE_TTL));
+            *self.last_accepted.lock() = Some((hash, now + CACHE_TTL));
         }
 
         if is_stored {
             let _ = attempts.reset().await;
         } else {
-            *lock(&self.local_attempts) = ThrottleState::NONE;
+            *self.local_attempts.lock() = ThrottleState::NONE;
         }
         Ok(true)
     }
 
     fn count_locally(&self, now: Timestamp) -> Attempt {
-        let mut local_attempts = lock(&self.local_attempts);
+        let mut local_attempts = self.local_attempts.lock();
         let (after, attempt) = limits::ADMIN.attempt(*local_attempts, now);
         *local_attempts = after;
         attempt
@@ -155,8 +158,4 @@ impl AdminAuthenticator {
 fn log(network: Network, result: &'static str) {
     tracing::info!(target: "postern::auth", factor = %KIND, result, %network);
     metrics::count_attempt(&KIND, result);
-}
-
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

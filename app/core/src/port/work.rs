@@ -1,9 +1,10 @@
 //! The blocking pool for CPU-bound tasks (Argon2id, Shamir's secret sharing, age encryption). Its queue is bounded and
 //! has per-caller quotas.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use async_trait::async_trait;
+use parking_lot::Mutex;
 
 use crate::model::Network;
 
@@ -108,8 +109,8 @@ impl dyn WorkSlot {
     ) -> Result<T, WorkError> {
         let result = Arc::new(Mutex::new(None));
         let output = Arc::clone(&result);
-        let task = move || *output.lock().unwrap_or_else(PoisonError::into_inner) = Some(work());
+        let task = move || *output.lock() = Some(work());
         self.run(Box::new(task)).await;
-        result.lock().unwrap_or_else(PoisonError::into_inner).take().ok_or(WorkError::Cancelled)
+        result.lock().take().ok_or(WorkError::Cancelled)
     }
 }

@@ -2,7 +2,9 @@
 
 use std::collections::HashMap;
 use std::hash::Hash;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
+
+use parking_lot::Mutex;
 
 use crate::model::Network;
 
@@ -103,7 +105,7 @@ impl Quota {
 impl Permit {
     /// Returns the units that all permits of this permit's IPv4 address or IPv6 /48 hold, or 0 if it has no network.
     pub fn units_of_site(&self) -> usize {
-        let usage = self.quota.usage.lock().unwrap_or_else(PoisonError::into_inner);
+        let usage = self.quota.usage.lock();
         self.network.map_or(0, |network| match network.site() {
             Some(site) => usage.sites.get(&site),
             None => usage.networks.get(&network),
@@ -120,7 +122,7 @@ impl Permit {
         let site = self.network.and_then(|network| network.site());
         let resized = |count: usize| (count - self.units).saturating_add(units);
 
-        let mut usage = quota.usage.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut usage = quota.usage.lock();
         if self.network.is_some_and(|network| resized(usage.networks.get(&network)) > quota.per_network) {
             return Err(QuotaExceeded::Network);
         }
@@ -176,7 +178,7 @@ mod tests {
     fn dropped_permit_leaves_no_entries() {
         let quota = Quota::new(1, 1);
         drop(quota.acquire(network(1)).expect("an unused quota"));
-        let usage = quota.usage.lock().expect("one thread");
+        let usage = quota.usage.lock();
         assert_eq!((usage.total, usage.networks.0.len(), usage.sites.0.len()), (0, 0, 0));
     }
 }

@@ -2,9 +2,10 @@
 //!
 //! It advances with the monotonic clock of a running portal. Downtime cannot be told from a jump, and counts as one.
 
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::Arc;
 use std::time::Duration;
 
+use parking_lot::RwLock;
 use serde::{Deserialize, Serialize};
 
 use crate::model::{TimeBounds, Timestamp};
@@ -75,12 +76,12 @@ pub struct SettledTime(Arc<RwLock<Option<Timestamp>>>);
 impl SettledTime {
     /// Sets the time. It does not advance by itself.
     pub fn set(&self, time: Timestamp) {
-        *self.0.write().unwrap_or_else(PoisonError::into_inner) = Some(time);
+        *self.0.write() = Some(time);
     }
 
     /// Returns the bounds of the true time, given that the clock shows `now`.
     pub fn bounds(&self, now: Timestamp) -> TimeBounds {
-        let settled = *self.0.read().unwrap_or_else(PoisonError::into_inner);
+        let settled = *self.0.read();
         let settled = settled.filter(|settled| settled.abs_diff(now) > TOLERANCE).unwrap_or(now);
         TimeBounds { now, earliest: now.min(settled), latest: now.max(settled) }
     }

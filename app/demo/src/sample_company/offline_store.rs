@@ -1,7 +1,8 @@
 //! Keeps a simulation from sending emails and from using up rate limits.
 
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
+use parking_lot::Mutex;
 use postern_core::model::Timestamp;
 use postern_core::port::{Commit, Count, Key, Lane, NewJob, Store, StoreDecorator, StoreError, Window, WriteOutcome};
 
@@ -18,11 +19,7 @@ impl OfflineStore {
 
     /// Removes and returns the email that would have been queued last.
     pub fn take_email(&self) -> Option<NewJob> {
-        self.last_email().take()
-    }
-
-    fn last_email(&self) -> MutexGuard<'_, Option<NewJob>> {
-        self.last_email.lock().unwrap_or_else(PoisonError::into_inner)
+        self.last_email.lock().take()
     }
 }
 
@@ -35,7 +32,7 @@ impl StoreDecorator for OfflineStore {
         let email = commit.jobs.extract_if(.., |job| is_email(job)).last();
         let outcome = self.inner.commit(commit, now).await?;
         if email.is_some() && outcome.is_done() {
-            *self.last_email() = email;
+            *self.last_email.lock() = email;
         }
         Ok(outcome)
     }
@@ -44,7 +41,7 @@ impl StoreDecorator for OfflineStore {
         if !is_email(&job) {
             return self.inner.enqueue(job, now).await;
         }
-        *self.last_email() = Some(job);
+        *self.last_email.lock() = Some(job);
         Ok(())
     }
 

@@ -1,7 +1,8 @@
 //! Makes the creation of the sample company safe to interrupt, and to undo.
 
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
+use parking_lot::Mutex;
 use postern_core::engine::InternalError;
 use postern_core::model::Timestamp;
 use postern_core::port::{
@@ -37,13 +38,9 @@ impl RecordingStore {
 
     /// Removes and returns the audit events of the commits so far, oldest first.
     pub fn take_events(&self) -> Vec<AuditEvent> {
-        let mut events = std::mem::take(&mut *self.events());
+        let mut events = std::mem::take(&mut *self.events.lock());
         events.sort_by(|a, b| a.id.cmp(&b.id));
         events
-    }
-
-    fn events(&self) -> MutexGuard<'_, Vec<AuditEvent>> {
-        self.events.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Changes a commit, and returns the audit events that it has removed from it.
@@ -121,7 +118,7 @@ impl StoreDecorator for RecordingStore {
         let events = self.rewrite(&mut commit).map_err(|error| StoreError::Corrupt(error.to_string()))?;
         let outcome = self.backend.store.commit(commit, now).await?;
         if outcome.is_done() {
-            self.events().extend(events);
+            self.events.lock().extend(events);
         }
         Ok(outcome)
     }

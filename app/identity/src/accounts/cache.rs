@@ -2,8 +2,8 @@
 //! skips decryption and decoding, which dominate the cost of a forward auth request.
 
 use std::hash::{BuildHasher as _, RandomState};
-use std::sync::{Mutex, PoisonError};
 
+use parking_lot::Mutex;
 use postern_core::engine::InternalError;
 use postern_core::port::Key;
 
@@ -86,7 +86,7 @@ impl<T: Clone> RecordCache<T> {
     fn with_slot<R: Default>(&self, key: &Key, access: impl FnOnce(&mut Slot<T>) -> R) -> R {
         let index = self.hasher.hash_one(key) % SLOTS as u64;
         let slot = usize::try_from(index).ok().and_then(|index| self.slots.get(index));
-        slot.map_or_else(R::default, |slot| access(&mut slot.lock().unwrap_or_else(PoisonError::into_inner)))
+        slot.map_or_else(R::default, |slot| access(&mut slot.lock()))
     }
 }
 

@@ -3,9 +3,10 @@
 use std::cmp::Reverse;
 use std::collections::HashMap;
 use std::hash::{BuildHasher as _, RandomState};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use postern_core::engine::InternalError;
 use postern_core::metrics;
 use postern_core::model::{Network, Timestamp};
@@ -48,10 +49,6 @@ impl Monitor {
         Self { backend, state: Arc::default() }
     }
 
-    fn state(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     pub fn now(&self) -> Timestamp {
         self.backend.now()
     }
@@ -59,7 +56,7 @@ impl Monitor {
     /// Notes a request of an application in memory.
     pub fn note_request(&self, id: &str) {
         let now = self.backend.now();
-        let requests = &mut self.state().requests;
+        let requests = &mut self.state.lock().requests;
         match requests.get_mut(id) {
             Some(at) => *at = now,
             None => _ = requests.insert(id.to_owned(), now),
@@ -71,7 +68,7 @@ impl Monitor {
     /// # Errors
     /// After an error, they are kept for the next call.
     pub async fn store_requests(&self) -> Result<(), InternalError> {
-        let noted: Vec<(String, Timestamp)> = self.state().requests.clone().into_iter().collect();
+        let noted: Vec<(String, Timestamp)> = self.state.lock().requests.clone().into_iter().collect();
         for batch in noted.chunks(MAX_COMMIT_SIZE) {
             let mut tx = self.backend.begin();
             tx.defer();
@@ -80,7 +77,7 @@ impl Monitor {
             }
             tx.commit_once().await?;
         }
-        let requests = &mut self.state().requests;
+        let requests = &mut self.state.lock().requests;
         for (id, at) in noted {
             if requests.get(&id) == Some(&at) {
                 requests.remove(&id);
@@ -99,7 +96,7 @@ impl Monitor {
         let mut times = Vec::new();
         for (id, record) in ids.iter().zip(records) {
             let stored = record.map(|(at, _)| at);
-            times.push(stored.max(self.state().requests.get(*id).copied()));
+            times.push(stored.max(self.state.lock().requests.get(*id).copied()));
         }
         Ok(times)
     }
@@ -115,7 +112,7 @@ impl Monitor {
 
     fn is_repetition(&self, id: &str, refusal: &RefusedRequest) -> bool {
         let RefusedRequest { at, account, description, value, .. } = refusal;
-        let mut state = self.state();
+        let mut state = self.state.lock();
         // One entry is enough for an account, however many paths it asks for.
         let hash = state.hasher.hash_one((id, account, description, value.as_ref().filter(|_| account.is_none())));
         if state.refusals.get(&hash).is_some_and(|first| (*first..*first + REPETITION_PERIOD).contains(at)) {

@@ -4,9 +4,10 @@
 //! catalog was read. Changes are therefore checked one after the other, and an instance notices them with one read.
 
 use std::collections::BTreeSet;
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::Arc;
 use std::time::Duration;
 
+use parking_lot::RwLock;
 use postern_core::engine::{Indexed, InternalError, Transaction};
 use postern_core::metrics;
 use postern_core::model::{Group, GroupId, Timestamp};
@@ -77,7 +78,7 @@ impl Registry {
 
     /// Returns the catalog that was loaded last, without calling the store.
     pub fn last_known(&self) -> Arc<Catalog> {
-        Arc::clone(&self.state.read().unwrap_or_else(PoisonError::into_inner).catalog)
+        Arc::clone(&self.state.read().catalog)
     }
 
     /// Returns a catalog with all changes that are at least 2 seconds old, and with all that this instance has made.
@@ -87,7 +88,7 @@ impl Registry {
     pub async fn current(&self) -> Result<Arc<Catalog>, InternalError> {
         let now = self.backend.now();
         {
-            let State { catalog, checked_at, .. } = &*self.state.read().unwrap_or_else(PoisonError::into_inner);
+            let State { catalog, checked_at, .. } = &*self.state.read();
             if checked_at.is_some_and(|at| (at..at + MAX_AGE).contains(&now)) && !self.is_outdated(catalog, now) {
                 return Ok(Arc::clone(catalog));
             }
@@ -109,7 +110,7 @@ impl Registry {
         if self.is_outdated(&self.last_known(), now) {
             self.rebuild(|catalog| (Arc::clone(&catalog.declarations), Arc::clone(&catalog.stored)));
         }
-        let mut state = self.state.write().unwrap_or_else(PoisonError::into_inner);
+        let mut state = self.state.write();
         state.checked_at = Some(now);
         Ok(Arc::clone(&state.catalog))
     }
@@ -147,11 +148,11 @@ impl Registry {
     /// Returns how often this process has seen an OpenID Connect application get stricter: by a change in the store or
     /// in a file, or by a level that has started.
     pub fn restriction_count(&self) -> u64 {
-        self.state.read().unwrap_or_else(PoisonError::into_inner).restriction_count
+        self.state.read().restriction_count
     }
 
     fn rebuild(&self, parts: impl FnOnce(&Catalog) -> (Arc<Declarations>, Arc<StoredRecords>)) {
-        let mut state = self.state.write().unwrap_or_else(PoisonError::into_inner);
+        let mut state = self.state.write();
         let (declarations, stored) = parts(&state.catalog);
         let catalog = Catalog::new(declarations, stored, &self.backend.settings, self.backend.time_bounds().latest);
 
@@ -198,13 +199,13 @@ impl Registry {
     /// logged, and left to [`Self::retry_audit`].
     pub async fn audit_declarations(&self) {
         let result = self.write_audit_events(&self.last_known()).await;
-        self.state.write().unwrap_or_else(PoisonError::into_inner).is_audit_due = result.is_err();
+        self.state.write().is_audit_due = result.is_err();
         metrics::best_effort("audit event", result);
     }
 
     /// Audits the declared applications if the last attempt has failed.
     pub async fn retry_audit(&self) {
-        if self.state.read().unwrap_or_else(PoisonError::into_inner).is_audit_due {
+        if self.state.read().is_audit_due {
             self.audit_declarations().await;
         }
     }
@@ -309,7 +310,7 @@ impl Registry {
         tx.after_commit(async move {
             // The change is made even if this fails. The next request then tries again.
             if registry.refresh().await.is_err() {
-                registry.state.write().unwrap_or_else(PoisonError::into_inner).checked_at = None;
+                registry.state.write().checked_at = None;
             }
         });
         tx.put(&tables::marker(), &(), None)

@@ -60,14 +60,14 @@ impl AuditLog {
         }
         let Some(key) = events.first().map(|event| tables::unlogged(&event.id)) else { return Ok(Some(0)) };
         let count = events.len();
-        let mut quotas = self.quotas().draft(&events, now);
+        let mut quotas = self.shared.quotas.lock().draft(&events, now);
         let unlogged = Unlogged { chained_at: now, additions: self.append(&mut tx, &mut quotas, events).await? };
         tx.put(&key, &unlogged, Some(now + UNLOGGED_TTL))?;
         if tx.commit().await?.is_conflict() {
             return Ok(None);
         }
 
-        self.quotas().apply(quotas);
+        self.shared.quotas.lock().apply(quotas);
         unlogged.additions.iter().for_each(log);
         self.backend.remove(&key).await?;
         Ok(Some(count))

@@ -1,10 +1,11 @@
 //! Records events, and loads the records that all readers of the log share.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use data_encoding::HEXLOWER;
+use parking_lot::Mutex;
 use postern_core::engine::{InternalError, Paged, Transaction};
 use postern_core::model::{Network, Timestamp};
 use postern_core::port::{Expect, Order, Revision};
@@ -27,13 +28,13 @@ pub(super) const EVENTS_PER_COMMIT: usize = 250;
 #[derive(Clone)]
 pub struct AuditLog {
     pub(super) backend: Arc<Backend>,
-    shared: Arc<Shared>,
+    pub(super) shared: Arc<Shared>,
 }
 
 #[derive(Default)]
-struct Shared {
+pub(super) struct Shared {
     failures: Mutex<Failures>,
-    quotas: Mutex<Quotas>,
+    pub(super) quotas: Mutex<Quotas>,
     unrecorded_drops: Mutex<BTreeMap<String, Position>>,
     wake: Notify,
     /// Orders the events of one millisecond.
@@ -152,16 +153,12 @@ impl AuditLog {
     /// Counts a failure in memory, until [`Self::take_failures`]. A crash loses the count. The event's subject must
     /// be an account that exists; what a stranger has typed belongs in its address.
     pub fn count_failure(&self, event: AuditEvent) {
-        lock(&self.shared.failures).count(event);
+        self.shared.failures.lock().count(event);
     }
 
     /// Removes and returns the summaries of the counted failures, oldest first.
     pub fn take_failures(&self) -> Vec<AuditEvent> {
-        lock(&self.shared.failures).take()
-    }
-
-    pub(super) fn quotas(&self) -> MutexGuard<'_, Quotas> {
-        lock(&self.shared.quotas)
+        self.shared.failures.lock().take()
     }
 
     /// Waits until this process has committed an event since the last call.
@@ -185,12 +182,12 @@ impl AuditLog {
     /// Notes that this process has deleted the start of chains, but could not write the head.
     pub(super) fn remember_drops(&self, head: &Head) {
         let starts = head.chains.iter().map(|chain| (chain.name.clone(), chain.start.clone()));
-        lock(&self.shared.unrecorded_drops).extend(starts);
+        self.shared.unrecorded_drops.lock().extend(starts);
     }
 
     /// Applies what [`Self::remember_drops`] has noted to a head.
     pub(super) fn apply_drops(&self, head: &mut Head, class: Class) {
-        let starts = lock(&self.shared.unrecorded_drops);
+        let starts = self.shared.unrecorded_drops.lock();
         for chain in head.chains.iter_mut().filter(|chain| chain.class == class) {
             if let Some(start) = starts.get(&chain.name).filter(|start| start.last_id > chain.start.last_id) {
                 chain.drop_before(start);
@@ -258,8 +255,4 @@ impl AuditLog {
         }
         Ok(segments)
     }
-}
-
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -3,10 +3,11 @@
 //! All instances share the keys through the store. Signatures are made by `ring`; `rsa` only generates keys, because its
 //! private-key operations leak timing (RUSTSEC-2023-0071).
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use data_encoding::{BASE64URL_NOPAD, HEXLOWER};
+use parking_lot::Mutex;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{Network, TimeBounds, Timestamp};
 use postern_core::port::{Expect, WorkOrder, WorkPriority};
@@ -199,7 +200,7 @@ impl SigningKeys {
     async fn load_existing(&self) -> Result<Option<Arc<KeyRing>>, InternalError> {
         let key = tables::signing_keys();
         let Some(record) = self.backend.get_sealed(&key).await? else { return Ok(None) };
-        let mut cache = self.cache.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut cache = self.cache.lock();
         if cache.as_ref().is_none_or(|(ciphertext, _)| *ciphertext != record.value) {
             let stored = self.backend.records.open(&key, &record.value)?;
             let parsed = stored.iter().enumerate().map(|(index, keys)| KeyPairs::parse(keys, stored.get(index + 1)));

@@ -3,9 +3,9 @@
 use std::collections::hash_map::Entry;
 use std::collections::{HashMap, VecDeque};
 use std::hash::Hash;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use parking_lot::{Mutex, MutexGuard};
 use postern_core::model::Timestamp;
 
 /// Remembers each key for `lifetime`, or until `capacity` newer ones have arrived.
@@ -44,7 +44,7 @@ impl<K: Clone + Eq + Hash, V: Default> Recent<K, V> {
     }
 
     fn live_entries(&self, now: Timestamp) -> MutexGuard<'_, Entries<K, V>> {
-        let mut entries = self.entries.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut entries = self.entries.lock();
         while let Some((key, _)) = entries.arrivals.pop_front_if(|(_, at)| !now.is_within(*at, self.lifetime)) {
             entries.values.remove(&key);
         }

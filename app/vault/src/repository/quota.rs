@@ -6,8 +6,7 @@
 //! A recount is not atomic, so it can miss the unused reservations of other processes, at most two blocks each, and
 //! those of requests in progress. The quota can be exceeded by that much until the next recount.
 
-use std::sync::{Mutex, PoisonError};
-
+use parking_lot::Mutex;
 use postern_core::port::{Store, StoreError, Tally};
 
 use crate::tables;
@@ -83,14 +82,14 @@ impl Quota {
 
     /// Takes up to `bytes` from the process-local reservation, and returns the amount taken.
     fn take(&self, bytes: u64) -> u64 {
-        let mut unused = self.unused.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut unused = self.unused.lock();
         let taken = bytes.min(*unused);
         *unused -= taken;
         taken
     }
 
     fn put_back(&self, bytes: u64) -> u64 {
-        let mut unused = self.unused.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut unused = self.unused.lock();
         *unused += bytes;
         *unused
     }

@@ -1,12 +1,13 @@
 //! The session extractor. The session is loaded when a handler first asks for it, and saved after the handler.
 
 use std::convert::Infallible;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 use axum::extract::FromRequestParts;
 use axum::response::Response;
 use http::header;
 use http::request::Parts;
+use parking_lot::Mutex;
 use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::model::{EmailAddress, Network, Refusal, SessionContext};
 use postern_core::rules::features::Availability;
@@ -41,17 +42,13 @@ impl LazySession {
 
     /// Makes the next use load the session again. It must not have been changed.
     pub(crate) fn forget(&self) {
-        self.loaded().take();
-    }
-
-    fn loaded(&self) -> MutexGuard<'_, Option<CurrentSession>> {
-        self.0.loaded.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.loaded.lock().take();
     }
 
     /// Saves the session and sets its cookies, or removes all cookies from a server error. Does nothing unless the
     /// session was loaded since the last call.
     pub async fn commit(&self, response: &mut Response) -> Result<(), InternalError> {
-        let Some(session) = self.loaded().take() else { return Ok(()) };
+        let Some(session) = self.0.loaded.lock().take() else { return Ok(()) };
         if response.status().is_server_error() {
             response.headers_mut().remove(header::SET_COOKIE);
             return Ok(());
@@ -64,14 +61,14 @@ impl CurrentSession {
     /// Returns the session of a request, which is loaded only once.
     pub(crate) async fn extract(request: &Parts) -> Result<Self, InternalError> {
         let lazy = LazySession::extract(request)?;
-        if let Some(session) = lazy.loaded().clone() {
+        if let Some(session) = lazy.0.loaded.lock().clone() {
             return Ok(session);
         }
         let session = Arc::clone(&lazy.0.sessions).load(&request.headers, lazy.0.network).await?;
         if request.method.is_safe() {
             session.mark_read_only();
         }
-        Ok(lazy.loaded().get_or_insert(session).clone())
+        Ok(lazy.0.loaded.lock().get_or_insert(session).clone())
     }
 }
 

@@ -1,10 +1,11 @@
 //! The life cycle of a session: loaded before the handler runs, saved or rotated afterwards.
 
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use cookie::Cookie;
 use http::HeaderMap;
+use parking_lot::Mutex;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::metrics;
 use postern_core::model::{Browser, IdRotation, Network, Refusal, Session, SessionContext, SessionKind};
@@ -188,18 +189,18 @@ pub enum SessionStatus {
 impl CurrentSession {
     /// Returns the [`SessionContext`] without checking that its session is still valid.
     pub fn context(&self) -> Option<SessionContext> {
-        let session = self.state().session.clone()?;
+        let session = self.0.state.lock().session.clone()?;
         Some(self.build_context(session))
     }
 
     /// Returns whether the browser is left without a session, so that nothing may be stored for it.
     pub fn is_transient(&self) -> bool {
-        self.state().session.is_none()
+        self.0.state.lock().session.is_none()
     }
 
     /// Notes that the request has a safe method.
     pub(super) fn mark_read_only(&self) {
-        self.state().is_read_only = true;
+        self.0.state.lock().is_read_only = true;
     }
 
     /// Returns whether `headers` have a session cookie, even a malformed one.
@@ -210,7 +211,7 @@ impl CurrentSession {
     /// Identifies the session that submits a form, even if an earlier submission has rotated its id.
     pub(crate) async fn submitter(&self) -> Result<Option<Submitter>, InternalError> {
         let Inner { sessions, stored, presented_ids, .. } = &*self.0;
-        let handle = self.state().session.as_ref().map(|session| session.handle);
+        let handle = self.0.state.lock().session.as_ref().map(|session| session.handle);
         if let Some((id, handle)) = stored.id().zip(handle) {
             sessions.submissions.remember_submitter(&id.to_string(), handle).await?;
             return Ok(Some(Submitter::Session(handle)));
@@ -235,7 +236,7 @@ impl CurrentSession {
             match sessions.service.touch(&context).await {
                 Err(UseCaseError::Refused(_)) => {
                     let is_being_rotated = sessions.service.was_just_superseded(&context, ROTATION_GRACE).await?;
-                    self.state().is_being_rotated = is_being_rotated;
+                    self.0.state.lock().is_being_rotated = is_being_rotated;
                 }
                 state => return Ok(SessionStatus::Active(context, state?.map(Arc::new))),
             }
@@ -292,7 +293,8 @@ impl CurrentSession {
         let address = address.map(|address| address_cookie::build(&backend.records, &address, https)).transpose()?;
         let accounts = accounts_cookie.build(&accounts, &*backend.entropy, https)?;
         self.update(&session).await?;
-        self.state().cookies.extend(address.into_iter().chain([accounts, browser::device_cookie(&devices, https)]));
+        let cookies = address.into_iter().chain([accounts, browser::device_cookie(&devices, https)]);
+        self.0.state.lock().cookies.extend(cookies);
         metrics::count_session_start(session.kind);
         Ok(())
     }
@@ -303,7 +305,7 @@ impl CurrentSession {
     ///
     /// Fails if the session cannot be serialised.
     pub async fn update(&self, session: &Session) -> Result<(), InternalError> {
-        let previous = self.state().session.replace(session.clone());
+        let previous = self.0.state.lock().session.replace(session.clone());
         let keeps_id = previous.is_some_and(|previous| *session == Session { pending: None, ..previous });
         if !keeps_id {
             self.0.rotation.request();
@@ -329,12 +331,12 @@ impl CurrentSession {
     /// Deletes the session's own record and removes its cookie.
     async fn discard(&self) -> Result<(), InternalError> {
         let Inner { sessions, stored, .. } = &*self.0;
-        self.state().session = None;
+        self.0.state.lock().session = None;
         // If a concurrent request has deleted the record, the browser may already have a newer cookie.
         if let Some(id) = stored.id()
             && sessions.repository.remove(&id).await.map_err(to_internal_error)?
         {
-            self.state().cookies.push(sessions.cookie(String::new(), Duration::ZERO));
+            self.0.state.lock().cookies.push(sessions.cookie(String::new(), Duration::ZERO));
         }
         Ok(())
     }
@@ -362,7 +364,7 @@ impl CurrentSession {
 
     /// Adds a cookie to the response, unless that is a server error.
     pub fn set_cookie(&self, cookie: Cookie<'static>) {
-        self.state().cookies.push(cookie);
+        self.0.state.lock().cookies.push(cookie);
     }
 
     /// Saves the session and adds its cookies to the `response` headers. A session that gained privileges during the
@@ -373,7 +375,7 @@ impl CurrentSession {
     ///
     /// No cookie is set after an error.
     pub async fn commit(self, response: &mut HeaderMap) -> Result<(), InternalError> {
-        let State { session, cookies, is_being_rotated, is_read_only } = std::mem::take(&mut *self.state());
+        let State { session, cookies, is_being_rotated, is_read_only } = std::mem::take(&mut *self.0.state.lock());
         let new_id = match session {
             Some(session) if !is_being_rotated => self.save(session, is_read_only).await?,
             _ => None,
@@ -413,10 +415,6 @@ impl CurrentSession {
     fn build_context(&self, session: Session) -> SessionContext {
         let Inner { network, browser, rotation, .. } = &*self.0;
         SessionContext { session, network: *network, browser: browser.clone(), rotation: rotation.clone() }
-    }
-
-    fn state(&self) -> MutexGuard<'_, State> {
-        self.0.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

@@ -2,8 +2,9 @@
 
 use std::collections::HashMap;
 use std::net::IpAddr;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
+use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 /// The maximum number of requests in flight. Further datagrams are dropped, and their clients repeat them.
@@ -32,7 +33,7 @@ impl Admission {
     /// Returns `None` if either limit is reached.
     pub fn try_admit(self: &Arc<Self>, client: IpAddr) -> Option<Permit> {
         let total = Arc::clone(&self.total).try_acquire_owned().ok()?;
-        let mut by_client = self.by_client();
+        let mut by_client = self.by_client.lock();
         let in_flight = by_client.entry(client).or_default();
         if *in_flight >= MAX_IN_FLIGHT_PER_CLIENT {
             return None;
@@ -45,15 +46,11 @@ impl Admission {
     pub async fn drain(&self) {
         let _all_permits = self.total.acquire_many(MAX_IN_FLIGHT.into()).await;
     }
-
-    fn by_client(&self) -> MutexGuard<'_, HashMap<IpAddr, u16>> {
-        self.by_client.lock().unwrap_or_else(PoisonError::into_inner)
-    }
 }
 
 impl Drop for Permit {
     fn drop(&mut self) {
-        let mut by_client = self.admission.by_client();
+        let mut by_client = self.admission.by_client.lock();
         match by_client.get_mut(&self.client) {
             Some(in_flight) if *in_flight > 1 => *in_flight -= 1,
             _ => _ = by_client.remove(&self.client),
@@ -83,6 +80,6 @@ mod tests {
         permits.pop();
         assert_eq!(flood(&admission, 1).len(), 1);
         drop(permits);
-        assert!(admission.by_client().is_empty());
+        assert!(admission.by_client.lock().is_empty());
     }
 }

@@ -2,9 +2,10 @@
 //! and counted.
 
 use std::io::{self, BufWriter, Write};
-use std::sync::{Arc, Mutex, PoisonError, mpsc};
+use std::sync::{Arc, mpsc};
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use postern_core::metrics::AUDIT_LOG_TARGET;
 use tracing::{Level, Metadata, Subscriber};
 use tracing_appender::non_blocking::{ErrorCounter, NonBlocking, NonBlockingBuilder, WorkerGuard};
@@ -66,7 +67,7 @@ impl Logger {
     }
 
     pub fn filter(&self) -> String {
-        self.filter.lock().unwrap_or_else(PoisonError::into_inner).clone()
+        self.filter.lock().clone()
     }
 
     /// Replaces the filter, unless the new one is invalid.
@@ -76,7 +77,7 @@ impl Logger {
     /// Fails if the filter is invalid.
     pub fn set_filter(&self, text: &str) -> anyhow::Result<()> {
         let filter = parse_filter(text)?;
-        let mut current = self.filter.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut current = self.filter.lock();
         if let Some((handle, _)) = &self.subscriber {
             handle.reload(filter)?;
         }
@@ -191,7 +192,7 @@ mod tests {
 
     impl io::Write for Buffer {
         fn write(&mut self, line: &[u8]) -> io::Result<usize> {
-            self.0.lock().expect("not poisoned").write(line)
+            self.0.lock().write(line)
         }
 
         fn flush(&mut self) -> io::Result<()> {
@@ -212,7 +213,7 @@ mod tests {
             tracing::warn!(target: "h2::proto", "connection lost");
             tracing::info!(target: "postern", address = "127.0.0.1:3000", "ready");
         });
-        String::from_utf8(buffer.0.lock().expect("not poisoned").clone()).expect("UTF-8")
+        String::from_utf8(buffer.0.lock().clone()).expect("UTF-8")
     }
 
     #[test]
@@ -258,7 +259,7 @@ mod tests {
     #[test]
     fn lines_are_dropped_and_counted_while_the_output_is_blocked() {
         let output = Buffer::default();
-        let blocked = output.0.lock().expect("not poisoned");
+        let blocked = output.0.lock();
         let (mut writer, _guard) = non_blocking(output.clone());
         for _ in 0..2 * BUFFERED_LINES {
             writer.write_all(b"ten bytes\n").expect("never fails");
@@ -266,7 +267,7 @@ mod tests {
         let accepted = 2 * BUFFERED_LINES - writer.error_counter().dropped_lines();
         assert!((BUFFERED_LINES..2 * BUFFERED_LINES).contains(&accepted));
         drop(blocked);
-        while output.0.lock().expect("not poisoned").len() < 10 * accepted {
+        while output.0.lock().len() < 10 * accepted {
             std::thread::yield_now();
         }
     }

@@ -1,8 +1,9 @@
 //! Rate limiting for log messages that clients can trigger.
 
 use std::fmt::Display;
-use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
+
+use parking_lot::Mutex;
 
 /// Minimum interval between repeated log messages.
 const INTERVAL: Duration = Duration::from_mins(1);
@@ -33,7 +34,7 @@ impl RateLimit {
     }
 
     fn permit_at(&self, now: Instant) -> Option<u64> {
-        let mut state = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut state = self.0.lock();
         if state.next.is_some_and(|next| now < next) {
             state.suppressed += 1;
             return None;

@@ -5,11 +5,12 @@ mod fair_queue;
 
 use std::num::NonZero;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::{io, thread};
 
 use async_trait::async_trait;
 use metrics::counter;
+use parking_lot::{Condvar, Mutex};
 use postern_core::port::{BlockingPool, Work, WorkError, WorkOrder, WorkSlot};
 use tokio::sync::oneshot;
 
@@ -75,16 +76,12 @@ impl Workers {
 
 impl Drop for Workers {
     fn drop(&mut self) {
-        self.0.lock().stopping = true;
+        self.0.state.lock().stopping = true;
         self.0.job_available.notify_all();
     }
 }
 
 impl Pool {
-    fn lock(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// The worker thread's main loop.
     fn work(&self) {
         while let Some((order, Job { work, done })) = self.next() {
@@ -92,14 +89,14 @@ impl Pool {
                 // The panic hook logs where the panic happened.
                 tracing::error!("a worker thread panicked");
             }
-            self.lock().queue.release(&order);
+            self.state.lock().queue.release(&order);
             drop(done);
         }
     }
 
     /// Blocks until a job is available. On shutdown, cancels all queued jobs and returns `None`.
     fn next(&self) -> Option<(WorkOrder, Job)> {
-        let mut state = self.lock();
+        let mut state = self.state.lock();
         loop {
             if state.stopping {
                 while state.queue.pop().is_some() {}
@@ -108,14 +105,14 @@ impl Pool {
             if let Some(next) = state.queue.pop() {
                 return Some(next);
             }
-            state = self.job_available.wait(state).unwrap_or_else(PoisonError::into_inner);
+            self.job_available.wait(&mut state);
         }
     }
 }
 
 impl BlockingPool for Workers {
     fn reserve(&self, order: WorkOrder) -> Result<Box<dyn WorkSlot>, WorkError> {
-        let reserved = self.0.lock().queue.reserve(&order);
+        let reserved = self.0.state.lock().queue.reserve(&order);
         if let Err(error) = reserved {
             let reason = if error == WorkError::ShareExceeded { "quota_exceeded" } else { "queue_full" };
             counter!(JOBS_REJECTED, "reason" => reason).increment(1);
@@ -134,7 +131,7 @@ struct Slot {
 impl Drop for Slot {
     fn drop(&mut self) {
         if let Some(order) = &self.order {
-            self.pool.lock().queue.release(order);
+            self.pool.state.lock().queue.release(order);
         }
     }
 }
@@ -145,7 +142,7 @@ impl WorkSlot for Slot {
         let Some(order) = self.order.take() else { return };
         let (done, completion) = oneshot::channel();
         let job_id = {
-            let mut state = self.pool.lock();
+            let mut state = self.pool.state.lock();
             if state.stopping {
                 state.queue.release(&order);
                 return;
@@ -167,7 +164,7 @@ struct CancelOnDrop<'p> {
 
 impl Drop for CancelOnDrop<'_> {
     fn drop(&mut self) {
-        drop(self.pool.lock().queue.cancel(self.job_id));
+        drop(self.pool.state.lock().queue.cancel(self.job_id));
     }
 }
 

@@ -5,8 +5,9 @@
 //! redb recovers. **A commit is therefore durable only if [`Backend::check`] succeeds afterwards.**
 
 use std::io::{self, ErrorKind};
-use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+use std::sync::{Arc, OnceLock};
 
+use parking_lot::{Mutex, MutexGuard};
 use redb::StorageBackend;
 
 use super::tables::{Error, Result};
@@ -71,7 +72,7 @@ impl Backend {
     }
 
     fn overlay(&self) -> Option<MutexGuard<'_, Overlay>> {
-        self.failure.get().map(|failure| failure.overlay.lock().unwrap_or_else(PoisonError::into_inner))
+        self.failure.get().map(|failure| failure.overlay.lock())
     }
 
     /// Changes the file, unless a change has failed before. Returns the overlay if the file was not changed.

@@ -7,9 +7,10 @@ use std::fs::{File, TryLockError};
 use std::io::{self, ErrorKind};
 use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, PoisonError, RwLock, RwLockWriteGuard};
 
+use parking_lot::{Mutex, RwLock};
 use postern_core::port::StoreError;
 use redb::backends::FileBackend;
 use redb::{Database, Durability, ReadTransaction, ReadableDatabase, StorageBackend};
@@ -60,7 +61,7 @@ impl Handle {
     }
 
     fn latest(&self) -> Arc<ReadTransaction> {
-        Arc::clone(&self.latest.lock().unwrap_or_else(PoisonError::into_inner))
+        Arc::clone(&self.latest.lock())
     }
 
     fn write<T>(&self, last_in_sequence: &AtomicU64, write: impl FnOnce(&mut Tables<'_>) -> Result<T>) -> Result<T> {
@@ -82,7 +83,7 @@ impl Handle {
 
         self.needs_flush.store(is_deferred, Ordering::SeqCst);
         let committed = Arc::new(self.database.begin_read()?);
-        *self.latest.lock().unwrap_or_else(PoisonError::into_inner) = committed;
+        *self.latest.lock() = committed;
         Ok(output)
     }
 
@@ -145,7 +146,7 @@ impl DataFile {
             snapshots: Arc::default(),
             last_in_sequence: AtomicU64::new(0),
         };
-        file.reopen(&mut file.exclusive())?;
+        file.reopen(&mut file.handle.write())?;
 
         match file.read(|transaction| read_number(transaction, "layout"))? {
             Some(LAYOUT_VERSION) => {}
@@ -176,7 +177,7 @@ impl DataFile {
 
     /// Compacts the file if that is worthwhile, and returns the number of bytes freed.
     pub fn compact(&self) -> Result<u64> {
-        let mut handle = self.exclusive();
+        let mut handle = self.handle.write();
         if self.has_snapshots() {
             return Err(redb::Error::TransactionInProgress.into());
         }
@@ -201,7 +202,7 @@ impl DataFile {
 
     /// Like [`read`](Self::read), but returns `None` instead of waiting while the file is in exclusive use.
     pub fn try_read<T>(&self, read: impl FnOnce(&ReadTransaction) -> Result<T>) -> Option<Result<T>> {
-        let handle = self.handle.try_read().ok()?;
+        let handle = self.handle.try_read()?;
         let latest = handle.as_ref()?.latest();
         Some(catch_panic(|| read(&latest)))
     }
@@ -213,7 +214,7 @@ impl DataFile {
     /// Runs `write` in a transaction, which is synced unless all its writes are [deferred](Tables::defer).
     pub fn write<T>(&self, write: impl FnOnce(&mut Tables<'_>) -> Result<T>) -> Result<T> {
         if self.needs_reopening.load(Ordering::SeqCst) {
-            let mut handle = self.exclusive();
+            let mut handle = self.handle.write();
             // A new handle would overwrite the pages that a running backup reads.
             if self.has_snapshots() {
                 return Err(redb::Error::TransactionInProgress.into());
@@ -238,7 +239,7 @@ impl DataFile {
         }
 
         // Reopening checks the whole file while reads wait, so it must not be repeated as long as the disk is full.
-        let mut handle = self.exclusive();
+        let mut handle = self.handle.write();
         let accepts_writes = || handle.as_ref().is_none_or(|handle| handle.backend.retry_refused().is_ok());
         if !self.has_snapshots() && (needs_reopening || accepts_writes()) {
             self.reopen(&mut handle)?;
@@ -249,7 +250,7 @@ impl DataFile {
     /// Gives up the database without the final commit, which redb may not survive if the file is damaged. This loses no
     /// data, but leaks the cache.
     pub fn abandon(&self) {
-        std::mem::forget(self.exclusive().take());
+        std::mem::forget(self.handle.write().take());
     }
 
     fn has_snapshots(&self) -> bool {
@@ -257,12 +258,8 @@ impl DataFile {
     }
 
     fn with_handle<T>(&self, run: impl FnOnce(&Handle) -> Result<T>) -> Result<T> {
-        let handle = self.handle.read().unwrap_or_else(PoisonError::into_inner);
+        let handle = self.handle.read();
         catch_panic(|| run(handle.as_ref().ok_or(redb::Error::DatabaseClosed)?))
-    }
-
-    fn exclusive(&self) -> RwLockWriteGuard<'_, Option<Handle>> {
-        self.handle.write().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn reopen(&self, handle: &mut Option<Handle>) -> Result<()> {
@@ -279,7 +276,7 @@ impl DataFile {
 
 impl Drop for DataFile {
     fn drop(&mut self) {
-        close(self.exclusive().take());
+        close(self.handle.write().take());
         // Closing the descriptor would not release the lock while a duplicate exists.
         let _ = self.locked.unlock();
     }
@@ -317,7 +314,7 @@ mod tests {
 
     impl Disk {
         fn fill_after(&self, changes: Option<u32>) {
-            *self.changes_left.lock().expect("no panic") = changes;
+            *self.changes_left.lock() = changes;
         }
     }
 
@@ -326,7 +323,7 @@ mod tests {
 
     impl TestBackend {
         fn check_space(&self) -> io::Result<()> {
-            if let Some(left) = &mut *self.1.changes_left.lock().expect("no panic") {
+            if let Some(left) = &mut *self.1.changes_left.lock() {
                 *left = left.checked_sub(1).ok_or(ErrorKind::StorageFull)?;
             }
             Ok(())

@@ -1,8 +1,9 @@
 //! The current reservation. It is kept in memory, because only one process has the file open.
 
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 use async_trait::async_trait;
+use parking_lot::Mutex;
 use postern_core::port::{Commit, Key, ReservationId};
 
 use crate::error::Result;
@@ -20,24 +21,20 @@ struct ReservedKeys {
 impl CurrentReservation {
     /// Returns whether a commit has to wait.
     pub fn blocks(&self, commit: &Commit) -> bool {
-        let current = self.lock();
+        let current = self.0.lock();
         let Some(other) = current.as_ref().filter(|it| commit.reservation != Some(it.id)) else { return false };
         commit.records.iter().any(|change| change.respects_reservations() && other.keys.contains(&change.key))
-    }
-
-    fn lock(&self) -> MutexGuard<'_, Option<ReservedKeys>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
 #[async_trait]
 impl ReservationTable for CurrentReservation {
     async fn acquire(&self, id: ReservationId, keys: Vec<Key>) -> Result<()> {
-        *self.lock() = Some(ReservedKeys { id, keys });
+        *self.0.lock() = Some(ReservedKeys { id, keys });
         Ok(())
     }
 
     async fn release(&self, _: ReservationId) {
-        *self.lock() = None;
+        *self.0.lock() = None;
     }
 }

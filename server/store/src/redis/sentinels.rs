@@ -5,7 +5,7 @@
 //! report it as up, and none reports a failover. Sentinel needs a majority to replace it.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
@@ -13,6 +13,7 @@ use fred::interfaces::{EventInterface as _, PubsubInterface as _};
 use fred::prelude::{ClientLike as _, Config, Error, ErrorKind, FredResult, FromValue, Server};
 use fred::types::{ClusterHash, CustomCommand, RespVersion};
 use futures::future::{join_all, select_ok};
+use parking_lot::Mutex;
 use tokio::sync::Notify;
 use tokio::sync::broadcast::error::RecvError;
 
@@ -141,13 +142,13 @@ impl Sentinels {
     }
 
     fn mark_unconfirmed(&self) {
-        *self.unconfirmed_at.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
+        *self.unconfirmed_at.lock() = Some(Instant::now());
     }
 
     /// Returns whether a sentinel that does not respond may be replacing `primary`. When a partition heals, the
     /// sentinels that have voted for a failover report the old primary as up again.
     fn may_be_replaced(&self, primary: &Primary) -> bool {
-        let unconfirmed_at = *self.unconfirmed_at.lock().unwrap_or_else(PoisonError::into_inner);
+        let unconfirmed_at = *self.unconfirmed_at.lock();
         !primary.is_unanimous
             && self.previous.as_ref() == Some(&primary.server)
             && unconfirmed_at.is_some_and(|time| time.elapsed() < FAILOVER_TIMEOUT)
