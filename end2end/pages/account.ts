@@ -15,7 +15,7 @@ const SIGNED_IN_WITH = {
   "email only": "You signed in with an email code only.",
   "a code": "You are signed in with email and a second code.",
   "a recovery code": "You are signed in with email and a recovery code.",
-  "a key": "You are signed in with email and a key, the strongest level.",
+  "a key": "You are signed in with email and a passkey, the strongest level.",
   "a passkey": "You signed in with a passkey, the strongest level.",
 };
 

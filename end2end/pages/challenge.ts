@@ -4,7 +4,7 @@ import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
 import { t } from "./i18n.ts";
 
-export type Method = "Passkey or security key" | "Authenticator app" | "Hardware token" | "Recovery code" | "Email code";
+export type Method = "Passkey" | "Authenticator app" | "Hardware token" | "Recovery code" | "Email code";
 
 export class Challenge extends BasePage {
   get code() {

@@ -5,8 +5,8 @@ import { texts } from "./texts.ts";
 import { t } from "./i18n.ts";
 
 const CREATE = "Create a passkey";
-const MANAGE = "Manage your keys";
-const VERIFY = /^(Try it now|Verify with a key)$/;
+const MANAGE = "Manage your passkeys";
+const VERIFY = /^(Try it now|Verify with a passkey)$/;
 
 export class SecurityKeys extends BasePage {
   constructor(page: Page, monitor: Monitor) {
@@ -14,15 +14,15 @@ export class SecurityKeys extends BasePage {
   }
 
   get name() {
-    return this.page.getByLabel(t("Name of the key"));
+    return this.page.getByLabel(t("Name of the passkey"));
   }
 
   get withoutPasskey() {
-    return this.page.getByLabel(t(/^Use this key without a PIN/));
+    return this.page.getByLabel(t(/^Use a security key without a PIN/));
   }
 
   get keys() {
-    return this.page.getByRole("list", { name: t("Registered keys") }).getByRole("listitem");
+    return this.page.getByRole("list", { name: t("Registered passkeys") }).getByRole("listitem");
   }
 
   /** Registers the key that is plugged in. A visitor's first key can only be named afterwards. */
@@ -59,13 +59,13 @@ export class SecurityKeys extends BasePage {
   async attemptRegistration() {
     const button = await this.expandRegistration();
     await this.page.getByRole("button", { name: t(button) }).click();
-    await expect(this.note).not.toContainText(t("Your browser is asking for the key."));
+    await expect(this.note).not.toContainText(t("Your browser is asking for the passkey."));
   }
 
   async attemptVerification() {
     await this.expandKeys();
     await this.page.getByRole("button", { name: t(VERIFY) }).click();
-    await expect(this.note).not.toContainText(t("Your browser is asking for the key."));
+    await expect(this.note).not.toContainText(t("Your browser is asking for the passkey."));
   }
 
   async rename(key: string, name: string) {
@@ -80,7 +80,7 @@ export class SecurityKeys extends BasePage {
     await this.expandKeys();
     const card = this.keys.filter({ has: this.page.getByRole("heading", { name: key, exact: true }) });
     await card.locator("summary", { hasText: t("Remove") }).click();
-    await this.navigate(() => card.getByRole("button", { name: t(/^Remove key/) }).click());
+    await this.navigate(() => card.getByRole("button", { name: t(/^Remove passkey/) }).click());
   }
 
   fact(name: string) {
@@ -91,7 +91,7 @@ export class SecurityKeys extends BasePage {
   private async expandRegistration() {
     if ((await this.name.count()) === 0) return CREATE;
     await this.expandKeys();
-    if (!(await this.name.isVisible())) await this.expand("Register another key");
+    if (!(await this.name.isVisible())) await this.expand("Register another passkey");
     return texts.registerKey;
   }
 }

@@ -153,7 +153,7 @@ export const companyScenarios: Record<string, CompanyScenario> = {
     const carmen = await fillSecurityPage(company);
     const { page, account } = carmen;
     await checkpoint(page, "employee-security");
-    await account.followLink("Lost a phone or key?");
+    await account.followLink("Lost a phone or passkey?");
     await checkpoint(page, "lost-device");
     await carmen.at("/account/activity").open();
     await checkpoint(page, "employee-activity");

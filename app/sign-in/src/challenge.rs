@@ -162,7 +162,7 @@ impl<'a> Challenge<'a> {
             return Some((banner, form).into_any());
         }
 
-        let title = factor.account_label().name;
+        let title = factor.label().name;
         let name = choice.name.clone().filter(|name| *name != title);
         let card = view! {
             <Card class="challenge">
@@ -190,9 +190,8 @@ impl<'a> Challenge<'a> {
     }
 
     fn link(&self, choice: &Choice) -> AnyView {
-        let factor = self.factors.get(&choice.kind);
-        let label = factor.map_or_else(|| self.factors.label(&choice.kind), FactorModule::account_label);
-        let icon = factor.map_or(IconName::Lock, FactorModule::icon);
+        let label = self.factors.label(&choice.kind);
+        let icon = self.factors.get(&choice.kind).map_or(IconName::Lock, FactorModule::icon);
         let is_locked = choice.next_attempt == NextAttempt::Never;
         let name = choice.name.clone().filter(|name| *name != label.name);
         let detail = if is_locked { t!("challenge-locked-label") } else { name.unwrap_or(label.requirement) };

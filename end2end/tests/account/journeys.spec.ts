@@ -206,14 +206,14 @@ test("lost phone is replaced with a recovery code, and is signed out", { tag: "@
 
   const { account, page } = bruno;
   await bruno.signInWithRecoveryCode(bruno.firstCodes[0]);
-  await account.expectHeading("Lost a phone or key?");
+  await account.expectHeading("Lost a phone or passkey?");
   await account.followLink("Add a method");
   await bruno.addApp();
-  await account.expectHeading("Lost a phone or key?");
+  await account.expectHeading("Lost a phone or passkey?");
   await expect(page.locator("#sign-out")).toContainText("iPhone");
   await account.followLink("Remove Authenticator app");
   await bruno.removeFactor.confirm();
-  await account.expectHeading("Lost a phone or key?");
+  await account.expectHeading("Lost a phone or passkey?");
   await expect(page.locator("#sign-out")).toContainText("No other device is signed in.");
   await account.followLink("Back to Security");
   await expect(account.factorNames).toHaveText(["Authenticator app 2"]);
@@ -242,7 +242,7 @@ test("lost passkey is replaced with a recovery code, and the help desk approves 
   const { factors } = portal.accounts("show", BRUNO.address) as unknown as { factors: { id: string; name: string }[] };
   portal.accounts("remove-factor", BRUNO.address, factors.find(({ name }) => name === "Security key")?.id ?? "");
   await bruno.visit("Payroll");
-  await account.expectHeading("Payroll needs an approved key");
+  await account.expectHeading("Payroll needs a passkey");
   portal.accounts("approve-key", BRUNO.address, fingerprint);
   await page.context().clearCookies();
   await bruno.visit("Payroll");

@@ -10,14 +10,14 @@ test("suspend an API key, hand it over and resume it", { tag: "@slow" }, async (
   const prefix = company.portal.apiKeys("create", BRUNO.address).key?.slice(0, 8);
 
   await admin.task(async () => {
-    await admin.click(admin.section("API keys"));
+    await admin.click(admin.section("MFA API keys"));
     await admin.click(admin.link(`Suspend: ${prefix}`));
     await admin.click(admin.button("Suspend"));
   });
   await expect(admin.rows).toHaveText([/bruno@example.org.*0.*Never.*Suspended/]);
 
   await admin.task(async () => {
-    await admin.click(admin.section("API keys"));
+    await admin.click(admin.section("MFA API keys"));
     await admin.click(admin.link(`Hand over: ${prefix}`));
     await expect(admin.main).toContainText("bruno@example.org still knows the secret");
     await admin.main.getByRole("radio", { name: /Ada Okafor/ }).check();

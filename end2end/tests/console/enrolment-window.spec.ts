@@ -19,15 +19,15 @@ test("a late first passkey does not open payroll, and needs attention", { tag: "
   await phisher.visit("Payroll");
   await expect(phisher.page.getByRole("main")).toContainText("it must also be approved");
   await phisher.addNewKey(KINDS["a synced passkey"]);
-  await expect(phisher.account.heading).toContainText("needs an approved key");
+  await expect(phisher.account.heading).toContainText("needs a passkey");
 
   await admin.signInAgain();
   await admin.open();
-  await expect(admin.main).toContainText("1 person has a key waiting for approval");
+  await expect(admin.main).toContainText("1 person has a passkey waiting for approval");
   await admin.main.getByRole("listitem").filter({ hasText: "waiting for approval" }).getByRole("link").click();
   await expect(admin.rows).toContainText([BRUNO.name]);
   await admin.link(BRUNO.name).click();
-  await expect(admin.main).toContainText("Their new key is waiting for approval.");
+  await expect(admin.main).toContainText("Their new passkey is waiting for approval.");
 });
 
 test("an abandoned invitation admits its mailbox again only in a new window", { tag: "@slow" }, async ({ company, adminConsole: admin }) => {

@@ -11,7 +11,7 @@ async function addSpareKey(company: Company) {
   await laptop.setUserPresent(false);
   await ada.addMethod.open();
   const spare = await ada.addNewKey(KINDS["a USB key with a PIN"]);
-  await ada.account.expectHeading("Confirm “Security key” for your role");
+  await ada.account.expectHeading("Make “Security key” a console passkey");
   return { ada, laptop, spare };
 }
 
@@ -35,9 +35,9 @@ test("console says why a spare key is not enough, and leads through confirming i
   await ada.signIn.press("Sign in with a passkey");
   await ada.admin.go("/groups");
   await ada.stepUp.touch();
-  await ada.stepUp.expectMessage("“Security key” is not confirmed for your role.");
+  await ada.stepUp.expectMessage("“Security key” is not a console passkey.");
 
-  await ada.stepUp.followLink("Confirm “Security key” for your role");
+  await ada.stepUp.followLink("Make “Security key” a console passkey");
   await laptop.useInsteadOf(spare);
   await ada.account.press("Confirm with “Passkey”");
   await ada.account.followLink("Continue");
@@ -51,12 +51,12 @@ test("spare key is verified first when it is confirmed in a later session", { ta
   await laptop.useInsteadOf(spare);
   await ada.signIn.press("Sign in with a passkey");
   await ada.account.showDetails("Security key");
-  await ada.account.followLink("Confirm for your role: Security key");
+  await ada.account.followLink("Make console passkey: Security key");
 
   await spare.useInsteadOf(laptop);
   await ada.account.press("Use “Security key”");
   await laptop.useInsteadOf(spare);
   await ada.account.press("Confirm with “Passkey”");
   await ada.account.followLink("Continue");
-  await expect(ada.page.getByText("Confirmed for your role", { exact: true })).toHaveCount(2);
+  await expect(ada.page.getByText("Console passkey", { exact: true })).toHaveCount(2);
 });

@@ -35,8 +35,8 @@ test.describe("without scripts", () => {
   test("API key issued to a verified email address works until it is disabled", { tag: "@slow" }, async ({ visitor }) => {
     const { overview, clients, clientSecret, disableClient, page } = visitor;
     await overview.open();
-    await overview.followLink("API keys");
-    await clients.expectHeading("API keys");
+    await overview.followLink("MFA API keys");
+    await clients.expectHeading("MFA API keys");
     await clients.requestCode(ADA);
     await clients.type(await visitor.readCode());
     await clients.expectMessage("Email address confirmed.");

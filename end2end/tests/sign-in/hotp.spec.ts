@@ -21,7 +21,7 @@ test.describe("without scripts", () => {
     await hotp.type(oathtool(key, 41));
     await hotp.expectMessage(texts.usedOrSkipped, "Create the next code.");
     await hotp.type(oathtool(key, 49));
-    await hotp.expectMessage(texts.wrongCode, "synchronize your token below");
+    await hotp.expectMessage(texts.wrongCode, "synchronise your token below");
     await hotp.resynchronise(oathtool(key, 100), oathtool(key, 102));
     await hotp.expectMessage(texts.notInARow);
     await hotp.resynchronise(oathtool(key, 141), oathtool(key, 142));

@@ -16,7 +16,7 @@ test("security key is registered as a passkey by default; one without a PIN requ
   // On a key without user verification Chromium creates neither a passkey nor another credential.
   const incapable = await SecurityKey.plugIn(page, { hasResidentKey: true });
   await keys.attemptRegistration();
-  await keys.expectMessage("No key answered.", texts.withoutPin);
+  await keys.expectMessage("No passkey was created.", texts.withoutPin);
   await keys.withoutPasskey.check();
   await keys.register("Old key");
   await keys.expectMessage("Old key is registered.");

@@ -128,7 +128,7 @@ for (const keyType of ["a U2F key", "a USB key without user verification", "a US
     await visitor.signInByEmail();
     await signIn.expectSecondFactor();
     await key.setUserPresent(true);
-    await expect(signIn.second.currentMethod).toHaveText("Passkey or security key");
+    await expect(signIn.second.currentMethod).toHaveText("Passkey");
     await signIn.second.touch();
     await account.expectAddress(ADA);
     await account.expectSignedInWith("a key");

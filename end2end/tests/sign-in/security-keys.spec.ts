@@ -51,7 +51,7 @@ test("failed user verification shows an error, and the next attempt succeeds", {
   // User verification fails, which the browser reports itself.
   await first.setUserVerified(false);
   await keys.attemptVerification();
-  await keys.expectMessage("No key answered.");
+  await keys.expectMessage("No passkey answered.");
   await first.setUserVerified(true);
   await keys.verify();
   await keys.expectSignedBy("Security key");
@@ -109,7 +109,7 @@ test("truncated options response shows an error, and the next attempt succeeds",
 test("browser without WebAuthn shows a notice and no register button", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {
   await page.addInitScript(() => Reflect.deleteProperty(window, "PublicKeyCredential"));
   await keys.open();
-  await keys.expectMessage("This browser can’t use your passkey or security key.", "Use the demo key instead.");
+  await keys.expectMessage("This browser can’t use your passkey.", "Use the demo key instead.");
   await expect(page.getByRole("button", { name: "Create a passkey" })).toHaveCount(0);
 });
 

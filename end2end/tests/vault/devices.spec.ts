@@ -13,21 +13,21 @@ test("security key opens the vault until it is removed, and its PRF output is ne
   const sent: string[] = [];
   page.on("request", (request) => sent.push(`${request.url()} ${request.postData() ?? ""}`));
   await vault.open();
-  await vault.clickButton("Use security key");
-  await vault.expectStatus("None of your security keys opens a vault.");
+  await vault.clickButton("Use passkey");
+  await vault.expectStatus("None of your passkeys opens a vault.");
   await vault.create();
-  await vault.choose("Open with a security key");
-  await vault.expectStatus("You need an account with a security key.");
+  await vault.choose("Open with a passkey");
+  await vault.expectStatus("You need an account with a passkey.");
   await visitor.signInByEmail();
   await visitor.enrolTotp();
   await visitor.addKey();
   await vault.open();
   await vault.expectOpen();
   await vault.add({ key: KEY, issuer: "GitHub" });
-  await vault.choose("Open with a security key");
-  await vault.expectStatus("This security key now opens your vault.");
+  await vault.choose("Open with a passkey");
+  await vault.expectStatus("This passkey now opens your vault.");
   await vault.choose("Close vault");
-  await vault.clickButton("Use security key");
+  await vault.clickButton("Use passkey");
   await expect(vault.row("GitHub")).toBeVisible();
   // Includes the quotes, because random values may contain the same letters.
   expect(sent.map(decodeURIComponent).join("\n")).not.toMatch(/"(prf|results)"/);
@@ -38,8 +38,8 @@ test("security key opens the vault until it is removed, and its PRF output is ne
   await account.startRemoval("Passkey");
   await removeFactor.confirm();
   await vault.open();
-  await vault.clickButton("Use security key");
-  await vault.expectStatus("None of your security keys opens a vault.");
+  await vault.clickButton("Use passkey");
+  await vault.expectStatus("None of your passkeys opens a vault.");
 });
 
 test("offline copy shows codes without a network and is deleted at sign-out", async ({ visitor, monitor }) => {
@@ -98,19 +98,19 @@ test("security key opens the offline copy, and clearing the checkbox deletes the
   await vault.add({ key: KEY, issuer: "GitHub" });
   await vault.useOffline(true);
   await vault.expectStatus("You can now open this vault offline.");
-  await vault.choose("Open with a security key");
-  await vault.expectStatus("This security key now opens your vault.");
+  await vault.choose("Open with a passkey");
+  await vault.expectStatus("This passkey now opens your vault.");
   await vault.choose("Close vault");
   // Simulates session expiry.
   await page.context().clearCookies();
   await vault.reload();
-  await vault.clickButton("Use security key");
+  await vault.clickButton("Use passkey");
   await vault.expectOpen();
   await vault.choose("Close vault");
   monitor.allowLostResponses();
   await page.context().setOffline(true);
   await page.reload();
-  await vault.clickButton("Use security key");
+  await vault.clickButton("Use passkey");
   await vault.expectStatus("We can’t reach the server.");
   await expect(vault.row("GitHub")).toBeVisible();
   await page.context().setOffline(false);

@@ -102,20 +102,20 @@ test("sign-up, enrolment and sign-in work by keyboard", { tag: "@slow" }, async 
 test("requesting, activating and disabling an API key work by keyboard", { tag: "@slow" }, async ({ visitor }) => {
   const { overview, clients, clientSecret, disableClient, outbox, page } = visitor;
   await overview.open();
-  await enter(overview, link("API keys"));
+  await enter(overview, link("MFA API keys"));
   await tabTo(clients, clients.address);
   await page.keyboard.type("ada@example.org");
   await clients.navigate(() => page.keyboard.press("Enter"));
   await enter(clients, link("outbox"));
   const emailedCode = await outbox.newestCode();
-  await enter(outbox, link("API keys"));
+  await enter(outbox, link("MFA API keys"));
   await tabTo(clients, clients.code);
   await page.keyboard.type(emailedCode);
   await clients.navigate(() => page.keyboard.press("Enter"));
   await enter(clients, button("Email me a key"));
   await enter(clients, link("outbox"));
   const key = await outbox.newestKey();
-  await enter(outbox, link("API keys"));
+  await enter(outbox, link("MFA API keys"));
   await tabTo(clients, clients.key);
   await page.keyboard.type(key);
   await clients.navigate(() => page.keyboard.press("Enter"));
@@ -232,7 +232,7 @@ test.describe("with scripts", () => {
     };
     await signInAsAdministrator(visitor, portal);
     portal.groups("create", "staff");
-    for (const name of ["Groups", "Audit log", "Hardware tokens", "API tokens", "Settings", "Overview", "People"]) {
+    for (const name of ["Groups", "Audit log", "Hardware tokens", "Admin tokens", "Settings", "Overview", "People"]) {
       await enter(admin, section(name));
       await expect(admin.section(name)).toHaveAttribute("aria-current", "page");
     }

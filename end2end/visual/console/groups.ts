@@ -78,7 +78,7 @@ export const groupsScenarios: Record<string, ConsoleScenario> = {
     await checkpoint("console-api-keys");
   },
 
-  async "groups: API tokens"(admin, checkpoint) {
+  async "groups: admin tokens"(admin, checkpoint) {
     await admin.go("/api-tokens");
     await checkpoint("console-api-tokens-empty");
     await admin.follow("/api-tokens/new");

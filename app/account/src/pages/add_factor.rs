@@ -286,7 +286,7 @@ fn another_device_steps() -> AnyView {
 }
 
 fn begin_button(module: &dyn FactorModule, kind: Kind) -> Option<AnyView> {
-    let label = module.account_label().set_up;
+    let label = module.label().set_up;
     let icon = module.icon();
     Some(match module.add_action() {
         Some(action) if kind == Kind::Quiet => view! { <ButtonForm action label kind /> }.into_any(),

@@ -128,6 +128,7 @@ impl Method {
         let description = match self.authenticator {
             Authenticator::Synced => t!("security-synced"),
             Authenticator::Platform => t!("security-on-one-device"),
+            Authenticator::SecurityKey => t!("security-on-security-key"),
             _ => self.kind_name.clone(),
         };
         let description = self.unless_in_name(description).map(IntoAny::into_any);

@@ -50,7 +50,7 @@ sample-company-no-application = Diese Beispielanwendung wurde gelöscht
 sample-company-no-proxy = Diese Beispielanwendung lässt sich nicht öffnen
     .text = Sie braucht einen Reverse Proxy, den die Demo nicht hat. Die Verwaltungskonsole zeigt ihre Regeln und die Konfiguration des Proxys.
 sample-company-switch = Als { $name } anmelden?
-    .walkthrough = Das beendet Ihren Rundgang und löscht die Faktoren, die Sie dabei eingerichtet haben. Um sie zu behalten, speichern Sie sie zuerst in einem Konto.
+    .walkthrough = Das beendet Ihren Rundgang und löscht die Methoden, die Sie dabei eingerichtet haben. Um sie zu behalten, speichern Sie sie zuerst in einem Konto.
     .account = Das beendet Ihre Sitzung als { $address }. Ihr Konto bleibt unverändert, und Sie können sich dort wieder anmelden.
     .button = Als { $name } anmelden
     .save = In einem Konto speichern
@@ -69,9 +69,9 @@ sample-application-level = Sie wurden auf Stufe { $level } angemeldet ({ $name }
 sample-application-happened = Was passiert ist
 sample-application-empty = Postern hat Sie mit OpenID Connect angemeldet. Diese Beispielanwendung hat keinen eigenen Inhalt.
 sample-application-claims = Was im ID-Token steht
-sample-application-step-up = Vor einer sensiblen Aktion kann eine Anwendung eine höhere Stufe verlangen. Sie bestätigen dann einen Faktor oder fügen einen hinzu.
+sample-application-step-up = Vor einer sensiblen Aktion kann eine Anwendung eine höhere Stufe verlangen. Sie verwenden dann eine stärkere Methode oder fügen eine hinzu.
 sample-application-ask = Stufe { $level } verlangen
-sample-application-again = Erneute Bestätigung eines Faktors verlangen
+sample-application-again = Erneute Bestätigung verlangen
 sample-wiki-first-week = Ihre erste Woche
     .text = Wen Sie treffen, wo Sie sitzen und wie Sie Ihren Laptop einrichten.
 sample-wiki-travel = Reisen und Spesen
@@ -86,7 +86,7 @@ sample-payroll = Gehaltslauf dieses Monats
     .net = Auszuzahlen
     .amount = { $amount } €
 sample-payroll-explanation = Payroll lässt nur die Gruppe finance zu, und nur innerhalb von 5 Minuten nach einem zweiten Faktor. Ein vertrauter Browser genügt nicht. Administratoren legen diese Regeln in der Verwaltung fest.
-sample-banking-explanation = Banking verlangt Stufe 3, die nur ein Passkey oder ein Sicherheitsschlüssel erreicht. Ein Code genügt nicht, weil eine gefälschte Website ihn weitergeben könnte.
+sample-banking-explanation = Banking verlangt einen Passkey. Ein Code genügt nicht, weil eine gefälschte Website ihn weitergeben könnte.
 
 ## Console: frame and components
 

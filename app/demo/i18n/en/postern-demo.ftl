@@ -50,7 +50,7 @@ sample-company-no-application = This sample application was deleted
 sample-company-no-proxy = This sample application cannot be opened
     .text = It needs a reverse proxy, which the demo does not have. The admin console shows its rules and the proxy’s configuration.
 sample-company-switch = Sign in as { $name }?
-    .walkthrough = This ends your walkthrough and deletes the factors that you have set up in it. To keep them, save them to an account first.
+    .walkthrough = This ends your walkthrough and deletes the methods that you have set up in it. To keep them, save them to an account first.
     .account = This ends your session as { $address }. Your account stays as it is, and you can sign in to it again.
     .button = Sign in as { $name }
     .save = Save to an account
@@ -69,9 +69,9 @@ sample-application-level = You came in at level { $level } ({ $name }).
 sample-application-happened = What happened
 sample-application-empty = Postern has signed you in with OpenID Connect. This sample application has no content of its own.
 sample-application-claims = What the ID token says
-sample-application-step-up = Before a sensitive action, an application can ask for a higher level. You then confirm a factor, or add one.
+sample-application-step-up = Before a sensitive action, an application can ask for a higher level. You then use a stronger method, or add one.
 sample-application-ask = Ask for level { $level }
-sample-application-again = Ask for a fresh factor
+sample-application-again = Ask to verify again
 sample-wiki-first-week = Your first week
     .text = Whom to meet, where to sit, and how to set up your laptop.
 sample-wiki-travel = Travel and expenses
@@ -86,7 +86,7 @@ sample-payroll = This month’s pay run
     .net = To be paid
     .amount = €{ $amount }
 sample-payroll-explanation = Payroll admits only the group finance, and only within 5 minutes of a second factor. A trusted browser is not enough. Administrators set these rules in the console.
-sample-banking-explanation = Banking needs level 3, which only a passkey or a security key gives. A code is not enough, because a fake site could pass it on.
+sample-banking-explanation = Banking needs a passkey. A code is not enough, because a fake site could pass it on.
 
 ## Console: frame and components
 

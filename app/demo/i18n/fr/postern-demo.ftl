@@ -50,7 +50,7 @@ sample-company-no-application = Cette application d’exemple a été supprimée
 sample-company-no-proxy = Cette application d’exemple ne peut pas être ouverte
     .text = Elle nécessite un proxy inverse, absent de la démo. La console d’administration montre ses règles et la configuration du proxy.
 sample-company-switch = Se connecter en tant que { $name } ?
-    .walkthrough = Cela met fin à votre découverte et supprime les facteurs que vous y avez configurés. Pour les garder, enregistrez-les d’abord dans un compte.
+    .walkthrough = Cela met fin à votre découverte et supprime les méthodes que vous y avez configurées. Pour les garder, enregistrez-les d’abord dans un compte.
     .account = Cela met fin à votre session en tant que { $address }. Votre compte reste inchangé, et vous pourrez vous y reconnecter.
     .button = Se connecter en tant que { $name }
     .save = Enregistrer dans un compte
@@ -69,9 +69,9 @@ sample-application-level = Votre connexion est de niveau { $level } ({ $name }).
 sample-application-happened = Ce qui s’est passé
 sample-application-empty = Postern a ouvert votre session avec OpenID Connect. Cette application d’exemple n’a pas de contenu propre.
 sample-application-claims = Contenu du jeton d’identité
-sample-application-step-up = Avant une action sensible, une application peut demander un niveau plus élevé. Vous confirmez alors un facteur, ou vous en ajoutez un.
+sample-application-step-up = Avant une action sensible, une application peut demander un niveau plus élevé. Vous utilisez alors une méthode plus forte, ou vous en ajoutez une.
 sample-application-ask = Demander le niveau { $level }
-sample-application-again = Redemander un facteur
+sample-application-again = Redemander une vérification
 sample-wiki-first-week = Votre première semaine
     .text = Qui rencontrer, où vous installer et comment configurer votre ordinateur.
 sample-wiki-travel = Déplacements et notes de frais
@@ -86,7 +86,7 @@ sample-payroll = Paie de ce mois
     .net = À verser
     .amount = { $amount } €
 sample-payroll-explanation = Payroll n’admet que le groupe finance, et seulement dans les 5 minutes qui suivent un second facteur. Un navigateur de confiance ne suffit pas. Les administrateurs définissent ces règles dans la console.
-sample-banking-explanation = Banking exige le niveau 3, que seule une clé d’accès ou une clé de sécurité permet d’atteindre. Un code ne suffit pas, car un faux site pourrait le transmettre.
+sample-banking-explanation = Banking exige une clé d’accès. Un code ne suffit pas, car un faux site pourrait le transmettre.
 
 ## Console: frame and components
 

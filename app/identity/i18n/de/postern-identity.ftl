@@ -1,6 +1,6 @@
 ## Error pages
 
-default-contact = den Betreiber dieses Portals
+default-contact = Ihren Administrator
 
 ## Dates
 
@@ -93,14 +93,14 @@ report-app-passwords-removed =
     }
 report-admin-tokens-revoked =
     { $count ->
-        [one] Ihr Token für die Verwaltungs-API wurde widerrufen.
-       *[other] Ihre { $count } Tokens für die Verwaltungs-API wurden widerrufen.
+        [one] Ihr Admin-Token wurde widerrufen.
+       *[other] Ihre { $count } Admin-Tokens wurden widerrufen.
     }
 report-secure-mailbox = Sichern Sie zuerst Ihr Postfach und ändern Sie sein Passwort. Wer es lesen kann, kann Ihre Codes verwenden.
 report-ask-support = Wird bei der Anmeldung ein zweiter Faktor verlangt, der nicht Ihnen gehört, oder können Sie sich etwas nicht erklären, wenden Sie sich an { $contact }.
 report-factor-suspended = „{ $name }“ wurde ausgesetzt.
-report-key-unconfirmed = „{ $name }“ ist nicht mehr für Ihre Rolle bestätigt.
-report-check-account = Melden Sie sich an und prüfen Sie Ihre Faktoren und die letzten Aktivitäten.
+report-key-unconfirmed = „{ $name }“ ist kein Konsolen-Passkey mehr.
+report-check-account = Melden Sie sich an und prüfen Sie Ihre Methoden und die letzten Aktivitäten.
 
 ## Emails
 
@@ -113,9 +113,9 @@ mail-code-step-up = Änderung an Ihrem Konto bestätigen
     .text = Geben Sie diesen Code ein, um zu bestätigen, dass Sie selbst Ihr Konto ändern.
 mail-code-change-address = E-Mail-Adresse ändern
     .text = Geben Sie diesen Code ein, um diese E-Mail-Adresse für Ihr Konto zu verwenden.
-mail-code-api-keys = API-Schlüssel verwalten
-    .text = Geben Sie diesen Code auf der Seite für API-Schlüssel ein, um Schlüssel für diese E-Mail-Adresse anzufordern und zu verwalten.
-mail-code-disable-api-key = API-Schlüssel deaktivieren
+mail-code-api-keys = MFA-API-Schlüssel verwalten
+    .text = Geben Sie diesen Code ein, um API-Schlüssel für diese E-Mail-Adresse anzufordern und zu verwalten.
+mail-code-disable-api-key = MFA-API-Schlüssel deaktivieren
     .text = Geben Sie diesen Code ein, um zu bestätigen, dass Sie einen API-Schlüssel deaktivieren möchten.
 mail-code-subject = { $code } ist Ihr Code
 mail-code-button = Code eingeben
@@ -125,20 +125,20 @@ mail-code-validity =
        *[other] Der Code gilt { $count } Minuten lang, für eine einzige Eingabe und nur in dem Browser, in dem Sie ihn angefordert haben.
     }
 mail-code-unexpected = Haben Sie ihn nicht angefordert, hat vielleicht jemand versehentlich Ihre E-Mail-Adresse eingegeben. Ohne diesen Code erhält niemand Zugriff. Geben Sie ihn nicht weiter.
-mail-orphaned-api-keys = Die API-Schlüssel einer früheren Adresse wurden ausgesetzt
+mail-orphaned-api-keys = Die MFA-API-Schlüssel einer früheren Adresse wurden ausgesetzt
     .text = Ihre E-Mail-Adresse wurde so oft geändert, dass eine frühere nicht mehr mit Ihrem Konto verknüpft ist. Deren API-Schlüssel funktionieren nicht mehr.
     .note = Um sie wieder zu verwenden, wenden Sie sich an { $contact }.
 mail-role-alert = Der Zugang zur Verwaltungskonsole wurde geändert
     .granted = { $address } hat eine Rolle erhalten.
-    .key = Ein weiterer Passkey von { $address } öffnet jetzt die Verwaltungskonsole.
+    .key = { $address } hat einen weiteren Konsolen-Passkey.
     .enabled = Das Konto von { $address }, das eine Rolle hat, wurde wieder aktiviert.
     .extended = Das Konto von { $address }, das eine Rolle hat, wurde verlängert.
     .role = Rolle
     .actor = Geändert von
     .button = Diese Person anzeigen
     .note = Alle Administratoren erhalten diese E-Mail. Wenn Sie die Änderung nicht erwartet haben, deaktivieren Sie das Konto.
-mail-api-key = Ihr API-Schlüssel
-    .subject = Ihr API-Schlüssel
+mail-api-key = Ihr MFA-API-Schlüssel
+    .subject = Ihr MFA-API-Schlüssel
     .text = Dieser API-Schlüssel wurde für Ihre E-Mail-Adresse angefordert. Er ist wirkungslos, bis Sie ihn aktivieren.
     .button = Schlüssel aktivieren
     .note = Sie haben { $hours } Stunden Zeit, ihn zu aktivieren. Danach zeigen wir Ihnen einmalig das zugehörige API-Secret.
@@ -158,7 +158,7 @@ mail-reminder-passkey = Passkey hinzufügen
 mail-app-password-expires = Ihr App-Passwort läuft bald ab
     .text = Programme, die „{ $name }“ verwenden, verlieren den Zugriff. Erstellen Sie ein neues App-Passwort und tragen Sie es dort ein.
     .button = App-Passwort erstellen
-mail-admin-token-expires = Ihr Token für die Verwaltungs-API läuft bald ab
+mail-admin-token-expires = Ihr Admin-Token läuft bald ab
     .text = Programme, die „{ $name }“ verwenden, verlieren den Zugriff. Erstellen Sie ein neues Token und tragen Sie es dort ein.
     .button = Tokens verwalten
 mail-expires = Läuft ab
@@ -166,7 +166,7 @@ mail-expires = Läuft ab
 mail-restored = Prüfen Sie Ihr Konto
     .subject = Prüfen Sie Ihr Konto nach einer Wiederherstellung
     .text = Dieses Portal wurde aus einer Sicherung wiederhergestellt (Stand: { $as_of }). Spätere Änderungen können verloren gegangen sein.
-    .question = Melden Sie sich an und prüfen Sie Ihre Faktoren. Entfernen Sie nicht mehr verwendete und fügen Sie fehlende hinzu.
+    .question = Melden Sie sich an und prüfen Sie Ihre Methoden. Entfernen Sie nicht mehr verwendete und fügen Sie fehlende hinzu.
     .button = Anmelden
     .note = Fehlen auf der Seite „Sicherheit“ Wiederherstellungscodes oder App-Passwörter, erstellen Sie neue.
 mail-test = Test-E-Mail
@@ -183,9 +183,9 @@ notification-renamed = Eine Anmeldemethode Ihres Kontos wurde umbenannt
     .text = Sie heißt jetzt „{ $name }“.
 notification-removed = Eine Anmeldemethode wurde aus Ihrem Konto entfernt
     .text = „{ $name }“ kann nicht mehr zum Anmelden verwendet werden. Sitzungen in anderen Browsern, die damit begonnen wurden, sind beendet.
-notification-cloned = Ein Sicherheitsschlüssel Ihres Kontos wurde möglicherweise kopiert
-    .text = Wir haben „{ $name }“ abgelehnt, weil der Signaturzähler nicht gestiegen ist. Das kann vorkommen, wenn es eine Kopie des Schlüssels gibt. Können Sie es sich nicht erklären, entfernen Sie den Schlüssel aus Ihrem Konto.
-notification-became-synced = Ein Sicherheitsschlüssel Ihres Kontos kann jetzt synchronisiert werden
+notification-cloned = Ein Passkey Ihres Kontos wurde möglicherweise kopiert
+    .text = Wir haben „{ $name }“ abgelehnt, weil der Signaturzähler nicht gestiegen ist. Das kann vorkommen, wenn es eine Kopie des Passkeys gibt. Können Sie es sich nicht erklären, entfernen Sie den Passkey aus Ihrem Konto.
+notification-became-synced = Ein Passkey Ihres Kontos kann jetzt synchronisiert werden
     .text = Der Schlüssel „{ $name }“ war an ein Gerät gebunden. Ihr Passwortmanager kann ihn jetzt auf Ihre anderen Geräte übertragen.
 notification-account-created = Ihr Konto wurde angelegt
     .text = Sie melden sich mit dieser E-Mail-Adresse an. Solange das Konto keinen zweiten Faktor hat, genügt der Zugriff auf Ihre E-Mails zum Anmelden.
@@ -209,7 +209,7 @@ notification-address-restored = Die Änderung der E-Mail-Adresse Ihres Kontos wu
 notification-wrong-answers = Fünf fehlgeschlagene Versuche, sich bei Ihrem Konto anzumelden
     .text = Jemand hat fünfmal in Folge eine falsche Antwort für „{ $name }“ gegeben. Waren Sie das nicht, kann jemand anderes Ihre E-Mails lesen oder eine Ihrer Sitzungen verwenden: Ändern Sie das Passwort Ihres Postfachs und sichern Sie Ihr Konto.
 notification-factor-locked = Ein zweiter Faktor Ihres Kontos ist gesperrt
-    .text = Für „{ $name }“ gab es zu viele falsche Antworten in Folge. Um ihn zu entsperren, melden Sie sich mit einem anderen Faktor oder einem Wiederherstellungscode an. Waren Sie das nicht, kann jemand anderes Ihre E-Mails lesen oder eine Ihrer Sitzungen verwenden: Ändern Sie das Passwort Ihres Postfachs.
+    .text = Für „{ $name }“ gab es zu viele falsche Antworten in Folge. Melden Sie sich zum Entsperren mit einer anderen Methode oder einem Wiederherstellungscode an. Waren Sie das nicht, kann jemand anderes Ihre E-Mails lesen oder eine Ihrer Sitzungen verwenden: Ändern Sie das Passwort Ihres Postfachs.
 notification-application-locked = Eine Anwendung ist für Ihr Konto gesperrt
     .text = Für „{ $name }“ wurden in Ihrem Namen zu viele falsche Codes eingegeben. Die Anwendung lehnt deshalb alle Ihre Codes ab. Sonst ist nichts gesperrt. Um sie zu entsperren, melden Sie sich an und wählen Sie sie unter „Ihre Anwendungen“.
     .button = Ihre Anwendungen anzeigen
@@ -217,29 +217,29 @@ notification-application-locked = Eine Anwendung ist für Ihr Konto gesperrt
 notification-sessions-ended = Sitzungen Ihres Kontos wurden beendet
     .text = In den betroffenen Browsern ist eine neue Anmeldung nötig.
 notification-exported = Die Daten Ihres Kontos wurden exportiert
-    .text = Die Datei enthält die Namen Ihrer Faktoren und Ihre Aktivität, aber keine Geheimnisse.
+    .text = Die Datei enthält die Namen Ihrer Anmeldemethoden und Ihre Aktivität, aber keine Geheimnisse.
 notification-deleted = Ihr Konto wurde gelöscht
     .text = Auch alle seine Daten wurden gelöscht.
 notification-reported = Alle wurden von Ihrem Konto abgemeldet
     .text = Jemand hat den Link „Das war ich nicht“ in einer unserer E-Mails verwendet.
-notification-key-approved = Ein Sicherheitsschlüssel Ihres Kontos wurde freigegeben
-    .text = „{ $name }“ erreicht jetzt Stufe 3.
-    .confirmed = Ein Betreiber hat bestätigt, dass „{ $name }“ Ihnen gehört. Falls Sie eine Rolle haben, funktioniert sie jetzt mit diesem Schlüssel.
-notification-role-key-confirmed = Ein Schlüssel wurde für Ihre Rolle bestätigt
-    .text = „{ $name }“ öffnet jetzt die Verwaltungskonsole. Er wurde mit einem anderen Ihrer Schlüssel bestätigt.
-notification-recovery-link-issued = Ein Betreiber hat einen Link zur Wiederherstellung erstellt
-    .text = Sie erhalten ihn vom Betreiber, als Link oder als befristeten Zugangscode. Wir senden ihn nie per E-Mail. Er funktioniert einmal, 24 Stunden lang.
+notification-key-approved = Ein Passkey Ihres Kontos wurde freigegeben
+    .text = „{ $name }“ öffnet jetzt Anwendungen, die einen Passkey verlangen.
+    .confirmed = Ein Administrator oder der Helpdesk hat bestätigt, dass „{ $name }“ Ihnen gehört. Falls Sie eine Rolle haben, ist er jetzt ein Konsolen-Passkey.
+notification-role-key-confirmed = Sie haben einen neuen Konsolen-Passkey
+    .text = „{ $name }“ öffnet jetzt die Verwaltungskonsole. Er wurde mit einem anderen Ihrer Passkeys bestätigt.
+notification-recovery-link-issued = Für Ihr Konto wurde ein Link zur Wiederherstellung erstellt
+    .text = Sie erhalten ihn von einem Administrator oder vom Helpdesk, als Link oder als befristeten Zugangscode. Wir senden ihn nie per E-Mail. Er funktioniert einmal, 24 Stunden lang.
 notification-recovery-link-redeemed = Jemand hat einen Link zur Wiederherstellung verwendet
-    .text = Alle anderen Sitzungen sind beendet. App-Passwörter und ausgesetzte Faktoren wurden entfernt.
+    .text = Alle anderen Sitzungen sind beendet. App-Passwörter und ausgesetzte Methoden wurden entfernt.
 notification-address-released = Eine frühere E-Mail-Adresse Ihres Kontos wurde freigegeben
     .text = { $name } kann jetzt für ein neues Konto verwendet werden.
-notification-reset = Ein Betreiber hat die zweiten Faktoren Ihres Kontos entfernt
-    .text = Alle Sitzungen sind beendet. Hatten Sie einen zweiten Faktor, bitten Sie { $contact } um einen Link zur Wiederherstellung. Öffnen Sie ihn, geben Sie den Code aus unserer E-Mail ein und fügen Sie einen neuen Faktor hinzu.
-notification-unblocked = Ein Betreiber hat Ihr Konto entsperrt
+notification-reset = Die zweiten Faktoren Ihres Kontos wurden entfernt
+    .text = Alle Sitzungen sind beendet. Hatten Sie einen zweiten Faktor, bitten Sie { $contact } um einen Link zur Wiederherstellung. Öffnen Sie ihn, geben Sie den Code aus unserer E-Mail ein und fügen Sie eine neue Methode hinzu.
+notification-unblocked = Ihr Konto wurde entsperrt
     .text = Frühere Fehlversuche zählen nicht mehr.
 notification-app-password-created = Für Ihr Konto wurde ein App-Passwort erstellt
     .text = Programme können mit „{ $name }“ jetzt Anwendungen in Ihrem Namen öffnen.
-notification-admin-token-created = Für Ihr Konto wurde ein Token für die Verwaltungs-API erstellt
+notification-admin-token-created = Für Ihr Konto wurde ein Admin-Token erstellt
     .text = Programme können mit „{ $name }“ jetzt Ihre Rolle verwenden.
 notification-app-password-removed = Ein App-Passwort Ihres Kontos wurde entfernt
     .text = Programme, die „{ $name }“ verwenden, brauchen ein neues.
@@ -251,7 +251,7 @@ notification-when = Wann
 notification-period = { $since } bis { $until }
 notification-from = Von
 notification-provider = Passkey-Anbieter (nicht geprüft)
-notification-operator = einem Betreiber des Portals
+notification-operator = einem Administrator oder dem Helpdesk
 notification-and-others = { $networks } und weiteren
 notification-was-it-you = Waren Sie das, müssen Sie nichts tun. Wenn nicht, schützen Sie Ihr Konto:
 notification-not-me = Das war ich nicht
@@ -272,10 +272,10 @@ invitation-valid-until = Dieser Link gilt einmal, bis { $time }.
 notification-role-changed = Ihre Verwaltungsrolle wurde geändert
     .granted = Ihr Konto hat jetzt diese Rolle: { $role }.
     .revoked = Ihr Konto hat keine Verwaltungsrolle mehr.
-notification-api-key-received = Ihnen wurde ein API-Schlüssel übergeben
+notification-api-key-received = Ihnen wurde ein MFA-API-Schlüssel übergeben
     .text = Der API-Schlüssel, der mit { $prefix } beginnt, gehört jetzt Ihnen. Der frühere Inhaber kennt das Secret weiterhin. Erstellen Sie deshalb einen neuen Schlüssel und ersetzen Sie den alten damit.
     .button = API-Schlüssel anzeigen
-notification-api-key-created = Ein API-Schlüssel wurde erstellt
+notification-api-key-created = Ein MFA-API-Schlüssel wurde erstellt
     .text = Der API-Schlüssel, der mit { $prefix } beginnt, wurde für Ihre E-Mail-Adresse erstellt.
 notification-token-assigned = Ihnen wurde ein Hardware-Token zugewiesen
     .text = Das Token hat die Seriennummer { $serial }. Um es zu verwenden, melden Sie sich an und bestätigen Sie es unter „Sicherheit“.
@@ -290,10 +290,10 @@ access-no-rule = Abgelehnt: Keine Regel gilt für die URL.
 access-disabled = Abgelehnt: Das Konto ist deaktiviert.
 access-not-listed = Abgelehnt: Die Regel nennt das Konto nicht.
 access-not-in-group = Abgelehnt: Das Konto muss zu einer dieser Gruppen gehören: { $groups }.
-access-level-too-low = Abgelehnt: Nötig ist Stufe { $level }, und die Faktoren des Kontos erreichen Stufe { $reachable }.
+access-level-too-low = Abgelehnt: Nötig ist Stufe { $level }, und die Methoden des Kontos erreichen Stufe { $reachable }.
 access-no-authenticator = Abgelehnt: Nötig ist eine Authenticator-App oder ein Hardware-Token.
 access-locked = Abgelehnt: Zu viele falsche Codes haben die Anwendung für dieses Konto gesperrt.
-access-mailbox = Abgelehnt, bis die Person einen E-Mail-Code bestätigt. Das ist für eine vom Betreiber eingetragene Adresse einmal nötig, für den Zugang über die E-Mail-Domain alle 90 Tage.
+access-mailbox = Abgelehnt, bis die Person einen E-Mail-Code bestätigt. Das ist für eine von einem Administrator eingetragene Adresse einmal nötig, für den Zugang über die E-Mail-Domain alle 90 Tage.
 
 ## Imported files. Names of columns and fields are not translated.
 
@@ -355,7 +355,7 @@ application-host-taken = Der Host { $host } gehört zur Anwendung { $name }.
 application-warning-host = Bis das behoben ist, hat darüber niemand Zugang.
 application-warning-strangers = Alle mit Konto haben Zugang, und jeder kann ein Konto erstellen (sign_up).
 application-warning-nobody = Niemand hat Zugang.
-application-warning-level-3 = Wer ein Postfach hat, das sign_up erlaubt, kann ein Konto erstellen und einen Schlüssel hinzufügen. Geben Sie auf Stufe 3 nur Gruppen Zugang.
+application-warning-level-3 = Wer ein Postfach hat, das sign_up erlaubt, kann ein Konto erstellen und einen Passkey hinzufügen. Geben Sie auf Stufe 3 nur Gruppen Zugang.
 application-warning-http = Weiterleitungs-URIs dürfen http in einem privaten Netzwerk verwenden, wo Codes unverschlüsselt übertragen werden (allow_http).
 application-warning-unknown-group = Die Gruppe { $group } gibt es nicht, über sie hat also niemand Zugang.
 application-warning-unsent-group = Die Gruppe { $group } gibt Zugang, wird aber nicht gesendet. Wenn die Anwendung sie braucht, ergänzen Sie "{ $group }" in send_groups.

@@ -1,7 +1,7 @@
 ## Error pages
 
 # The value of `$contact` if the operator has configured none. Always the object of “contact”.
-default-contact = the operator of this portal
+default-contact = your administrator
 
 ## Dates
 
@@ -96,14 +96,14 @@ report-app-passwords-removed =
     }
 report-admin-tokens-revoked =
     { $count ->
-        [one] Your admin API token was revoked.
-       *[other] Your { $count } admin API tokens were revoked.
+        [one] Your admin token was revoked.
+       *[other] Your { $count } admin tokens were revoked.
     }
 report-secure-mailbox = Secure your mailbox first: change its password. Anyone who can read it can use your codes.
 report-ask-support = If signing in asks for a second factor that isn’t yours, or you find something that you can’t explain, contact { $contact }.
 report-factor-suspended = “{ $name }” was suspended.
-report-key-unconfirmed = “{ $name }” is no longer confirmed for your role.
-report-check-account = Sign in, then review your factors and recent activity.
+report-key-unconfirmed = “{ $name }” is no longer a console passkey.
+report-check-account = Sign in, then review your methods and recent activity.
 
 ## Emails
 
@@ -116,9 +116,9 @@ mail-code-step-up = Confirm a change to your account
     .text = Enter this code to confirm that it is you who is changing your account.
 mail-code-change-address = Change your email address
     .text = Enter this code to use this email address for your account.
-mail-code-api-keys = Manage your API keys
-    .text = Enter this code on the API keys page to request and manage API keys for this email address.
-mail-code-disable-api-key = Disable an API key
+mail-code-api-keys = Manage your MFA API keys
+    .text = Enter this code to request and manage API keys for this email address.
+mail-code-disable-api-key = Disable an MFA API key
     .text = Enter this code to confirm that you want to disable an API key.
 mail-code-subject = { $code } is your code
 mail-code-button = Enter the code
@@ -128,20 +128,20 @@ mail-code-validity =
        *[other] The code works once, for { $count } minutes, and only in the browser where you requested it.
     }
 mail-code-unexpected = If you didn’t request it, someone may have entered your email address by mistake. Nobody can get in without this code. Don’t share it with anyone.
-mail-orphaned-api-keys = The API keys of a former address were suspended
+mail-orphaned-api-keys = The MFA API keys of a former address were suspended
     .text = Your email address has changed so often that a former one is no longer linked to your account. Its API keys have stopped working.
     .note = To use them again, contact { $contact }.
 mail-role-alert = Access to the admin console has changed
     .granted = { $address } was given a role.
-    .key = Another passkey of { $address } now opens the admin console.
+    .key = { $address } has another console passkey.
     .enabled = The account of { $address }, which has a role, was enabled again.
     .extended = The account of { $address }, which has a role, was extended.
     .role = Role
     .actor = Changed by
     .button = Show this person
     .note = All administrators get this email. If you did not expect the change, disable the account.
-mail-api-key = Your API key
-    .subject = Your API key
+mail-api-key = Your MFA API key
+    .subject = Your MFA API key
     .text = This API key was requested for your email address. It does nothing until you activate it.
     .button = Activate the key
     .note = You have { $hours } hours to activate it. We then show you its API secret, once.
@@ -161,15 +161,15 @@ mail-reminder-passkey = Add a passkey
 mail-app-password-expires = Your app password expires soon
     .text = Programs that use “{ $name }” will lose access. Create a new app password, and enter it in each of them.
     .button = Create app password
-mail-admin-token-expires = Your admin API token expires soon
+mail-admin-token-expires = Your admin token expires soon
     .text = Programs that use “{ $name }” will lose access. Create a new token, and enter it in each of them.
     .button = Manage your tokens
 mail-expires = Expires
     .note = This is the only reminder. If you have replaced it or no longer need it, you don’t need to do anything.
 mail-restored = Check your account
     .subject = Check your account after a restore
-    .text = An operator restored this portal from a backup. Changes that you made after { $as_of } may have been undone.
-    .question = Sign in and check your factors. Remove those that you no longer use, and add any that are missing.
+    .text = This portal was restored from a backup. Changes that you made after { $as_of } may have been undone.
+    .question = Sign in and check your methods. Remove those that you no longer use, and add any that are missing.
     .button = Sign in
     .note = If the Security page shows no recovery codes or app passwords, create new ones.
 mail-test = Test email
@@ -186,9 +186,9 @@ notification-renamed = A sign-in method of your account was renamed
     .text = It is now called “{ $name }”.
 notification-removed = A sign-in method was removed from your account
     .text = “{ $name }” can no longer be used to sign in. Sessions in other browsers that began with it have ended.
-notification-cloned = A security key of your account may have been copied
-    .text = We refused “{ $name }” because its signature counter did not increase. This can happen when there is a copy of the key. Unless you can explain it, remove the key from your account.
-notification-became-synced = A security key of your account can now be synced
+notification-cloned = A passkey of your account may have been copied
+    .text = We refused “{ $name }” because its signature counter did not increase. This can happen when there is a copy of it. Unless you can explain that, remove the passkey.
+notification-became-synced = A passkey of your account can now be synced
     .text = “{ $name }” was tied to one device. Your password manager can now copy it to your other devices.
 notification-account-created = Your account was created
     .text = You sign in with this email address. Until the account has a second factor, access to your email is enough to sign in.
@@ -212,7 +212,7 @@ notification-address-restored = The email address of your account was changed ba
 notification-wrong-answers = Five failed attempts to sign in to your account
     .text = Someone gave five wrong answers in a row for “{ $name }”. If this wasn’t you, someone else can read your email or use one of your sessions: change the password of your mailbox, and secure your account.
 notification-factor-locked = A second factor of your account is locked
-    .text = There were too many wrong answers in a row for “{ $name }”. To unlock it, sign in with another factor or a recovery code. If this wasn’t you, someone else can read your email or use one of your sessions: change the password of your mailbox.
+    .text = There were too many wrong answers in a row for “{ $name }”. To unlock it, sign in with another method or a recovery code. If this wasn’t you, someone else can read your email or use one of your sessions: change the password of your mailbox.
 notification-application-locked = An application is locked for your account
     .text = Too many wrong codes were entered in your name for “{ $name }”, so it now refuses all your codes. Nothing else is locked. To unlock it, sign in and choose it under “Your applications”.
     .button = Show your applications
@@ -220,29 +220,29 @@ notification-application-locked = An application is locked for your account
 notification-sessions-ended = Sessions of your account were ended
     .text = Browsers that were signed in have to sign in again.
 notification-exported = The data of your account was exported
-    .text = The file contains the names of your factors and your activity, but no secrets.
+    .text = The file contains the names of your sign-in methods and your activity, but no secrets.
 notification-deleted = Your account was deleted
     .text = All its data has been deleted, too.
 notification-reported = Everyone was signed out of your account
     .text = Someone used the “This wasn’t me” link in one of our emails.
-notification-key-approved = A security key of your account was approved
-    .text = “{ $name }” now gives level 3.
-    .confirmed = An operator confirmed that “{ $name }” is yours. If you have a role, it now works with this key.
-notification-role-key-confirmed = A key was confirmed for your role
-    .text = “{ $name }” now opens the admin console. It was confirmed with another of your keys.
-notification-recovery-link-issued = An operator created a recovery link for your account
-    .text = The operator will give it to you, as a link or as a temporary access code. We never send it by email. It works once, for 24 hours.
+notification-key-approved = A passkey of your account was approved
+    .text = “{ $name }” now opens applications that need a passkey.
+    .confirmed = An administrator or the help desk confirmed that “{ $name }” is yours. If you have a role, it is now a console passkey.
+notification-role-key-confirmed = You have a new console passkey
+    .text = “{ $name }” now opens the admin console. It was confirmed with another of your passkeys.
+notification-recovery-link-issued = A recovery link was created for your account
+    .text = An administrator or the help desk will give it to you, as a link or as a temporary access code. We never send it by email. It works once, for 24 hours.
 notification-recovery-link-redeemed = Someone signed in with a recovery link
-    .text = All other sessions have ended. App passwords and suspended factors were removed.
+    .text = All other sessions have ended. App passwords and suspended methods were removed.
 notification-address-released = A former email address of your account was released
     .text = { $name } can now be used for a new account.
-notification-reset = An operator removed the second factors of your account
-    .text = All sessions have ended. If you had a second factor, ask { $contact } for a recovery link. Open it, enter the code that we email you, and add a new factor.
-notification-unblocked = An operator unlocked your account
+notification-reset = The second factors of your account were removed
+    .text = All sessions have ended. If you had a second factor, ask { $contact } for a recovery link. Open it, enter the code that we email you, and add a new method.
+notification-unblocked = Your account was unlocked
     .text = Earlier failed attempts no longer count.
 notification-app-password-created = An app password was created for your account
     .text = Programs can now open applications in your name with “{ $name }”.
-notification-admin-token-created = An admin API token was created for your account
+notification-admin-token-created = An admin token was created for your account
     .text = Programs can now use your role with “{ $name }”.
 notification-app-password-removed = An app password of your account was removed
     .text = Programs that use “{ $name }” need a new one.
@@ -258,7 +258,7 @@ notification-when = When
 notification-period = { $since } to { $until }
 notification-from = From
 notification-provider = Passkey provider (not verified)
-notification-operator = an operator of the portal
+notification-operator = an administrator or the help desk
 notification-and-others = { $networks }, and others
 notification-was-it-you = If this was you, you don’t need to do anything. If not, secure your account:
 notification-not-me = This wasn’t me
@@ -279,10 +279,10 @@ invitation-valid-until = This link works once, until { $time }.
 notification-role-changed = Your administrative role has changed
     .granted = Your account now has this role: { $role }.
     .revoked = Your account no longer has an administrative role.
-notification-api-key-received = An API key was handed over to you
+notification-api-key-received = An MFA API key was handed over to you
     .text = You now own the API key that starts with { $prefix }. Its former owner still knows the secret, so create a new key and replace this one with it.
     .button = Show your API keys
-notification-api-key-created = An API key was created
+notification-api-key-created = An MFA API key was created
     .text = The API key that starts with { $prefix } was created for your email address.
 notification-token-assigned = A hardware token was assigned to you
     .text = The token has the serial number { $serial }. To use it, sign in and confirm it under Security.
@@ -297,10 +297,10 @@ access-no-rule = Denied: no rule covers the URL.
 access-disabled = Denied: the account is disabled.
 access-not-listed = Denied: the rule does not list the account.
 access-not-in-group = Denied: the account needs one of these groups: { $groups }.
-access-level-too-low = Denied: this needs level { $level }, and the account’s factors reach level { $reachable }.
+access-level-too-low = Denied: this needs level { $level }, and the account’s methods reach level { $reachable }.
 access-no-authenticator = Denied: this needs an authenticator app or a hardware token.
 access-locked = Denied: too many wrong codes have locked the application for this account.
-access-mailbox = Denied until the person verifies an email code. An address that an operator entered needs one, and access by email domain needs one every 90 days.
+access-mailbox = Denied until the person verifies an email code. An address that an administrator entered needs one, and access by email domain needs one every 90 days.
 
 ## Imported files. Names of columns and fields are not translated.
 
@@ -362,7 +362,7 @@ application-host-taken = The host { $host } belongs to the application { $name }
 application-warning-host = It allows nobody until that is resolved.
 application-warning-strangers = Everyone with an account is allowed, and anyone can create one (sign_up).
 application-warning-nobody = Nobody is allowed.
-application-warning-level-3 = Anyone whose mailbox sign_up allows can create an account and add a key. For level 3, allow only groups.
+application-warning-level-3 = Anyone whose mailbox sign_up allows can create an account and add a passkey. For level 3, allow only groups.
 application-warning-http = Redirect URIs may use http on a private network, where codes travel unencrypted (allow_http).
 application-warning-unknown-group = The group { $group } does not exist, so it allows nobody.
 application-warning-unsent-group = The group { $group } gives access, but is not sent. If the application needs it, add "{ $group }" to send_groups.

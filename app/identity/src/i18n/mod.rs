@@ -131,7 +131,7 @@ pub fn split_at_slot(sentence: &str) -> [String; 2] {
     [before.to_owned(), after.to_owned()]
 }
 
-/// Returns the configured support contact, or "the operator of this portal".
+/// Returns the configured support contact, or "your administrator".
 pub fn support_contact(configured: Option<&str>) -> String {
     configured.map_or_else(|| t!("default-contact"), str::to_owned)
 }

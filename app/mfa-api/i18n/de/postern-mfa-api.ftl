@@ -15,7 +15,7 @@ step-up-submit-keep-api-key = API-Schlüssel behalten
 
 ## API clients
 
-clients-title = API-Schlüssel
+clients-title = MFA-API-Schlüssel
 clients-verify-first = Mit einem API-Schlüssel kann Ihr eigener Dienst die zweiten Faktoren seiner Nutzer über dieses Portal prüfen. Wir senden Schlüssel per E-Mail. Bestätigen Sie deshalb zuerst Ihre E-Mail-Adresse.
 clients-address-hint = An diese Adresse senden wir Ihre Schlüssel. Sie wird mit jedem aktivierten Schlüssel gespeichert.
 clients-has-account-heading = Melden Sie sich an, um diese Schlüssel zu verwalten
@@ -36,7 +36,7 @@ clients-users =
        *[other] { $number } Personen
     }
 clients-apps = Authenticator-App
-clients-security-keys = Sicherheitsschlüssel
+clients-security-keys = Passkey
 clients-failures = Fehlversuche
 clients-created = Erstellt
 clients-last-used = Verwendet: { $time }

@@ -15,7 +15,7 @@ step-up-submit-keep-api-key = Keep API key
 
 ## API clients
 
-clients-title = API keys
+clients-title = MFA API keys
 clients-verify-first = With an API key, your own service can use this portal to check its users’ second factors. We send keys by email, so confirm your email address first.
 clients-address-hint = We send your keys to this address and store it with each key that you activate.
 clients-has-account-heading = Sign in to manage these keys
@@ -36,7 +36,7 @@ clients-users =
        *[other] { $number } users
     }
 clients-apps = Authenticator app
-clients-security-keys = Security key
+clients-security-keys = Passkey
 clients-failures = Failed attempts
 clients-created = Created
 clients-last-used = Used { $time }

@@ -15,7 +15,7 @@ step-up-submit-keep-api-key = Conserver la clé d’API
 
 ## API clients
 
-clients-title = Clés d’API
+clients-title = Clés d’API MFA
 clients-verify-first = Une clé d’API permet à votre service de faire vérifier les seconds facteurs de ses utilisateurs par ce portail. Les clés étant envoyées par e-mail, confirmez d’abord votre adresse.
 clients-address-hint = Nous envoyons vos clés à cette adresse et l’enregistrons avec chaque clé que vous activez.
 clients-has-account-heading = Connectez-vous pour gérer ces clés
@@ -36,7 +36,7 @@ clients-users =
        *[other] { $number } utilisateurs
     }
 clients-apps = Application d’authentification
-clients-security-keys = Clé de sécurité
+clients-security-keys = Clé d’accès
 clients-failures = Échecs
 clients-created = Création
 clients-last-used = Dernière utilisation : { $time }

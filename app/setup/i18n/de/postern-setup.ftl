@@ -10,8 +10,8 @@ email-code-no-address = Geben Sie Ihre E-Mail-Adresse ein.
 ## Security keys and passkeys
 
 passkey-create = Passkey hinzufügen
-webauthn-already-registered = Dieser Schlüssel ist schon registriert.
-    .text = Sie können ihn weiter verwenden. Für einen weiteren brauchen Sie einen anderen Schlüssel oder ein anderes Gerät.
+webauthn-already-registered = Dieser Passkey ist schon registriert.
+    .text = Sie können ihn weiter verwenden. Für einen weiteren brauchen Sie ein anderes Gerät oder einen anderen Sicherheitsschlüssel.
 
 ## Recovery codes
 
@@ -49,8 +49,8 @@ setup-change-details = Angaben ändern
 setup-signs-out = Dieser Browser ist als { $address } angemeldet. Wenn Sie den Passkey hinzufügen, wird dieses Konto hier abgemeldet.
 setup-passkey-cancelled = Es wurde kein Passkey erstellt.
     .text = Die Anfrage wurde abgebrochen oder hat zu lange gedauert, oder das Gerät kann keinen Passkey speichern. Ein Sicherheitsschlüssel braucht eine PIN. Sie können es noch einmal versuchen.
-setup-not-a-passkey = Dieser Schlüssel kann Sie nicht allein anmelden.
-    .text = Er muss einen Passkey speichern und nach PIN, Fingerabdruck oder Gesicht fragen. Richten Sie das ein, oder verwenden Sie ein anderes Gerät.
+setup-not-a-passkey = Dieses Gerät kann Sie nicht allein anmelden.
+    .text = Es muss einen Passkey speichern und nach PIN, Fingerabdruck oder Gesicht fragen. Richten Sie das ein, oder verwenden Sie ein anderes Gerät.
 setup-codes-intro = Sie sind jetzt Administrator. Wenn Sie Ihren Passkey verlieren, melden Sie sich mit einem dieser Codes an. Wir zeigen sie nur einmal.
 setup-checks = Zustand des Servers
 setup-check-address = Adresse verwendet HTTPS

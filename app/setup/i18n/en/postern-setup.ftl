@@ -10,8 +10,8 @@ email-code-no-address = Enter your email address.
 ## Security keys and passkeys
 
 passkey-create = Add a passkey
-webauthn-already-registered = That key is already registered.
-    .text = You can keep using it. To add another, use a different key or device.
+webauthn-already-registered = That passkey is already registered.
+    .text = You can keep using it. To add another, use a different device or security key.
 
 ## Recovery codes
 
@@ -49,7 +49,7 @@ setup-change-details = Change your details
 setup-signs-out = This browser is signed in as { $address }. Adding the passkey signs that account out here.
 setup-passkey-cancelled = No passkey was created.
     .text = The request was cancelled or timed out, or the device cannot store a passkey. A security key needs a PIN. You can try again.
-setup-not-a-passkey = This key can’t sign you in on its own.
+setup-not-a-passkey = This device can’t sign you in on its own.
     .text = It has to store a passkey, and ask for a PIN, your fingerprint or your face. Set that up, or use another device.
 setup-codes-intro = You are now the administrator. If you lose your passkey, one of these codes signs you in. We show them only once.
 setup-checks = State of the server

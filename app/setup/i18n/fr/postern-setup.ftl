@@ -10,8 +10,8 @@ email-code-no-address = Saisissez votre adresse e-mail.
 ## Security keys and passkeys
 
 passkey-create = Ajouter une clé d’accès
-webauthn-already-registered = Cette clé est déjà enregistrée.
-    .text = Vous pouvez continuer à l’utiliser. Pour en ajouter une, utilisez une autre clé ou un autre appareil.
+webauthn-already-registered = Cette clé d’accès est déjà enregistrée.
+    .text = Vous pouvez continuer à l’utiliser. Pour en ajouter une, utilisez un autre appareil ou une autre clé de sécurité.
 
 ## Recovery codes
 
@@ -49,8 +49,8 @@ setup-change-details = Modifier vos informations
 setup-signs-out = Ce navigateur est connecté en tant que { $address }. Si vous ajoutez la clé d’accès, ce compte y sera déconnecté.
 setup-passkey-cancelled = Aucune clé d’accès n’a été créée.
     .text = La demande a été annulée ou a expiré, ou l’appareil ne peut pas stocker de clé d’accès. Une clé de sécurité doit avoir un code PIN. Vous pouvez réessayer.
-setup-not-a-passkey = Cette clé ne suffit pas pour vous connecter.
-    .text = Elle doit stocker une clé d’accès et vérifier un code PIN, votre empreinte ou votre visage. Configurez-la, ou utilisez un autre appareil.
+setup-not-a-passkey = Cet appareil ne suffit pas pour vous connecter.
+    .text = Il doit stocker une clé d’accès et vérifier un code PIN, votre empreinte ou votre visage. Configurez-le, ou utilisez un autre appareil.
 setup-codes-intro = Vous êtes maintenant administrateur. Si vous perdez votre clé d’accès, l’un de ces codes vous permet de vous connecter. Nous ne les affichons qu’une fois.
 setup-checks = État du serveur
 setup-check-address = L’adresse utilise HTTPS

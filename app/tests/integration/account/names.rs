@@ -72,7 +72,7 @@ async fn owner_is_notified_once_when_security_key_becomes_backup_eligible() {
     key.backup = BACKUP_ELIGIBLE | BACKED_UP;
     let emails = app.notifications_sent_by(ada.step_up_with(&mut key)).await;
     assert_eq!(emails.len(), 1, "{emails:?}");
-    assert!(emails[0].subject.expose().ends_with("A security key of your account can now be synced"), "{emails:?}");
+    assert!(emails[0].subject.expose().ends_with("A passkey of your account can now be synced"), "{emails:?}");
     assert!(app.notifications_sent_by(ada.step_up_with(&mut key)).await.is_empty(), "once");
     let kinds: Vec<FactorKind> = ada.enrolled().await;
     assert!(kinds.contains(&security_key::KIND));

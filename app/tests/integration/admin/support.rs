@@ -100,7 +100,7 @@ async fn throttled_factor_is_diagnosed_and_can_be_unblocked() {
     app.portal.admin.accounts().unblock(&address(ADA)).await.expect("done");
     assert_eq!(app.diagnose(ADA).await, []);
     assert!(matches!(guess(&ada, &phone).await, Refusal::Wrong { next: NextAttempt::Left(4), .. }));
-    assert!(app.take_email().await.subject.expose().contains("An operator unlocked your account"));
+    assert!(app.take_email().await.subject.expose().contains("Your account was unlocked"));
     assert!(ada.has_valid_session().await, "sessions go on");
 }
 
@@ -182,8 +182,8 @@ async fn factor_reset_requires_recovery_link_and_notifies_owner() {
     app.advance(Duration::from_secs(1));
     app.portal.admin.accounts().reset_factors(&address(ADA)).await.expect("done");
     let email = app.take_email().await;
-    assert!(email.subject.expose().contains("An operator removed the second factors of your account"));
-    assert!(email.text.expose().contains("an operator of the portal"));
+    assert!(email.subject.expose().contains("The second factors of your account were removed"));
+    assert!(email.text.expose().contains("an administrator or the help desk"));
     assert!(!ada.has_valid_session().await);
     let view = app.portal.admin.inspection().account(&address(ADA)).await.expect("an account");
     assert!(view.factors.is_empty() && view.sessions.is_empty());

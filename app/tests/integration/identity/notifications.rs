@@ -313,7 +313,7 @@ async fn cloned_key_at_sign_in_notifies_owner() {
     assert_mentions(
         &visitor,
         &emails[0],
-        &["A security key of your account may have been copied", "Security key", "ticket="],
+        &["A passkey of your account may have been copied", "Security key", "ticket="],
     );
 }
 
@@ -368,7 +368,7 @@ async fn notifications_use_account_language() {
     for (email, title) in emails.iter().zip(titles.into_iter().chain(["Weitere Änderungen an Ihrem Konto"])) {
         assert!(email.subject.expose().ends_with(title), "{}", email.subject.expose());
     }
-    assert!(emails[3].text.expose().contains("einem Betreiber des Portals"));
+    assert!(emails[3].text.expose().contains("einem Administrator oder dem Helpdesk"));
 }
 
 #[tokio::test]

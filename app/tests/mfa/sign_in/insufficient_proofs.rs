@@ -20,7 +20,7 @@ async fn console_form_keeps_waiting_and_says_why_until_a_confirmed_key_is_used()
     let pages = Pages::new(&app);
     let jar = &mut CookieJar::default();
     assert!(pages.post(&ada, jar, FORM, &[("id", ADA), ("role", "auditor")]).await.redirects_to("/step-up"));
-    assert!(!pages.get(&ada, jar, "/step-up").await.contains("is not confirmed for your role"));
+    assert!(!pages.get(&ada, jar, "/step-up").await.contains("is not a console passkey"));
 
     for (mut key, is_confirmed) in [(spare, false), (key, true)] {
         let options = json!(app.portal.security_keys.begin_authentication(&ada.context).await.done());
@@ -28,7 +28,7 @@ async fn console_form_keeps_waiting_and_says_why_until_a_confirmed_key_is_used()
         pages.post(&ada, jar, "/forms/step-up/security-key", &[("answer", &answer)]).await;
 
         let page = pages.get(&ada, jar, "/step-up").await;
-        assert_eq!(page.contains("is not confirmed for your role"), !is_confirmed);
+        assert_eq!(page.contains("is not a console passkey"), !is_confirmed);
         assert_eq!(page.form(FORM).is_some(), is_confirmed);
     }
 }

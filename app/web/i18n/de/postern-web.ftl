@@ -11,7 +11,7 @@ layout-account-nav = Konto
 layout-walkthrough = Rundgang
 layout-vault = Tresor
 layout-quorum = Quorum
-layout-api-keys = API-Schlüssel
+layout-api-keys = MFA-API-Schlüssel
 layout-api = API
 layout-install = Installation
 layout-sign-in = Anmelden
@@ -101,39 +101,39 @@ refusal-exists = Sie haben diese Methode schon hinzugefügt.
     .text = Um sie zu ersetzen, entfernen Sie sie zuerst.
 refusal-bad-name = Dieser Name kann nicht verwendet werden.
     .text = Verwenden Sie 1 bis 40 Zeichen in einer Zeile, ohne Zeichen, die die Schreibrichtung ändern.
-refusal-cloned = Dieser Schlüssel wurde abgelehnt, weil es möglicherweise eine Kopie davon gibt.
-    .text = Sein Signaturzähler ist nicht gestiegen. Verwenden Sie eine andere Methode und entfernen Sie dann diesen Schlüssel.
-refusal-unknown-key = Dieser Schlüssel ist hier nicht registriert.
-    .text = Verwenden Sie einen Ihrer registrierten Schlüssel, oder registrieren Sie diesen.
+refusal-cloned = Dieser Passkey wurde abgelehnt, weil es möglicherweise eine Kopie davon gibt.
+    .text = Sein Signaturzähler ist nicht gestiegen. Verwenden Sie eine andere Methode und entfernen Sie dann diesen Passkey.
+refusal-unknown-key = Dieser Passkey ist hier nicht registriert.
+    .text = Verwenden Sie einen anderen Passkey, oder registrieren Sie diesen.
 refusal-address-of-account = Sie sind mit einer anderen E-Mail-Adresse angemeldet.
     .text = Um diese zu verwenden, melden Sie sich zuerst ab.
 refusal-session-ended = Ihre Sitzung ist beendet.
     .text = Melden Sie sich noch einmal an.
-refusal-too-many-keys = Sie können keinen weiteren Sicherheitsschlüssel registrieren.
-    .text = Sie haben die Höchstzahl erreicht. Entfernen Sie einen Schlüssel, um einen anderen zu registrieren.
-refusal-too-many-challenges = Sie haben Sicherheitsschlüssel in kurzer Zeit zu oft verwendet.
+refusal-too-many-keys = Sie können keinen weiteren Passkey registrieren.
+    .text = Sie haben die Höchstzahl erreicht. Entfernen Sie zuerst einen.
+refusal-too-many-challenges = Sie haben Passkeys in kurzer Zeit zu oft verwendet.
 refusal-too-many-changes = Sie haben das in kurzer Zeit zu oft getan.
     .text = Versuchen Sie es in { $duration } noch einmal.
 refusal-step-up = Bestätigen Sie zuerst Ihre Identität.
     .text = Verwenden Sie eine Ihrer Anmeldemethoden und versuchen Sie es dann noch einmal.
 refusal-too-many-sessions = Aus Ihrem Netzwerk wurden zu viele Sitzungen begonnen.
     .text = Versuchen Sie es in { $duration } noch einmal.
-refusal-key-too-late = Diese Anfrage an Ihren Sicherheitsschlüssel ist abgelaufen.
+refusal-key-too-late = Diese Anfrage an Ihren Passkey ist abgelaufen.
     .text = Eine Anfrage gilt { $lifetime } und kann einmal beantwortet werden. Versuchen Sie es noch einmal.
-refusal-key-of-other-site = Ihr Sicherheitsschlüssel hat für eine andere Website geantwortet.
+refusal-key-of-other-site = Ihr Passkey hat für eine andere Website geantwortet.
     .text = Prüfen Sie, ob Sie die richtige Adresse dieses Portals verwenden, und versuchen Sie es noch einmal.
-refusal-key-unsupported = Dieser Sicherheitsschlüssel wird nicht unterstützt.
-    .text = Er signiert auf eine Art, die dieses Portal nicht prüfen kann. Verwenden Sie einen anderen Schlüssel.
-refusal-key-backup-withdrawn = Dieser Sicherheitsschlüssel kann nicht mehr synchronisiert werden und wurde deshalb abgelehnt.
-    .text = Vorher war das möglich, es kann also ein anderer Schlüssel sein. Verwenden Sie eine andere Methode, entfernen Sie diesen Schlüssel und registrieren Sie ihn neu.
+refusal-key-unsupported = Dieser Passkey wird nicht unterstützt.
+    .text = Er signiert auf eine Art, die dieses Portal nicht prüfen kann. Verwenden Sie ein anderes Gerät.
+refusal-key-backup-withdrawn = Dieser Passkey kann nicht mehr synchronisiert werden und wurde deshalb abgelehnt.
+    .text = Vorher war das möglich, es kann also ein anderer Passkey sein. Verwenden Sie eine andere Methode, entfernen Sie diesen Passkey und registrieren Sie ihn neu.
 refusal-key-untouched = Sie haben Ihren Sicherheitsschlüssel nicht berührt.
     .text = Versuchen Sie es noch einmal und berühren Sie ihn, wenn er blinkt.
-refusal-key-unverified = Dieser Schlüssel allein kann Sie noch nicht anmelden.
-    .text = Er muss nach PIN, Fingerabdruck oder Gesicht fragen. Richten Sie das ein und melden Sie sich einmal mit E-Mail-Code und Schlüssel an.
-refusal-key-signature = Die Signatur Ihres Sicherheitsschlüssels ist ungültig.
-    .text = Versuchen Sie es noch einmal, oder verwenden Sie einen anderen Schlüssel.
-refusal-key-malformed = Die Antwort Ihres Sicherheitsschlüssels konnte nicht gelesen werden.
-    .text = Versuchen Sie es noch einmal. Geschieht es wieder, verwenden Sie einen anderen Browser oder einen anderen Schlüssel.
+refusal-key-unverified = Dieser Passkey allein kann Sie noch nicht anmelden.
+    .text = Er muss nach PIN, Fingerabdruck oder Gesicht fragen. Richten Sie das ein und melden Sie sich einmal mit E-Mail-Code und Passkey an.
+refusal-key-signature = Die Signatur Ihres Passkeys ist ungültig.
+    .text = Versuchen Sie es noch einmal, oder verwenden Sie einen anderen Passkey.
+refusal-key-malformed = Die Antwort Ihres Passkeys konnte nicht gelesen werden.
+    .text = Versuchen Sie es noch einmal. Geschieht es wieder, verwenden Sie einen anderen Browser oder Passkey.
 
 ## Session
 
@@ -147,13 +147,13 @@ level-passkey = Passkey
 
 ## Factors
 
-factor-unknown-name = Anderer Faktor
-factor-unknown-requirement = ein Faktor, den diese Version des Portals nicht unterstützt
+factor-unknown-name = Andere Methode
+factor-unknown-requirement = eine Methode, die diese Version des Portals nicht unterstützt
 
 ## Walkthrough: save to an account
 
 save-account-exists = Für diese E-Mail-Adresse gibt es schon ein Konto.
-    .text = Melden Sie sich dort an und richten Sie Ihre Faktoren dann neu ein.
+    .text = Melden Sie sich dort an und richten Sie Ihre Methoden dann neu ein.
 save-account-sign-up-closed = Neue Konten gibt es nur auf Einladung.
 
 ## Email code
@@ -186,7 +186,7 @@ email-code-try-later-or-other-address = Versuchen Sie es in { $time } noch einma
 ## Sign-in
 
 sign-in-ask-for-invitation = Eine Einladung erhalten Sie von { $contact }.
-    .no-contact = Eine Einladung erhalten Sie vom Betreiber dieses Portals.
+    .no-contact = Eine Einladung erhalten Sie von Ihrem Administrator.
 sign-out-effect = Nach dem Abmelden hat dieser Browser keinen Zugriff mehr auf Ihr Konto und die Anwendungen, die Sie damit öffnen.
 sign-out-timed-out = Ihre Sitzung ist beendet, aber in Anwendungen in diesem Browser sind Sie möglicherweise noch angemeldet.
 sign-in-address-replaced = Ein Konto hat seine E-Mail-Adresse vor Kurzem von dieser auf eine andere geändert.
@@ -215,8 +215,8 @@ step-up-submit-rename-factor = Methode in „{ $name }“ umbenennen
 
 ## Account recovery
 
-recovery-approved-key-needed = Dafür brauchen Sie einen freigegebenen Sicherheitsschlüssel.
-    .text = Fügen Sie einen Schlüssel hinzu, falls Sie keinen haben. Wenden Sie sich dann zur Freigabe mit dem Fingerabdruck von der Seite „Sicherheit“ an { $contact }.
+recovery-approved-key-needed = Dafür brauchen Sie einen Passkey.
+    .text = Fügen Sie einen hinzu, falls Sie keinen haben. Wartet er auf Freigabe, wenden Sie sich mit dem Freigabecode von der Seite „Sicherheit“ an { $contact }.
 recovery-last-usable-factor = Ohne diese Methode könnten Sie sich nicht mehr anmelden.
     .text = Fügen Sie zuerst eine andere Methode hinzu.
 recovery-suspended = Diese Methode ist ausgesetzt.
@@ -248,7 +248,7 @@ activity-confirmed = Identität bestätigt: { $name }
 activity-factor-added = { $name } hinzugefügt
 activity-factor-renamed = { $name } umbenannt
 activity-factor-removed = { $name } entfernt
-activity-factor-removed-by-operator = Anmeldemethode von einem Betreiber entfernt
+activity-factor-removed-by-operator = Anmeldemethode entfernt
 activity-key-cloned = { $name } abgelehnt: möglicherweise gibt es eine Kopie
 activity-key-synced = { $name } kann jetzt mit anderen Geräten synchronisiert werden
 activity-key-counter-unchanged = { $name } akzeptiert, aber der Signaturzähler ist nicht gestiegen
@@ -256,14 +256,14 @@ activity-codes-created = Neue Wiederherstellungscodes erstellt
 activity-address-changed = E-Mail-Adresse geändert
 activity-sessions-ended = Andere Sitzungen beendet
 activity-exported = Daten exportiert
-activity-reported = „Das war ich nicht“: Sitzungen beendet, neuere Faktoren ausgesetzt
-activity-factors-reset = Alle zweiten Faktoren von einem Betreiber entfernt
-activity-unlocked = Konto von einem Betreiber entsperrt
+activity-reported = „Das war ich nicht“: Sitzungen beendet, neuere Methoden ausgesetzt
+activity-factors-reset = Alle zweiten Faktoren entfernt
+activity-unlocked = Konto entsperrt
 activity-deleted = Konto gelöscht
 activity-address-restored = E-Mail-Adresse wiederhergestellt
-activity-key-approved = Sicherheitsschlüssel freigegeben
-activity-role-key-confirmed = Schlüssel für die Rolle bestätigt
-activity-recovery-link-issued = Link zur Wiederherstellung von einem Betreiber erstellt
+activity-key-approved = Passkey freigegeben
+activity-role-key-confirmed = Konsolen-Passkey bestätigt
+activity-recovery-link-issued = Link zur Wiederherstellung erstellt
 activity-recovery-link-redeemed = Mit einem Link zur Wiederherstellung angemeldet
 activity-address-released = Frühere E-Mail-Adresse freigegeben
 activity-failed-attempts = Fünf falsche Versuche in Folge: { $name }
@@ -283,7 +283,7 @@ activity-application-locked = Nach zu vielen falschen Codes gesperrt: { $name }
 activity-application-unlocked = Entsperrt: { $name }
 activity-app-password-created = App-Passwort erstellt
 activity-app-password-removed = App-Passwort entfernt
-activity-admin-token-created = Token für die Verwaltungs-API erstellt
+activity-admin-token-created = Admin-Token erstellt
 
 ## “This wasn’t me” reports
 
@@ -312,8 +312,8 @@ refusal-account-required = Dafür brauchen Sie ein Konto
 refusal-operator-only = Das kann nur ein Administrator tun
     .text = Bitten Sie { $contact } um diese Änderung.
 activity-role-changed = Verwaltungsrolle geändert
-activity-api-key-received = API-Schlüssel erhalten
-activity-api-key-created = API-Schlüssel erstellt
+activity-api-key-received = MFA-API-Schlüssel erhalten
+activity-api-key-created = MFA-API-Schlüssel erstellt
 activity-token-assigned = Hardware-Token zugewiesen
 
 ## Console: frame and components

@@ -11,7 +11,7 @@ layout-account-nav = Account
 layout-walkthrough = Walkthrough
 layout-vault = Vault
 layout-quorum = Quorum
-layout-api-keys = API keys
+layout-api-keys = MFA API keys
 layout-api = API
 layout-install = Install
 layout-sign-in = Sign in
@@ -101,39 +101,39 @@ refusal-exists = You have already added this method.
     .text = To replace it, remove it first.
 refusal-bad-name = That name can’t be used.
     .text = Use 1 to 40 characters on one line, without characters that change the direction of text.
-refusal-cloned = This key was refused because there may be a copy of it.
-    .text = Its signature counter did not increase. Use another method, then remove this key.
-refusal-unknown-key = That key is not registered here.
-    .text = Use one of your registered keys, or register this one.
+refusal-cloned = This passkey was refused because there may be a copy of it.
+    .text = Its signature counter did not increase. Use another method, then remove this passkey.
+refusal-unknown-key = That passkey is not registered here.
+    .text = Use another passkey, or register this one.
 refusal-address-of-account = You are signed in with a different email address.
     .text = To use this one, sign out first.
 refusal-session-ended = Your session has ended.
     .text = Sign in again.
-refusal-too-many-keys = You can’t register another security key.
-    .text = You have reached the maximum number. Remove a key to register another one.
-refusal-too-many-challenges = You have used security keys too often in a short time.
+refusal-too-many-keys = You can’t register another passkey.
+    .text = You have reached the maximum number. Remove one first.
+refusal-too-many-challenges = You have used passkeys too often in a short time.
 refusal-too-many-changes = You have done this too often in a short time.
     .text = Try again in { $duration }.
 refusal-step-up = Confirm it’s you first.
     .text = Use one of your sign-in methods, then try again.
 refusal-too-many-sessions = Too many sessions were started from your network.
     .text = Try again in { $duration }.
-refusal-key-too-late = That request to your security key has expired.
+refusal-key-too-late = That request for your passkey has expired.
     .text = A request is valid for { $lifetime } and can be answered once. Try again.
-refusal-key-of-other-site = Your security key answered for a different site.
+refusal-key-of-other-site = Your passkey answered for a different site.
     .text = Check that you are using the correct address of this portal, then try again.
-refusal-key-unsupported = This security key is not supported.
-    .text = It uses a signature type that this portal can’t check. Use another key.
-refusal-key-backup-withdrawn = This security key can no longer be synced, so it was refused.
-    .text = It could be synced before, so this may be a different key. Use another method, remove this key, and register it again.
+refusal-key-unsupported = This passkey is not supported.
+    .text = It uses a signature type that this portal can’t check. Use another device.
+refusal-key-backup-withdrawn = This passkey can no longer be synced, so it was refused.
+    .text = It could be synced before, so this may be a different one. Use another method, remove this passkey, and register it again.
 refusal-key-untouched = You did not touch your security key.
-    .text = Try again, and touch the key when it blinks.
-refusal-key-unverified = This key can’t sign you in on its own yet.
-    .text = It has to ask for a PIN, your fingerprint or your face. Set one up, then sign in once with an email code and the key.
-refusal-key-signature = The signature of your security key is not valid.
-    .text = Try again, or use another key.
-refusal-key-malformed = The answer of your security key could not be read.
-    .text = Try again. If it keeps happening, use another browser or another key.
+    .text = Try again, and touch it when it blinks.
+refusal-key-unverified = This passkey can’t sign you in on its own yet.
+    .text = It has to ask for a PIN, your fingerprint or your face. Set one up, then sign in once with an email code and the passkey.
+refusal-key-signature = The signature of your passkey is not valid.
+    .text = Try again, or use another passkey.
+refusal-key-malformed = The answer of your passkey could not be read.
+    .text = Try again. If it keeps happening, use another browser or passkey.
 
 ## Session
 
@@ -147,13 +147,13 @@ level-passkey = Passkey
 
 ## Factors
 
-factor-unknown-name = Another factor
-factor-unknown-requirement = a factor that this version of the portal does not support
+factor-unknown-name = Another method
+factor-unknown-requirement = a method that this version of the portal does not support
 
 ## Walkthrough: save to an account
 
 save-account-exists = An account with this email address already exists.
-    .text = Sign in to it, then set up your factors again there.
+    .text = Sign in to it, then set up your methods again there.
 save-account-sign-up-closed = New accounts are by invitation only.
 
 ## Email code
@@ -186,7 +186,7 @@ email-code-try-later-or-other-address = Try again in { $time }, or use a differe
 ## Sign-in
 
 sign-in-ask-for-invitation = To get an invitation, contact { $contact }.
-    .no-contact = To get an invitation, contact the operator of this portal.
+    .no-contact = To get an invitation, contact your administrator.
 sign-out-effect = Signing out ends this browser’s access to your account and to the applications that you open with it.
 sign-out-timed-out = Your session has ended, but applications in this browser may still be signed in.
 sign-in-address-replaced = An account recently changed its email address from this one to another.
@@ -215,8 +215,8 @@ step-up-submit-rename-factor = Rename method to “{ $name }”
 
 ## Account recovery
 
-recovery-approved-key-needed = You need an approved security key for this.
-    .text = Add a key if you have none. Then give its fingerprint from the Security page to { $contact }, who can approve it.
+recovery-approved-key-needed = You need a passkey for this.
+    .text = Add one if you have none. While it waits for approval, read its approval code from the Security page to { $contact }.
 recovery-last-usable-factor = You could not sign in without this method.
     .text = Add another method first.
 recovery-suspended = This method is suspended.
@@ -248,7 +248,7 @@ activity-confirmed = Identity confirmed with { $name }
 activity-factor-added = Added { $name }
 activity-factor-renamed = Renamed { $name }
 activity-factor-removed = Removed { $name }
-activity-factor-removed-by-operator = Sign-in method removed by an operator
+activity-factor-removed-by-operator = Sign-in method removed
 activity-key-cloned = Refused { $name }: there may be a copy of it
 activity-key-synced = Can now be synced to other devices: { $name }
 activity-key-counter-unchanged = Accepted { $name }, but its signature counter did not increase
@@ -256,14 +256,14 @@ activity-codes-created = New recovery codes created
 activity-address-changed = Email address changed
 activity-sessions-ended = Other sessions ended
 activity-exported = Data exported
-activity-reported = “This wasn’t me”: sessions ended, newer factors suspended
-activity-factors-reset = All second factors removed by an operator
-activity-unlocked = Account unlocked by an operator
+activity-reported = “This wasn’t me”: sessions ended, newer methods suspended
+activity-factors-reset = All second factors removed
+activity-unlocked = Account unlocked
 activity-deleted = Account deleted
 activity-address-restored = Email address restored
-activity-key-approved = Security key approved
-activity-role-key-confirmed = Key confirmed for the role
-activity-recovery-link-issued = Recovery link created by an operator
+activity-key-approved = Passkey approved
+activity-role-key-confirmed = Console passkey confirmed
+activity-recovery-link-issued = Recovery link created
 activity-recovery-link-redeemed = Signed in with a recovery link
 activity-address-released = Former email address released
 activity-failed-attempts = Five wrong attempts in a row: { $name }
@@ -283,7 +283,7 @@ activity-application-locked = Locked after too many wrong codes: { $name }
 activity-application-unlocked = Unlocked: { $name }
 activity-app-password-created = App password created
 activity-app-password-removed = App password removed
-activity-admin-token-created = Admin API token created
+activity-admin-token-created = Admin token created
 
 ## “This wasn’t me” reports
 
@@ -312,8 +312,8 @@ refusal-account-required = You need an account for this
 refusal-operator-only = Only an administrator can do this
     .text = Ask { $contact } to make this change.
 activity-role-changed = Administrative role changed
-activity-api-key-received = API key received
-activity-api-key-created = API key created
+activity-api-key-received = MFA API key received
+activity-api-key-created = MFA API key created
 activity-token-assigned = Hardware token assigned
 
 ## Console: frame and components

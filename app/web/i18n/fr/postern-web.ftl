@@ -11,7 +11,7 @@ layout-account-nav = Compte
 layout-walkthrough = Découverte
 layout-vault = Coffre
 layout-quorum = Quorum
-layout-api-keys = Clés API
+layout-api-keys = Clés d’API MFA
 layout-api = API
 layout-install = Installation
 layout-sign-in = Se connecter
@@ -101,39 +101,39 @@ refusal-exists = Vous avez déjà ajouté cette méthode.
     .text = Pour la remplacer, supprimez-la d’abord.
 refusal-bad-name = Ce nom ne peut pas être utilisé.
     .text = Utilisez 1 à 40 caractères sur une seule ligne, sans caractère modifiant le sens d’écriture.
-refusal-cloned = Cette clé a été refusée, car il en existe peut-être une copie.
-    .text = Son compteur de signatures n’a pas augmenté. Utilisez une autre méthode, puis supprimez cette clé.
-refusal-unknown-key = Cette clé n’est pas enregistrée ici.
-    .text = Utilisez l’une de vos clés enregistrées ou enregistrez celle-ci.
+refusal-cloned = Cette clé d’accès a été refusée, car il en existe peut-être une copie.
+    .text = Son compteur de signatures n’a pas augmenté. Utilisez une autre méthode, puis supprimez cette clé d’accès.
+refusal-unknown-key = Cette clé d’accès n’est pas enregistrée ici.
+    .text = Utilisez une autre clé d’accès ou enregistrez celle-ci.
 refusal-address-of-account = Votre session est ouverte avec une autre adresse e-mail.
     .text = Pour utiliser celle-ci, déconnectez-vous d’abord.
 refusal-session-ended = Votre session est terminée.
     .text = Reconnectez-vous.
-refusal-too-many-keys = Vous ne pouvez pas enregistrer d’autre clé de sécurité.
-    .text = Vous avez atteint le maximum. Supprimez une clé pour en enregistrer une autre.
-refusal-too-many-challenges = Vous avez utilisé des clés de sécurité trop souvent en peu de temps.
+refusal-too-many-keys = Vous ne pouvez pas enregistrer d’autre clé d’accès.
+    .text = Vous avez atteint le maximum. Supprimez-en d’abord une.
+refusal-too-many-challenges = Vous avez utilisé des clés d’accès trop souvent en peu de temps.
 refusal-too-many-changes = Vous avez fait cela trop souvent en peu de temps.
     .text = Réessayez dans { $duration }.
 refusal-step-up = Confirmez d’abord votre identité.
     .text = Utilisez l’une de vos méthodes de connexion, puis réessayez.
 refusal-too-many-sessions = Trop de sessions ont été ouvertes depuis votre réseau.
     .text = Réessayez dans { $duration }.
-refusal-key-too-late = La demande envoyée à votre clé de sécurité a expiré.
+refusal-key-too-late = La demande envoyée à votre clé d’accès a expiré.
     .text = Une demande est valable { $lifetime } et n’accepte qu’une réponse. Réessayez.
-refusal-key-of-other-site = Votre clé de sécurité a répondu pour un autre site.
+refusal-key-of-other-site = Votre clé d’accès a répondu pour un autre site.
     .text = Vérifiez que vous utilisez la bonne adresse de ce portail, puis réessayez.
-refusal-key-unsupported = Cette clé de sécurité n’est pas prise en charge.
-    .text = Elle utilise un type de signature que ce portail ne peut pas vérifier. Utilisez une autre clé.
-refusal-key-backup-withdrawn = Cette clé de sécurité a été refusée, car elle n’est plus synchronisable.
-    .text = Elle l’était auparavant : il s’agit peut-être d’une autre clé. Utilisez une autre méthode, supprimez cette clé, puis enregistrez-la à nouveau.
+refusal-key-unsupported = Cette clé d’accès n’est pas prise en charge.
+    .text = Elle utilise un type de signature que ce portail ne peut pas vérifier. Utilisez un autre appareil.
+refusal-key-backup-withdrawn = Cette clé d’accès a été refusée, car elle n’est plus synchronisable.
+    .text = Elle l’était auparavant : il s’agit peut-être d’une autre clé d’accès. Utilisez une autre méthode, supprimez cette clé, puis enregistrez-la à nouveau.
 refusal-key-untouched = Vous n’avez pas touché votre clé de sécurité.
-    .text = Réessayez et touchez la clé lorsqu’elle clignote.
-refusal-key-unverified = Cette clé ne suffit pas encore pour vous connecter.
-    .text = Elle doit vérifier un code PIN, votre empreinte ou votre visage. Configurez l’une de ces options, puis connectez-vous une fois avec un code par e-mail et la clé.
-refusal-key-signature = La signature de votre clé de sécurité n’est pas valide.
-    .text = Réessayez ou utilisez une autre clé.
-refusal-key-malformed = Impossible de lire la réponse de votre clé de sécurité.
-    .text = Réessayez. Si le problème persiste, utilisez un autre navigateur ou une autre clé.
+    .text = Réessayez et touchez-la lorsqu’elle clignote.
+refusal-key-unverified = Cette clé d’accès ne suffit pas encore pour vous connecter.
+    .text = Elle doit vérifier un code PIN, votre empreinte ou votre visage. Configurez l’une de ces options, puis connectez-vous une fois avec un code par e-mail et la clé d’accès.
+refusal-key-signature = La signature de votre clé d’accès n’est pas valide.
+    .text = Réessayez ou utilisez une autre clé d’accès.
+refusal-key-malformed = Impossible de lire la réponse de votre clé d’accès.
+    .text = Réessayez. Si le problème persiste, utilisez un autre navigateur ou une autre clé d’accès.
 
 ## Session
 
@@ -147,13 +147,13 @@ level-passkey = Clé d’accès
 
 ## Factors
 
-factor-unknown-name = Autre facteur
-factor-unknown-requirement = un facteur que cette version du portail ne prend pas en charge
+factor-unknown-name = Autre méthode
+factor-unknown-requirement = une méthode que cette version du portail ne prend pas en charge
 
 ## Walkthrough: save to an account
 
 save-account-exists = Un compte existe déjà avec cette adresse e-mail.
-    .text = Connectez-vous à ce compte, puis configurez-y à nouveau vos facteurs.
+    .text = Connectez-vous à ce compte, puis configurez-y à nouveau vos méthodes.
 save-account-sign-up-closed = La création de compte se fait uniquement sur invitation.
 
 ## Email code
@@ -186,7 +186,7 @@ email-code-try-later-or-other-address = Réessayez dans { $time } ou utilisez un
 ## Sign-in
 
 sign-in-ask-for-invitation = Pour recevoir une invitation, contactez { $contact }.
-    .no-contact = Pour recevoir une invitation, contactez l’administrateur de ce portail.
+    .no-contact = Pour recevoir une invitation, contactez votre administrateur.
 sign-out-effect = Après la déconnexion, ce navigateur n’a plus accès à votre compte ni aux applications que vous ouvrez avec celui-ci.
 sign-out-timed-out = Votre session a pris fin, mais des applications sont peut-être encore connectées dans ce navigateur.
 sign-in-address-replaced = Un compte a récemment remplacé cette adresse e-mail par une autre.
@@ -215,8 +215,8 @@ step-up-submit-rename-factor = Renommer la méthode en « { $name } »
 
 ## Account recovery
 
-recovery-approved-key-needed = Cette action nécessite une clé de sécurité approuvée.
-    .text = Ajoutez une clé si vous n’en avez pas. Pour la faire approuver, contactez ensuite { $contact } avec son empreinte, affichée sous Sécurité.
+recovery-approved-key-needed = Cette action nécessite une clé d’accès.
+    .text = Ajoutez-en une si vous n’en avez pas. Si elle est en attente d’approbation, contactez { $contact } avec son code d’approbation, affiché sous Sécurité.
 recovery-last-usable-factor = Sans cette méthode, vous ne pourriez plus vous connecter.
     .text = Ajoutez d’abord une autre méthode.
 recovery-suspended = Cette méthode est suspendue.
@@ -248,7 +248,7 @@ activity-confirmed = Identité confirmée : { $name }
 activity-factor-added = Ajout : { $name }
 activity-factor-renamed = Changement de nom : { $name }
 activity-factor-removed = Suppression : { $name }
-activity-factor-removed-by-operator = Méthode de connexion supprimée par un administrateur
+activity-factor-removed-by-operator = Méthode de connexion supprimée
 activity-key-cloned = { $name } : refus, il en existe peut-être une copie
 activity-key-synced = Désormais synchronisable avec d’autres appareils : { $name }
 activity-key-counter-unchanged = { $name } : réponse acceptée, mais le compteur de signatures n’a pas augmenté
@@ -256,14 +256,14 @@ activity-codes-created = Nouveaux codes de récupération générés
 activity-address-changed = Adresse e-mail modifiée
 activity-sessions-ended = Autres sessions fermées
 activity-exported = Données exportées
-activity-reported = « Ce n’était pas moi » : sessions fermées, facteurs récents suspendus
-activity-factors-reset = Tous les seconds facteurs supprimés par un administrateur
-activity-unlocked = Compte débloqué par un administrateur
+activity-reported = « Ce n’était pas moi » : sessions fermées, méthodes récentes suspendues
+activity-factors-reset = Tous les seconds facteurs supprimés
+activity-unlocked = Compte débloqué
 activity-deleted = Compte supprimé
 activity-address-restored = Adresse e-mail rétablie
-activity-key-approved = Clé de sécurité approuvée
-activity-role-key-confirmed = Clé confirmée pour le rôle
-activity-recovery-link-issued = Lien de récupération créé par un administrateur
+activity-key-approved = Clé d’accès approuvée
+activity-role-key-confirmed = Clé d’accès à la console confirmée
+activity-recovery-link-issued = Lien de récupération créé
 activity-recovery-link-redeemed = Connexion avec un lien de récupération
 activity-address-released = Ancienne adresse e-mail libérée
 activity-failed-attempts = Cinq échecs consécutifs : { $name }
@@ -283,7 +283,7 @@ activity-application-locked = Blocage après trop de codes erronés : { $name }
 activity-application-unlocked = Déblocage : { $name }
 activity-app-password-created = Mot de passe d’application créé
 activity-app-password-removed = Mot de passe d’application supprimé
-activity-admin-token-created = Jeton d’API d’administration créé
+activity-admin-token-created = Jeton d’administration créé
 
 ## “This wasn’t me” reports
 
@@ -312,8 +312,8 @@ refusal-account-required = Cette action nécessite un compte
 refusal-operator-only = Seul un administrateur peut effectuer cette action
     .text = Contactez { $contact } pour demander cette modification.
 activity-role-changed = Rôle d’administration modifié
-activity-api-key-received = Clé d’API reçue
-activity-api-key-created = Clé d’API créée
+activity-api-key-received = Clé d’API MFA reçue
+activity-api-key-created = Clé d’API MFA créée
 activity-token-assigned = Jeton matériel attribué
 
 ## Console: frame and components

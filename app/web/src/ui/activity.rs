@@ -5,7 +5,7 @@ use postern_core::model::{BrowserName, Event, EventKind, EventSource, RadiusRefu
 use postern_identity::i18n::{browser_name, time};
 
 use super::components::IconName;
-use super::factor::{FactorCatalog, FactorModule};
+use super::factor::FactorCatalog;
 
 /// Returns whether an event can mean that somebody else has tried to use the account.
 pub const fn is_suspicious(kind: EventKind) -> bool {
@@ -25,10 +25,7 @@ pub fn describe_activity(event: &Event, catalog: &FactorCatalog) -> String {
         EventKind::SignedIn if event.factor == email_code::KIND => describe_event(event.kind, ""),
         // What an operator does is logged without the kind of factor.
         EventKind::Removed if event.source == EventSource::Operator => t!("activity-factor-removed-by-operator"),
-        kind => {
-            let factor = catalog.get(&event.factor);
-            describe_event(kind, &factor.map_or_else(|| catalog.label(&event.factor), FactorModule::account_label).name)
-        }
+        kind => describe_event(kind, &catalog.label(&event.factor).name),
     }
 }
 

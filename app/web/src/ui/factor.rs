@@ -32,11 +32,6 @@ pub struct FactorLabel {
 pub trait FactorModule: FactorMethod {
     fn label(&self) -> FactorLabel;
 
-    /// Returns the texts with which an account is asked for this kind, or is offered it.
-    fn account_label(&self) -> FactorLabel {
-        self.label()
-    }
-
     fn icon(&self) -> IconName {
         IconName::Lock
     }

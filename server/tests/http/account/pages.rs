@@ -58,7 +58,7 @@ on_each_store! {
         assert_page(browser, "/account/release-address", "Release a former email address").await;
         let fields = browser.open("/account/profile").await.attributes("input:not([type=hidden])", "name");
         assert_eq!(fields, ["display_name"], "a second form would drop what was typed into the first");
-        assert_page(browser, "/account/lost", "Lost a phone or key?").await;
+        assert_page(browser, "/account/lost", "Lost a phone or passkey?").await;
         assert_page(browser, &format!("/account/rename?factor={id}"), "Rename").await;
         assert_page(browser, "/account/address", "Change your email address").await;
         assert_page(browser, "/account/delete", "Delete your account?").await;
@@ -107,7 +107,7 @@ on_each_store! {
         let mut reader = app.browser();
         reader.get("/").await;
         let page = assert_page(&mut reader, &path, "Was this you?").await;
-        assert!(page.text().contains("You will have no usable second factor. To sign in again, you will need a recovery link from the operator of this portal."), "{}", page.text());
+        assert!(page.text().contains("You will have no usable second factor. To sign in again, you will need a recovery link from your administrator."), "{}", page.text());
         owner.browser.get("/account").await.page(200, "Your applications");
         let result_page = reader.submit(&page, "/forms/not-me", &[]).await;
         assert!(result_page.text().contains("One session and all sign-ins in progress were ended."), "{}", result_page.text());

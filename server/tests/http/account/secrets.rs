@@ -82,7 +82,7 @@ on_each_store! {
 
         let mut second_browser = pending_sign_in(&app, ADA).await;
         let page = second_browser.open("/sign-in?with=recovery").await;
-        second_browser.submit(&page, forms::RECOVERY, &[("code", &codes[0])]).await.page(200, "Lost a phone or key?");
+        second_browser.submit(&page, forms::RECOVERY, &[("code", &codes[0])]).await.page(200, "Lost a phone or passkey?");
     }
 
     async fn used_or_replaced_recovery_code_is_rejected(backend: Backend) {
@@ -100,7 +100,7 @@ on_each_store! {
         assert!(page.flash_message().is_some() && !page.body.contains(&old[0]), "{}", page.text());
         let input = format!(" {} ", codes[9].to_uppercase().replace('-', " "));
         let page = browser.submit(&page, forms::RECOVERY, &[("code", &input)]).await;
-        page.page(200, "Lost a phone or key?");
+        page.page(200, "Lost a phone or passkey?");
         assert!(page.flash_message().expect("a message").contains("recovery code"), "{:?}", page.flash_message());
         wait_for_emails(&app, ADA, "recovery code was used", 1).await;
 
@@ -122,7 +122,7 @@ on_each_store! {
         app.advance(721);
         let mut browser = pending_sign_in(&app, ADA).await;
         let page = browser.open("/sign-in?with=recovery").await;
-        browser.submit(&page, forms::RECOVERY, &[("code", &old[0])]).await.page(200, "Lost a phone or key?");
+        browser.submit(&page, forms::RECOVERY, &[("code", &old[0])]).await.page(200, "Lost a phone or passkey?");
         owner.refresh(&app).await;
         let page = owner.browser.submit(&result_page, forms::KEEP_CODES, &[]).await;
         assert!(page.flash_message().expect("a message").contains("Your new recovery codes are active."), "{}", page.text());
@@ -254,7 +254,7 @@ on_each_store! {
         };
         pending_browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Confirm with a second method");
         let page = pending_browser.open("/sign-in?with=recovery").await;
-        pending_browser.submit(&page, forms::RECOVERY, &[("code", &codes[0])]).await.page(200, "Lost a phone or key?");
+        pending_browser.submit(&page, forms::RECOVERY, &[("code", &codes[0])]).await.page(200, "Lost a phone or passkey?");
         secrets.push(pending_browser.session_id().to_owned());
 
         let log = process.stop();

@@ -99,7 +99,7 @@ async fn lost_key_is_left_to_the_help_desk_and_its_replacement_shows_its_fingerp
     let codes = new_recovery_codes(&mut before).await;
 
     let (mut browser, page) = sign_in_with_recovery_code(&app, &codes[0]).await;
-    page.page(200, "Lost a phone or key?");
+    page.page(200, "Lost a phone or passkey?");
     assert!(page.texts("#add").concat().contains("has to approve it"), "{}", page.text());
     assert!(page.attributes(REMOVE_LINKS, "href").is_empty());
     let page = browser.open("/account/add").await;
@@ -110,7 +110,7 @@ async fn lost_key_is_left_to_the_help_desk_and_its_replacement_shows_its_fingerp
     let factors = app.services().admin.inspection().account(&ADA).await.expect("an account").factors;
     let fingerprints: Vec<_> = factors.into_iter().filter_map(|factor| factor.fingerprint).collect();
     assert_eq!(page.texts(".fingerprint"), fingerprints[1..]);
-    assert!(page.texts("#remove").concat().contains("only with another approved key"), "{}", page.text());
+    assert!(page.texts("#remove").concat().contains("Removing it yourself needs another passkey"), "{}", page.text());
     assert!(page.attributes(REMOVE_LINKS, "href").iter().all(|href| !href.contains(&lost_key)));
 }
 

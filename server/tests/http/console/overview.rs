@@ -182,7 +182,7 @@ async fn second_administrator_counts_only_with_a_confirmed_key() {
     add_key(&mut grace, &mut Authenticator::new(2)).await;
     admin.accounts().grant_role(&GRACE, Role::Administrator, None).await.expect("a role");
     let account = admin.inspection().account(&GRACE).await.expect("an account");
-    let expected = ("Confirm a key".to_owned(), format!("/admin/people/person?id={}", account.id));
+    let expected = ("Approve passkey".to_owned(), format!("/admin/people/person?id={}", account.id));
     assert_eq!(links(&browser.open("/admin").await, ".overview .item a"), [expected]);
 
     let fingerprint = account.factors.iter().find_map(|factor| factor.fingerprint.as_deref()).expect("a key");

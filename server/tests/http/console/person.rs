@@ -105,7 +105,7 @@ async fn removing_the_only_factor_asks_first_and_says_so() {
     let page = browser.submit(&question, CHANGE, &[]).await;
     assert!(page.text().contains("was removed from grace.hopper."));
     assert!(status(&page).contains("They have only recovery codes left."));
-    assert!(page.texts(".activity li").concat().contains("Sign-in method removed by an operator"));
+    assert!(page.texts(".activity li").concat().contains("Sign-in method removed"));
 }
 
 #[tokio::test]

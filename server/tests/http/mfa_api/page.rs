@@ -52,7 +52,7 @@ async fn verify_email(app: &TestApp, browser: &mut Browser, address: &str) -> Te
 /// Returns a visitor who has verified `address` on `/clients`.
 pub async fn verified_visitor(app: &TestApp, address: &str) -> Browser {
     let mut browser = visitor(app).await;
-    verify_email(app, &mut browser, address).await.page(200, "API keys");
+    verify_email(app, &mut browser, address).await.page(200, "MFA API keys");
     browser
 }
 
@@ -161,7 +161,7 @@ on_each_store! {
         let mut browser = visitor(&app).await;
         let page = browser.open("/").await;
         assert_eq!(page.attribute("footer a[href^='/clients']", "href").as_deref(), Some("/clients"));
-        let page = assert_page(&mut browser, "/clients", "API keys").await;
+        let page = assert_page(&mut browser, "/clients", "MFA API keys").await;
         assert!(page.text().contains("With an API key, your own service can use this portal to check its users’ second factors. We send keys by email, so confirm your email address first.") && !page.has_form(forms::REQUEST_KEY), "{}", page.text());
         let page = verify_email(&app, &mut browser, ADA).await;
         assert!(page.flash_message().expect("a message").contains("Email address confirmed."), "{}", page.text());
@@ -185,7 +185,7 @@ on_each_store! {
         for path in ["/clients", "/", "/clients", "/clients/rotate"] {
             assert_no_secret(&browser.open(path).await, &secret);
         }
-        let page = assert_page(&mut browser, "/clients", "API keys").await;
+        let page = assert_page(&mut browser, "/clients", "MFA API keys").await;
         let row = page.texts(".items > li").concat();
         for part in [&format!("{}\u{2026}", &key[..8]), &key, "Used just now", "0 users"] {
             assert!(row.contains(part), "{part}: {row}");
@@ -319,7 +319,7 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         let (key, secret) = create_key(&mut owner.browser).await;
-        let link = emailed_link(&app, ADA, "An API key was created").await;
+        let link = emailed_link(&app, ADA, "An MFA API key was created").await;
         let mut reporter = app.browser();
         let page = reporter.open(&link).await;
         reporter.submit(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
@@ -336,7 +336,7 @@ on_each_store! {
         call(&app, &key, &secret).await.problem(401, "no-client");
         let code = owner.next_code(&app);
         let page = browser.submit(&page, STEP_UP, &[("code", &code)]).await;
-        browser.submit(&page, forms::KEEP, &[]).await.page(200, "API keys");
+        browser.submit(&page, forms::KEEP, &[]).await.page(200, "MFA API keys");
         call(&app, &key, &secret).await.expect(200);
     }
 
@@ -383,7 +383,7 @@ on_each_store! {
         let (key, secret) = create_key(&mut browser).await;
         let disable_path = disable_link(&mut browser).await;
         let page = browser.open(&disable_path).await;
-        browser.submit(&page, forms::DISABLE, &[]).await.page(200, "API keys");
+        browser.submit(&page, forms::DISABLE, &[]).await.page(200, "MFA API keys");
         call(&app, &key, &secret).await.problem(401, "no-client");
     }
 }

@@ -52,7 +52,7 @@ on_each_store! {
 
         let mut stranger = visitor(&app).await;
         assert_no_secret(&stranger.open(&link).await, &old.0);
-        let page = assert_page(&mut stranger, "/clients", "API keys").await;
+        let page = assert_page(&mut stranger, "/clients", "MFA API keys").await;
         assert!(page.attributes("a", "href").iter().any(|href| href == "/clients/rotate"), "no address is needed");
         assert_page(&mut stranger, "/clients/rotate", "Replace an API key").await;
         let response = rotate(&mut stranger, &old, &new).await;

@@ -58,7 +58,7 @@ async fn tools_are_in_the_navigation_only_where_the_walkthrough_is_the_front_pag
         assert_eq!(links(&page, ".nav-row"), header, "{path}");
         assert_eq!(links(&page, ".nav-menu"), header, "{path}");
         assert_eq!(page.attributes(".nav-person a", "href"), account.as_slice(), "{path}");
-        assert_eq!(links(&page, ".footer"), owned(&[("API keys", "/clients")]), "{path}");
+        assert_eq!(links(&page, ".footer"), owned(&[("MFA API keys", "/clients")]), "{path}");
 
         let page = organisation.browser().get(path).await;
         assert_eq!(links(&page, ".nav-row"), [], "{path}");

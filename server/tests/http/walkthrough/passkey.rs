@@ -18,7 +18,7 @@ const PHISHING: &str = "/forms/security-keys/phishing";
 const KEEP: &str = "/forms/account/keep";
 
 const ALREADY_USED: &str = "Attack refused. The challenge works only once.";
-const WRONG_SITE: &str = "Attack refused. The key signed for a different site.";
+const WRONG_SITE: &str = "Attack refused. The passkey signed for a different site.";
 
 async fn press(browser: &mut Browser, action: &str) -> TestResponse {
     let page = browser.open(PAGE).await;

@@ -60,10 +60,6 @@ impl FactorModule for WebAuthnModule {
         }
     }
 
-    fn account_label(&self) -> FactorLabel {
-        FactorLabel { name: t!("passkey-label-name"), requirement: t!("passkey-label-requirement"), ..self.label() }
-    }
-
     fn icon(&self) -> IconName {
         IconName::Key
     }

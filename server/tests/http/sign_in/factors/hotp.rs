@@ -139,11 +139,11 @@ on_each_store! {
         let first = displayed_code(&phone);
         assert_eq!(first, token.hotp_code(60));
         let page = browser.submit(&page, forms::CHECK_HOTP, &[("code", &first)]).await;
-        assert!(page.flash_message().expect("a message").contains("Enter the newest code. If you created many codes without entering them, synchronize your token below."), "counter drift is not revealed");
+        assert!(page.flash_message().expect("a message").contains("Enter the newest code. If you created many codes without entering them, synchronise your token below."), "counter drift is not revealed");
         phone = browser.submit(&phone, "/forms/phone/press", &[]).await;
         let pair = [("code", first.as_str()), ("next_code", &displayed_code(&phone))];
         let page = browser.submit(&page, forms::RESYNC_HOTP, &pair).await;
-        assert!(page.flash_message().expect("a message").contains("Your token is synchronized."));
+        assert!(page.flash_message().expect("a message").contains("Your token is synchronised."));
         assert!(page.text().contains("Next counter 62"), "{}", page.text());
         let page = browser.submit(&page, forms::RESYNC_HOTP, &pair).await;
         assert!(page.flash_message().expect("a message").contains("That code has already been used or skipped."));

@@ -198,7 +198,7 @@ async fn address_set_by_an_operator_needs_an_email_code_for_applications_and_api
     let code = wait_for_code(&app, GRACE, codes).await;
     assert_returns_to(&browser.submit(&page, forms::STEP_UP_CHECK, &[("code", &code)]).await, address);
     assert_allowed(&navigate(&app, &browser, address).await, GRACE, "2");
-    browser.open("/clients").await.page(200, "API keys");
+    browser.open("/clients").await.page(200, "MFA API keys");
 }
 
 on_each_store! {
@@ -421,17 +421,17 @@ async fn missing_gate_cookie_shows_error_instead_of_redirect_loop() {
         (
             "http://wiki.example.org/",
             true,
-            "You are signed in, but wiki.example.org was opened without https, and browsers send the cookie for the sign-in only over https. Open the address with https. If you did, its reverse proxy reports the wrong scheme.",
+            "You are signed in, but wiki.example.org was opened without https, and browsers send the gate cookie only over https. Open the address with https. If you did, its reverse proxy reports the wrong scheme.",
         ),
         (
             "https://wiki.example.org/",
             true,
-            "You are signed in and your browser has the cookie for the sign-in, but it does not arrive. The reverse proxy of wiki.example.org has to pass on the Cookie header when it asks this portal.",
+            "You are signed in and your browser has the gate cookie, but it does not arrive. The reverse proxy of wiki.example.org has to pass on the Cookie header when it asks this portal.",
         ),
         (
             "https://wiki.example.org/",
             false,
-            "You are signed in, but your browser did not keep the cookie for the sign-in. Allow cookies and try again. If they are allowed, browsers accept no cookies for the domain that the operator configured (gate.cookie_domains).",
+            "You are signed in, but your browser did not keep the gate cookie. Allow cookies and try again. If they are allowed, browsers accept no cookies for the domain in gate.cookie_domains.",
         ),
     ] {
         for _ in 0..5 {

@@ -77,7 +77,7 @@ async fn return_address_survives_errors_and_choice_of_factor() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn steps_for_a_lost_device_end_in_the_application() {
-    const GUIDE: &str = "Lost a phone or key?";
+    const GUIDE: &str = "Lost a phone or passkey?";
     let (app, _rules) = open(Backend::Embedded, &[]).await;
     let mut owner = Owner::sign_up(&app, ADA).await;
     let codes = new_recovery_codes(&mut owner.browser).await;

@@ -78,7 +78,7 @@ on_each_store! {
         let page = second_browser.open("/sign-in?with=recovery").await;
         let pasted = |c: char| if c == '-' { "\u{ad}\u{2011}".to_owned() } else { c.to_uppercase().to_string() };
         let input = format!("\u{feff}{}", codes[0].chars().map(pasted).collect::<String>());
-        second_browser.submit(&page, forms::RECOVERY, &[("code", &input)]).await.page(200, "Lost a phone or key?");
+        second_browser.submit(&page, forms::RECOVERY, &[("code", &input)]).await.page(200, "Lost a phone or passkey?");
 
         for (input, is_new) in [("grace@b\u{fc}cher.example", true), ("\u{200b} Grace@XN--bcher-kva.example\u{feff}", false)] {
             app.advance(61);
