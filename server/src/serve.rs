@@ -135,7 +135,7 @@ async fn warn_of_former_hosts(services: Arc<Services>) {
                 tracing::warn!("{}", finding.text);
             }
         }
-        Err(error) => tracing::warn!(%error, "cannot check the hosts of people's keys"),
+        Err(error) => tracing::warn!(%error, "cannot check the hosts of people's passkeys"),
     }
 }
 

@@ -31,7 +31,7 @@ struct SessionResponse {
     #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
     expires_at: String,
     /// The assurance level: 0 for no factor, 1 for email, 2 for email plus a one-time code or trusted browser, 3 for
-    /// email plus a security key, or for a passkey.
+    /// a passkey.
     #[schema(minimum = 0, maximum = 3, example = 2)]
     level: u8,
     /// All confirmed factors, oldest first.

@@ -13,7 +13,7 @@ macro_rules! tag {
             name: $name,
             description: concat!(
                 $description,
-                "\n\nThese routes take a bearer token, which a person with a role creates at `/admin/api-tokens`. \
+                "\n\nThese routes take an admin token, which a person with a role creates at `/admin/api-tokens`. \
                  A token has those of its scopes that its creator's role has now."
             ),
             group: TagGroup::AdminApi,
@@ -35,7 +35,7 @@ pub(crate) const DIRECTORY_TAG: Tag = tag!(60, "Directory", "Synchronise account
 pub(crate) const AUDIT_LOG_TAG: Tag = tag!(70, "Audit log", "Search, export and verify the audit log.");
 
 pub(crate) fn description() -> OpenApi {
-    let text = "A token from `/admin/api-tokens`. Each route names the scope that it needs.";
+    let text = "An admin token from `/admin/api-tokens`. Each route names the scope that it needs.";
     let bearer = HttpBuilder::new().scheme(HttpAuthScheme::Bearer).description(Some(text)).build();
     let components = ComponentsBuilder::new().security_scheme("adminToken", SecurityScheme::Http(bearer)).build();
     OpenApiBuilder::new().components(Some(components)).build()

@@ -20,7 +20,7 @@ pub struct LinkView {
     pub sets_name: bool,
     /// The name to which the account answers over RADIUS. Null if the entry has none, or it has yet to be confirmed.
     pub login_name: Option<String>,
-    /// Those of the account's groups that the directory gives, sorted. Operators cannot remove them.
+    /// Those of the account's groups that the directory gives, sorted. Administrators cannot remove them.
     #[schema(value_type = Vec<String>)]
     pub groups: Vec<GroupName>,
     /// The entry's `address` and `ascii_address`, or null if the account has that address. It applies only after the

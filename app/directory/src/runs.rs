@@ -19,7 +19,7 @@ pub struct DirectoryStatus {
     pub interval_secs: u64,
     /// Whether joiners are emailed an invitation.
     pub invites: bool,
-    /// Whether an operator has to act.
+    /// Whether an administrator has to act.
     pub health: Health,
     /// Why the latest plan is held.
     pub hold: Option<Hold>,
@@ -35,7 +35,7 @@ pub struct DirectoryStatus {
     pub runs: Vec<Run>,
 }
 
-/// Whether an operator has to act. Unless it is `ok`, leavers may still have access.
+/// Whether an administrator has to act. Unless it is `ok`, leavers may still have access.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 #[schema(as = DirectoryHealth)]
@@ -75,7 +75,7 @@ pub enum RunKind {
     Preview,
     /// `ldap.every` has passed.
     Scheduled,
-    /// An operator has asked for an ordinary run.
+    /// An administrator has asked for an ordinary run.
     Manual,
     /// An administrator has confirmed the changes that were waiting.
     Confirmation,
@@ -95,7 +95,7 @@ impl RunKind {
 #[schema(as = DirectoryRun)]
 pub struct Run {
     pub kind: RunKind,
-    /// The user name of the operator who has started it, or the Unix user of the command.
+    /// The user name of the administrator who has started it, or the Unix user of the command.
     pub started_by: Option<String>,
     /// RFC 3339.
     pub started_at: String,

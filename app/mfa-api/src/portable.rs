@@ -260,9 +260,9 @@ async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> 
             for key in keys {
                 let name = CredentialId(key.id.0.clone()).hash();
                 let mut skip =
-                    |reason: &str| left_out.push(SkippedItem { uuid, why: format!("security key {name}: {reason}") });
+                    |reason: &str| left_out.push(SkippedItem { uuid, why: format!("passkey {name}: {reason}") });
                 match State::try_from(key) {
-                    _ if states.len() == MAX_KEYS => skip(&format!("a user can have {MAX_KEYS} keys")),
+                    _ if states.len() == MAX_KEYS => skip(&format!("a user can have {MAX_KEYS} passkeys")),
                     Err(error) => skip(&error.to_string()),
                     Ok(state) if dry_run => states.push(state.write()),
                     Ok(state) => match user.reserve_credential(&state).await {

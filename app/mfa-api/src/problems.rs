@@ -11,9 +11,9 @@ problem_kinds! {
     U2F_CLONED: BAD_REQUEST "key-cloned" "Possible cloned key"
         "The signature counter of the U2F key did not increase. The key may have been cloned.";
     NOT_A_CODE_401: UNAUTHORIZED "not-a-code" "Invalid code format"
-        "As with status 400, for clients that have chosen status 401 (`PUT /api/v1/mfa/options`).";
+        "As with status 400, for services that have chosen status 401 (`PUT /api/v1/mfa/options`).";
     THROTTLED_401: UNAUTHORIZED "throttled" "Too many failed attempts"
-        "As with status 429, for clients that have chosen status 401 (`PUT /api/v1/mfa/options`)." retryable;
+        "As with status 429, for services that have chosen status 401 (`PUT /api/v1/mfa/options`)." retryable;
     NO_CLIENT: UNAUTHORIZED "no-client" "Invalid API credentials"
         "The API key or the API secret is wrong, or the key is not activated, disabled or replaced. The response does not tell which.";
     ALREADY_ACTIVATED: UNAUTHORIZED "already-activated" "API key already activated"

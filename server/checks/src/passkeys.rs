@@ -15,7 +15,7 @@ pub fn judge(hosts: &KeyHosts) -> Vec<Finding> {
     let describe = |(host, &count): (&String, &usize)| {
         let people = if count == 1 { "person" } else { "people" };
         format!(
-            "the keys of {count} {people} work only at {host}; {remedy} the guide \"Move a portal to another hostname\""
+            "the passkeys of {count} {people} work only at {host}; {remedy} the guide \"Move a portal to another hostname\""
         )
     };
     hosts.former.iter().map(describe).map(|text| Check::Passkeys.finding(severity, text)).collect()

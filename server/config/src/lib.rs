@@ -70,7 +70,7 @@ settings! {
     pub struct Config {
         /// IP address and port to listen on. Like the other listen addresses, it also takes `localhost:PORT`.
         pub address: SocketAddr = setting("address", "127.0.0.1:3000", parse::socket_address),
-        /// Origin that browsers use: scheme, host and port. Must be https unless the host is localhost. Security keys
+        /// Origin that browsers use: scheme, host and port. Must be https unless the host is localhost. Passkeys
         /// are bound to its host.
         pub public_origin: PublicOrigin = setting("public_origin", "http://localhost:3000", demo::parse_public_origin),
         /// Directory for the embedded store and a generated master key.
@@ -110,7 +110,8 @@ settings! {
             }),
         /// Number of time steps that a TOTP code may be early or late: 0 or 1.
         pub totp_skew: u8 = setting("totp.skew", "1", one_of([("0", 0), ("1", 1)])),
-        /// What use cases and pages read. The fields that are not settings of their own are set when the services are opened.
+        /// What use cases and pages read. The fields that are not settings of their own are set when the services are
+        /// opened.
         pub settings: Settings = Settings::section(),
         /// Additional host names, such as `postern`, on any port. They serve only `/api/v1/mfa`, `/api/v1/vault`,
         /// `/api/v1/quorum` and the endpoints of OpenID Connect that programs call.
@@ -194,7 +195,8 @@ settings! {
     struct BrandingSection {
         /// PNG, JPEG or SVG image of at most 256 KiB, shown on pages and in emails.
         logo: Option<Logo> = optional("portal.logo_file", parse::logo),
-        /// Image that replaces `portal.logo_file` on pages in the dark theme. If unset, the logo gets a light background.
+        /// Image that replaces `portal.logo_file` on pages in the dark theme. If unset, the logo gets a light
+        /// background.
         logo_dark: Option<Logo> = optional("portal.logo_dark_file", parse::logo),
         /// Colour of links and buttons, such as `#0e6656`. It is darkened or lightened until it is readable.
         accent: Option<Accent> = optional("portal.accent", parse::accent),

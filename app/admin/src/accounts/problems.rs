@@ -8,7 +8,7 @@ use crate::problems::{ADDRESS_NOT_RESERVED, ADDRESS_RESERVED, NAME_FROM_DIRECTOR
 
 problem_kinds! {
     OWN_ACCOUNT: FORBIDDEN "own-account" "Own account"
-        "Operators change their own factors on their account pages, and can't extend their own end date.";
+        "People with a role change their own factors on their account pages, and can't extend their own end date.";
     LAST_ADMINISTRATOR: CONFLICT "last-administrator" "Last administrator"
         "The change would leave the portal without an administrator.";
     DISABLED_BY_DIRECTORY: CONFLICT "disabled-by-directory" "Disabled by the directory"

@@ -38,7 +38,7 @@ use crate::invitations::InvitationService;
 use crate::operator::Operator;
 use crate::targets::{AccountRef, Change, Targets, account_mut, record_change};
 
-/// A recovery link, which the operator must deliver out of band.
+/// A recovery link, which the caller must deliver out of band.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct IssuedRecoveryLink {
     /// The link. It works once, together with an email code.
@@ -212,8 +212,8 @@ impl AccountService {
         Ok(if was_approved { AccountChange::KeyConfirmed(key.name) } else { AccountChange::KeyApproved(key.name) })
     }
 
-    /// Opens the account's [`EnrolmentWindow`] anew. That approves no waiting key, and changes nothing for an account that
-    /// has had an approved one. No email is sent, because it would tell a reader of the mailbox when to act.
+    /// Opens the account's [`EnrolmentWindow`] anew. That approves no waiting key, and changes nothing for an account
+    /// that has had an approved one. No email is sent, because it would tell a reader of the mailbox when to act.
     ///
     /// # Errors
     ///
@@ -286,7 +286,8 @@ impl AccountService {
         self.set_address_and_name(account, new, None).await
     }
 
-    /// Like [`Self::set_address`], and [sets the display name](Self::set_display_name) in the same commit if one is given.
+    /// Like [`Self::set_address`], and [sets the display name](Self::set_display_name) in the same commit if one is
+    /// given.
     ///
     /// # Errors
     ///

@@ -128,13 +128,13 @@ impl AccountAction {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct AccountOperation {
     pub action: AccountAction,
-    /// The factor id for `remove-factor`, the device id for `sign-out-device`, the fingerprint for `approve-key`, the
+    /// The factor id for `remove-factor`, the device id for `sign-out-device`, the approval code for `approve-key`, the
     /// serial number for `assign-token`, the new name or address, the name of an existing group, or the role:
     /// `administrator`, `help-desk` or `auditor`. For `set-end-date`: the last day of access in the portal's time zone,
     /// such as `2030-03-31`, an RFC 3339 time, or `never`.
     #[schema(example = "staff")]
     pub value: Option<String>,
-    /// For `grant-role`: the fingerprint of the key to confirm for the role.
+    /// For `grant-role`: the approval code of the passkey that becomes a console passkey.
     #[schema(example = "1A2B-3C4D-5E6F-7A8B-9C0D")]
     pub fingerprint: Option<String>,
 }

@@ -3,7 +3,7 @@
 use postern_web::api::problem_kinds;
 
 problem_kinds! {
-    UNKNOWN_API_KEY: NOT_FOUND "unknown-api-key" "Unknown API key" "An operator has named no activated API key.";
+    UNKNOWN_API_KEY: NOT_FOUND "unknown-api-key" "Unknown API key" "No activated API key matches.";
     API_KEY_ENDED: CONFLICT "api-key-ended" "API key ended" "The API key was disabled or replaced.";
     API_KEY_ROTATING: CONFLICT "api-key-rotating" "API key in rotation"
         "An API key cannot be handed over during a rotation.";

@@ -3,7 +3,7 @@
 use postern_web::api::problem_kinds;
 
 problem_kinds! {
-    NO_ADMIN_TOKEN: NOT_FOUND "no-admin-token" "Admin token not found" "The operator has no admin token with this id.";
+    NO_ADMIN_TOKEN: NOT_FOUND "no-admin-token" "Admin token not found" "The caller has no admin token with this id.";
     TOO_MANY_ADMIN_TOKENS: CONFLICT "too-many-admin-tokens" "Too many admin tokens"
         "The account already has 10 admin tokens.";
 }

@@ -11,7 +11,7 @@ use crate::views::AddressMembers;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "reason", rename_all = "kebab-case")]
 pub enum Reason {
-    /// An operator has disabled the account.
+    /// The account was disabled manually.
     Disabled,
     /// The directory has disabled the account, because its entry is disabled, has expired or is missing.
     DisabledByDirectory,
@@ -29,13 +29,13 @@ pub enum Reason {
     InvitationNotSent,
     /// The account has never signed in, and its invitation has expired.
     InvitationExpired,
-    /// The account has never signed in, and its invitation was revoked: by an operator, or with its sender's role.
+    /// The account has never signed in, and its invitation was revoked: manually, or with its sender's role.
     InvitationRevoked,
     /// There is no account, and the address is a subaddress of a disabled one.
     MailboxDisabled,
     /// The factor is in backoff after too many failed attempts.
     FactorWaits { factor: String, until: String },
-    /// The factor is locked out until the owner verifies another factor or an operator unblocks the account.
+    /// The factor is locked out until the owner verifies another factor or the account is unblocked.
     FactorBlocked { factor: String },
     /// The RADIUS application with this name is in backoff for the account after wrong codes.
     ApplicationWaits { application: String, until: String },
@@ -69,7 +69,7 @@ pub enum Reason {
     KeyForOtherHost { name: String, host: String },
     /// A key was refused because its signature counter did not increase, and none was accepted since.
     KeyCloned,
-    /// An operator has set the address, and no email code was verified since.
+    /// An administrator has set the address, and no email code was verified since.
     AddressNotVerified,
     /// The account has a role, but no key with which it works.
     RoleKeyNeeded,

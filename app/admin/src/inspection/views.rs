@@ -164,7 +164,7 @@ pub struct FactorView {
     pub kind: String,
     /// The name that the owner chose.
     pub name: String,
-    /// The provider that a passkey claims, if it is a known one. It is not verified: never approve a key because of it.
+    /// The provider that a passkey claims, if it is a known one. It is not verified: never rely on it for an approval.
     pub provider: Option<String>,
     /// When the factor was added.
     pub added_at: String,
@@ -172,11 +172,11 @@ pub struct FactorView {
     pub last_used_at: Option<String>,
     /// Number of unused recovery codes. Null for other factors.
     pub left: Option<usize>,
-    /// The fingerprint of a security key. Only the command line gets it: whoever approves a key asks its owner.
+    /// The approval code of a passkey. Only the command line gets it: whoever approves a passkey asks its owner.
     pub fingerprint: Option<String>,
-    /// Whether the key gives only level 2 until it is approved.
+    /// Whether the passkey is waiting for approval, and so gives only level 2.
     pub needs_approval: bool,
-    /// Whether the account's role works with this key.
+    /// Whether it is a console passkey.
     pub confirmed_for_role: bool,
     /// Whether a "This wasn't me" report has suspended the factor.
     pub suspended: bool,

@@ -63,7 +63,7 @@ pub enum KeyResponseError {
     #[error("its backup flags contradict each other")]
     InvalidBackupFlags,
     /// The credential is no longer backup eligible (WebAuthn §6.1.3, §7.2.18).
-    #[error("the key can no longer be synced, although it could before; remove it and register it again")]
+    #[error("the passkey can no longer be synced, although it could before; remove it and register it again")]
     BackupWithdrawn,
     /// The user handle does not match (WebAuthn §7.2.6).
     #[error("its user handle belongs to another user")]

@@ -98,7 +98,7 @@ impl Usage {
         let shares = Shares::of(self.allowed_bytes(memory));
         [
             ("events", self.bytes.saturating_sub(self.anonymous_bytes), shares.authenticated),
-            ("the actions of operators", self.change_bytes, shares.changes),
+            ("administrative actions", self.change_bytes, shares.changes),
             ("people's changes to their own accounts", self.self_service_bytes, shares.self_service),
             ("failed attempts and other anonymous events", self.anonymous_bytes, shares.anonymous),
         ]
@@ -364,7 +364,7 @@ mod tests {
     fn warning_comes_before_any_drop_and_names_the_setting() {
         assert_eq!(usage(6_900, 3_900).warning(None), None);
         assert!(usage(7_000, 0).warning(None).is_some_and(|text| text.ends_with("raise audit.max_bytes")));
-        assert!(usage(4_000, 4_000).warning(None).is_some_and(|text| text.starts_with("the actions of operators")));
+        assert!(usage(4_000, 4_000).warning(None).is_some_and(|text| text.starts_with("administrative actions")));
         let memory = Some(StoreMemory { used: 700, max: 1_000 });
         assert!(usage(600, 0).warning(memory).is_some_and(|text| text.contains("maxmemory")));
     }

@@ -14,7 +14,7 @@ pub enum LifecycleState {
     Invited,
     /// The person has signed in.
     Active,
-    /// An operator or the directory has disabled the account.
+    /// The account was disabled, manually or by the directory.
     Disabled,
 }
 
@@ -30,7 +30,7 @@ impl LifecycleState {
     }
 }
 
-/// The state of an account as operators see it, which tells apart those whose invitation no longer works.
+/// The state of an account as the console shows it, which tells apart those whose invitation no longer works.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum AccountStatus {

@@ -16,7 +16,7 @@ settings! {
         vault: Availability = availability("features.vault"),
         /// Who can create a quorum. Values and default as for `features.walkthrough`.
         quorum: Availability = availability("features.quorum"),
-        /// Who can request an API key for the MFA API. Values and default as for `features.walkthrough`.
+        /// Who can request an MFA API key. Values and default as for `features.walkthrough`.
         mfa_api: Availability = availability("features.mfa_api"),
     }
 }

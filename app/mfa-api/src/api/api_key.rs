@@ -18,7 +18,7 @@ use crate::service::{ApiCredentials, Clients};
 
 const TAG: Tag = Tag {
     name: "API keys",
-    description: "A client is a service that uses this portal to verify the second factors of its own users. It sends its API key and \
+    description: "With an MFA API key, a service verifies the second factors of its own users. It sends its API key and \
          API secret with every request, in `x-mfa-apikey` and `x-mfa-apisecret`. It needs no session and no cookie. A wrong \
          key, a wrong secret and a key that is not activated all get the same 401 response. Failed requests are limited by \
          key and network; valid credentials are always accepted.",
@@ -54,7 +54,7 @@ struct AskApiKey {
     email: String,
 }
 
-/// A new API key for an authenticated client.
+/// A new API key for an authenticated service.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 struct MadeApiKey {
@@ -81,7 +81,7 @@ struct MadeApiKey {
     security((), ("gateway" = [])),
     request_body(content = AskApiKey, description = "The address for the key."),
     responses(
-        (status = OK, description = "The key, for a client that requests another one for its own address, unless it was handed over.", body = MadeApiKey),
+        (status = OK, description = "The key, for a service that requests another one for its own address, unless it was handed over.", body = MadeApiKey),
         (status = NO_CONTENT, description = "The email is on its way."),
         ErrorResponses<(ApiRoute, StateChange, JsonBody, ApiKeyRequest)>,
     ),
@@ -120,16 +120,16 @@ struct ActivateApiKey {
     api_key: String,
 }
 
-/// The API secret, with which the client authenticates from now on.
+/// The API secret, with which the service authenticates from now on.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = ApiSecret)]
 struct Activated {
-    /// 32 random bytes as base64 (RFC 4648 §4). Shown only once: the server stores only a hash, and the client's
+    /// 32 random bytes as base64 (RFC 4648 §4). Shown only once: the server stores only a hash, and the service's
     /// records cannot be decrypted without the secret.
     #[schema(pattern = "^[A-Za-z0-9+/]{43}=$", example = "n4bQgYhMfWWaL+qgxVrQFaO/TxsrC4Is0V1sFbDwCgg=")]
     api_secret: String,
-    /// Only for clients that send `x-mfa-apikey`.
+    /// Only for services that send `x-mfa-apikey`.
     #[serde(flatten, skip_serializing_if = "Option::is_none")]
     #[schema(inline, required = false)]
     details: Option<AboutApiKey>,
@@ -151,7 +151,7 @@ struct AboutApiKey {
 
 /// Activate an API key
 ///
-/// A key can be activated once. From then on the client sends key and secret with every request.
+/// A key can be activated once. From then on the service sends key and secret with every request.
 #[utoipa::path(
     post,
     path = "/api-key/activate",
@@ -216,7 +216,7 @@ struct Rotated {
     webauthn_incomplete: u64,
 }
 
-/// Rotation progress, for clients that send the old credentials in headers.
+/// Rotation progress, for services that send the old credentials in headers.
 #[derive(Serialize, ToSchema)]
 struct RotatedByKind {
     totp: Progress,
@@ -304,13 +304,13 @@ async fn status() -> StatusCode {
     StatusCode::NO_CONTENT
 }
 
-/// The options of a client.
+/// The options of an API key.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = ClientOptions)]
 struct Options {
     /// The HTTP status for rate-limited one-time codes. With 429, malformed codes return 400. With 401, both return
-    /// 401, for clients that handle no other status.
+    /// 401, for services that handle no other status.
     #[schema(minimum = 401, maximum = 429, example = 429)]
     throttled_status: u16,
     /// Hours until a user with no confirmed factor is deleted.
@@ -345,7 +345,7 @@ fn throttled_status_schema() -> Object {
         .build()
 }
 
-/// Get the options of a client
+/// Get the options of an API key
 #[utoipa::path(
     get,
     path = "/options",
@@ -357,7 +357,7 @@ async fn options(caller: Caller) -> Json<Options> {
     Json(caller.client.options.into())
 }
 
-/// Change the options of a client
+/// Change the options of an API key
 ///
 /// Options carry over when the API key is rotated.
 #[utoipa::path(

@@ -13,8 +13,8 @@ use crate::service::Clients;
 
 const TAG: Tag = Tag {
     name: "TOTP for services",
-    description: "Time-based one-time codes (RFC 6238) for the users of a client. The client stores the uuid of each user. The data is \
-         encrypted with the API secret of the client.",
+    description: "Time-based one-time codes (RFC 6238) for the users of a service. The service stores the uuid of each user. The data is \
+         encrypted with the API secret.",
     group: TagGroup::MfaApi,
     position: 70,
 };

@@ -13,7 +13,7 @@ use crate::service::Clients;
 
 const TAG: Tag = Tag {
     name: "U2F for services",
-    description: "FIDO U2F 1.2 for clients that still use it. Keys that are registered here can also be used for WebAuthn logins, with \
+    description: "FIDO U2F 1.2 for services that still use it. Keys that are registered here can also be used for WebAuthn logins, with \
          the same user uuid.",
     group: TagGroup::MfaApi,
     position: 90,
@@ -62,7 +62,7 @@ struct RegisterRequest {
 
 /// Begin the registration of a U2F key
 ///
-/// Creates a user, who is deleted unless a security key is registered within 24 hours.
+/// Creates a user, who is deleted unless a key is registered within 24 hours.
 #[utoipa::path(
     post,
     path = "/u2f",

@@ -20,9 +20,9 @@ use crate::service::Clients;
 
 const TAG: Tag = Tag {
     name: "WebAuthn for services",
-    description: "Security keys and passkeys (WebAuthn Level 3) for the users of a client, for any relying party. The client requests \
+    description: "Passkeys (WebAuthn Level 3) for the users of a service, for any relying party. The service requests \
          options here, passes them to the browser on its own page, and sends back the response of the browser.\n\n\
-         Name the relying party and the user in the JSON body. Clients of serverless-mfa-api can use `x-mfa-` headers instead, \
+         Name the relying party and the user in the JSON body. Services written for serverless-mfa-api can use `x-mfa-` headers instead, \
          encoded as UTF-8. A request with any of these headers must have `RPDisplayName`, `RPID`, `RPOrigin`, `Username`, \
          `UserDisplayName` and, except to begin a registration, `UserUUID`. No parameter is then read from its body.",
     group: TagGroup::MfaApi,
@@ -45,11 +45,11 @@ struct WithUuid<O> {
     options: O,
 }
 
-/// Begin security key registration
+/// Begin passkey registration
 ///
-/// Creates a user if `userUuid` is missing or unknown; that user is deleted unless a key is registered within 24 hours.
-/// Existing credentials for this relying party are excluded. The challenge is single-use, expires after 5 minutes and
-/// is bound to the RP ID and the origin. A user can have up to 20 security keys.
+/// Creates a user if `userUuid` is missing or unknown; that user is deleted unless a passkey is registered within 24
+/// hours. Existing credentials for this relying party are excluded. The challenge is single-use, expires after 5
+/// minutes and is bound to the RP ID and the origin. A user can have up to 20 passkeys.
 #[utoipa::path(
     post,
     path = "/webauthn/register",
@@ -70,15 +70,15 @@ async fn begin_registration(
     Ok(Json(WithUuid { uuid, options }))
 }
 
-/// The registered security key.
+/// The registered passkey.
 #[derive(Serialize, ToSchema)]
 struct ClientKey {
-    /// Identifies the security key: SHA-256 of its credential id, as unpadded base64url.
+    /// Identifies the passkey: SHA-256 of its credential id, as unpadded base64url.
     #[schema(pattern = "^[A-Za-z0-9_-]{43}$", example = "n4bQgYhMfWWaL-qgxVrQFaO_TxsrC4Is0V1sFbDwCgg")]
     key_handle_hash: String,
 }
 
-/// Register a security key
+/// Register a passkey
 ///
 /// Applies every check of WebAuthn Level 3 §7.1, with the relying party of the challenge.
 #[utoipa::path(
@@ -89,7 +89,7 @@ struct ClientKey {
     params(CeremonyHeaders, CeremonyUserHeader),
     request_body(content = ClientRegistrationResponse, description = "The response of the browser, with its context. If the context is sent as headers, the body is the value of `credential` alone, as JSON or plain text."),
     responses(
-        (status = OK, description = "The key is registered.", body = ClientKey),
+        (status = OK, description = "The passkey is registered.", body = ClientKey),
         ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor, KeyRegistration)>,
     ),
 )]
@@ -103,8 +103,8 @@ async fn finish_registration(
 
 /// Begin WebAuthn authentication
 ///
-/// Accepts any of the user's keys for this relying party. U2F keys are requested with the `appid` extension (WebAuthn
-/// Level 3 §10.1.1), if all of them have the same application id. The challenge is valid once, for 5 minutes.
+/// Accepts any of the user's passkeys for this relying party. U2F keys are requested with the `appid` extension
+/// (WebAuthn Level 3 §10.1.1), if all of them have the same application id. The challenge is valid once, for 5 minutes.
 #[utoipa::path(
     post,
     path = "/webauthn/login",
@@ -124,14 +124,14 @@ async fn begin_login(
     Ok(Json(caller.begin_login(&rp, &user, user_verification).await?))
 }
 
-/// The security key that signed the assertion.
+/// The passkey that signed the assertion.
 #[derive(Serialize, ToSchema)]
 struct ClientKeyPassed {
     /// The credential id as unpadded base64url, at most 1023 bytes.
     #[serde(rename = "credentialId")]
     #[schema(pattern = "^[A-Za-z0-9_-]+$", max_length = 1364, example = "Y3JlZGVudGlhbA")]
     credential_id: String,
-    /// Identifies the security key: SHA-256 of its credential id, as unpadded base64url.
+    /// Identifies the passkey: SHA-256 of its credential id, as unpadded base64url.
     #[schema(pattern = "^[A-Za-z0-9_-]{43}$", example = "n4bQgYhMfWWaL-qgxVrQFaO_TxsrC4Is0V1sFbDwCgg")]
     key_handle_hash: String,
 }
@@ -162,25 +162,25 @@ async fn finish_login(
     Ok(Json(ClientKeyPassed { credential_id, key_handle_hash }))
 }
 
-/// A user's security keys.
+/// A user's passkeys.
 #[derive(Serialize, ToSchema)]
 struct ClientCredentials {
-    /// The keys of all relying parties, oldest first.
+    /// The passkeys of all relying parties, oldest first.
     credentials: Vec<ClientCredential>,
 }
 
-/// A registered security key or passkey.
+/// A registered passkey.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 struct ClientCredential {
-    /// Identifies the security key: SHA-256 of its credential id, as unpadded base64url.
+    /// Identifies the passkey: SHA-256 of its credential id, as unpadded base64url.
     #[serde(rename = "key_handle_hash")]
     #[schema(pattern = "^[A-Za-z0-9_-]{43}$", example = "n4bQgYhMfWWaL-qgxVrQFaO_TxsrC4Is0V1sFbDwCgg")]
     key_handle_hash: String,
     /// The credential id as unpadded base64url.
     #[schema(pattern = "^[A-Za-z0-9_-]+$", max_length = 1364, example = "Y3JlZGVudGlhbA")]
     credential_id: String,
-    /// The RP ID. Null for a key that was registered through U2F.
+    /// The RP ID. Null for a passkey that was registered through U2F.
     #[schema(required = true, example = "shop.example")]
     rp_id: Option<String>,
     /// The transports that the browser reported (WebAuthn Level 3 §5.8.4).
@@ -188,10 +188,10 @@ struct ClientCredential {
     transports: Vec<String>,
     /// Whether the credential can be synced between devices.
     backup_eligible: bool,
-    /// When the key was registered or imported.
+    /// When the passkey was registered or imported.
     #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
     created_at: String,
-    /// When the key was last verified. Null if it never was.
+    /// When the passkey was last verified. Null if it never was.
     #[schema(required = true, format = DateTime, example = "2026-11-23T08:00:00Z")]
     last_used_at: Option<String>,
 }
@@ -210,9 +210,9 @@ impl From<RegisteredKey> for ClientCredential {
     }
 }
 
-/// List a user's security keys
+/// List a user's passkeys
 ///
-/// Includes U2F keys. The list is empty until the first registration is complete. Removing the last key removes the
+/// Includes U2F keys. The list is empty until the first registration is complete. Removing the last passkey removes the
 /// user, and the response is then 404.
 #[utoipa::path(
     get,
@@ -221,7 +221,7 @@ impl From<RegisteredKey> for ClientCredential {
     security(("apiKey" = [], "apiSecret" = [])),
     params(UserHeader),
     responses(
-        (status = OK, description = "The user's keys.", body = ClientCredentials),
+        (status = OK, description = "The user's passkeys.", body = ClientCredentials),
         ErrorResponses<(ClientRoute, BoundedInput, EnrolledFactor)>,
     ),
 )]
@@ -232,7 +232,7 @@ async fn list_credentials(caller: Caller, headers: HeaderMap) -> ApiResult<Json<
 
 /// Remove a user
 ///
-/// Removes the user with all keys of all relying parties. The response is the same if the user does not exist.
+/// Removes the user with all passkeys of all relying parties. The response is the same if the user does not exist.
 #[utoipa::path(
     delete,
     path = "/webauthn/user",
@@ -248,9 +248,9 @@ async fn remove_user(caller: Caller, headers: HeaderMap) -> ApiResult<StatusCode
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// Remove a user's security key
+/// Remove a user's passkey
 ///
-/// Removing the last key also removes the user. Pass `u2f` instead of a hash to remove all the user's U2F keys.
+/// Removing the last passkey also removes the user. Pass `u2f` instead of a hash to remove all the user's U2F keys.
 #[utoipa::path(
     delete,
     path = "/webauthn/credential/{key_handle_hash}",
@@ -258,10 +258,10 @@ async fn remove_user(caller: Caller, headers: HeaderMap) -> ApiResult<StatusCode
     security(("apiKey" = [], "apiSecret" = [])),
     params(
         UserHeader,
-        ("key_handle_hash" = String, Path, description = "Identifies the key.",
+        ("key_handle_hash" = String, Path, description = "Identifies the passkey.",
             example = "n4bQgYhMfWWaL-qgxVrQFaO_TxsrC4Is0V1sFbDwCgg"),
     ),
-    responses((status = NO_CONTENT, description = "The key was removed."), ErrorResponses<(ClientRoute, StateChange, BoundedInput, EnrolledFactor)>),
+    responses((status = NO_CONTENT, description = "The passkey was removed."), ErrorResponses<(ClientRoute, StateChange, BoundedInput, EnrolledFactor)>),
 )]
 async fn remove_credential(caller: Caller, headers: HeaderMap, Path(hash): Path<String>) -> ApiResult<StatusCode> {
     caller.remove_credential(&user_id(&user_header(&headers)?)?, &hash).await?;

@@ -233,7 +233,7 @@ pub struct ClientRegistrationParams {
     /// Whether to create a discoverable credential: `preferred` (default) or `discouraged`.
     #[schema(pattern = "^(preferred|discouraged)$", example = "preferred")]
     resident_key: Option<String>,
-    /// Whether the key asks for a PIN or biometrics: `preferred` (default) or `discouraged`.
+    /// Whether the passkey asks for a PIN or biometrics: `preferred` (default) or `discouraged`.
     #[schema(pattern = "^(preferred|discouraged)$", example = "preferred")]
     user_verification: Option<String>,
 }
@@ -245,7 +245,7 @@ pub struct ClientLoginParams {
     rp_id: RpId,
     rp_origin: RpOrigin,
     user_uuid: UserUuid,
-    /// Whether the key asks for a PIN or biometrics: `preferred` (default) or `discouraged`.
+    /// Whether the passkey asks for a PIN or biometrics: `preferred` (default) or `discouraged`.
     #[schema(pattern = "^(preferred|discouraged)$", example = "preferred")]
     user_verification: Option<String>,
 }
@@ -368,8 +368,8 @@ pub struct ResidentKeyHeader {
 #[into_params(parameter_in = Header)]
 #[expect(dead_code, reason = "schema only")]
 pub struct UserVerificationHeader {
-    /// Whether the key asks for its PIN or for biometrics: `userVerification` of WebAuthn Level 3 §5.8.6. The default
-    /// is `preferred`.
+    /// Whether the passkey asks for its PIN or for biometrics: `userVerification` of WebAuthn Level 3 §5.8.6. The
+    /// default is `preferred`.
     #[param(
         rename = "x-mfa-UserVerification",
         required = false,

@@ -105,8 +105,8 @@ impl ToProblem for InternalError {
 #[derive(Clone, Copy, Debug)]
 struct RetryAt(Timestamp);
 
-/// Adds `Retry-After`, at least one second, to the response of a [`Problem::retry_at`]. The edge service calls this for every
-/// response, so that handlers need no clock.
+/// Adds `Retry-After`, at least one second, to the response of a [`Problem::retry_at`]. The edge service calls this for
+/// every response, so that handlers need no clock.
 pub fn set_retry_after(response: &mut Response, now: Timestamp) {
     if let Some(RetryAt(at)) = response.extensions_mut().remove() {
         response.headers_mut().insert(header::RETRY_AFTER, now.secs_until(at).max(1).into());
@@ -274,7 +274,7 @@ impl ToProblem for Refusal {
         let wait = |kind, until: &Timestamp, detail| new(kind, detail).retry_at(*until);
         let invalid_key = |kind, reason: &KeyResponseError| {
             let kind = if *reason == KeyResponseError::Malformed { kind::MALFORMED } else { kind };
-            Problem::new(kind, format!("The response of the security key was refused: {reason}."))
+            Problem::new(kind, format!("The response of the passkey was refused: {reason}."))
         };
 
         match self {
@@ -289,7 +289,7 @@ impl ToProblem for Refusal {
             Self::Blocked => new(
                 kind::BLOCKED,
                 "This factor is locked after too many failed attempts. Verify another factor, use a recovery code, \
-                 or ask the operator of the portal to unlock it.",
+                 or ask the help desk to unlock it.",
             ),
             Self::CodeVoid { resend_at } => {
                 let detail = "This code can no longer be used after too many failed attempts. Request a new one.";
@@ -301,12 +301,10 @@ impl ToProblem for Refusal {
             Self::BadRegistration(reason) => invalid_key(kind::INVALID_REGISTRATION, reason),
             Self::BadAssertion(reason) => invalid_key(kind::INVALID_ASSERTION, reason),
             Self::Cloned { .. } => {
-                new(kind::KEY_CLONED, "The key's signature counter did not increase. The key may have been cloned.")
+                new(kind::KEY_CLONED, "The passkey's signature counter did not increase. It may have been cloned.")
             }
             // App passwords have a limit too, but no JSON route creates one.
-            Self::TooManyCredentials => {
-                new(kind::TOO_MANY_KEYS, "Too many security keys. Remove one to register another.")
-            }
+            Self::TooManyCredentials => new(kind::TOO_MANY_KEYS, "Too many passkeys. Remove one to register another."),
             Self::TooManyChallenges { until } => {
                 wait(kind::TOO_MANY_CHALLENGES, until, "Too many challenges were requested.")
             }
@@ -318,8 +316,8 @@ impl ToProblem for Refusal {
             }
             Self::SendTooSoon { until } => wait(kind::TOO_MANY_SENDS, until, "An email was sent a moment ago."),
             Self::TooManySends { until, limit } => wait(kind::TOO_MANY_SENDS, until, describe_limit(*limit)),
-            Self::EnrolmentWindowClosed => new(kind::SECOND_FACTOR_NEEDED, "Ask an operator for a recovery link."),
-            Self::ApprovedKeyNeeded => new(kind::APPROVED_KEY_NEEDED, "Ask an operator to approve a key."),
+            Self::EnrolmentWindowClosed => new(kind::SECOND_FACTOR_NEEDED, "Ask the help desk for a recovery link."),
+            Self::ApprovedKeyNeeded => new(kind::APPROVED_KEY_NEEDED, "Ask the help desk to approve a passkey."),
             Self::Suspended => new(kind::SUSPENDED, "Review suspended factors on the Security page."),
             Self::LastUsableFactor => new(kind::SECOND_FACTOR_NEEDED, "Add another factor first."),
             Self::SecondFactorNeeded => {

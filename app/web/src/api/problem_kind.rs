@@ -55,17 +55,17 @@ problem_kinds! {
     NO_SESSION: UNAUTHORIZED "no-session" "Session ended" "The session cookie is missing or unknown, or its session has ended.";
     WRONG: UNAUTHORIZED "wrong" "Verification failed" "The value is wrong or was already used.";
     INVALID_ASSERTION: UNAUTHORIZED "key-refused" "Invalid assertion"
-        "The assertion of the security key is not valid (WebAuthn Level 3, 7.2). `detail` gives the reason.";
-    KEY_CLONED: UNAUTHORIZED "key-cloned" "Possible cloned key"
-        "The signature counter of the security key did not increase. The key may have been cloned (WebAuthn Level 3, 7.2).";
+        "The assertion of the passkey is not valid (WebAuthn Level 3, 7.2). `detail` gives the reason.";
+    KEY_CLONED: UNAUTHORIZED "key-cloned" "Possible cloned passkey"
+        "The signature counter of the passkey did not increase. It may have been cloned (WebAuthn Level 3, 7.2).";
 
     ORIGIN: FORBIDDEN "origin" "Cross-origin request" "The request was sent by a page of another origin.";
     STEP_UP: FORBIDDEN "step-up" "Recent verification required"
         "This account session has not verified a strong enough factor within the last 10 minutes. Verify one of `factors`, then repeat the request.";
     SECOND_FACTOR_NEEDED: FORBIDDEN "second-factor-needed" "Second factor required"
         "The account needs a usable second factor. It has none, or would have none after the change.";
-    APPROVED_KEY_NEEDED: FORBIDDEN "approved-key-needed" "Approved security key required"
-        "The change needs an approved security key, and the account has no usable one.";
+    APPROVED_KEY_NEEDED: FORBIDDEN "approved-key-needed" "Passkey required"
+        "The change needs a passkey. The account has no usable one, or only one that is waiting for approval.";
     SUSPENDED: FORBIDDEN "suspended" "Factor suspended"
         "A \"This wasn't me\" report suspended this factor, or the one that it would replace.";
 
@@ -74,7 +74,7 @@ problem_kinds! {
         "This portal offers this only to people who are signed in. Send the session cookie of an account.";
 
     BLOCKED: FORBIDDEN "blocked" "Factor locked"
-        "The factor is locked after 50 failed attempts in a row. Verify another factor, use a recovery code, or ask an operator to unlock it.";
+        "The factor is locked after 50 failed attempts in a row. Verify another factor, use a recovery code, or ask the help desk to unlock it.";
 
     NOT_FOUND: NOT_FOUND "not-found" "Not found" "There is no resource at this path.";
     NO_CODE: NOT_FOUND "no-code" "No pending code"
@@ -83,7 +83,7 @@ problem_kinds! {
     METHOD: METHOD_NOT_ALLOWED "method" "Method not allowed" "This path does not support the method. `Allow` lists those that it supports.";
 
     ALREADY_ENROLLED: CONFLICT "already-enrolled" "Factor already exists" "A confirmed factor of this kind already exists. Remove it first.";
-    TOO_MANY_KEYS: CONFLICT "too-many-keys" "Too many security keys" "There are already 20 security keys.";
+    TOO_MANY_KEYS: CONFLICT "too-many-keys" "Too many passkeys" "There are already 20 passkeys.";
     ADDRESS_OF_ACCOUNT: CONFLICT "address-of-account" "Account email address"
         "This is an account session. The email address of an account can only be changed on its page.";
     FIXED_NAME: CONFLICT "fixed-name" "Name can't be changed"
@@ -98,7 +98,7 @@ problem_kinds! {
         "The body must be `application/json`, or a form where the route supports forms.";
     HOST: MISDIRECTED_REQUEST "host" "Wrong host" "The Host header does not match the public origin of this portal.";
     INVALID_REGISTRATION: UNPROCESSABLE_ENTITY "key-refused" "Invalid registration"
-        "The registration of the security key is not valid (WebAuthn Level 3, 7.1). `detail` gives the reason.";
+        "The registration of the passkey is not valid (WebAuthn Level 3, 7.1). `detail` gives the reason.";
 
     THROTTLED: TOO_MANY_REQUESTS "throttled" "Too many failed attempts"
         "There were at least 5 failed attempts in a row. This one was not checked." retryable;

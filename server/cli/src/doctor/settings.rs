@@ -31,7 +31,7 @@ fn check_origin(origin: &PublicOrigin) -> Finding {
         return Check::PublicOrigin.finding(Advice, format!("{origin} is only reachable from this machine"));
     }
     Check::PublicOrigin
-        .finding(Good, format!("security keys are bound to {} and stop working if the host changes", origin.host()))
+        .finding(Good, format!("passkeys are bound to {} and stop working if the host changes", origin.host()))
 }
 
 /// Lists what somebody without an account or an invitation can do.

@@ -14,7 +14,7 @@ const PARAGRAPHS: [(&str, &[&str]); 10] = [
     ("Pages and emails show times in this zone, and dates begin and end in it.", &["portal.time_zone"]),
     ("Whom people are told to contact when they need help.", &["support."]),
     ("Shown on pages, in emails and in authenticator apps.", &["portal."]),
-    ("Passkeys and security keys are bound to this host, and stop working if it changes.", &["public_origin"]),
+    ("Passkeys are bound to this host, and stop working if it changes.", &["public_origin"]),
     ("Where Postern listens, and what terminates TLS.", &["address", "trusted_proxies", "tls."]),
     ("The file has the URL of the mail server, including its password.", &["smtp.", "mail."]),
     (

@@ -37,7 +37,7 @@ fn define(action: AccountAction) -> Option<Command> {
 
     Some(match action {
         AccountAction::Unblock => command(
-            "Clears failed attempts, and unlocks factors and RADIUS applications",
+            "Clears failed attempts, and unlocks methods and RADIUS applications",
             &["accounts unblock ada@example.org"],
         ),
         AccountAction::EndSessions => {
@@ -56,18 +56,18 @@ fn define(action: AccountAction) -> Option<Command> {
             "Removes one second factor and ends the sessions that used it",
             &["accounts remove-factor ada@example.org p9Qmdm3yT0mXcJ9mUuVZ1g"],
         )
-        .arg(id::<FactorId>("The factor's id, from `accounts show`")),
+        .arg(id::<FactorId>("The method's id, from `accounts show`")),
         AccountAction::ApproveKey => command(
-            "Approves a security key for level 3 and the account's role",
+            "Approves a passkey for level 3 and for the account's role",
             &["accounts approve-key ada@example.org 1A2B-3C4D-5E6F-7A8B-9C0D"],
         )
-        .arg(value("FINGERPRINT", "The key's fingerprint, as shown on the user's Security page")),
+        .arg(value("APPROVAL_CODE", "The passkey's approval code, from its owner's Security page")),
         AccountAction::OpenEnrolment => command(
-            "Gives 7 days to add a first factor or key without approval",
+            "Gives 7 days to add a second factor or a first passkey",
             &["accounts open-enrolment ada@example.org"],
         ),
         AccountAction::RecoveryLink => command(
-            "Prints a link and an access code for enrolling new factors",
+            "Prints a link and an access code for adding new methods",
             &["accounts recovery-link ada@example.org"],
         ),
         AccountAction::SetName => command("Sets an account's display name", &["accounts set-name ada@example.org Ada"])

@@ -96,7 +96,7 @@ fn sent_groups(settings: &ApplicationFields) -> String {
 pub fn change(ApplicationChange { application, impact, saved, .. }: &ApplicationChange) -> String {
     let lists = [
         people("Lose access", &impact.lose_access),
-        people("Have to add a factor", &impact.need_factor),
+        people("Have to add a method", &impact.need_factor),
         people("Gain access", &impact.gain_access),
     ];
 

@@ -59,7 +59,7 @@ pub struct OperatorArgs<C: Subcommand> {
 pub enum ApiKeysSubcommand {
     #[command(flatten)]
     Request(ApiKeysCommand),
-    /// Imports users and their factors from serverless-mfa-api or Postern
+    /// Imports users and their methods from serverless-mfa-api or Postern
     #[command(after_help = examples(&["api-keys import --api-key $KEY --secret-file secret users.jsonl"]))]
     Import(ImportArgs),
     /// Prints an API key's users and their secrets as JSON Lines

@@ -82,7 +82,7 @@ pub enum AccountsCommand {
         #[arg(long, value_name = "ORDER")]
         sort: Option<String>,
     },
-    /// Shows factors, sessions and activity
+    /// Shows sign-in methods, sessions and activity
     #[command(after_help = examples(&["accounts show ada@example.org"]))]
     Show(Account),
     /// Explains why a user cannot sign in
@@ -139,15 +139,15 @@ pub struct InviteArgs {
 #[derive(Debug, Subcommand, Serialize, Deserialize)]
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum RoleCommand {
-    /// Gives an account a role, which works once a key is confirmed for it
+    /// Gives an account a role, which needs a console passkey
     #[command(after_help = examples(&["accounts role grant ada auditor --key 1A2B-3C4D-5E6F-7A8B-9C0D"]))]
     Grant {
         #[command(flatten)]
         account: Account,
         /// administrator, help-desk or auditor
         role: Role,
-        /// Confirms this security key for the role. Ask its owner for the fingerprint
-        #[arg(long, value_name = "FINGERPRINT")]
+        /// Makes this passkey a console passkey. Ask its owner for the approval code
+        #[arg(long, value_name = "APPROVAL_CODE")]
         key: Option<String>,
     },
     /// Takes an account's role and its admin tokens away
@@ -218,7 +218,8 @@ pub enum DirectoryCommand {
         /// Prints the changes, and applies none
         #[arg(long, conflicts_with = "confirm")]
         dry_run: bool,
-        /// Also applies the changes that wait, if they are still those with this digest, or those that were printed last
+        /// Also applies the changes that wait, if they are still those with this digest, or those that were printed
+        /// last
         #[arg(long, value_name = "DIGEST", num_args = 0..=1, default_missing_value = LAST_PRINTED)]
         confirm: Option<String>,
     },

@@ -20,7 +20,7 @@ const IV_BYTES: usize = 16;
 const DECRYPTION_FAILED: &str = "it cannot be decrypted with this API secret";
 
 const RP_ID_MISSING: &str =
-    "these users have security keys: pass --rp-id with the domain that the service sends as x-mfa-RPID";
+    "these users have passkeys: pass --rp-id with the domain that the service sends as x-mfa-RPID";
 
 /// A decoded DynamoDB item.
 pub enum Record {
@@ -102,7 +102,7 @@ impl<'a> ServerlessMfa<'a> {
             let rp_id = self.rp_id.context(RP_ID_MISSING)?;
             match credential.into_portable(rp_id, id) {
                 Ok(key) => keys.push(key),
-                Err(reason) => errors.push(format!("security key: {reason}")),
+                Err(reason) => errors.push(format!("passkey: {reason}")),
             }
         }
 
@@ -147,7 +147,7 @@ impl<'a> ServerlessMfa<'a> {
             serde_json::Deserializer::from_slice(json.expose()).into_iter().next()?.ok()
         });
         plaintext.unwrap_or_else(|| {
-            errors.push(format!("security keys: {DECRYPTION_FAILED}"));
+            errors.push(format!("passkeys: {DECRYPTION_FAILED}"));
             Vec::new()
         })
     }
@@ -323,11 +323,8 @@ mod tests {
             (invalid_uuid, "the user's id is not a UUID"),
             (totp("AAAA:AAAA"), "TOTP: it cannot be decrypted"),
             (totp("AAAA"), "TOTP: it cannot be decrypted"),
-            (corrupt, "security keys: it cannot be decrypted"),
-            (
-                keys.clone(),
-                "security key: it was registered at https://bank.example, which does not belong to shop.example",
-            ),
+            (corrupt, "passkeys: it cannot be decrypted"),
+            (keys.clone(), "passkey: it was registered at https://bank.example, which does not belong to shop.example"),
             (u2f, "U2F key: appId must be an ASCII URL"),
         ] {
             let (record, errors) = read(SECRET, Some("shop.example"), &item);

@@ -88,10 +88,10 @@ pub fn setup_link(link: &IssuedSetupLink) -> String {
 /// Why there is no set-up link, and what to do instead.
 pub const HAS_ADMINISTRATOR: &str = "\
 this portal already has an administrator. Use one of these commands instead:
-  postern accounts list --status has-role            shows who it is
-  postern accounts recovery-link ACCOUNT             lets them add a new passkey
-  postern accounts approve-key ACCOUNT FINGERPRINT   confirms that passkey for the role
-  postern accounts role grant ACCOUNT administrator  appoints another administrator";
+  postern accounts list --status has-role             shows who it is
+  postern accounts recovery-link ACCOUNT              lets them add a new passkey
+  postern accounts approve-key ACCOUNT APPROVAL_CODE  makes it a console passkey
+  postern accounts role grant ACCOUNT administrator   appoints another administrator";
 
 /// Returns a sentence with a valid value for an argument that the portal has refused.
 pub fn example_value(field: &str) -> Option<&'static str> {
@@ -132,7 +132,7 @@ pub fn rotation(counts: &RotationCounts, drop_old: bool) -> String {
     let days = OLD_KEY_GRACE_PERIOD.as_secs() / 86_400;
     let lines = [
         (true, format!("Re-encrypted {changed} records; {newest} already used the newest master key.")),
-        (*of_clients > 0, format!("{of_clients} records of API clients are encrypted with API secrets instead.")),
+        (*of_clients > 0, format!("{of_clients} records of the MFA API are encrypted with API secrets instead.")),
         (
             *unreadable > 0,
             format!("{unreadable} records cannot be decrypted with any master key: run `postern doctor`."),
@@ -189,7 +189,7 @@ pub fn accounts(accounts: &[AccountSummary]) -> String {
         ]
     };
     let heading =
-        ["ADDRESS", "CREATED", "LAST USED", "FACTORS", "SESSIONS", "APP PASSWORDS", "USER NAME", "STATUS", "ROLE"];
+        ["ADDRESS", "CREATED", "LAST USED", "METHODS", "SESSIONS", "APP PASSWORDS", "USER NAME", "STATUS", "ROLE"];
     table(heading, accounts.iter().map(row))
 }
 
@@ -252,7 +252,7 @@ pub fn account(account: &AccountView) -> String {
     lines.extend(fields.into_iter().filter_map(field));
     lines.extend(account.directory.iter().flat_map(directory_link));
 
-    lines.push("Factors".to_owned());
+    lines.push("Sign-in methods".to_owned());
     lines.extend(or_placeholder(account.factors.iter().map(factor).collect()));
     lines.extend(account.unconfirmed_tokens.iter().map(|serial| format!("  hardware token {serial}, not confirmed")));
 
@@ -300,7 +300,7 @@ fn event(EventView { at, what, factor, network, application, reason }: &EventVie
 fn disabled(account: &AccountView) -> Option<String> {
     let since = account.disabled_at.as_ref()?;
     let causes = account.disabled_by.iter().map(|by| match by {
-        DisabledBy::Operator => "by an operator",
+        DisabledBy::Operator => "manually",
         DisabledBy::Directory => "by the directory",
         DisabledBy::EndDate => "by its end date",
     });
@@ -338,10 +338,10 @@ fn factor(factor: &FactorView) -> String {
     let left = factor.left.map_or(String::new(), |left| format!(", {left} left"));
     let details = [
         Some(format!("id {}", factor.id)),
-        factor.fingerprint.as_ref().map(|fingerprint| format!("fingerprint {fingerprint}")),
+        factor.fingerprint.as_ref().map(|fingerprint| format!("approval code {fingerprint}")),
         factor.provider.as_ref().map(|provider| format!("claims to be from {}", sanitize(provider))),
-        factor.needs_approval.then(|| "not approved".to_owned()),
-        factor.confirmed_for_role.then(|| "confirmed for the role".to_owned()),
+        factor.needs_approval.then(|| "waiting for approval".to_owned()),
+        factor.confirmed_for_role.then(|| "console passkey".to_owned()),
         factor.suspended.then(|| "suspended".to_owned()),
     ];
     let details = details.into_iter().flatten().collect::<Vec<_>>().join(", ");
@@ -412,7 +412,7 @@ format!("access ended at {at}. Run `postern accounts set-end-date`, then `poster
             )
         }
         Reason::FactorBlocked { factor } => format!(
-            "{factor}: locked after 50 failed attempts, until another factor or a recovery code is verified. Unblocking unlocks it."
+            "{factor}: locked after 50 failed attempts, until another method or a recovery code is verified. Unblocking unlocks it."
         ),
         Reason::ApplicationWaits { application, until } => format!(
             "{application}: too many wrong codes; the next attempt is allowed at {until}. Unblocking ends the wait."
@@ -421,16 +421,16 @@ format!("access ended at {at}. Run `postern accounts set-end-date`, then `poster
             "the account has no usable second factor. Run `postern accounts recovery-link`.".to_owned()
         }
         Reason::FactorsSuspended => {
-            "factors are suspended after a report. The owner reviews them on the Security page.".to_owned()
+            "methods are suspended after a report. The owner reviews them on the Security page.".to_owned()
         }
         Reason::EnrolmentMissed => {
             "no second factor was added in time. Run `postern accounts recovery-link` or `open-enrolment`.".to_owned()
         }
         Reason::FirstKeyNeedsApproval => {
-            "a first key would need approval for level 3, unless you run `postern accounts open-enrolment`.".to_owned()
+            "a first passkey would need approval for level 3, unless you run `postern accounts open-enrolment`.".to_owned()
         }
         Reason::ApprovedKeyNeeded => {
-            "level 3 needs an approved key. Run `postern accounts approve-key` once the owner has added one.".to_owned()
+            "level 3 needs a passkey. Run `postern accounts approve-key` once the owner has added one.".to_owned()
         }
         Reason::AddressReserved => {
             "the address that you gave is a reserved former address. To free it, run `postern accounts release-address`.".to_owned()
@@ -455,16 +455,16 @@ format!("access ended at {at}. Run `postern accounts set-end-date`, then `poster
         }
         Reason::NoRecoveryCodeLeft => "all its recovery codes are used.".to_owned(),
         Reason::RecoveryLinkIssued { until } => format!("a recovery link is valid until {until}."),
-        Reason::FactorUnsupported { name } => format!("this build does not support the factor {name:?}."),
+        Reason::FactorUnsupported { name } => format!("this build does not support the method {name:?}."),
         Reason::FactorDamaged { name } => {
-            format!("the stored state of the factor {name:?} is corrupt. Run `postern accounts remove-factor`.")
+            format!("the stored state of the method {name:?} is corrupt. Run `postern accounts remove-factor`.")
         }
-        Reason::KeyForOtherHost { name, host } => format!("the key {name:?} works only at the former host {host}."),
-        Reason::KeyCloned => "a key was refused because there may be a copy of it. Replace the key.".to_owned(),
+        Reason::KeyForOtherHost { name, host } => format!("the passkey {name:?} works only at the former host {host}."),
+        Reason::KeyCloned => "a passkey was refused because there may be a copy of it. Replace it.".to_owned(),
         Reason::AddressNotVerified => {
-            "an operator has set this address. No application opens until an email code is verified.".to_owned()
+            "an administrator has set this address. No application opens until an email code is verified.".to_owned()
         }
-        Reason::RoleKeyNeeded => "its role needs a confirmed key. Run `postern accounts approve-key`.".to_owned(),
+        Reason::RoleKeyNeeded => "its role needs a console passkey. Run `postern accounts approve-key`.".to_owned(),
         Reason::MailServerDown { reply } => format!("no email can be sent: {reply}"),
         Reason::EmailRejected { reply } => format!("the mail server rejected the last email: {reply}"),
         Reason::EmailDelayed { reply } => format!("the last email could not be sent yet: {reply}"),
@@ -515,7 +515,7 @@ mod tests {
         let accounts = vec![summary("ada@example.org", &["totp", "recovery"]), summary("bob@example.org", &[])];
         assert_eq!(
             super::accounts(&accounts),
-            "ADDRESS          CREATED               LAST USED             FACTORS         SESSIONS  APP PASSWORDS  USER NAME  STATUS    ROLE\n\
+            "ADDRESS          CREATED               LAST USED             METHODS         SESSIONS  APP PASSWORDS  USER NAME  STATUS    ROLE\n\
              ada@example.org  2027-01-15T08:00:00Z  2027-01-16T08:00:00Z  totp, recovery  2         1              ada        active    auditor\n\
              bob@example.org  2027-01-15T08:00:00Z  2027-01-16T08:00:00Z  none            2         1              bob        disabled  auditor\n"
         );

@@ -52,7 +52,7 @@ impl ApiKeyCredentials {
 pub struct ImportArgs {
     #[command(flatten)]
     credentials: ApiKeyCredentials,
-    /// The RP ID of security keys (x-mfa-RPID), which serverless-mfa-api does not store
+    /// The RP ID of passkeys (x-mfa-RPID), which serverless-mfa-api does not store
     #[arg(long, value_name = "DOMAIN")]
     rp_id: Option<String>,
     /// Validates the files without importing anything
@@ -182,7 +182,7 @@ impl ImportData {
     fn add_line(&mut self, mut line: Value, key: &ApiKey, record: &str) -> Result<()> {
         if let Some(client) = line.get_mut("client").map(Value::take) {
             let client: PortableClient = serde_json::from_value(client)
-                .map_err(|error| anyhow!("{record}: the client cannot be read: {error}"))?;
+                .map_err(|error| anyhow!("{record}: the API key cannot be read: {error}"))?;
             ensure!(client.key == *key, "{record}: this export belongs to a different API key");
             self.client = Some(client);
             return Ok(());
@@ -235,10 +235,10 @@ impl Report {
         let users = totp + webauthn;
         let failed = unread.len() + left_out.len();
         let heading = if *dry_run { "Dry run, nothing was written. Can be imported" } else { "Imported" };
-        let mut lines = vec![format!("{heading}: {users} users, {totp} with TOTP, {webauthn} with security keys")];
+        let mut lines = vec![format!("{heading}: {users} users, {totp} with TOTP, {webauthn} with passkeys")];
         let others = [
             ("Existed already and are unchanged", *existing),
-            ("Without a factor", *without_factor),
+            ("Without a method", *without_factor),
             ("Records of other API keys", *of_other_keys),
             ("Could not be imported", failed as u64),
         ];

@@ -34,10 +34,11 @@ pub struct RestoreArgs {
     /// A backup file, or a folder from which to take the newest. The journal in the same folder is replayed
     #[arg(required_unless_present = "undo_move")]
     file: Option<PathBuf>,
-    /// Point-in-time recovery of vaults, such as 2027-01-15T08:00:00Z. With --discard-newer, also of accounts and API keys
+    /// Point-in-time recovery of vaults, such as 2027-01-15T08:00:00Z. With --discard-newer, also of accounts and API
+    /// keys
     #[arg(long, value_name = "TIME")]
     at: Option<Timestamp>,
-    /// Ignores the replaced store and changes after --at. Deleted accounts and removed factors come back
+    /// Ignores the replaced store and changes after --at. Deleted accounts and removed methods come back
     #[arg(long)]
     discard_newer: bool,
     /// Reverts `postern backup --move`. Only safe if the backup was not restored elsewhere
@@ -277,8 +278,8 @@ fn print_report(report: &RestoreReport, as_of: Timestamp, vaults_as_of: Timestam
          trusted browsers are revoked.\n\
          For everything taken from the backup, changes after {as_of} are lost (for a damaged record, see above):\n\
          - Accounts that were disabled later are enabled again, and revoked roles are granted again.\n\
-         - End dates are as they were then, and so are the keys that are confirmed for a role.\n\
-         - Deleted accounts, removed or suspended factors, removed groups and replaced addresses may have come back.\n\
+         - End dates are as they were then, and so are the console passkeys.\n\
+         - Deleted accounts, removed or suspended methods, removed groups and replaced addresses may have come back.\n\
          - An account that enrolled its first second factor later opens with an email code alone.\n\
          - Disabled, rotated or deleted API keys, their removed users, and used or revoked invitations may work again.\n\
          - Suspended API keys may work again, and those that were handed over may have their former owner.\n\

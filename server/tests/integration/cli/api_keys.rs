@@ -27,10 +27,10 @@ fn exercise_commands(postern: &Postern, key: &str, secret: &str) {
     assert_eq!(postern.api_keys_json(&["list"]), json!([]));
     for args in [&["disable", key][..], &["delete", key, "--yes"]] {
         let error = postern.api_keys(args).expect_err("already deleted");
-        assert!(error.contains("no client has this key"), "{error}");
+        assert!(error.contains("there is no such API key"), "{error}");
     }
     let error = postern.api_keys(&["disable", key, "--json"]).expect_err("already deleted");
-    assert!(error.contains(r#"{"error":"no client has this key"}"#), "{error}");
+    assert!(error.contains(r#"{"error":"there is no such API key"}"#), "{error}");
     assert_eq!(postern.json(&["list"]), json!([]), "API keys are not accounts");
 }
 

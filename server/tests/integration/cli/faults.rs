@@ -280,7 +280,7 @@ async fn portal_moves_to_another_host(check: Check) {
     let mut postern = start_healthy(installation(&[]).await.with_security_key().await, check).await;
     restart_with(&mut postern, "POSTERN_PUBLIC_ORIGIN", "https://id.example.org");
 
-    let warning = "the keys of 1 person work only at localhost";
+    let warning = "the passkeys of 1 person work only at localhost";
     postern.process.wait_for_line(warning);
     assert!(expect(&postern, check, Problem).await.contains(warning));
 }

@@ -74,14 +74,14 @@ async fn mistake_in_a_new_application_is_refused_with_the_reason() {
 async fn dry_run_names_those_who_are_affected_and_a_level_can_start_later() {
     let postern = portal().await;
     expect(&postern, "apps add Wiki --host wiki.example.org", 0, &[]);
-    let loses = ["Lose access: 1 ada@example.org", "Have to add a factor: nobody", "nothing was changed"];
+    let loses = ["Lose access: 1 ada@example.org", "Have to add a method: nobody", "nothing was changed"];
     expect(&postern, "apps update Wiki --who @example.net --dry-run", 0, &loses);
-    let needs_factor = ["Lose access: nobody", "Have to add a factor: 1 ada@example.org", "nothing was changed"];
+    let needs_factor = ["Lose access: nobody", "Have to add a method: 1 ada@example.org", "nothing was changed"];
     expect(&postern, "apps update Wiki --level 3 --dry-run", 0, &needs_factor);
     expect(&postern, "apps show Wiki", 0, &["who everyone level 2 groups sent all hosts"]);
 
     expect(&postern, "apps update Wiki --level 3 --from 2001-01-01", 1, &["from"]);
-    expect(&postern, "apps update Wiki --level 3 --from 2099-03-22", 0, &["Have to add a factor: 1", "Saved."]);
+    expect(&postern, "apps update Wiki --level 3 --from 2099-03-22", 0, &["Have to add a method: 1", "Saved."]);
     expect(&postern, "apps show Wiki", 0, &["level 2, and 3 from 2099-03-22T00:00:00Z"]);
     expect(&postern, "gate check ada@example.org https://wiki.example.org/", 0, &[]);
 }

@@ -127,7 +127,7 @@ struct TwoOtps {
     next_otp: String,
 }
 
-/// Synchronize a hardware token
+/// Synchronise a hardware token
 ///
 /// Searches the next 100 counter values for two consecutive codes (RFC 4226 §7.4). Counts as one attempt; a match also
 /// verifies the token.

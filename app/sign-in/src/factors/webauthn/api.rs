@@ -9,7 +9,7 @@ use super::service::{KeyAdded, SecurityKeys, parse_id};
 
 pub const TAG: Tag = Tag {
     name: "Security keys",
-    description: "Security keys and passkeys for this portal (WebAuthn Level 3).",
+    description: "Passkeys for this portal, on a security key or another device (WebAuthn Level 3).",
     group: TagGroup::Sessions,
     position: 50,
 };
@@ -24,7 +24,7 @@ pub(super) fn routes(vault: Availability) -> ApiRouter<SecurityKeys> {
     ApiRouter::tagged(TAG, routes)
 }
 
-/// The name of the new key.
+/// The name of the new passkey.
 #[derive(Deserialize, ToSchema)]
 struct BeginRegistration {
     /// 1 to 40 characters, without control characters or bidirectional overrides. By default, the passkey provider.
@@ -35,7 +35,7 @@ struct BeginRegistration {
     name: Option<String>,
 }
 
-/// Start to register a security key
+/// Start to register a passkey
 ///
 /// The challenge is single-use and valid for 5 minutes. Several registrations can run at the same time.
 #[utoipa::path(
@@ -58,7 +58,7 @@ async fn begin_registration(
     Ok(Json(options))
 }
 
-/// A security key.
+/// A passkey.
 #[derive(Serialize, ToSchema)]
 #[schema(as = SecurityKey)]
 struct KeySummary {
@@ -69,10 +69,10 @@ struct KeySummary {
     name: String,
 }
 
-/// Register a security key
+/// Register a passkey
 ///
-/// Checks the registration (WebAuthn Level 3, 7.1). In a session without an account, the key still has to be verified.
-/// If the assurance level increases, the session cookie is rotated.
+/// Checks the registration (WebAuthn Level 3, 7.1). In a session without an account, the passkey still has to be
+/// verified. If the assurance level increases, the session cookie is rotated.
 #[utoipa::path(
     put,
     path = "/api/v1/security-keys/registration",
@@ -80,7 +80,7 @@ struct KeySummary {
     security(("session" = [])),
     request_body(content = RegistrationResponseJSON, description = "The response of the browser."),
     responses(
-        (status = CREATED, description = "The key was registered.", body = KeySummary,
+        (status = CREATED, description = "The passkey was registered.", body = KeySummary,
             headers(("Set-Cookie" = String, description = "The new cookie of the session, if its level rose."))),
         ErrorResponses<(SessionRoute, StateChange, JsonBody, FactorCreation, KeyRegistration)>,
     ),
@@ -94,7 +94,7 @@ async fn finish_registration(
     Ok((StatusCode::CREATED, Json(KeySummary { id: id.to_string(), name })))
 }
 
-/// Start to verify a security key
+/// Start to verify a passkey
 ///
 /// The challenge is single-use and valid for 5 minutes.
 #[utoipa::path(
@@ -114,21 +114,21 @@ async fn begin_authentication(
     Ok(Json(keys.begin_authentication(&context).await?))
 }
 
-/// The verified key.
+/// The verified passkey.
 #[derive(Serialize, ToSchema)]
 #[schema(as = KeyPassed)]
 pub struct Verified {
     /// Always true: a failed verification is an error.
     #[schema(example = true)]
     pub status: bool,
-    /// The id of the key.
+    /// The id of the passkey.
     #[schema(pattern = "^[A-Za-z0-9_-]{22}$", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")]
     pub id: String,
 }
 
-/// Verify a security key
+/// Verify a passkey
 ///
-/// Verifies the assertion (WebAuthn §7.2). The user is notified if the security key may be cloned. If the assurance
+/// Verifies the assertion (WebAuthn §7.2). The user is notified if the passkey may be cloned. If the assurance
 /// level increases, the session cookie is rotated.
 #[utoipa::path(
     put,
@@ -137,7 +137,7 @@ pub struct Verified {
     security(("session" = [])),
     request_body(content = AuthenticationResponseJSON, description = "The response of the browser."),
     responses(
-        (status = OK, description = "The key was verified.", body = Verified,
+        (status = OK, description = "The passkey was verified.", body = Verified,
             headers(("Set-Cookie" = String, description = "The new cookie of the session, if its level rose."))),
         ErrorResponses<(SessionRoute, StateChange, JsonBody, EnrolledFactor, FactorAttempt, KeyAssertion)>,
     ),
@@ -151,16 +151,16 @@ async fn finish_authentication(
     Ok(Json(Verified { status: true, id: passed.factor.to_string() }))
 }
 
-/// Start to confirm a key for a role
+/// Start to confirm a console passkey
 ///
-/// Asks a key that is confirmed for the account's role to confirm another approved key, which this session has verified.
-/// Only the portal's own page accepts the response, and only for this key.
+/// Asks a console passkey to confirm another passkey, which this session has verified and which needs no approval.
+/// Only the portal's own page accepts the response, and only for this passkey.
 #[utoipa::path(
     post,
     path = "/api/v1/security-keys/{id}/role-confirmation",
     operation_id = "beginRoleConfirmation",
     security(("session" = [])),
-    params(("id" = String, Path, description = "The id of the key to confirm.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
+    params(("id" = String, Path, description = "The id of the passkey to confirm.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     responses(
         (status = OK, description = "The options for the browser.", body = RequestOptions),
         ErrorResponses<(SessionRoute, StateChange, EnrolledFactor, ChallengeRequest)>,
@@ -174,7 +174,7 @@ async fn begin_role_confirmation(
     Ok(Json(keys.begin_role_confirmation(&context, parse_id(&id)?).await?))
 }
 
-/// The new name of a key.
+/// The new name of a passkey.
 #[derive(Deserialize, ToSchema)]
 #[schema(as = RenameKey)]
 struct Rename {
@@ -186,7 +186,7 @@ struct Rename {
     name: String,
 }
 
-/// Rename a security key
+/// Rename a passkey
 #[utoipa::path(
     patch,
     path = "/api/v1/security-keys/{id}",
@@ -195,7 +195,7 @@ struct Rename {
     params(("id" = String, Path, description = "The factor's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     request_body(content = Rename, description = "The new name."),
     responses(
-        (status = OK, description = "The renamed key.", body = KeySummary),
+        (status = OK, description = "The renamed passkey.", body = KeySummary),
         ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, FactorChange, EnrolledFactor, FactorRename)>,
     ),
 )]
@@ -210,9 +210,9 @@ async fn rename(
     Ok(Json(KeySummary { id: id.to_string(), name }))
 }
 
-/// Remove a security key
+/// Remove a passkey
 ///
-/// Ends other sessions authenticated with this security key. The current session's assurance level may drop.
+/// Ends other sessions authenticated with this passkey. The current session's assurance level may drop.
 #[utoipa::path(
     delete,
     path = "/api/v1/security-keys/{id}",
@@ -230,14 +230,14 @@ async fn remove(
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// The security keys of an account.
+/// The passkeys of an account.
 #[derive(Serialize, ToSchema)]
 struct VaultKeys {
     /// Empty if the session is not signed in.
     keys: Vec<VaultKey>,
 }
 
-/// A security key and the vault it can unlock.
+/// A passkey and the vault it can unlock.
 #[derive(Serialize, ToSchema)]
 struct VaultKey {
     /// The credential's id, as unpadded base64url.
@@ -246,18 +246,18 @@ struct VaultKey {
     /// The authenticator transports (WebAuthn §5.8.4).
     #[schema(example = json!(["usb"]))]
     transports: Vec<String>,
-    /// The ID of a vault, encrypted by the browser, as unpadded base64url. Null if the key opens no vault.
+    /// The ID of a vault, encrypted by the browser, as unpadded base64url. Null if the passkey opens no vault.
     #[schema(value_type = Option<String>, pattern = "^[A-Za-z0-9_-]{85}[AQgw]$")]
     wrapped_vault_id: Option<Bytes>,
 }
 
-/// List the keys that can open a vault
+/// List the passkeys that can open a vault
 #[utoipa::path(
     get,
     path = "/api/v1/security-keys/vault-ids",
     operation_id = "listVaultKeys",
     security(("session" = [])),
-    responses((status = OK, description = "The keys.", body = VaultKeys), ErrorResponses<(SessionRoute,)>),
+    responses((status = OK, description = "The passkeys.", body = VaultKeys), ErrorResponses<(SessionRoute,)>),
 )]
 async fn list_vault_keys(
     State(keys): State<SecurityKeys>,
@@ -271,7 +271,7 @@ async fn list_vault_keys(
     Ok(Json(VaultKeys { keys: keys.collect() }))
 }
 
-/// A request to link a vault to a security key.
+/// A request to link a vault to a passkey.
 #[derive(Deserialize, ToSchema)]
 struct StoreVaultId {
     /// The credential's id, as unpadded base64url.
@@ -290,15 +290,15 @@ struct StoreVaultId {
     wrapped_vault_id: Bytes,
 }
 
-/// Let a key open a vault
+/// Let a passkey open a vault
 ///
-/// Stores a vault secret, encrypted in the browser with the security key's PRF output. Removing the key deletes it.
+/// Stores a vault secret, encrypted in the browser with the passkey's PRF output. Removing the passkey deletes it.
 #[utoipa::path(
     put,
     path = "/api/v1/security-keys/vault-ids",
     operation_id = "storeVaultId",
     security(("session" = [])),
-    request_body(content = StoreVaultId, description = "A key of the account, and the encrypted ID."),
+    request_body(content = StoreVaultId, description = "A passkey of the account, and the encrypted ID."),
     responses(
         (status = NO_CONTENT, description = "The encrypted ID was stored."),
         ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor)>,

@@ -25,7 +25,7 @@ pub struct PublicKeyCredentialCreationOptionsJSON {
     /// The timeout in milliseconds.
     #[schema(nullable = false, minimum = 1, example = 300_000)]
     timeout: Option<u32>,
-    /// Keys that are already registered.
+    /// Passkeys that are already registered.
     #[schema(nullable = false)]
     exclude_credentials: Option<Vec<PublicKeyCredentialDescriptorJSON>>,
     #[schema(nullable = false)]
@@ -193,7 +193,7 @@ pub struct AuthenticatorAssertionResponseJSON {
     authenticator_data: String,
     #[schema(pattern = "^[A-Za-z0-9_-]*$")]
     signature: String,
-    /// The WebAuthn user handle (`user.id`), if the key returns it.
+    /// The WebAuthn user handle (`user.id`), if the passkey returns it.
     #[schema(pattern = "^[A-Za-z0-9_-]*$")]
     user_handle: Option<String>,
 }

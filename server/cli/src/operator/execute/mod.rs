@@ -472,7 +472,7 @@ impl From<UseCaseError<ClientRefusal>> for CommandError {
             UseCaseError::Refused(refusal) => refusal,
         };
         let message = match &refusal {
-            ClientRefusal::UnknownApiKey => "no client has this key".to_owned(),
+            ClientRefusal::UnknownApiKey => "there is no such API key".to_owned(),
             ClientRefusal::RotationUnfinished => {
                 "a rotation to this key is unfinished: let its owner finish it, or delete the old key first".to_owned()
             }
