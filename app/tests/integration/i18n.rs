@@ -129,16 +129,30 @@ fn message_that_several_crates_have_is_the_same_in_each() {
     }
 }
 
-/// Returns the numbers that are written out in a message and its attributes.
-fn numbers(message: &Message<String>) -> BTreeSet<u64> {
-    let patterns = message.value.iter().chain(message.attributes.iter().map(|attribute| &attribute.value));
-    let mut found = BTreeSet::new();
-    for element in patterns.flat_map(|pattern| &pattern.elements) {
-        if let PatternElement::TextElement { value } = element {
-            found.extend(value.split(|c: char| !c.is_ascii_digit()).filter_map(|digits| digits.parse::<u64>().ok()));
+/// Returns the words and numbers that are written out in a message, its attributes and their variants.
+fn words(message: &Message<String>) -> Vec<&str> {
+    let attributes = message.attributes.iter().map(|attribute| &attribute.value);
+    let mut patterns: Vec<_> = message.value.iter().chain(attributes).collect();
+
+    let mut found = Vec::new();
+    while let Some(pattern) = patterns.pop() {
+        for element in &pattern.elements {
+            match element {
+                PatternElement::TextElement { value } => {
+                    found.extend(value.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()));
+                }
+                PatternElement::Placeable { expression: Expression::Select { variants, .. } } => {
+                    patterns.extend(variants.iter().map(|variant| &variant.value));
+                }
+                PatternElement::Placeable { .. } => {}
+            }
         }
     }
     found
+}
+
+fn numbers(message: &Message<String>) -> BTreeSet<u64> {
+    words(message).into_iter().filter_map(|word| word.parse().ok()).collect()
 }
 
 #[test]
@@ -166,5 +180,53 @@ fn limits_that_messages_write_out_are_those_of_the_code() {
                 assert!(expected.iter().all(|number| written.contains(number)), "{id}, {language:?}: {written:?}");
             }
         }
+    }
+}
+
+fn english_messages() -> Vec<Message<String>> {
+    crates().iter().flat_map(|name| parse(name, Language::English)).collect()
+}
+
+#[test]
+fn english_messages_use_no_replaced_words() {
+    let replacements = [
+        ("strength", "level"),
+        ("unapproved", "waiting for approval"),
+        ("approved key", "passkey"),
+        ("confirmed key", "console passkey"),
+        ("known browser", "trusted browser"),
+        ("api token", "admin token"),
+        ("operator", "administrator or help desk"),
+    ];
+
+    for message in english_messages() {
+        // The spaces mark the start of a word, so that "unknown browser" is allowed.
+        let text = format!(" {}", words(&message).join(" ")).to_lowercase();
+        for (word, replacement) in replacements {
+            let id = &message.id.name;
+            assert!(!text.contains(&format!(" {word}")), "{id}: write '{replacement}' instead of '{word}'");
+        }
+    }
+}
+
+fn is_american(word: &str) -> bool {
+    const ENDINGS: [&str; 7] = ["ize", "ized", "izing", "ization", "yze", "yzed", "yzing"];
+    const WORDS: [&str; 10] =
+        ["behavior", "canceled", "catalog", "center", "color", "enroll", "enrollment", "favorite", "gray", "labeled"];
+    // The first is the name of an HTTP header.
+    const EXCEPTIONS: [&str; 3] = ["Authorization", "Size", "size"];
+
+    let word = word.trim_end_matches('s');
+    let lowercase = word.to_lowercase();
+    let has_ending = ENDINGS.iter().any(|ending| lowercase.ends_with(ending));
+
+    (has_ending || WORDS.contains(&lowercase.as_str())) && !EXCEPTIONS.contains(&word)
+}
+
+#[test]
+fn english_messages_have_british_spelling() {
+    for message in english_messages() {
+        let american = words(&message).into_iter().find(|word| is_american(word));
+        assert_eq!(american, None, "{}", message.id.name);
     }
 }
