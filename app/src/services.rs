@@ -138,6 +138,7 @@ impl Services {
             registry: registry.clone(),
             deletion: deletion.clone(),
         };
+
         let directory = DirectorySync::new(backend.clone());
         let admin = administration(&identity, &upkeep, &directory, &hardware_tokens);
         let sample_company = Self::sample_company(&backend, &store_identity, &audit, &registry, &methods);

@@ -101,12 +101,14 @@ impl App {
         }
         let certificate =
             CertificateResolver::load(config.certificate_files(), config.public_origin.host(), &config.internal_hosts)?;
+
         let mut store = config.store().open_with_retry().await?;
         if config.metrics_address.is_some() {
             metrics::install(platform.clock.now());
             ::metrics::describe_counter!(REQUESTS_METRIC, "RADIUS datagrams, by result");
             store = store.with_metrics();
         }
+
         // Redis may have other instances, which the operator must stop first.
         if !config.store().is_shared() {
             Box::pin(upgrade_at_start(config, &*store.store(), platform.clock.now())).await?;
@@ -255,10 +257,12 @@ impl App {
             services.maintenance.add_checkpoint(last_commit).await;
         }
         tasks.add(backups.run(backup_health));
+
         audit::schedule(tasks, services.audit.clone(), store.clone());
         upkeep::schedule(tasks, services.upkeep.clone(), services.maintenance.clone());
         applications::schedule(tasks, services.applications.clone(), services.monitor.clone());
         logout::schedule(tasks, services.oidc.clone());
+
         tasks.add(store.clone().watch_for_rollbacks());
         if services.directory.settings().is_some() {
             directory::schedule(tasks, services.admin.directory());

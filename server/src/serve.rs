@@ -183,9 +183,11 @@ impl Reloader {
             (Mail::Smtp(_), Mail::Smtp(settings)) => Some(Smtp::new(settings)?),
             _ => None,
         };
+
         self.services.applications.reload(config.declarations()).await?;
         applications::log_mistakes(&self.services.applications, &self.services.backend.settings);
         self.logger.set_filter(&config.log)?;
+
         let mut pending = self.initial.differences(&config);
         pending.retain(|name| *name != "log" && !name.starts_with("gate."));
         if let Some(smtp) = smtp {
@@ -193,6 +195,7 @@ impl Reloader {
             self.mail_health.end_pause();
             pending.retain(|name| *name != "mail.from" && !name.starts_with("smtp."));
         }
+
         let gate_rules = config.gate.rules.iter().count();
         tracing::warn!(log = %config.log, gate_rules, needs_restart = pending.join(", "), "configuration reloaded");
         Ok(())

@@ -66,10 +66,12 @@ impl Accounts {
             if self.repository.find_by_address(&address, now).await?.is_some() {
                 return Err(Refusal::AddressTaken.into());
             }
+
             let account =
                 admit(&self.backend, &self.repository, &mut tx, id, &address, context.browser.language).await?;
             convert_to_account(&mut edit.user, account, &signed_in_context, device, selected, now);
             edit.effects.record(&edit.user, &signed_in_context, &email_code::KIND, &AccountChange::Created)?;
+
             self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 break address;

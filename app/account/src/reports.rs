@@ -91,19 +91,23 @@ impl Reports {
     pub async fn report(&self, context: &SessionContext, token: &str) -> Result<ReportEffects> {
         let (ticket, _) = self.load_report_ticket(context, token).await?;
         let id = ticket.user;
+
         let mut tx = self.backend.begin();
         let effects = loop {
             let mut edit = self.editor.edit(&mut tx, id).await?.ok_or(Refusal::LinkExpired)?;
             let effects = ticket.effects(&edit.user, self.backend.settings.session_timeouts, tx.now)?;
+
             let since = ticket.first_reportable_change(&edit.user);
             assurance::report(&mut edit.user, ticket.scope.address, since, tx.now);
             self.api_keys.suspend_keys(&mut tx, id, &edit.user, Suspension::Reported(since)).await?;
             self.record_report(&mut edit, context, &ticket, &effects)?;
+
             self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 break effects;
             }
         };
+
         tracing::info!(target: "postern::auth", user = %id, network = %context.network, "unauthorised change reported");
         Ok(effects)
     }
@@ -177,8 +181,10 @@ impl Reports {
             if restore_requirement(&edit.user, former, tx.now) != Some(RestoreRequirement::Link) {
                 return Err(Refusal::LinkExpired.into());
             }
+
             edit.restore_address(former, &owner)?;
             edit.effects.log(&edit.user, &owner, &EMAIL, EventKind::AddressRestored)?;
+
             self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 return Ok(None);

@@ -136,12 +136,14 @@ impl Accounts {
                 self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
                 assurance::count_sign_out(user, current, None)?;
                 let ends_others = has_other_devices || user.sessions.len() > 1 || !user.admin_tokens().is_empty();
+
                 if let Some(account) = &mut user.account {
                     account.forget_devices_except(&context.browser.devices);
                     account.end_sign_ins();
                     account.revoke_admin_tokens();
                 }
                 user.end_other_sessions(current);
+
                 if ends_others {
                     return effects.record(user, context, &EMAIL, &AccountChange::SessionsEnded);
                 }
@@ -214,12 +216,14 @@ impl Accounts {
                 let strength =
                     self.policy.authorize(address_action(user, Some(&address)), context, user, effects.now)?;
                 effects.notify(user, context, &AccountChange::AddressReplaced(address.masked()))?;
+
                 let previous = user.find_by_kind(&EMAIL).filter(|record| record.id != new_id).cloned();
                 let time = self.backend.time_bounds_at(effects.now);
                 let factor = set_address(user, &address, Some(handle), new_id, time.latest)?;
                 // Also end passkey-only sessions, which are not tied to the old email address.
                 user.end_other_sessions(handle);
                 user.record_proof(handle, Proof::new(factor, STRENGTH, effects.now));
+
                 effects.record(user, context, &EMAIL, &AccountChange::AddressChanged(address.masked()))?;
                 if let Some((previous, account)) = previous.filter(|it| it.id != factor).zip(user.account.as_mut()) {
                     account.trusted_browsers.clear();
@@ -229,6 +233,7 @@ impl Accounts {
                 Ok(())
             })
             .await?;
+
         Ok(address)
     }
 
@@ -290,8 +295,10 @@ impl Accounts {
                 if account.has_name_from_directory() {
                     return Err(Refusal::OperatorOnly.into());
                 }
+
                 let old_name = std::mem::replace(&mut account.display_name, name.clone());
                 self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
+
                 let new_event = |action| effects.session_event(action, user, context);
                 let event = AuditEvent::account_renamed(new_event, old_name.as_deref(), name.as_deref());
                 effects.audit.push(event);
@@ -360,6 +367,7 @@ impl Accounts {
                         effects.audit.push(effects.session_event(Action::TrustRevoked, user, context));
                     }
                 }
+
                 Ok(())
             })
             .await

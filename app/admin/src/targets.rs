@@ -72,6 +72,7 @@ impl Targets {
     pub(crate) async fn find_id(&self, account: AccountRef<'_>) -> Result<UserId> {
         let text = account.to_string();
         let mut ids = Vec::new();
+
         if let Ok(address) = text.parse::<EmailAddress>() {
             ids.extend(self.people.with_address(&address).await?);
             let current = self.repository.find_by_address(&address, self.backend.now()).await?;
@@ -81,6 +82,7 @@ impl Targets {
         } else {
             ids.extend(text.trim().parse::<UserId>());
         }
+
         match ids[..] {
             [] => Err(RequestRefusal::NoAccount.into()),
             [id] => Ok(id),

@@ -308,6 +308,7 @@ impl Upkeep {
             && let Some(account) = &mut edit.user.account
         {
             account.second_factor_required_at = Some(tx.now);
+
             let event =
                 self.audit.event(Action::EnrolmentWindowOpened, Actor::SYSTEM, None).detail("second factor only");
             edit.effects.audit.push(event.about(id, &edit.user));
@@ -366,6 +367,7 @@ impl Upkeep {
         let key = tables::deleting_unused_since();
         let TimeBounds { earliest, latest, .. } = self.backend.time_bounds();
         let began = self.backend.get(&key).await?;
+
         let since = match (self.backend.settings.delete_unused_after, began) {
             (Some(period), Some(began)) if began + period <= earliest => earliest - period,
             (Some(_), _) if began.is_none_or(|began| began > latest) => {
@@ -374,6 +376,7 @@ impl Upkeep {
             (None, Some(_)) => return self.backend.remove(&key).await,
             _ => return Ok(()),
         };
+
         for id in self.people.absent_since(since).await? {
             metrics::best_effort("deletion of an unused account", self.delete_if_unused(id, since).await);
         }

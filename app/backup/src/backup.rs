@@ -89,6 +89,7 @@ impl Maintenance {
         let bounds = self.backend.time_bounds();
         let scan = self.backend.store.scan(Scope::Everything, bounds.earliest).await?;
         let position = scan.position();
+
         let pages = stream::try_unfold(Some((scan, audit)), move |state| async move {
             let Some((mut scan, audit)) = state else { return Ok(None) };
             let Some(mut values) = scan.next().await? else {
@@ -99,10 +100,12 @@ impl Maintenance {
                 }
                 return Ok(Some((rest, None)));
             };
+
             values.retain(|value| is_backed_up(value, bounds));
             values.retain_mut(|value| audit.as_ref().is_none_or(|audit| audit.roll_back(value)));
             Ok(Some((values, Some((scan, audit)))))
         });
+
         Ok((position, pages))
     }
 

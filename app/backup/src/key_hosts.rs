@@ -46,6 +46,7 @@ impl Maintenance {
 
         let relying_party = RelyingParty::from_origin(backend.name(), &backend.settings.origin);
         let mut seen = HashSet::new();
+
         let mut scan = backend.store.scan(Scope::Named(tables::USER.to_owned()), backend.now()).await?;
         while let Some(values) = scan.next().await? {
             // A scan may return a record twice.

@@ -264,6 +264,7 @@ fn complete_sent_groups(data: &mut Dataset<'_>) -> Result<(), InternalError> {
                 );
             }
         }
+
         data.put(&applications::tables::application(&stored.id), &stored)?;
     }
     Ok(())

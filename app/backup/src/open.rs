@@ -75,8 +75,10 @@ async fn open_secret(
     let key = portal_key(name);
     let now = adapters.clock.now();
     let seal = |plaintext: &[u8]| sealer.seal(&key, plaintext, &*adapters.entropy);
+
     let LoadedRecord { mut value, revision } = load_or_create(store, &key, || seal(initial), now).await?;
     let plaintext = sealer.open(&key, &value).map_err(|_| OpenError::WrongMasterKey)?;
+
     if !sealer.is_newest(&value) {
         value = seal(&plaintext);
         // A conflict means that another instance has already re-encrypted the record.

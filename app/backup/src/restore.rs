@@ -221,6 +221,7 @@ impl Restorer {
 
         let Merge { backup, mut merged, deleted_accounts, checkpoints: mut history, position, mut report } = merge;
         history.insert(0, new_checkpoint(&*self.entropy, position));
+
         let mut damaged_vaults = BTreeSet::new();
         for ((key, kind), mut content) in backup {
             report.dropped_log_entries += self.drop_unreadable_entries(&key, &mut content);
@@ -236,12 +237,14 @@ impl Restorer {
                     continue;
                 }
             }
+
             // Extend the TTL by the backup's age, since later activity may have renewed the record.
             if let Content::Record(_, Some(expires_at)) = &mut content {
                 *expires_at = *expires_at + age;
             }
             merged.insert((key, kind), content);
         }
+
         // A vault that lacks a page could not be opened.
         merged.retain(|(key, _), _| vault_of(key).is_none_or(|vault| !damaged_vaults.contains(&vault)));
 
@@ -331,9 +334,11 @@ impl Restorer {
                 }
                 continue;
             }
+
             merge.merged.extend(values);
             kept_slots.insert(slot);
         }
+
         merge.backup.retain(|(key, _), _| !(is_vault_data(key) && kept_slots.contains(key.slot())));
     }
 
@@ -361,6 +366,7 @@ impl Restorer {
         let is_long_lived = value.is_long_lived(self.now);
         let (id, mut content) = map_entry(value);
         let is_in_backup = merge.backup.contains_key(&id);
+
         merge.report.dropped_log_entries += self.drop_unreadable_entries(&id.0, &mut content);
         match self.prepare(&id.0, &mut content, false) {
             Ok(address) if is_long_lived || is_in_backup || address.is_some() => {
@@ -383,6 +389,7 @@ impl Restorer {
     async fn drop_deleted(&self, merge: &mut Merge, store: &dyn Store, with_vaults: bool) {
         let is_merged = |key: &Key| is_carried_over(key) || (with_vaults && record_kind(key) == VAULT);
         let mut absent = Vec::new();
+
         for (id @ (key, _), content) in merge.backup.iter().filter(|((key, _), _)| is_merged(key)) {
             match content {
                 Content::Record(record, expires_at) => {
@@ -428,6 +435,7 @@ impl Restorer {
             && key.name() == USER
         {
             let mut user = records::open::<User>(&self.sealer, key, &record.value)?;
+
             // An account from a backup of version 0.1.0 may still have an expiry.
             *expires_at = expires_at.filter(|_| user.account.is_none());
             user.sessions.clear();
@@ -440,6 +448,7 @@ impl Restorer {
             if is_stale {
                 self.invalidate_stale_credentials(&mut user)?;
             }
+
             let key = RecordKey::of(key.clone(), User::MAX_BYTES);
             record.value = records::seal(&self.sealer, &key, &user, &*self.entropy)?;
             return Ok(user.account.as_ref().and(address_of(&user)?));
@@ -463,6 +472,7 @@ impl Restorer {
                 invitation.link_nonce = None;
             }
         }
+
         let suspended = user.account.iter_mut().flat_map(|account| &mut account.suspended);
         for record in user.factors.iter_mut().chain(suspended) {
             if let Some(factor) = self.factors.get(&record.kind) {
@@ -514,6 +524,7 @@ impl RestorePlan {
                 }
             }
         }
+
         for key in scan.damaged_keys() {
             // One that the plan has is overwritten below. Deleting it would make a repeated restore drop it.
             if !values.contains_key(&(key.clone(), ValueKind::Record)) {

@@ -49,6 +49,7 @@ impl Maintenance {
     pub async fn rotate_keys(&self, drop_old: bool, on_progress: impl Fn(u64)) -> Result<Option<RotationCounts>> {
         let grace = if drop_old { Duration::ZERO } else { OLD_KEY_GRACE_PERIOD };
         let mut changed = 0;
+
         for _ in 0..MAX_PASSES {
             let mut pass = RotationCounts::default();
             let mut pages = std::pin::pin!(self.reseal().await?);
@@ -56,6 +57,7 @@ impl Maintenance {
                 pass += page;
                 on_progress(changed + pass.changed);
             }
+
             changed += pass.changed;
             if pass.changed + pass.contended == 0 {
                 // What no key decrypts does not need the older ones either.

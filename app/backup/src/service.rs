@@ -173,6 +173,7 @@ impl Maintenance {
     pub async fn check_identity(&self) -> Result<(), NotReady> {
         let store = &*self.backend.store;
         let now = self.backend.now();
+
         for (key, expected) in &self.identity.records {
             match store.load(key, now).await? {
                 None => {

@@ -106,6 +106,7 @@ pub fn list_view(frame: Frame, tokens: Option<Vec<AdminToken>>) -> AnyView {
         {create}
     }
     .into_any();
+
     let empty =
         |text: String| view! { <EmptyState icon=IconName::Code title=t!("console-no-api-tokens") text /> }.into_any();
     let content = match tokens {
@@ -113,6 +114,7 @@ pub fn list_view(frame: Frame, tokens: Option<Vec<AdminToken>>) -> AnyView {
         Some(tokens) if tokens.is_empty() => empty(t!("console-api-tokens-intro")),
         Some(tokens) => table(&frame, tokens),
     };
+
     view! { <ConsolePage frame title=t!("console-api-tokens") actions>{content}</ConsolePage> }.into_any()
 }
 
@@ -139,6 +141,7 @@ fn table(frame: &Frame, tokens: Vec<AdminToken>) -> AnyView {
             section_link(label, &token.name, href),
         ]
     };
+
     let rows = tokens.into_iter().map(row).collect();
 
     view! { <Table columns rows /><p class="hint">{t!("console-api-tokens-own")}</p> }.into_any()

@@ -44,8 +44,10 @@ pub fn key_needed_view(keys: Vec<(String, String)>, demo_form: Option<&'static s
         view! { <Fact name><p class="quiet">{t!("recovery-fingerprint")}</p><code>{fingerprint}</code></Fact> }
     };
     let facts: Vec<_> = keys.into_iter().map(fact).collect();
+
     let demo = demo_form
         .map(|action| view! { <ButtonForm once=true action label=t!("admin-demo", "button") kind=Kind::Outlined /> });
+
     let content = view! {
         {(!facts.is_empty()).then(|| view! { <dl class="panel">{facts}</dl> })}
         <div class="actions">

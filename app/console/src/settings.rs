@@ -53,11 +53,13 @@ pub fn view(
         panel(t!("console-settings-history"), history(settings)),
         panel(t!("console-settings-features"), features(settings)),
     ];
+
     let test = frame.has(Permission::SupportAccounts).then(|| test_email_section(&frame, own_address));
     let backups = (!has_backups).then(backups_section);
     let directory = (!frame.has_directory).then(directory::not_connected_section);
     let side = (mail_section(health, frame.now), test, store_section(health, store), backups, directory).into_any();
     let lede = t!("console-settings-intro").into_any();
+
     view! {
         <ConsolePage frame title=t!("console-settings") lede>
             <Columns side>{panels}</Columns>
@@ -73,11 +75,13 @@ fn mail_section(health: &Health, now: Timestamp) -> AnyView {
         None => view! { <Status icon=IconName::Mail text=t!("console-settings-demo-mail") /> }.into_any(),
     };
     let failure = health.mail_failure.clone().map(server_reply);
+
     let times = [(t!("console-settings-last-sent"), last_sent_at), (t!("console-settings-last-test"), tested_at)];
     let times =
         times.into_iter().filter_map(|(name, at)| at.map(|at| view! { <Fact name><RelativeTime at now /></Fact> }));
     let times: Vec<_> = times.collect();
     let times = (!times.is_empty()).then(|| view! { <Facts>{times}</Facts> });
+
     view! {
         <Section title=t!("console-settings-mail-server")>
             <p>{status}</p>

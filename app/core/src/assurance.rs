@@ -309,12 +309,14 @@ pub fn required_strength_without(user: &User, id: FactorId) -> FactorStrength {
 pub fn remove_as_owner(user: &mut User, id: FactorId, actor: SessionHandle) -> Result<(), Refusal> {
     let required = required_strength_without(user, id);
     let had_second = has_second_factor(user);
+
     revoke_factors(user, Some(actor), |factor| {
         factor.id == id || (required == FactorStrength::Mail && factor.kind == recovery_codes::KIND)
     });
     if required > FactorStrength::Mail && had_second && !has_second_factor(user) {
         return Err(Refusal::LastUsableFactor);
     }
+
     if let Some(account) = &mut user.account {
         account.required_strength = required;
     }
@@ -331,6 +333,7 @@ pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: imp
     remember_required_strength(user);
     let credentials: Vec<_> = user.all_factors().filter(|factor| select(factor)).filter_map(credential_id).collect();
     let ids: Vec<_> = user.factors.iter().filter(|factor| select(factor)).map(|factor| factor.id).collect();
+
     for id in &ids {
         user.remove(*id, actor);
     }
@@ -338,6 +341,7 @@ pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: imp
         Some(session.handle) == actor || !session.origin.as_ref().is_some_and(|origin| origin.is_remembered)
     });
     let max_level = highest_strength(user.factors.iter()).level();
+
     let Some(account) = &mut user.account else { return };
     account.suspended.retain(|factor| !select(factor));
     account.revoke_admin_tokens_if(|token| ids.contains(&token.key));
@@ -347,6 +351,7 @@ pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: imp
     for credential in credentials {
         account.remember_removed_credential(credential);
     }
+
     account.trusted_browsers.clear();
     account.trust_epoch += 1;
     for level in account.app_passwords.iter_mut().flat_map(|password| password.levels.values_mut()) {

@@ -60,10 +60,12 @@ impl ActiveRun {
             if (kind == RunKind::Scheduled && is_early) || load_lease(&mut tx).await?.is_some() {
                 return Ok(None);
             }
+
             history.begin(run.clone(), started_at);
             tx.put(&tables::history(), &history, None)?;
             let lease = Lease { run: id, progress: progress.clone() };
             tx.put(&tables::lease(), &lease, Some(started_at + LEASE_DURATION))?;
+
             if tx.commit().await?.is_done() {
                 return Ok(Some(Self {
                     backend: Arc::clone(backend),
@@ -158,6 +160,7 @@ impl ActiveRun {
             self.check_lease(&mut tx).await?;
             let mut history = load_history(&mut tx).await?;
             history.end(run.clone());
+
             if let Some(report) = &report {
                 history.hold = report.hold;
                 if is_printed {
@@ -167,6 +170,7 @@ impl ActiveRun {
                     tx.put(&tables::report(), report, None)?;
                 }
             }
+
             tx.put(&tables::history(), &history, None)?;
             tx.delete(&tables::lease());
             if tx.commit().await?.is_done() {

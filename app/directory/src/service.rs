@@ -50,8 +50,10 @@ impl DirectorySync {
         let Some(settings) = self.settings() else { return Ok(None) };
         let now = self.backend.now();
         let (history, running) = self.history_and_progress().await?;
+
         let is_syncing = running.as_ref().is_some_and(|run| run.kind.applies_changes());
         let consecutive_failures = history.attempts_since_success.saturating_sub(is_syncing.into());
+
         Ok(Some(DirectoryStatus {
             url: settings.url.clone(),
             interval_secs: settings.every.as_secs(),

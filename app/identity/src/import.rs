@@ -93,6 +93,7 @@ impl Csv {
         let last_row = StringRecord::from(vec!["\0"]);
         let text = [text, b"\n\0"].concat();
         let mut rows = Vec::new();
+
         for cells in records(&text, delimiter).filter(|cells| cells.iter().any(|cell| !cell.is_empty())) {
             // A header and comments do not count, so the exact limit is checked later.
             if rows.len() > 2 * MAX_ROWS {

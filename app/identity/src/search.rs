@@ -15,6 +15,7 @@ pub fn fold(text: &str) -> Cow<'_, str> {
 
     let decomposed = DecomposingNormalizerBorrowed::new_nfkd().normalize(text);
     let mut folded = String::with_capacity(text.len());
+
     for letter in decomposed.chars().flat_map(char::to_lowercase) {
         match letter {
             // Combining Diacritical Marks. The marks of other blocks include vowels, which have to stay.

@@ -256,16 +256,19 @@ impl Caller {
             let user = self.user(SecurityKeys, id).await?;
             let hash = response.challenge_hash().map_err(BadAssertion)?;
             let slot = (user.key.slot(), CeremonyKind::Authentication);
+
             let KeyAttempt::<AuthenticationCeremony> { attempt: counted, keys, ceremony } =
                 ceremony::begin_key_attempt(&user, slot, &hash, |_| true, now).await?;
             check_relying_party(&ceremony.rp, rp).map_err(BadAssertion)?;
             let key = keys.iter().find(|key| key.credential_id == response.credential_id());
             let key = key.ok_or(BadAssertion(KeyResponseError::UnknownKey))?;
+
             let assertion = security_key::verify_assertion(&ceremony, key, response)
                 .map_err(|error| UseCaseError::from_key_error(error, BadAssertion))?;
             engine::verify(&user, &security_key::KIND, &Submission::Assertion(&assertion), counted, now).await?;
             Ok(CredentialId(assertion.credential_id))
         };
+
         self.record_attempt(SecurityKeys, attempt.await).await
     }
 
@@ -322,6 +325,7 @@ impl Caller {
             if removed.is_empty() {
                 return Err(Refusal::NotEnrolled.into());
             }
+
             if !others.is_empty() {
                 user_record.factors.retain(|factor| !State::read(&factor.state).is_ok_and(|key| matches(&key)));
                 if user.save(&update, &user_record).await?.is_done() {
@@ -417,6 +421,7 @@ impl Caller {
     async fn add_key(&self, user: &ClientUser<'_>, key: State) -> Result<CredentialId> {
         let id = self.records.entropy.id();
         let factor = FactorRecord::confirmed(id, security_key::KIND, String::new(), key.write(), self.now());
+
         user.reserve_credential(&key).await?;
         let is_first = user.change(|user_record| {
             let keys = usable_credentials(user_record)?;
@@ -426,9 +431,11 @@ impl Caller {
             if keys.len() >= limits::MAX_KEYS {
                 return Err(Refusal::TooManyCredentials.into());
             }
+
             user_record.factors.push(factor.clone());
             Ok(keys.is_empty())
         });
+
         if is_first.await? {
             self.slot.record_usage(SecurityKeys.counter(), 1).await;
         }
@@ -446,6 +453,7 @@ impl Caller {
         let network = self.network;
         let factor = kind.factor();
         let shared = shared_refusal(&outcome);
+
         let (result, problem) = match &outcome {
             Ok(_) => (metrics::PASSED, None),
             Err(UseCaseError::Refused(refusal)) => {
@@ -454,6 +462,7 @@ impl Caller {
             Err(UseCaseError::InternalError(_)) => (metrics::INTERNAL_ERROR, None),
         };
         metrics::count_attempt(&factor, result);
+
         if result != metrics::INTERNAL_ERROR {
             tracing::info!(target: "postern::auth", %client, %factor, result, problem, %network);
         }

@@ -190,13 +190,16 @@ impl Clients {
             if client.activated.is_none() && self.ownership.is_request_void(&mut tx, &client).await? {
                 return self.reject_credentials(network, key, ClientRefusal::UnknownApiKey).await;
             }
+
             let may_replace_secret = is_from_ui && (1..MAX_UNSAVED_SECRETS).contains(&client.unsaved_secrets());
             if client.activated.is_some() && !may_replace_secret {
                 return self.reject_credentials(network, key, ClientRefusal::AlreadyActivated).await;
             }
+
             let requester = client.activated.is_none().then_some(Requester::Anonymous(network));
             let secret = self.add_secret(&mut client, is_from_ui);
             self.stage_activation(&mut tx, client.clone(), &Actor::ANONYMOUS, network, requester).await?;
+
             if tx.commit().await?.is_done() {
                 tracing::info!(target: "postern::auth", client = %client.id, result = "activated", %network, "client");
                 return Ok(ShownSecret::new(&client, secret));

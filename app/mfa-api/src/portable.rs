@@ -179,8 +179,10 @@ impl Clients {
 
         let mut total = ImportSummary::default();
         let mut users = users.into_iter();
+
         while users.len() > 0 {
             let imports = users.by_ref().take(CONCURRENCY).map(|user| import_user(&caller, user, dry_run));
+
             let mut batch = ImportSummary::default();
             let mut outcome = Ok(());
             for result in join_all(imports).await {
@@ -189,6 +191,7 @@ impl Clients {
                     Err(error) => outcome = Err(error),
                 }
             }
+
             for (kind, count) in [(UserKind::Totp, batch.totp), (UserKind::SecurityKeys, batch.webauthn)] {
                 if count > 0 && !dry_run {
                     caller.slot.record_usage(kind.counter(), count.cast_signed()).await;
@@ -197,6 +200,7 @@ impl Clients {
             outcome?;
             total += batch;
         }
+
         Ok(total)
     }
 
@@ -221,16 +225,19 @@ impl Clients {
         let slot = self.slot(key.as_str());
         let verifier = verifier(&secret);
         let now = self.backend.now();
+
         let matches_file =
             key == portable.key && portable.verifier.as_ref().is_none_or(|expected| expected.0 == verifier);
         if !matches_file {
             return Err(ClientRefusal::InvalidCredentials.into());
         }
+
         let mut client = Client::new(self.backend.entropy.id(), key, portable.email.clone(), now);
         client.activated = Some(Activation { at: now, verifier, unsaved: Vec::new() });
         client.options = portable.options;
         // Authentication already failed, so a stored client is disabled or suspended, or has a different secret.
         self.insert_activated(&client, operator, dry_run).await?;
+
         if !dry_run {
             tracing::info!(target: "postern::auth", client = %client.id, result = "imported", "client");
         }
@@ -251,6 +258,7 @@ async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> 
 
     let mut states = Vec::new();
     let mut left_out = Vec::new();
+
     match portable {
         PortableUser::Totp(totp) => match totp_state(totp) {
             Ok(state) => states.push(state.write()),
@@ -311,6 +319,7 @@ fn export_user(user_record: &User) -> Result<Option<PortableUser>, InternalError
         return Ok(None);
     };
     let uuid = subject.id;
+
     if let Some(factor) = user_record.find_by_kind(&totp::KIND).filter(|factor| factor.confirmed_at.is_some()) {
         let totp::State { key, period, account, last_step, .. } = totp::State::read(&factor.state)?;
         return Ok(Some(PortableUser::Totp(PortableTotp {
@@ -323,6 +332,7 @@ fn export_user(user_record: &User) -> Result<Option<PortableUser>, InternalError
             last_step,
         })));
     }
+
     let keys: Vec<_> = usable_credentials(user_record)?.iter().map(PortableKey::from).collect();
     Ok((!keys.is_empty()).then_some(PortableUser::Webauthn(PortableKeys { uuid, keys })))
 }

@@ -68,6 +68,7 @@ enum NextStep {
 pub(super) async fn rotate(from: &Caller, to: &Caller, audit: &AuditLog, event: &AuditEvent) -> Result<Rotation> {
     let started_at = from.now();
     let mut rolled_back = None;
+
     for _ in 0..MAX_WRITE_ATTEMPTS {
         match begin(from, to, rolled_back, audit, event).await? {
             // Nothing to migrate: a rotated API key cannot create users.
@@ -143,10 +144,12 @@ async fn begin(
             target.options = source.options;
         }
         to.slot.put(&mut tx, &target)?;
+
         let target = Some(RotationTarget { key: target.key, keys: from.wrap_keys(to)?, is_aborted: false });
         source.rotated = Some(OutgoingRotation { to: to.client.id, started_at: tx.now, finished_at: None, target });
         source.incoming = None;
         from.slot.put(&mut tx, &source)?;
+
         audit.stage(&mut tx, event.clone())?;
         if tx.commit().await?.is_done() {
             return Ok(NextStep::MoveUsers);
@@ -158,14 +161,17 @@ async fn begin(
 async fn finish(from: &Caller, to: &Caller) -> Result<()> {
     delete_all(from.backend(), &credential_index(&from.client)).await?;
     from.slot.reset_usage().await?;
+
     let mut tx = from.backend().begin();
     loop {
         let mut source = tx.get(&from.slot.key).await?.ok_or(ClientRefusal::InvalidCredentials)?;
         let rotated = source.rotated.as_mut().filter(|rotated| rotated.to == to.client.id);
         let rotated = rotated.ok_or(ClientRefusal::RotatedElsewhere)?;
+
         rotated.finished_at.get_or_insert(tx.now);
         rotated.target = None;
         from.slot.put(&mut tx, &source)?;
+
         if let Some(mut target) = tx.get(&to.slot.key).await?
             && target.incoming.take_if(|marker| marker.from == source.id).is_some()
         {
@@ -315,11 +321,13 @@ impl Transfer<'_> {
         if existing.is_none() {
             copy_attempts(old, &new).await?;
         }
+
         let expect = existing.filter(|_| self.is_rollback).map_or(Expect::Absent, Expect::Revision);
         let is_written = new.write(&user_record, expect).await?.is_done();
         if self.is_rollback && !is_written {
             return Err(InternalError::Contended.into());
         }
+
         for credential in usable_credentials(&user_record)? {
             new.move_credential(self.from, &credential).await?;
         }
@@ -341,9 +349,11 @@ impl Transfer<'_> {
 async fn set_frozen(user: &ClientUser<'_>, is_frozen: bool) -> Result<Option<(User, Revision)>, InternalError> {
     let state = is_frozen.then_some(TransferState::Leaving);
     let now = user.caller.now();
+
     for _ in 0..MAX_WRITE_ATTEMPTS {
         let found = user.caller.records.load::<User>(&user.key, now).await?;
         let Some((mut user_record, revision)) = found else { return Ok(None) };
+
         match user_record.subject.as_mut().map(|subject| &mut subject.transfer) {
             None | Some(Some(TransferState::Removed)) => return Ok(None),
             Some(current) if *current == state => return Ok(Some((user_record, revision))),

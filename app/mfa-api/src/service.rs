@@ -150,10 +150,12 @@ impl Clients {
     async fn verify(&self, network: Network, credentials: ApiCredentials<'_>) -> Result<Option<(Caller, Revision)>> {
         let slot = self.slot(credentials.key.parse().as_ref().map_or("", ApiKey::as_str));
         let mut found = slot.load().await?.filter(|(client, _)| self.can_rotate_now(client));
+
         let secret = credentials.secret.parse().unwrap_or_else(|_| ApiSecret::new(Secret::new([0; 32])));
         let verifier = verifier(&secret);
         let activation = found.as_ref().and_then(|(client, _)| client.activated.as_ref());
         let Some(activation) = activation.filter(|activation| activation.accepts(&verifier)) else { return Ok(None) };
+
         // First use confirms this secret, since user records will be encrypted with it.
         if !activation.unsaved.is_empty() {
             match revoke_other_secrets(&slot, &verifier).await {
@@ -162,6 +164,7 @@ impl Clients {
             }
             found = slot.load().await?.filter(|(client, _)| self.can_rotate_now(client));
         }
+
         let keys = DerivedKeys::new(&secret);
         Ok(found.map(|(client, revision)| (Caller::new(&self.factors, slot, client, keys, network), revision)))
     }
@@ -202,8 +205,10 @@ impl Clients {
         if from.client.id == to.client.id {
             return Err(ClientRefusal::RotatedElsewhere.into());
         }
+
         let event = key_event(&self.audit, Action::ApiKeyRotated, &Actor::ANONYMOUS, Some(network), &from.client);
         let rotation = rotation::rotate(&from, &to, &self.audit, &event).await?;
+
         let client = from.client.id;
         let to = to.client.id;
         let moved = rotation.totp_complete + rotation.keys_complete;
@@ -297,16 +302,19 @@ impl Clients {
             let mut client = found.ok_or(ClientRefusal::UnknownApiKey)?;
             let mut edit = self.editor.edit(&mut tx, account_id).await?.ok_or(Refusal::NoSession)?;
             self.policy.authorize(AccountAction::Manage, context, &edit.user, tx.now)?;
+
             let actor = Actor::account(ActorKind::Session, account_id, &edit.user);
             let account = edit.user.account.as_mut().ok_or(Refusal::NoSession)?;
             client.issuer = Some(Issuer { account: account_id, change: account.changes.advance(tx.now), token: None });
             client.suspended_by = None;
+
             self.editor.save(&mut tx, edit).await?;
             slot.put(&mut tx, &client)?;
             self.audit.stage(
                 &mut tx,
                 key_event(&self.audit, Action::ApiKeyResumed, &actor, Some(context.network), &client),
             )?;
+
             if tx.commit().await?.is_done() {
                 let by = context.network.to_string();
                 tracing::info!(target: "postern::auth", client = %client.id, result = "resumed", by, "client");
@@ -384,6 +392,7 @@ impl Clients {
                 break client;
             }
         };
+
         for kind in UserKind::iter() {
             delete_all(&self.backend, &kind.record_name(&client)).await?;
         }
@@ -417,6 +426,7 @@ impl Clients {
         for client in clients {
             let is_suspended = client.is_suspended() && client.disabled_at.is_none();
             let Usage { totp, keys, failures } = self.slot(client.key.as_str()).usage().await?;
+
             summaries.push(ClientSummary {
                 key: client.key.to_string(),
                 address: (&client.address).into(),

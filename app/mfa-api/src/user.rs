@@ -174,6 +174,7 @@ impl<'a> ClientUser<'a> {
             }
             _ => update.delete().await?.is_done(),
         };
+
         if is_removed {
             metrics::best_effort("reset attempts", self.attempts().reset().await);
             self.release_credentials(&usable_credentials(user_record)?).await;
@@ -193,6 +194,7 @@ impl<'a> ClientUser<'a> {
         {
             return Err(Refusal::AlreadyEnrolled.into());
         }
+
         let key = index_key(self.caller, credential);
         let mut update = self.records().update(&key, now);
         loop {
@@ -202,6 +204,7 @@ impl<'a> ClientUser<'a> {
             {
                 return Err(Refusal::AlreadyEnrolled.into());
             }
+
             let entry = IndexEntry { slot: self.key.slot().to_owned(), reserved_at: now };
             if update.write(&entry, None).await?.is_done() {
                 return Ok(());

@@ -164,12 +164,14 @@ impl Session {
         if self.forged.contains(&fingerprint) {
             return Err(QuorumRefusal::ForgedShare(share.index).into());
         }
+
         let is_duplicate = |(i, stored): (usize, &StoredShare)| {
             stored.index == share.index && (i == 0 || stored.verified || stored.fingerprint == fingerprint)
         };
         if self.shares.iter().enumerate().any(is_duplicate) {
             return Err(QuorumRefusal::DuplicateShare(share.index).into());
         }
+
         let recipient = self.public_key.parse().map_err(|_| unreadable("its key"))?;
         let candidate = encrypt_share(&recipient, share, network)?;
         self.evict_candidate(share.index);
@@ -256,12 +258,14 @@ impl Session {
         if let Some(refusal) = self.known_refusal() {
             return Err(refusal.into());
         }
+
         let needed = usize::from(self.group.threshold);
         let verified: Vec<&StoredShare> = self.shares.iter().filter(|stored| stored.verified).take(needed).collect();
         if verified.len() == needed {
             let shares = verified.into_iter().map(|stored| stored.open(identity)).collect::<Result<Vec<_>, _>>()?;
             return shamir::combine(&self.group, &shares).map_err(|_| unreadable("a share").into());
         }
+
         let mut candidates = Vec::new();
         for stored in &self.shares {
             candidates.push(Candidate { share: stored.open(identity)?, source: &stored.network });
@@ -270,6 +274,7 @@ impl Session {
             self.search_failed = true;
             return Err(QuorumRefusal::Forged.into());
         };
+
         self.apply_verdicts(&found.verdicts);
         Ok(found.secret)
     }

@@ -70,6 +70,7 @@ impl Search<'_> {
         let candidates = self.candidates;
         let sources: BTreeSet<&str> = candidates.iter().skip(1).map(|candidate| candidate.source).collect();
         let excluded = std::iter::once(None).chain(sources.into_iter().map(Some));
+
         for excluded in excluded {
             let groups = self.by_index(|i| Some(candidates[i].source) != excluded);
             for newest in [true, false] {
@@ -82,6 +83,7 @@ impl Search<'_> {
                 }
             }
         }
+
         let groups = self.by_index(|_| true);
         self.first_valid_set(candidate_sets(&groups, self.needed())).ok()?
     }
@@ -120,6 +122,7 @@ impl Search<'_> {
         let index = |i: usize| self.candidates[i].share.index;
         let verified_indexes: Vec<u8> = set.iter().map(|i| index(*i)).collect();
         let mut verdicts = Vec::with_capacity(self.candidates.len());
+
         for i in 0..self.candidates.len() {
             verdicts.push(if set.contains(&i) {
                 Some(true)

@@ -38,6 +38,7 @@ pub fn combine(group: &Group, shares: &[Share]) -> Result<SharedSecret, CombineE
     if matching.len() < threshold {
         return Err(CombineError::TooFew);
     }
+
     let length = matching[0].bytes.expose().len();
     let mut parts = Vec::with_capacity(threshold);
     for share in matching.iter().take(threshold) {
@@ -47,8 +48,10 @@ pub fn combine(group: &Group, shares: &[Share]) -> Result<SharedSecret, CombineE
         let bytes = Zeroizing::new([&[share.index][..], share.bytes.expose()].concat());
         parts.push(blahaj::Share::try_from(bytes.as_slice()).map_err(|_| CombineError::Forged)?);
     }
+
     let payload = Sharks(group.threshold).recover(&parts).map_err(|_| CombineError::TooFew)?;
     let payload = Zeroizing::new(payload);
+
     if commitment(&payload) != group.commitment {
         return Err(CombineError::Forged);
     }

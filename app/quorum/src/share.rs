@@ -119,10 +119,13 @@ fn parse_parts(before: &str, index: &str, rest: &str) -> Result<Share, ShareErro
     if BASE32.decode(prefix.as_bytes()).is_err() {
         return Err(ShareError::Damaged);
     }
+
     let number = index.parse::<u8>().ok().filter(|number| *number > 0 && number.to_string() == index);
     let index = number.ok_or(ShareError::Index)?;
+
     let is_data = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_';
     let length = rest.bytes().take(MAX_DATA_CHARS).take_while(|byte| is_data(*byte)).count();
+
     // Trailing text may also be valid base64url, so try each length until the checksum matches.
     let parse_length = |length: usize| {
         let data = zeroize::Zeroizing::new(BASE64URL_NOPAD.decode(&rest.as_bytes()[..length]).ok()?);

@@ -36,6 +36,7 @@ impl Setup {
         let mut random = [0; 32];
         self.backend.entropy.fill(&mut random);
         let ticket = Secret::new(BASE64URL_NOPAD.encode(&random));
+
         let mut tx = self.backend.begin();
         let link = SetupLink { hash: self.hash(ticket.expose()), issued_at: tx.now, issuer: issuer.clone() };
         let expires_at = link.issued_at + LINK_LIFETIME;
@@ -43,12 +44,14 @@ impl Setup {
             if has_administrator(&mut tx).await? {
                 return Ok(None);
             }
+
             tx.put(&tables::setup_link(), &link, Some(expires_at))?;
             self.audit.stage(&mut tx, self.audit.event(Action::SetupLinkIssued, issuer.clone(), None))?;
             if tx.commit().await?.is_done() {
                 break;
             }
         }
+
         let url = format!("{}{}?ticket={}", self.backend.settings.origin, paths::SETUP, ticket.expose());
         Ok(Some(IssuedSetupLink { url: Secret::new(url), expires_at: expires_at.rfc3339() }))
     }

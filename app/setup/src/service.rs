@@ -156,6 +156,7 @@ impl Setup {
         details: AdministratorDetails,
     ) -> Result<CreationChallengeResponse> {
         self.read_link(ticket).await?;
+
         // Each attempt has its own user handle. Otherwise a late one would overwrite the passkey that has won.
         let id: UserId = self.backend.entropy.id();
         let entity = UserEntity {
@@ -165,6 +166,7 @@ impl Setup {
         };
         let (ceremony, mut options) = RegistrationCeremony::begin(self.security_keys.relying_party(), entity, &[])?;
         options.require_passkey();
+
         let challenge_hash = ceremony.challenge_hash();
         let pending = PendingPasskey { id, details, ceremony };
         let scope = (&*self.hash(ticket), CeremonyKind::Registration);

@@ -48,6 +48,7 @@ impl<'a> Challenge<'a> {
         let factors = catalog();
         let origin = site.origin();
         let support = site.support.as_deref();
+
         Self {
             flow,
             choices,
@@ -77,12 +78,14 @@ impl<'a> Challenge<'a> {
             let Message { title, text } = message!("sign-in-other-device");
             view! { <div class="panel"><p><strong>{title}</strong></p><p>{text}</p></div> }
         });
+
         let lost_device = (self.flow.page == Page::STEP_UP)
             .then(|| view! { <ButtonLink label=t!("lost-title") href=Page::LOST_DEVICE.path() kind=Kind::Outlined /> });
         let access_code = (self.flow.page == Page::SIGN_IN).then(|| {
             let href = format!("{}?{FACTOR_PARAM}={}", Page::SIGN_IN, AccessCode::KIND);
             view! { <ButtonLink label=t!("access-code-use") href kind=Kind::Outlined /> }
         });
+
         view! {
             {form}
             {other_device}
@@ -192,9 +195,11 @@ impl<'a> Challenge<'a> {
     fn link(&self, choice: &Choice) -> AnyView {
         let label = self.factors.label(&choice.kind);
         let icon = self.factors.get(&choice.kind).map_or(IconName::Lock, FactorModule::icon);
+
         let is_locked = choice.next_attempt == NextAttempt::Never;
         let name = choice.name.clone().filter(|name| *name != label.name);
         let detail = if is_locked { t!("challenge-locked-label") } else { name.unwrap_or(label.requirement) };
+
         let content = view! {
             <Icon name=icon />
             <span class="method-words">
@@ -202,6 +207,7 @@ impl<'a> Challenge<'a> {
                 <span class="method-small">{detail}</span>
             </span>
         };
+
         if is_locked {
             return view! { <li><span class="method shut">{content}</span></li> }.into_any();
         }

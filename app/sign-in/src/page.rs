@@ -119,12 +119,14 @@ async fn send_code(address: Input) -> UiResult {
     if request.context.is_signed_in() {
         return Ok(already_signed_in());
     }
+
     let address = address.required()?;
     let mut context = request.context.clone();
     if context.session.pending.is_some() {
         context.session = sign_in.cancel(&context).await?;
         request.session.update(&context.session).await?;
     }
+
     let receipt = request_code(&request, &sign_in, &context, Some(address)).await?;
     Ok(if receipt.is_for_known_addresses_only {
         Reply::done(Outcome::CodeSentIfKnown, PAGE)

@@ -194,6 +194,7 @@ impl SignIn {
         if found.user.is_disabled_or_ended(now) {
             return Err(Refusal::AccountDisabled.into());
         }
+
         let link = self.presented_recovery_link(context, &found).await?;
         let needs_second_factor =
             assurance::requires_second_factor(&found.user) && !self.trusts_browser(&found.user, context, now);
@@ -204,6 +205,7 @@ impl SignIn {
                 Some(PendingSignIn { user: found.id, address, proved_at: now, epoch, expires_at, restores: None });
             return Ok(SignInOutcome::SecondFactorRequired(Session { pending, ..context.session.clone() }));
         }
+
         let proof = link.map_or(MailboxProof::Code, MailboxProof::CodeAndRecoveryLink);
         self.sign_in_by_mailbox(context, &found, address, proof, now).await.map(SignInOutcome::SignedIn)
     }
@@ -221,6 +223,7 @@ impl SignIn {
         let signed_in_context = self.sessions.account_context(context, found.id, now);
         let device = self.sessions.new_device(found.id, &found.user, &context.browser).await?;
         let attempt = EmailSignIn { context: &signed_in_context, address: &address, epoch, device, proof };
+
         let mut tx = self.backend.begin();
         let is_new = loop {
             let mut edit = self.editor.edit(&mut tx, found.id).await?.ok_or(Refusal::NoSignIn)?;
@@ -230,6 +233,7 @@ impl SignIn {
                 break is_new;
             }
         };
+
         let signed_in = self.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { address: Some(address), is_new, ..signed_in })
     }
@@ -296,6 +300,7 @@ impl SignIn {
         let id: UserId = self.backend.entropy.id();
         let signed_in_context = self.sessions.account_context(context, id, now);
         let device = self.sessions.new_device(id, &User::default(), &context.browser).await?;
+
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.editor.create(&mut tx, id);
@@ -303,15 +308,18 @@ impl SignIn {
             user.account =
                 Some(admit(&self.backend, &self.repository, &mut tx, id, &address, context.browser.language).await?);
             user.factors.push(address_factor(&address, self.backend.entropy.id(), now));
+
             let entry = session_entry(&signed_in_context, device.handle, user.find_by_kind(&EMAIL), now)?;
             self.sessions.open(user, &signed_in_context, &NewAccountSession::new(entry, 0, device), effects)?;
             effects.drop_new_browser_notification();
             effects.record(user, &signed_in_context, &EMAIL, &AccountChange::Created)?;
+
             self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 break;
             }
         }
+
         let signed_in = self.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
     }

@@ -177,6 +177,7 @@ pub fn challenge_step(form: Option<&RefusedForm>, reason: Option<InsufficientPro
 pub fn confirmed_step(form: RefusedForm) -> AnyView {
     let hidden = |(name, value)| view! { <input type="hidden" name=name value=value /> };
     let fields = form.resubmitted_fields().into_iter().map(hidden);
+
     let resubmit = form.summary.map(|summary| {
         let details = details(&summary);
         let kind = if summary.is_destructive { Kind::Danger } else { Kind::Filled };
@@ -190,6 +191,7 @@ pub fn confirmed_step(form: RefusedForm) -> AnyView {
             </Card>
         }
     });
+
     view! {
         <Heading title=t!("step-up-confirmed-heading") lede=t!("step-up-confirmed-intro") />
         {resubmit}

@@ -139,11 +139,13 @@ impl Contents {
             let positions = self.positions();
             (*positions.get(replaces.expose())?, positions.get(enc_secret.expose()).copied())
         };
+
         let page = &mut self.0[old.0];
         let entry = &mut page.entries[old.1];
         *entry = Entry { enc_secret: enc_secret.clone(), name: name.clone().or_else(|| entry.name.take()) };
         page.number = None;
         let replaced = entry.clone();
+
         if let Some((page, offset)) = duplicate.filter(|duplicate| *duplicate != old) {
             self.0[page].entries.remove(offset);
             self.0[page].number = None;
@@ -169,10 +171,12 @@ impl Contents {
     pub fn paginate(self, old_pages: &[PageNumber], last_used_at: Timestamp, entropy: &dyn Entropy) -> PageChanges {
         let usage = self.usage();
         let record = |entries, pages| VaultRecord { last_used_at, usage, entries, pages };
+
         if self.0.iter().map(Page::bytes).sum::<usize>() <= PAGE_BYTES {
             let record = record(self.into_entries(), Vec::new());
             return PageChanges { record, new: Vec::new(), obsolete: old_pages.to_vec() };
         }
+
         let mut pages = Vec::with_capacity(self.0.len());
         let mut new = Vec::new();
         for page in self.merge_dirty_pages() {
@@ -186,6 +190,7 @@ impl Contents {
                 new.push((number, entries));
             }
         }
+
         let obsolete = old_pages.iter().copied().filter(|number| !pages.contains(number)).collect();
         PageChanges { record: record(Vec::new(), pages), new, obsolete }
     }

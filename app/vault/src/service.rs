@@ -255,6 +255,7 @@ pub async fn sweep_vaults(vaults: Vaults, stop: impl Future<Output = ()>) {
             tokio::time::sleep(wait).await;
         }
     };
+
     tokio::select! {
         () = sweeping => {}
         () = stop => {}

@@ -85,6 +85,7 @@ impl Source {
                 }
             }
         }
+
         Script {
             name: self.name,
             path: path.to_owned(),
@@ -110,12 +111,14 @@ impl Source {
         } else {
             (None, self.identity())
         };
+
         let response_headers = [
             (header::CONTENT_TYPE, self.content_type()),
             (header::CACHE_CONTROL, Assets::CACHE_CONTROL),
             (header::VARY, "accept-encoding"),
         ];
         let mut response = (response_headers, body).into_response();
+
         if let Some(encoding) = encoding {
             response.headers_mut().insert(header::CONTENT_ENCODING, HeaderValue::from_static(encoding));
         }
@@ -172,6 +175,7 @@ pub fn routes<S: Clone + Send + Sync + 'static>(branding: &Branding) -> (Router<
     if let Some((path, css)) = accent {
         routes = routes.route(&path, get(async move || (immutable(CSS), css.clone())));
     }
+
     // Identical files have one path, which can be routed only once.
     let logo_dark = branding.logo_dark.iter().filter(|_| assets.logo_dark != assets.logo);
     for logo in branding.logo.iter().chain(logo_dark) {
@@ -180,6 +184,7 @@ pub fn routes<S: Clone + Send + Sync + 'static>(branding: &Branding) -> (Router<
         let content = Bytes::from_owner(logo.content.clone());
         routes = routes.route(&logo.path, get(async move || (headers.0.clone(), headers.1, content.clone())));
     }
+
     (routes, assets)
 }
 

@@ -78,11 +78,13 @@ impl Bucket {
         let mut file = tokio::fs::File::open(path).await.map_err(add_file_name)?;
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         let target = self.dir.clone().join(name.as_ref());
+
         let size = file.metadata().await?.len();
         // A file that has shrunk is damaged, and must not replace its copy.
         if remote_sizes.get(&target).is_some_and(|remote_size| *remote_size >= size) {
             return Ok(false);
         }
+
         let mut upload = BufWriter::new(Arc::clone(&self.store) as _, target).with_max_concurrency(1);
         if let Err(error) = tokio::io::copy(&mut file, &mut upload).await {
             // Abort the multipart upload, so that no orphaned parts remain.

@@ -60,6 +60,7 @@ impl Export {
         let sealer = source.maintenance.backup_sealer();
         // Must precede the scan, so that all later commits are journaled under this number.
         let number = source.maintenance.next_backup_number(after).await;
+
         let (position, pages) = source.maintenance.backup().await?;
         let (encoder, header) = Encoder::begin(&Header {
             version: env!("CARGO_PKG_VERSION").to_owned(),
@@ -72,6 +73,7 @@ impl Export {
             number,
             settled_at: source.maintenance.differing_settled_time(now),
         });
+
         let vaults = position.is_none().then(|| Arc::clone(&source.vaults));
         let by_master_key = sealer.master_keys().into_iter().map(|id| (id, 0)).collect();
         let contents = Contents { values: 0, by_master_key };
@@ -91,9 +93,11 @@ impl Export {
         let Some(mut page) = self.pages.try_next().await? else {
             return Ok(self.encoder.take().map(|encoder| encoder.end(|hash| self.sealer.seal(hash))));
         };
+
         if let Some(vaults) = &self.vaults {
             page = vaults.with_pages(page).await?;
         }
+
         self.contents.values += page.len();
         let key_ids = self.sealer.master_keys();
         for index in page.iter().filter_map(|value| self.sealer.master_key_of(value)) {

@@ -152,6 +152,7 @@ impl JournalWriter {
         let backup = (self.last_backup)();
         let is_current =
             |file: &JournalFile| file.backup == backup && file.created_at.until(entry.at) < ROTATION_INTERVAL;
+
         if !self.file.as_ref().is_some_and(is_current) {
             create_private_dir(&self.dir)?;
             let (path, file) = files::new_journal(&self.dir, entry.at, backup, entry.number)?;
@@ -159,11 +160,13 @@ impl JournalWriter {
             let hash = Sha256::new_with_prefix(&header);
             self.file = Some(JournalFile { file, path, created_at: entry.at, backup, hash, header });
         }
+
         let Some(JournalFile { file, hash, header, .. }) = &mut self.file else { return Ok(()) };
         let bytes = frame(&encode(entry));
         hash.update(&bytes);
         let encrypted_hash = frame(&self.sealer.seal(&hash.clone().finalize().into()));
         hash.update(&encrypted_hash);
+
         file.write_all(&[&header[..], &bytes, &encrypted_hash].concat())?;
         header.clear();
         self.coverage.add(entry.number);

@@ -100,6 +100,7 @@ impl Replay {
                     log.newest_first.clear();
                     log.supersedes_backup = true;
                 }
+
                 log.newest_first.insert(0, value);
                 log.newest_first.truncate(capacity);
                 log.supersedes_backup |= log.newest_first.len() == capacity;
@@ -200,6 +201,7 @@ fn for_each_commit(
         }
         is_truncated = reader.is_truncated;
     }
+
     Ok(is_truncated)
 }
 

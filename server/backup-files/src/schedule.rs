@@ -93,6 +93,7 @@ impl BackupSchedule {
                 if files > 0 {
                     tracing::info!(files, "backups copied");
                 }
+
                 metrics::set(metrics::LAST_UPLOAD, SystemClock.now().unix_secs());
             }
             Err(error) => {

@@ -39,12 +39,14 @@ async fn probe(config: &Config) -> Result<()> {
         let result = Certificate::read(files, host).map(|leaf| format!("valid for {host} until {}", leaf.not_after));
         results.push(("certificate", result));
     }
+
     for (subject, result) in &results {
         match result {
             Ok(summary) => outln!("{subject}: {summary}"),
             Err(error) => outln!("{subject}: FAILED: {}", format_error_chain(&**error)),
         }
     }
+
     let failed: Vec<_> = results.iter().filter(|(_, result)| result.is_err()).map(|(subject, _)| *subject).collect();
     ensure!(failed.is_empty(), "these checks failed: {}", failed.join(", "));
     Ok(())

@@ -277,6 +277,7 @@ fn run(portal: &dyn Portal, Invocation { command, mut sources }: Invocation) -> 
                 postern_platform::telemetry::log_panics();
             }
             postern_store::install_panic_hook();
+
             for warning in Config::warnings(&sources) {
                 tracing::warn!("{warning}");
             }
@@ -387,10 +388,12 @@ fn definition() -> clap::Command {
         "Secrets, which have no flag:\n{}\n\nFlags override the environment, which overrides the configuration file.",
         secrets.join("\n").replace('`', "")
     );
+
     let demo_flags = flags().filter_map(|flag| {
         let (_, help) = DEMO_FLAGS.iter().find(|(name, _)| flag.get_id() == name)?;
         Some(flag.help(*help))
     });
+
     // The demo has no default file.
     let demo_config = Arg::new("config")
         .long("config")

@@ -49,6 +49,7 @@ pub(crate) async fn run(portal: &dyn Portal, config: &Config, prints_json: bool)
 
     let is_upgraded = report.is_some();
     let backup = report.and_then(|report| report.backup).map(|path| path.display().to_string());
+
     if prints_json {
         outln!("{}", json!({ "upgraded": is_upgraded, "backup": backup }));
     } else if let Some(backup) = backup {

@@ -30,6 +30,7 @@ impl ConfiguredApps {
         // Syntax errors were reported when the settings were read.
         let root = file.parse(&mut ConfigErrors::default());
         let mut values = ValueReader { file, errors };
+
         for (key, value) in root.iter().filter(|(key, _)| key.get_ref() == KEY) {
             let DeValue::Array(items) = value.get_ref() else {
                 values.error(KEY, key.span().start, "expected [[apps]]");
@@ -42,6 +43,7 @@ impl ConfiguredApps {
                 }
             }
         }
+
         apps
     }
 
@@ -109,6 +111,7 @@ impl ConfiguredApps {
             let name = new.name.to_lowercase();
             self.applications.iter().any(|other| other.id == new.id || other.name.to_lowercase() == name)
         };
+
         match fields.create(client_id, Source::ConfigFile, secret.as_ref().map(|secret| secret.expose().as_str())) {
             Ok(application) if is_taken(&application) => {
                 values.error(KEY, offset, "an earlier application has the same client_id or name");

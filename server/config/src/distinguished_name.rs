@@ -51,6 +51,7 @@ fn normal_pair(pair: &str) -> Option<String> {
     if name.is_empty() || !name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-.".contains(&byte)) {
         return None;
     }
+
     let mut normal = String::with_capacity(pair.len());
     normal.push_str(name);
     // OpenLDAP tells other white space apart, so `ada` followed by a tab can be somebody else.
@@ -63,6 +64,7 @@ fn normal_pair(pair: &str) -> Option<String> {
             normal.push(character);
         }
     }
+
     let has_value = normal.len() > name.len();
     has_value.then(|| normal.to_lowercase())
 }
@@ -71,11 +73,13 @@ fn unescape(value: &str) -> Option<String> {
     let digit = |byte: u8| char::from(byte).to_digit(16);
     let mut unescaped = Vec::with_capacity(value.len());
     let mut bytes = value.bytes();
+
     while let Some(byte) = bytes.next() {
         if byte != b'\\' {
             unescaped.push(byte);
             continue;
         }
+
         let escaped = bytes.next()?;
         unescaped.push(match digit(escaped) {
             Some(high) => u8::try_from(high * 16 + digit(bytes.next()?)?).ok()?,

@@ -75,11 +75,13 @@ impl RulesParser<'_> {
                 self.values.error(key.get_ref(), key.span().start, "expected [[rule]]");
                 continue;
             };
+
             for item in items {
                 let DeValue::Table(table) = item.get_ref() else {
                     self.values.error("rule", item.span().start, "expected a table");
                     continue;
                 };
+
                 let rule = self.rule(table, item.span().start);
                 let previous = rules.last_mut().and_then(Option::as_mut);
                 number += 1;

@@ -141,6 +141,7 @@ fn validate(section: LdapSection, reader: &mut Reader) -> Option<LdapSettings> {
     reader.require_with("ldap.base_dn", "ldap.url");
     reader.require_with("ldap.key_file", "ldap.certificate_file");
     reader.require_with("ldap.certificate_file", "ldap.key_file");
+
     if !reader.is_set("ldap.bind_password_file") {
         reader.require_with("ldap.bind_password", "ldap.url");
     }
@@ -262,12 +263,15 @@ fn parse_groups(text: &str) -> ParseResult<Vec<GroupMapping>> {
     let malformed = || expected(r#"a table with each name once, such as { staff = "cn=staff,dc=org" }"#, text);
     let value = DeValue::parse(text).map_err(|_| malformed())?;
     let DeValue::Table(table) = value.get_ref() else { return Err(malformed()) };
+
     let mut names = BTreeSet::new();
     let mut groups = Vec::new();
+
     for (key, value) in table {
         let key = key.get_ref();
         let name: GroupName = key.parse().map_err(|error| format!("{key:?}: {error}"))?;
         let DeValue::String(dn) = value.get_ref() else { return Err(malformed()) };
+
         if !names.insert(name.clone()) {
             return Err(format!("{key:?} is listed twice; the case of a name does not count"));
         }

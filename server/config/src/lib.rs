@@ -420,6 +420,7 @@ impl Config {
     pub fn effective(&self) -> String {
         let width = SETTINGS.iter().map(|setting| setting.name.len()).max().unwrap_or(0);
         let generated = format!("(stored in {})", self.master_key_path().display());
+
         let mut lines = String::new();
         for Setting { name, secrecy, .. } in SETTINGS.iter() {
             let (value, source) = match self.raw.get(name.as_str()) {
@@ -430,6 +431,7 @@ impl Config {
             };
             let _ = writeln!(lines, "{name:width$}  {value}  [{source}]");
         }
+
         if !self.ignored_variables.is_empty() {
             let _ = writeln!(lines, "ignored service link variables: {}", self.ignored_variables.join(", "));
         }

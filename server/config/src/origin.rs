@@ -53,6 +53,7 @@ impl PublicOrigin {
     pub fn parse_any(text: &str) -> Result<Self, String> {
         let url = Url::parse(text.trim()).ok().filter(|url| matches!(url.scheme(), "http" | "https"));
         let url = url.ok_or_else(|| invalid("a URL", text))?;
+
         let ascii = url.origin().ascii_serialization();
         if url.path() != "/" {
             return Err(invalid("an origin without a path (Postern needs a host of its own)", text));
@@ -60,6 +61,7 @@ impl PublicOrigin {
         if url.as_str().strip_suffix('/') != Some(&ascii) {
             return Err(invalid("only scheme, host and port", text));
         }
+
         let host = url.host_str().unwrap_or_default();
         if host.ends_with('.') {
             return Err(invalid("a host name without a trailing dot", text));

@@ -90,6 +90,7 @@ pub fn log_filter(text: &str) -> Result<String, String> {
         "DEBUG" => "debug",
         filter => filter,
     };
+
     // `Targets` would take a typo like "inof" for a target, and `postern=` for the level `error`.
     let levels = ["off", "error", "warn", "info", "debug", "trace"];
     let is_target =
@@ -98,6 +99,7 @@ pub fn log_filter(text: &str) -> Result<String, String> {
         Some((target, level)) => is_target(target) && levels.contains(&&*level.to_lowercase()),
         None => levels.contains(part),
     };
+
     let parts: Vec<_> = filter.split(',').map(str::trim).collect();
     if !parts.iter().all(is_valid) {
         let levels = levels.join(", ");

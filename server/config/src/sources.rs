@@ -171,6 +171,7 @@ impl Merger {
             let source = file.source(key.span().start);
             let section = format!("{name}.");
             let is_section = self.find(|setting| setting.name.starts_with(&section)).is_some();
+
             match (self.find(|setting| setting.name == name), value.get_ref()) {
                 (Some(setting), value) => match toml_to_text(setting, value) {
                     Ok(text) => self.set(setting, &text, source),
@@ -238,10 +239,12 @@ fn is_service_link(name: &str, value: &str) -> bool {
     if name.contains("_ENV_") || (name.ends_with("_NAME") && value.starts_with('/')) {
         return true;
     }
+
     let is_number = value.parse::<u16>().is_ok();
     let is_address = value.parse::<IpAddr>().is_ok();
     let is_protocol = |text: &str| ["tcp", "udp", "sctp"].contains(&text);
     let is_url = value.split_once("://").is_some_and(|(protocol, _)| is_protocol(protocol));
+
     if name == "POSTERN_PORT" {
         // A number is more likely a mistaken attempt to set `POSTERN_ADDRESS`.
         return is_url;
@@ -280,6 +283,7 @@ fn toml_to_text(setting: &Setting, value: &DeValue<'_>) -> ParseResult<String> {
         _ if setting.is_list => "a string or an array of strings",
         _ => "a string in quotes",
     };
+
     let example = setting.default.map(|default| format!("; the default is {default:?}")).unwrap_or_default();
     Err(format!("expected {expected}, got type {}{example}", value.type_str()))
 }

@@ -95,5 +95,6 @@ fn validate(section: TlsSection, reader: &mut Reader) -> Option<TlsSettings> {
         }
         CertificateSource::Files(CertificateFiles { certificate: certificate?, key: key? })
     };
+
     Some(TlsSettings { certificate, redirect })
 }

@@ -77,6 +77,7 @@ impl Admission {
             }
             return Err(Rejection::NetworkLimit);
         };
+
         let class = || if permit.units_of_site() > MAX_LIGHT_REQUESTS { &self.heavy } else { &self.light };
         let handlers = may_shed.then(class);
         if let Some(handlers) = handlers
@@ -87,6 +88,7 @@ impl Admission {
             }
             return Err(Rejection::Overload);
         }
+
         Ok(Admitted { permit, handlers })
     }
 

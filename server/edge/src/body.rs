@@ -66,6 +66,7 @@ impl RequestBody {
         // After an error or a timeout, the start of the next request is unknown.
         let can_drain = &mut self.can_drain;
         *can_drain = false;
+
         let read = async {
             let mut bytes = Vec::new();
             while let Some(chunk) = stream.next().await {
@@ -79,6 +80,7 @@ impl RequestBody {
                         busy_response()
                     });
                 }
+
                 bytes.extend_from_slice(&chunk);
             }
             Ok(bytes)
@@ -142,10 +144,12 @@ impl LargeBodyLimiter {
     ) -> Result<Response, Response> {
         let is_large = matches!(parts.method, Method::POST | Method::DELETE);
         let limit = if is_large { self.large_limit } else { self.small_limit };
+
         let mut request_permit = self.requests.permit(network);
         let bytes = body.read(limit, |length| request_permit.resize(self.cost(length)).is_ok()).await?;
         let mut request = Request::from_parts(parts, bytes.into());
         DefaultBodyLimit::max(limit).apply(&mut request);
+
         let _slot = self.in_flight.acquire().await;
         let mut permit = self.responses.permit(network);
         // `POST` returns the whole vault. Its quota is reserved in advance, because a committed change must not be
@@ -153,6 +157,7 @@ impl LargeBodyLimiter {
         if request.method() == Method::POST {
             permit.resize(self.large_limit).map_err(|_| busy_response())?;
         }
+
         let (parts, body) = handle(request).await.into_parts();
         let bytes = to_bytes(body, usize::MAX).await.map_err(|_| StatusCode::INTERNAL_SERVER_ERROR.into_response())?;
         permit.resize(self.cost(bytes.len())).map_err(|_| busy_response())?;

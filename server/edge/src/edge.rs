@@ -163,9 +163,11 @@ impl Edge {
         let id = RequestId::next();
         // The span has the highest level, so that no filter drops it and every log line has the request id.
         let span = tracing::error_span!(target: "postern::http", "request", request_id = id.as_str());
+
         let result =
             AssertUnwindSafe(audit::with_request_id(id.number, dispatch)).catch_unwind().instrument(span.clone()).await;
         let _entered = span.enter();
+
         let response = match result {
             Ok(Ok(response) | Err(response)) => response,
             Err(panic) => errors::handle_panic(&*panic),
@@ -173,6 +175,7 @@ impl Edge {
         if summary.is_allowed_by_gate(&response) {
             return response;
         }
+
         let mut response = errors::render(response, &self.site, &summary.uri, summary.format);
         set_retry_after(&mut response, self.site.now());
         response.headers_mut().insert(request_id::HEADER, id.into_header());
@@ -232,12 +235,14 @@ impl Edge {
             let Ok(response) = route.clone().oneshot(request).await;
             response
         };
+
         let mut response = if self.large_body_paths.iter().any(|path| path == summary.route()) {
             self.large_bodies.run(summary.network, parts, body, handle).boxed().await?
         } else {
             let bytes = body.read(MAX_BODY_BYTES, |_| true).await?;
             handle(Request::from_parts(parts, bytes.into())).await
         };
+
         match session.commit(&mut response).await {
             Ok(()) => Ok(response),
             Err(error) => Err(errors::internal(error, &self.site, &summary.uri, summary.format)),

@@ -45,6 +45,7 @@ impl Guard {
         let Parts { method, uri, headers, .. } = request;
         let target = uri.path_and_query().map_or("/", |target| target.as_str());
         let host = requested_host(request);
+
         // Some proxies append the query of the original request to a forward auth request.
         if target.len() > MAX_TARGET_BYTES && !FORWARD_AUTH_PATHS.contains(&uri.path()) {
             return Some(StatusCode::URI_TOO_LONG.into_response());
@@ -52,6 +53,7 @@ impl Guard {
         if !self.allows_host(host, origin, uri.path()) {
             return Some(self.misdirected_response(host, origin, method, target));
         }
+
         let is_cross_site_endpoint = format == ErrorFormat::OAuth || oidc::path::BROWSER.contains(&uri.path());
         let is_forged = !method.is_safe()
             && !is_cross_site_endpoint

@@ -130,11 +130,13 @@ fn add_common(headers: &mut HeaderMap, https: bool, policy: HeaderValue) {
     headers.insert(header::REFERRER_POLICY, SAME_ORIGIN);
     headers.entry(OPENER_POLICY).or_insert(SAME_ORIGIN);
     headers.entry(const { HeaderName::from_static("cross-origin-resource-policy") }).or_insert(SAME_ORIGIN);
+
     let permissions = if policy == VAULT_CSP { VAULT_PERMISSIONS } else { PERMISSIONS };
     headers.insert(const { HeaderName::from_static("permissions-policy") }, permissions);
     if https {
         headers.insert(header::STRICT_TRANSPORT_SECURITY, HSTS);
     }
+
     headers.entry(header::CONTENT_SECURITY_POLICY).or_insert(policy);
     // Only responses that never change set their own `Cache-Control`.
     headers.entry(header::CACHE_CONTROL).or_insert(const { HeaderValue::from_static("no-store") });

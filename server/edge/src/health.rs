@@ -71,6 +71,7 @@ impl StoreHealth {
         if last.0 > before {
             return last.1.clone();
         }
+
         let number = self.checks_started.fetch_add(1, Ordering::SeqCst) + 1;
         let result = self.probe().await;
         if last.1 != result {
@@ -79,6 +80,7 @@ impl StoreHealth {
                 Err(reason) => tracing::error!(%reason, "the store is not ready"),
             }
         }
+
         *last = (number, result.clone());
         result
     }

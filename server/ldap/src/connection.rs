@@ -73,6 +73,7 @@ impl Connection {
         let mut request = self.request();
         let stream = request.streaming_search_with(PagedResults::new(PAGE_SIZE), base, Scope::Subtree, filter, names);
         let mut stream = stream.await.map_err(|error| interruption(&error))?;
+
         let mut count = 0;
         while let Some(item) = stream.next().await.map_err(|error| interruption(&error))? {
             count += 1;
@@ -83,6 +84,7 @@ impl Connection {
                 visit(Attributes::new(item))?;
             }
         }
+
         // A search that was cut off ends like a complete one. Only its result tells them apart.
         let result = stream.finish().await;
         match result.rc {

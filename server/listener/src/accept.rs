@@ -129,6 +129,7 @@ impl Acceptor {
             if self.is_main {
                 metrics::set(metrics::CONNECTIONS, self.registry.count() as u64);
             }
+
             tokio::select! {
                 Some(_) = self.connections.join_next() => {}
                 accepted = socket.accept() => match accepted {
@@ -196,9 +197,11 @@ impl Acceptor {
         let _ = stream.set_nodelay(true);
         let server = Arc::clone(&self.server);
         let tls = self.tls.clone();
+
         self.connections.spawn(async move {
             let _permit = permit;
             let Some(tls) = tls else { return server.serve(Box::new(stream), Protocol::Http1, peer, activity).await };
+
             let handshake = tokio::select! {
                 handshake = timeout(server.limits.header, tls.accept(stream)) => handshake,
                 () = server.closing.cancelled() => return,

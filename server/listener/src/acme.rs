@@ -101,6 +101,7 @@ impl AcmeClient {
             }
             // Install the stored certificate first, so that handshakes after a restart need not wait for the CA.
             self.resolver.update(certificate.clone());
+
             let renew_at = match *plan {
                 Some(plan) if plan.not_after == certificate.not_after && now < plan.refresh_at => plan.renew_at,
                 _ => plan.insert(self.plan_renewal(&certificate).await).renew_at,
@@ -157,16 +158,19 @@ impl AcmeClient {
 
         let uses_alpn = self.settings.uses_tls_alpn;
         let (kind, port) = if uses_alpn { (ChallengeType::TlsAlpn01, 443) } else { (ChallengeType::Http01, 80) };
+
         let mut authorizations = order.authorizations();
         while let Some(authorization) = authorizations.next().await {
             let mut authorization = authorization?;
             if authorization.status == AuthorizationStatus::Valid {
                 continue;
             }
+
             let challenge = authorization.challenge(kind.clone());
             let mut challenge = challenge.with_context(|| format!("the CA offers no challenge on port {port}"))?;
             let key_authorization = challenge.key_authorization();
             let key = if uses_alpn { TLS_ALPN_KEY } else { &challenge.token };
+
             self.store.save_challenge(key, key_authorization.as_str()).await?;
             challenge.set_ready().await?;
         }

@@ -101,12 +101,15 @@ impl Server {
         if is_last {
             in_flight.activity.close(LAST_REQUEST_GRACE);
         }
+
         if protocol == Protocol::Http2 {
             join_cookies(request.headers_mut());
         }
         request.extensions_mut().insert(ConnectInfo(peer));
         request.extensions_mut().insert(Arc::clone(&in_flight));
+
         let mut response = self.router.clone().oneshot(request).await?;
+
         if protocol == Protocol::Http1 && (is_last || self.shutdown.is_cancelled()) {
             response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
         }
@@ -115,6 +118,7 @@ impl Server {
         if is_event_stream && protocol == Protocol::Http1 {
             in_flight.activity.begin_event_stream();
         }
+
         let transfer = (protocol == Protocol::Http2).then(Transfer::default);
         Ok(response.map(|body| TrackedBody { body, in_flight, transfer }))
     }
@@ -127,6 +131,7 @@ impl Server {
         // Use a child token to avoid lock contention between connections.
         let closing = self.closing.child_token();
         let mut is_closing = false;
+
         loop {
             tokio::select! {
                 // Errors are ignored: they are either peer errors or timeouts already recorded in metrics.
@@ -227,10 +232,12 @@ impl Transfer {
                 None => return Poll::Ready(None),
             }
         }
+
         if self.bytes_sent == 0 || self.bytes_sent >= MIN_WRITE_PROGRESS {
             self.bytes_sent = 0;
             activity.begin_transfer(*number);
         }
+
         let chunk = self.unsent_data.split_to(self.unsent_data.len().min(CHUNK_BYTES));
         self.bytes_sent += chunk.len();
         Poll::Ready(Some(Ok(Frame::data(chunk))))

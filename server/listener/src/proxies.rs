@@ -65,6 +65,7 @@ impl TrustedProxies {
         let via_trusted_proxy = self.contains(peer);
         let header_error = via_trusted_proxy.then_some(ForwardedForError::Missing);
         let mut client = Client { address: peer, via_trusted_proxy, is_trusted_proxy: via_trusted_proxy, header_error };
+
         let lines = headers.get_all(FORWARDED_FOR).iter().rev();
         let mut hops = lines.flat_map(|line| line.as_bytes().rsplit(|byte| *byte == b','));
         while client.is_trusted_proxy
@@ -76,6 +77,7 @@ impl TrustedProxies {
             client =
                 Client { address, via_trusted_proxy, is_trusted_proxy: self.contains(address), header_error: None };
         }
+
         client
     }
 }
@@ -96,6 +98,7 @@ pub fn parse_hop(hop: &[u8]) -> Option<IpAddr> {
     if let Ok(address) = hop.parse::<IpAddr>() {
         return Some(address);
     }
+
     let (address, port) = match hop.strip_prefix('[') {
         Some(bracketed) => {
             let (address, rest) = bracketed.split_once(']')?;
@@ -105,6 +108,7 @@ pub fn parse_hop(hop: &[u8]) -> Option<IpAddr> {
         None if hop.matches(':').count() == 1 => hop.split_once(':').map(|(address, port)| (address, Some(port)))?,
         None => (hop, None),
     };
+
     if port.is_some_and(|port| port.parse::<u16>().is_err()) {
         return None;
     }

@@ -137,6 +137,7 @@ impl AsyncWrite for TimeoutStream {
         ready!(this.poll_with_write_timeout(cx, AsyncWrite::poll_flush))?;
         this.write_timer = None;
         this.activity.flush();
+
         // hyper does not read during a response, because we answer half-closed connections. It does flush whenever its
         // task wakes up. Any input ends an event stream: the peer has left, or has pipelined a request behind it.
         if this.activity.is_streaming()
@@ -144,6 +145,7 @@ impl AsyncWrite for TimeoutStream {
         {
             return Poll::Ready(Err(ErrorKind::ConnectionAborted.into()));
         }
+
         // Arm the read timer, so that an idle connection is woken to check its deadline.
         if let Some((deadline, _)) = this.activity.deadline(&this.limits) {
             let _ = poll_until(&mut this.read_timer, deadline, cx);

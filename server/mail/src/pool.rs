@@ -169,10 +169,12 @@ impl Pool {
         let SmtpServer { host, port, encryption, credentials } = &self.settings.server;
         let tls = self.tls.as_ref().map(|tls| tls.parameters.clone());
         let (implicit_tls, starttls) = if *encryption == SmtpEncryption::StartTls { (None, tls) } else { (tls, None) };
+
         let server = (host.as_str(), *port);
         let ehlo = ClientId::Domain(self.settings.ehlo_name.clone());
         let connection = AsyncSmtpConnection::connect_tokio1(server, Some(SEND_TIMEOUT), &ehlo, implicit_tls, None);
         let mut connection = connection.await.map_err(|error| Failure::Smtp(Step::Greeting, error))?;
+
         if let Some(parameters) = starttls {
             connection.starttls(parameters, &ehlo).await.map_err(|error| Failure::Smtp(Step::Greeting, error))?;
         }

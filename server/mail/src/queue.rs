@@ -291,6 +291,7 @@ impl Queue {
                 self.finish(job.id).await;
             }
         }
+
         Feedback::None
     }
 

@@ -104,6 +104,7 @@ impl Smtp {
         let Ok(message) = OutgoingMessage::delivery_check(from, ehlo_name, id) else {
             return DeliveryError::Unattributed(failure.reason());
         };
+
         match self.pool.send(&message).await {
             Ok(()) => {
                 checks.record(id, Instant::now());

@@ -253,6 +253,7 @@ impl OpenStore {
         let Adapter::Embedded(store) = &self.adapter else { return };
         let mut ticks = tokio::time::interval(SWEEP_INTERVAL);
         let mut schedule = CompactionSchedule::default();
+
         loop {
             ticks.tick().await;
             if schedule.is_due(store.was_idle()) {
@@ -262,6 +263,7 @@ impl OpenStore {
                     Err(error) => tracing::warn!(%error, "the embedded store could not be compacted"),
                 }
             }
+
             match store.sweep(clock.now()).await {
                 Ok(0) => {}
                 Ok(swept) => tracing::debug!(swept, "expired rows were removed"),

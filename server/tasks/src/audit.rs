@@ -71,12 +71,14 @@ impl SizeChecks {
         audit.log_abandoned().await?;
         let usage = audit.usage().await?;
         let memory = store.identity_memory().await?;
+
         if let Some(warning) = usage.warning(memory)
             && self.warned_at.is_none_or(|at| at.elapsed() >= WARNING_INTERVAL)
         {
             tracing::warn!(target: TARGET, bytes = usage.bytes, warning, "the audit log is nearly full");
             self.warned_at = Some(Instant::now());
         }
+
         let limit = usage.limit(memory);
         let is_unchanged =
             self.pruned.is_some_and(|(at, bytes)| at.elapsed() < EXPIRY_INTERVAL && bytes == usage.bytes);

@@ -44,6 +44,7 @@ pub fn schedule(tasks: &mut Tasks, provider: Provider) {
 async fn deliver(queue: LogoutQueue) {
     let clients = &HttpClients::default();
     let queue = &queue;
+
     let admitted = stream::unfold(Slots::default(), |mut slots| async move {
         loop {
             let logout = next_due(queue).await;
@@ -53,6 +54,7 @@ async fn deliver(queue: LogoutQueue) {
             best_effort("back-channel logout", queue.postpone(logout).await);
         }
     });
+
     let deliveries = admitted.for_each_concurrent(MAX_CONCURRENT_REQUESTS, |(logout, slot)| async move {
         best_effort("back-channel logout", attempt(queue, clients, logout).await);
         drop(slot);

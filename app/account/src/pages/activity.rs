@@ -52,10 +52,12 @@ fn event_row(event: &Event, catalog: &FactorCatalog, now: Timestamp) -> AnyView 
         RadiusRefused => IconName::Ban,
         _ => IconName::ShieldCheck,
     };
+
     let facts = vec![
         view! { <RelativeTime at=event.at now /> }.into_any(),
         t!("account-from", network = event_source(&event.source)).into_any(),
     ];
     let name = describe_activity(event, catalog);
+
     view! { <li class="item" class:suspicious=is_suspicious><ItemLabel icon name facts /></li> }.into_any()
 }

@@ -95,6 +95,7 @@ pub(super) fn ChangeAddressPage(
         }
         .into_any()
     };
+
     view! { <CardPage>{content}<p class="footnote"><a href=Page::PROFILE.path()>{t!("change-address-back")}</a></p></CardPage> }
 }
 

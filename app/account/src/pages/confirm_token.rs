@@ -93,6 +93,7 @@ pub(super) fn ConfirmTokenPage(
     let refused = flash.refusal().is_some_and(Refusal::is_input_error);
     let lede = t!("hardware-token-intro", serial = &serial);
     let panel = demo_codes.map(|codes| with_demo_panel((), Some(demo_panel(serial.clone(), codes))));
+
     view! {
         <CardPage>
             <Emblem icon=IconName::Token />

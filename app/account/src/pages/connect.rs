@@ -33,7 +33,7 @@ fn id_query(id: &str) -> String {
 }
 
 /// The view model of the page.
-pub(super) struct Connect {
+pub(crate) struct Connect {
     pub application: ApplicationVerdict,
     pub user_name: String,
     pub note: Option<NoteView>,
@@ -45,16 +45,19 @@ async fn load_page() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let state = request.state().await?;
     let user_name = accounts.radius_name(&state).await?;
+
     let Some(application) = find_application(&accounts, &state, &query("id").unwrap_or_default()).await? else {
         return Ok(Reply::redirect(Page::ACCOUNT));
     };
     if application.access == AccessVerdict::MailboxNotVerified && query("with").is_some() {
         return ask_for_email_code(&request, &application).await;
     }
+
     let flash = request.flash(PAGE).await?.unwrap_or_default();
     let codes_left = state.recovery_codes_left()?.map_or(0, |(left, _)| left);
     let back = ReturnAddress::new(&request.app, Destination::PageWithQuery(PAGE, id_query(&application.id)))?;
     let title = t!("connect-heading", name = &application.name);
+
     let connect = Connect {
         application,
         user_name,
@@ -107,6 +110,7 @@ pub(super) fn ConnectPage(connect: Connect) -> impl IntoView {
     let obstacle = obstacle(&application, add_app_url);
     let ApplicationVerdict { name, description, url, .. } = application;
     let content = obstacle.unwrap_or_else(|| instructions(user_name, url));
+
     view! {
         <CardPage>
             <Emblem icon=IconName::Terminal />
@@ -159,5 +163,6 @@ fn obstacle(application: &ApplicationVerdict, add_app_url: String) -> Option<Any
         }
         _ => return None,
     };
+
     Some(view! { <h2>{title}</h2><p>{text}</p><div class="actions">{action}</div> }.into_any())
 }

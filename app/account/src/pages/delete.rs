@@ -55,6 +55,7 @@ async fn summarize(form: Delete) -> UiResult<ActionSummary> {
 pub(super) fn DeletePage(address: String, is_reserved: bool, flash: FlashMessage, now: Timestamp) -> impl IntoView {
     let note = flash.refusal().map(|refusal| describe(refusal, now, &DeleteWording));
     let entered_address = flash.echoed(field!(Delete.address)).unwrap_or_default().to_owned();
+
     let deleted_items = [
         t!("delete-account-deletes-factors"),
         t!("delete-account-deletes-sessions"),
@@ -63,6 +64,7 @@ pub(super) fn DeletePage(address: String, is_reserved: bool, flash: FlashMessage
     ]
     .map(|text| view! { <li>{text}</li> })
     .collect_view();
+
     let release = is_reserved.then(|| {
         view! {
             <label class="tick">

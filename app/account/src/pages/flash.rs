@@ -84,6 +84,7 @@ pub(super) fn flash_note(flash: &FlashMessage, codes_left: usize, now: Timestamp
             _ => describe(refusal, now, &DefaultWording),
         });
     }
+
     Some(NoteView::done(match flash.outcome() {
         Some(Outcome::AccountCreated) => message!("account-account-created"),
         Some(Outcome::AlreadySignedIn) => message!("account-already-signed-in"),

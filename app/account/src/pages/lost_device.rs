@@ -95,6 +95,7 @@ pub(super) fn LostDevicePage(lost: LostDevice, now: Timestamp) -> impl IntoView 
     let note = flash_note(&lost.flash, lost.codes_left, now);
     let contact = support_contact(lost.support.as_deref());
     let next = lost.next;
+
     // A recovery code leads here, and is also how people get in on a device that merely lacks their passkey.
     let has_bound_passkey = lost.methods.iter().any(|method| method.authenticator == Authenticator::Platform);
     let nothing_lost = (has_bound_passkey && lost.is_confirmed && !lost.has_fresh_key).then(|| {
@@ -106,12 +107,14 @@ pub(super) fn LostDevicePage(lost: LostDevice, now: Timestamp) -> impl IntoView 
             </div>
         }
     });
+
     let (lede, content) = if lost.is_confirmed {
         (t!("lost-intro"), steps(lost, &contact, now))
     } else {
         (t!("lost-confirm"), step_up_choices(&lost, &contact))
     };
     let label = if next == Page::SECURITY { t!("lost-back") } else { t!("lost-continue") };
+
     view! {
         <CardPage class="lost">
             <Emblem icon=IconName::LifeBuoy />
@@ -137,10 +140,12 @@ fn step_up_choices(lost: &LostDevice, contact: &str) -> AnyView {
             None => choices.push((&record.kind, vec![&record.name])),
         }
     }
+
     let mut links: Vec<_> = choices.iter().map(|(kind, names)| step_up_link(kind, names.join(" / "))).collect();
     if lost.codes_left > 0 {
         links.push(step_up_link(&recovery_codes::KIND, t!("recovery-codes-label-name")));
     }
+
     view! {
         <div class="actions">{links}</div>
         <div class="panel"><p>{t!("lost-confirm", "nothing-left", contact = contact)}</p></div>
@@ -158,9 +163,11 @@ fn steps(lost: LostDevice, contact: &str, now: Timestamp) -> AnyView {
         if let Some(address) = lost.return_address.clone() {
             address.set_current();
         }
+
         let methods: Vec<_> = lost.methods.iter().map(|method| removal(method, &lost, contact, now)).collect();
         let remove = (!methods.is_empty())
             .then(|| view! { <li id="remove"><h2>{t!("lost-remove")}</h2><ul class="items">{methods}</ul></li> });
+
         let mut devices: Vec<_> = lost.devices.into_iter().map(|it| device_row(it, false, None, now)).collect();
         devices.extend(lost.app_passwords.into_iter().map(|password| app_password_row(password, now)));
         let devices = if devices.is_empty() {
@@ -189,6 +196,7 @@ fn steps(lost: LostDevice, contact: &str, now: Timestamp) -> AnyView {
 fn advice(lost: &LostDevice, contact: &str) -> Vec<AnyView> {
     let paragraph = |text: String| view! { <p>{text}</p> }.into_any();
     let mut advice = Vec::new();
+
     if lost.new_key_needs_approval && !lost.methods.iter().any(Method::needs_approval) {
         advice.push(paragraph(t!("lost-add", "needs-approval", contact = contact)));
         let approved: Vec<_> = lost.methods.iter().filter(|method| method.is_approved_key()).collect();
@@ -196,6 +204,7 @@ fn advice(lost: &LostDevice, contact: &str) -> Vec<AnyView> {
             advice.push(step_up_link(&security_key::KIND, t!("lost-add", "use-key")));
         }
     }
+
     if lost.methods.iter().any(|method| method.authenticator == Authenticator::Token) {
         advice.push(paragraph(t!("lost-add", "token", contact = contact)));
     }
@@ -229,8 +238,10 @@ fn removal(method: &Method, lost: &LostDevice, contact: &str, now: Timestamp) ->
     } else {
         (true, needs_key.then(|| t!("lost-remove", "other-key", contact = contact)))
     };
+
     let synced = (method.authenticator == Authenticator::Synced).then(|| t!("lost-remove", "synced"));
     let hints = synced.into_iter().chain(hint).map(|hint| view! { <p class="item-hint">{hint}</p> });
+
     view! {
         <li class="item">
             {method.label(now)}

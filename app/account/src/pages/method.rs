@@ -76,9 +76,11 @@ impl Method {
             None if record.kind == totp::KIND => Authenticator::App,
             None => Authenticator::Other,
         };
+
         let role = state.user().role().filter(|_| key.is_some());
         let is_discoverable = key.is_some_and(|key| key.discoverable != Some(false));
         let kind = if is_token { hotp::KIND } else { record.kind.clone() };
+
         Self {
             record: record.clone(),
             kind_name: catalog.label(&kind).name,
@@ -112,6 +114,7 @@ impl Method {
         } else {
             Some(badge(t!("security-second-factor")))
         };
+
         let approval = self.needs_approval().then(|| badge(t!("security-needs-approval")));
         let confirmation = self.is_confirmed_for_role.map(|is_confirmed| {
             if is_confirmed {
@@ -120,6 +123,7 @@ impl Method {
                 badge(t!("security-role-key", "not-confirmed"))
             }
         });
+
         let badges = role.into_iter().chain(approval.or(confirmation)).collect();
         self.label_with(badges, last_used(self.record.last_used_at, now))
     }

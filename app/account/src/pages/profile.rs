@@ -46,6 +46,7 @@ async fn load_page() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let state = request.state().await?;
     let account = state.require_account()?;
+
     let may = |action| !accounts.policy.is_reserved_for_operators(action, state.user());
     let profile = Profile {
         address: state.account_address()?.to_string(),
@@ -60,6 +61,7 @@ async fn load_page() -> UiResult {
         }),
         flash: request.flash(PAGE).await?.unwrap_or_default(),
     };
+
     let page = view! { <ProfilePage profile now=state.now /> };
     Ok(Reply::page(t!("profile-title"), &["countdown.js"], page))
 }
@@ -98,12 +100,14 @@ pub(super) fn ProfilePage(profile: Profile, now: Timestamp) -> impl IntoView {
         current => name_form(current, refused_name),
     };
     let address_facts = vec![t!("profile-user-name", name = user_name).into_any()];
+
     let link = |label: String, page: Page, kind| {
         view! { <div class="item-actions"><ButtonLink label href=page.path() kind /></div> }
     };
     let change_address =
         may_change_address.then(|| link(t!("account-change-address"), Page::CHANGE_ADDRESS, Kind::Outlined));
     let delete = may_delete.then(|| link(t!("account-delete"), paths::DELETE_ACCOUNT, Kind::Danger));
+
     let address_text = if may_change_address {
         t!("profile-address-text")
     } else {

@@ -172,8 +172,10 @@ fn result(effects: &ReportEffects, restore: Option<AnyView>, support: Option<&st
     let summary = effects.summary();
     let steps = effects.next_steps(support);
     let can_sign_in = !effects.needs_recovery && restore.is_none();
+
     let summary = summary.into_iter().map(|line| view! { <li>{line}</li> }).collect_view();
     let steps = steps.into_iter().map(|step| view! { <li>{step}</li> }).collect_view();
+
     view! {
         <Heading title=t!("report-done-heading") lede=t!("report-done-intro") />
         {restore}

@@ -135,10 +135,12 @@ impl RoleKeyCard {
             Step::Confirm => (self.notes(origin, now), self.confirmation_form()).into_any(),
             Step::Done => view! { <ButtonLink label=t!("lost-continue") href=next_page().path() /> }.into_any(),
         };
+
         let help = matches!(self.step, Step::Approve | Step::Confirm).then(|| {
             let help = self.operator_help();
             view! { <Disclosure summary=t!("role-key-operator")>{help}</Disclosure> }
         });
+
         let skip = (self.step != Step::Done).then(|| {
             let label = t!("passkey-offer-skip");
             view! { <div class="links"><ButtonLink label href=next_page().path() kind=Kind::Quiet /></div> }

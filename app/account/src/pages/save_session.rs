@@ -51,6 +51,7 @@ pub(super) fn SaveSessionPage(
 ) -> impl IntoView {
     let email = factors.extract_if(.., |factor| factor.record.kind == email_code::KIND).next();
     let back = view! { <ButtonLink label=t!("save-account-back") href=back.path() kind=Kind::Quiet /> };
+
     let content = if let Some((note, next)) = blocking_reason(flash.refusal(), email.as_ref(), support.as_deref()) {
         let next = next.map(|(label, page)| view! { <ButtonLink label href=page.path() /> });
         view! { <Note note /><div class="actions">{next}{back}</div> }.into_any()

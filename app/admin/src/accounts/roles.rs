@@ -34,6 +34,7 @@ impl AccountService {
             let account = account_mut(&mut edit.user)?;
             // The help desk may have issued it.
             account.recovery_link = None;
+
             let old = account.role.as_ref().map(|grant| grant.role);
             if old.is_some_and(|old| ![old, Role::Administrator].contains(&role)) {
                 account.changes.withdraw_all(tx.now);
@@ -43,10 +44,12 @@ impl AccountService {
                 account.revoke_admin_tokens();
                 account.role = None;
             }
+
             account.role.get_or_insert_with(|| RoleGrant::new(role)).role = role;
             if let Some(fingerprint) = fingerprint {
                 self.confirm_key(&mut edit, fingerprint)?;
             }
+
             if old != Some(role) && edit.user.ends_at().is_some() {
                 require_other_administrator(&mut tx, &edit).await?;
             }
@@ -74,9 +77,11 @@ impl AccountService {
         loop {
             let mut edit = self.targets.edit(&mut tx, id).await?;
             self.require_successor(&mut tx, &edit).await?;
+
             let account = account_mut(&mut edit.user)?;
             let grant = account.role.take().ok_or_else(|| RequestRefusal::invalid("role"))?;
             account.changes.withdraw_all(tx.now);
+
             let event = self.operator.event(Action::RoleRevoked).detail(grant.role.name());
             self.targets
                 .save(&mut tx, edit, Change { event, notification: Some(AccountChange::RoleChanged(None)) })

@@ -252,10 +252,12 @@ impl AccountService {
         let link = loop {
             let issuer = self.operator.issue(&mut tx).await?;
             let link = RecoveryLink { nonce: self.backend.entropy.id(), issued_at: tx.now, issuer };
+
             let mut edit = self.targets.edit(&mut tx, found.id).await?;
             if edit.user.is_disabled_or_ended(tx.now) {
                 return Err(Refusal::AccountDisabled.into());
             }
+
             for id in lost {
                 let change = self.revoke_factor(&mut edit.user, *id)?;
                 record_change(&mut edit, change)?;
@@ -263,6 +265,7 @@ impl AccountService {
             account_mut(&mut edit.user)?.recovery_link = Some(link);
             // A lockout would block enrolling a replacement factor.
             self.reset_attempts(&mut edit);
+
             self.targets.save(&mut tx, edit, self.targets.notified_change(AccountChange::RecoveryLinkIssued)).await?;
             if tx.commit().await?.is_done() {
                 break link;
@@ -325,6 +328,7 @@ impl AccountService {
                 invitation.link_nonce = None;
                 invitation.is_rejected = false;
             }
+
             if let Some(invitation) = account.invitation
                 && is_valid_invitation(&mut tx, invitation).await?
             {

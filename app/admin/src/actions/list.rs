@@ -246,6 +246,7 @@ impl Administration {
         let user = &found.user;
         let account = user.account.as_ref()?;
         let is_member = group.map(|group| account.groups.contains(&group.id));
+
         match action {
             AccountAction::AddGroup => is_member?.then_some(Skip::AlreadyMember),
             AccountAction::RemoveGroup if account.has_group_from_directory(group?.id) => Some(Skip::GroupFromDirectory),

@@ -92,13 +92,16 @@ impl ApiTokenService {
             let is_current = self.operator.is_still_authorised(&edit.user);
             let grant = account_mut(&mut edit.user)?.role.as_mut().filter(|_| is_current);
             let tokens = &mut grant.ok_or(RequestRefusal::Forbidden)?.tokens;
+
             let time = tx.time_bounds();
             tokens.retain(|token| token.is_live(time.earliest) || token.is_live(time.latest));
             if tokens.len() >= MAX_TOKENS {
                 return Err(ApiTokenRefusal::TooMany.into());
             }
+
             let expires_at = tx.now + Duration::from_hours(24 * new.days);
             tokens.push(AdminToken::new(&value, name.clone(), scopes.clone(), key, tx.now..expires_at));
+
             let change = AccountChange::AdminTokenCreated(name.clone());
             edit.effects.record(&edit.user, context, &email_code::KIND, &change)?;
             edit.effects.add_values(scopes.iter().map(|scope| AuditValue::new("scopes", scope.scope())));
@@ -106,6 +109,7 @@ impl ApiTokenService {
                 AuditValue::new("expires_at", &expires_at.rfc3339()),
                 AuditValue::new("id", &value.0.id.to_string()),
             ]);
+
             self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 return Ok(value.to_text());

@@ -82,6 +82,7 @@ impl ApplicationService {
 
         let now = self.backend.now();
         let mut coverage = LevelCoverage::default();
+
         let count = |id, row: &PersonRow| {
             let Some(levels) = cohorts.evaluate(id, row, levels_met).copied().flatten() else { return };
             match row.status(now) {
@@ -96,6 +97,7 @@ impl ApplicationService {
                 AccountStatus::Disabled => {}
             }
         };
+
         self.people.for_each(count).await?;
         Ok(coverage)
     }
@@ -213,6 +215,7 @@ impl Impact {
         for difference in differences {
             let before = principal.explain_all(&difference.before, now);
             let after = principal.explain_all(&difference.after, now);
+
             if before.is_entitled() && !after.is_entitled() {
                 effect.lost.push(difference);
             }
@@ -220,6 +223,7 @@ impl Impact {
             if before.is_entitled() && needs_code(&difference.after) && !needs_code(&difference.before) {
                 effect.by_domain.push(difference);
             }
+
             effect.is_admitted |= matches!(after, AccessVerdict::Allowed { .. });
             effect.lacks_factor |= matches!(after, AccessVerdict::LevelTooLow { .. });
             if let AccessVerdict::LevelTooLow { level, .. } = after
@@ -230,6 +234,7 @@ impl Impact {
                 effect.out_of_reach.push(difference);
             }
         }
+
         effect
     }
 
@@ -349,6 +354,7 @@ fn differences(before: &Application, after: &Application) -> Vec<Difference> {
     let old_rules = before.rules().unwrap_or_default();
     let new_rules = after.rules().unwrap_or_default();
     let mut differences = Vec::<Difference>::new();
+
     for url in both.urls() {
         for method in &methods {
             let before = requirements(&old_rules, &url, method);
@@ -361,6 +367,7 @@ fn differences(before: &Application, after: &Application) -> Vec<Difference> {
             }
         }
     }
+
     differences
 }
 

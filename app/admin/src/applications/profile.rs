@@ -156,11 +156,13 @@ impl ApplicationService {
         self.operator.require(ReadAccounts)?;
         let catalog = self.registry.current().await?;
         let application = catalog.find(application).ok_or(ApplicationRefusal::NotFound)?;
+
         let now = self.backend.now();
         let filter = AccountFilter { search, ..AccountFilter::default() };
         let is_admitted = self.admission(&catalog, application);
         let after = self.targets.open_cursor(cursor)?;
         let page = self.people.page_where(&filter, is_admitted, AccountOrder::Name.into(), after, PAGE_SIZE).await?;
+
         let mut items = Vec::new();
         for found in self.repository.load_accounts(&page.ids).await? {
             let principal = Principal::of(found.id, &found.user, catalog.groups(), &self.backend.settings);
@@ -174,6 +176,7 @@ impl ApplicationService {
                 verdict: principal.explain_application(application, now),
             }));
         }
+
         Ok(AdmittedPeople { items, next: page.next, total: page.total, offset: page.offset })
     }
 

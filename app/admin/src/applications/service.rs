@@ -215,10 +215,12 @@ impl ApplicationService {
             if version.is_some_and(|shown| shown != ApplicationFields::from(current).version()) {
                 return Err(ApplicationRefusal::ChangedMeanwhile.into());
             }
+
             let fields = resolve_addresses(&self.repository, fields, self.backend.now()).await?;
             let zone = &self.backend.settings.time_zone;
             let changed = fields.change(current, tx.now, zone).map_err(ApplicationRefusal::Invalid)?;
             let stored = self.check_application(&catalog, &changed, Some(current))?;
+
             let change = ApplicationChange { saved: true, ..self.describe_change(&catalog, current, &changed).await? };
             if digest.is_some_and(|shown| shown != change.digest) {
                 return Err(ApplicationRefusal::ChangedSincePreview.into());
@@ -289,6 +291,7 @@ impl ApplicationService {
             }
             _ => Err(ApplicationRefusal::PreviousSecretExists),
         };
+
         let (changed, secret) = self.change_secrets(application, Action::ApplicationSecretReplaced, replace).await?;
         Ok(self.credentials(&self.registry.last_known(), &changed, Some(secret)))
     }
@@ -378,18 +381,21 @@ impl ApplicationService {
         if !keeps_name && catalog.applications().any(|other| other.audit_name() == name) {
             return Err(ApplicationRefusal::NameTaken);
         }
+
         let known_problems = current.map(|current| catalog.host_problems(current)).unwrap_or_default();
         if let Some((host, problem)) =
             catalog.host_problems(application).into_iter().find(|it| !known_problems.contains(it))
         {
             return Err(ApplicationRefusal::InvalidHost { host, problem });
         }
+
         let was_contested = current.and_then(|current| catalog.contested_radius_client(current));
         if let Some((client, name)) =
             catalog.contested_radius_client(application).filter(|it| Some(it) != was_contested.as_ref())
         {
             return Err(ApplicationRefusal::RadiusClientTaken { client, name });
         }
+
         if current.is_none() && application.proxy().is_some() && !self.backend.settings.origin.starts_with("https:") {
             return Err(ApplicationRefusal::GateNeedsHttps);
         }
@@ -398,6 +404,7 @@ impl ApplicationService {
         if new_uri.is_some_and(is_local_url) && !self.operator.is_command_line() {
             return Err(ApplicationRefusal::Invalid(InvalidField::LocalBackchannelLogoutUri));
         }
+
         Ok(with_group_ids(catalog, application)?)
     }
 

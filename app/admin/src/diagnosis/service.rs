@@ -115,6 +115,7 @@ impl DiagnosisService {
         let given = account.to_string().parse::<EmailAddress>().ok();
 
         let mut applications_without_logout = Vec::new();
+
         let (address, Findings { methods, reasons }, applications) = match self.targets.find_account(account).await {
             Ok(found) => {
                 let address = address_of(&found.user)?.ok_or(RequestRefusal::NoAccount)?;
@@ -152,9 +153,11 @@ impl DiagnosisService {
         };
         let may_sign_up = reason == Reason::NoAccount;
         let mut reasons = vec![reason];
+
         let is_deliverable = check_delivery(None, circumstances, &mut reasons);
         let may_request_code = self.check_rate_limits(address, None, circumstances.network, &mut reasons).await?;
         reasons.extend(self.store_problem().await);
+
         let gets_code = may_sign_up && is_deliverable && may_request_code;
         Ok(Findings { methods: Vec::from_iter(gets_code.then_some(SignInMethod::EmailCode)), reasons })
     }
@@ -418,6 +421,7 @@ impl<'u> WorkingFactors<'u> {
     fn of(user: &'u User, supported: &Factors, rp_id: &str, reasons: &mut Vec<Reason>) -> Self {
         let mut records = Vec::new();
         let mut damaged_kinds: Vec<&FactorKind> = Vec::new();
+
         for record in second_factors(user) {
             let defect = find_defect(record, supported, rp_id);
             match defect {
@@ -427,6 +431,7 @@ impl<'u> WorkingFactors<'u> {
             }
             reasons.extend(defect);
         }
+
         // Verification reads all factors of a kind.
         records.retain(|record| !damaged_kinds.contains(&&record.kind));
         let has_second_step = damaged_kinds.iter().all(|it| [security_key::KIND, recovery_codes::KIND].contains(it));

@@ -137,6 +137,7 @@ impl Applier {
                 None => self.create_joiner(&mut tx, change).await?,
             };
             self.check_planned_for(change, &edit.user, &groups.all)?;
+
             self.follow_entry(&mut tx, &mut edit, change, change.after.with_groups(groups.ids), &groups.all).await?;
             if change.kind() == ChangeKind::Create
                 && invites
@@ -144,6 +145,7 @@ impl Applier {
             {
                 self.invitations.send_invitation(&mut tx, &mut edit, invitation, &groups.all).await?;
             }
+
             self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 return Ok(());
@@ -270,6 +272,7 @@ impl Applier {
                 events.push(AuditEvent::account_renamed(new_event, old_name.as_deref(), entry.display_name.as_deref()));
             }
         }
+
         if let Some(proposed) = entry.proposed_address(&address.normalized())
             && account.source_entry().and_then(|before| before.address.as_ref()) != Some(proposed)
         {

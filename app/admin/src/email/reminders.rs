@@ -70,6 +70,7 @@ impl EmailService {
             let mut edit = self.targets.edit(&mut tx, id).await?;
             self.check_reminder(&edit.user, reminder)?;
             let address = address_of(&edit.user)?.ok_or(RequestRefusal::NoAccount)?;
+
             if !tx.is_retry() {
                 self.count_email_to(&address).await?;
             }
@@ -77,11 +78,13 @@ impl EmailService {
             if let Some(application) = reminder.application.as_ref().and_then(|name| catalog.find(name)) {
                 event = event.application(application.audited());
             }
+
             let needed_by = reminder.application.as_deref().map(|application| (application, reminder.starts_at));
             let render = || email::reminder(self.emails.sender(), address, reminder.needs_passkey(), needed_by, tx.now);
             let email = i18n::with_language(account_mut(&mut edit.user)?.language, render);
             stage_queued_email(&mut tx, id, &email)?;
             self.emails.stage(&mut tx, email)?;
+
             self.targets.save(&mut tx, edit, event.into()).await?;
             if tx.commit().await?.is_done() {
                 return Ok(());

@@ -58,6 +58,7 @@ impl GroupService {
             if changes.is_empty() {
                 return Ok(false);
             }
+
             for (action, group) in changes {
                 record_change(&mut edit, self.operator.event(action).detail(&group.name).into())?;
             }

@@ -133,6 +133,7 @@ impl GroupService {
             self.operator.authorise_again(&mut tx).await?;
             let catalog = self.registry.read(&mut tx).await?;
             let current = find_group(catalog.groups(), group)?;
+
             let name = fields.name()?.unwrap_or_else(|| current.name.clone());
             // A file still matches a name whose case has changed.
             if name != current.name {
@@ -140,10 +141,12 @@ impl GroupService {
                 self.check_not_in_file(&catalog, &current.name)?;
                 self.check_not_in_file(&catalog, &name)?;
             }
+
             let is_renamed = name.as_str() != current.name.as_str();
             let detail = if is_renamed { detail::renaming(&current.name, &name) } else { name.to_string() };
             let changed = Group { id: current.id, name, description: fields.description(current.description.clone())? };
             let before = self.group_view(&catalog, current).await?;
+
             self.registry.put_group(&mut tx, &changed)?;
             let event = self
                 .operator
@@ -152,6 +155,7 @@ impl GroupService {
                 .change("name", Some(current.name.as_str()), Some(changed.name.as_str()))
                 .change("description", current.description.as_deref(), changed.description.as_deref());
             self.audit.stage(&mut tx, event)?;
+
             if tx.commit().await?.is_done() {
                 return Ok(GroupView { name: changed.name.into(), description: changed.description, ..before });
             }
@@ -170,11 +174,13 @@ impl GroupService {
             self.operator.authorise_again(&mut tx).await?;
             let catalog = self.registry.read(&mut tx).await?;
             let group = find_group(catalog.groups(), group)?;
+
             let view = self.group_view(&catalog, group).await?;
             self.check_not_in_file(&catalog, &group.name)?;
             if !view.applications.is_empty() {
                 return Err(GroupRefusal::InUse(view.applications.into_iter().take(10).collect()).into());
             }
+
             self.registry.delete_group(&mut tx, group.id)?;
             self.audit.stage(&mut tx, self.operator.event(Action::GroupDeleted).detail(&group.name))?;
             if tx.commit().await?.is_done() {
@@ -187,17 +193,20 @@ impl GroupService {
     pub(crate) async fn stage_groups(&self, tx: &mut Transaction<'_>, names: &[GroupName]) -> Result<StagedGroups> {
         let all = Arc::clone(self.registry.read(tx).await?.groups());
         let mut staged = StagedGroups { ids: Vec::new(), created: Vec::new(), all };
+
         for name in names {
             if let Some(group) = staged.all.find(name) {
                 staged.ids.push(group.id);
                 continue;
             }
+
             let group = Group { id: self.backend.entropy.id(), name: name.clone(), description: None };
             self.stage_new_group(tx, &staged.all, &group)?;
             staged.ids.push(group.id);
             staged.created.push(name.clone());
             Arc::make_mut(&mut staged.all).insert(group);
         }
+
         staged.ids.sort();
         staged.ids.dedup();
         Ok(staged)

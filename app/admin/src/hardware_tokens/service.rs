@@ -108,12 +108,14 @@ impl HardwareTokenService {
         let mut serials = BTreeSet::new();
         let mut seeds = BTreeSet::new();
         let mut new_tokens = Vec::new();
+
         for token in tokens {
             let seed_key = tables::seed(&self.backend.lookup, &token.state);
             let seed_owner = self.backend.get(&seed_key).await?;
             let known = self.hardware_tokens.load(&token.serial).await?;
             let has_same_seed =
                 known.as_ref().is_some_and(|known| tables::seed(&self.backend.lookup, &known.state) == seed_key);
+
             if !serials.insert(token.serial.clone()) || !seeds.insert(seed_key.untyped()) {
                 problems.push(FileProblem::new(&token.serial, t!("import-duplicate")));
             } else if seed_owner.as_ref().is_some_and(|owner| owner == tables::RETIRED_SEED) {
@@ -209,12 +211,14 @@ impl HardwareTokenService {
             self.operator.authorise_again(&mut tx).await?;
             let record = tx.get(&key).await?.ok_or(HardwareTokenRefusal::NotFound)?;
             check(assignee(&mut tx, &record).await?)?;
+
             if let Some(previous) = record.user.filter(|previous| Some(*previous) != target) {
                 self.take_token_from(&mut tx, previous, serial).await?;
             }
             if let Some(target) = target {
                 self.give_token_to(&mut tx, target, serial).await?;
             }
+
             // Read again, because taking the token back has updated its state.
             let record = tx.get(&key).await?.ok_or(HardwareTokenRefusal::NotFound)?;
             tx.put(&key, &InventoryRecord { user: target, ..record }, None)?;
@@ -267,6 +271,7 @@ impl HardwareTokenService {
             if assignee(&mut tx, &record).await?.is_some() {
                 return Err(HardwareTokenRefusal::Assigned.into());
             }
+
             let seed_key = tables::seed(&self.backend.lookup, &record.state);
             if is_replaceable(&record) {
                 tx.delete(&seed_key);
@@ -274,6 +279,7 @@ impl HardwareTokenService {
                 tx.put(&seed_key, &tables::RETIRED_SEED.to_owned(), None)?;
             }
             tx.delete(&key);
+
             self.audit.stage(&mut tx, self.operator.event(Action::HardwareTokenDeleted).detail(serial))?;
             if tx.commit().await?.is_done() {
                 return Ok(());
@@ -309,6 +315,7 @@ impl HardwareTokenService {
     /// Fails if the operator may not read accounts.
     pub async fn find(&self, filter: &TokenFilter, cursor: Option<String>) -> Result<Paged<InventoryToken>> {
         self.operator.require(ReadAccounts)?;
+
         let mut records = Vec::new();
         let mut next = cursor;
         for _ in 0..MAX_SEARCHED_PAGES {
@@ -319,10 +326,12 @@ impl HardwareTokenService {
                 break;
             }
         }
+
         if records.len() > PAGE_SIZE {
             records.truncate(PAGE_SIZE);
             next = records.last().map(|record| record.serial.clone());
         }
+
         let ids: Vec<UserId> = records.iter().filter_map(|record| record.user).collect();
         let accounts = self.repository.load_accounts(&ids).await?;
         Ok(Paged { items: records.into_iter().map(|record| InventoryToken::new(record, &accounts)).collect(), next })

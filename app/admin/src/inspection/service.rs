@@ -60,16 +60,19 @@ impl AccountQuery {
         let status = |name| StatusFilter::ALL.into_iter().find(|status| status.name() == name);
         let status =
             non_blank(self.status.as_ref()).map(|name| status(name).ok_or_else(|| RequestRefusal::invalid("status")));
+
         let group = non_blank(self.group.as_ref()).map(|name| parse(name, "group")).transpose()?;
         let group = group.map(|name| {
             groups.find(&name).map(|group| group.id).ok_or(RequestRefusal::UnknownGroup { field: "group".into(), name })
         });
+
         let level = |text: &str| text.parse().ok().filter(|level| (level::EMAIL_CODE..=level::PASSKEY).contains(level));
         let level =
             non_blank(self.level.as_ref()).map(|text| level(text).ok_or_else(|| RequestRefusal::invalid("level")));
         if self.search.as_ref().is_some_and(|text| text.split_whitespace().count() > MAX_SEARCH_WORDS) {
             return Err(RequestRefusal::invalid("search"));
         }
+
         Ok(AccountFilter {
             level: level.transpose()?,
             search: self.search.clone(),

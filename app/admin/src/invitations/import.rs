@@ -136,9 +136,11 @@ impl InvitationService {
         let mut trials = Vec::new();
         let mut first_places = BTreeMap::<String, String>::new();
         let mut emails_per_mailbox = BTreeMap::<String, u32>::new();
+
         for (place, mut invitee) in rows {
             invitee.ends_at = invitee.ends_at.or(ends_at);
             self.require_for(&invitee)?;
+
             let Invitee { address, user_name, .. } = &invitee;
             let keys = [Some(address.normalized()), user_name.as_ref().map(ToString::to_string)];
             if let Some((value, first)) = keys.iter().flatten().find_map(|key| first_places.get_key_value(key)) {

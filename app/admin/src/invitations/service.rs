@@ -117,12 +117,14 @@ impl InvitationService {
             if !invitation.is_from_administrator {
                 self.check_may_invite(address)?;
             }
+
             let catalog = self.registry.current().await?;
             let invitation = PendingInvitation { resent_by, ..invitation };
             let sent = self.send_invitation(&mut tx, &mut edit, invitation, catalog.groups()).await?;
             if !tx.is_retry() {
                 self.email_service.count_email_to(address).await?;
             }
+
             self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 return Ok(sent);
@@ -145,6 +147,7 @@ impl InvitationService {
             if has_administrators_grants(&edit.user) && !self.operator.has(ManageAccounts) {
                 return Err(self.operator.refuse(InvitationRefusal::FromAdministrator, ManageAccounts.scope()).into());
             }
+
             revoke_invitation(&self.backend, &mut tx, &mut edit).await?;
             self.targets
                 .save(&mut tx, edit, self.operator.event(Action::InvitationRevoked).address(address).into())
@@ -220,6 +223,7 @@ impl InvitationService {
         let earlier = account.clone();
         let new_end_date = invitee.ends_at.filter(|ends_at| Some(*ends_at) != earlier.ends_at);
         let is_from_administrator = self.operator.has(ManageAccounts);
+
         let invitation = if is_from_administrator || !has_administrators_grants(&edit.user) {
             self.check_may_invite(&invitee.address)?;
             if earlier_groups == EarlierGroups::Replace || !groups.ids.is_empty() {
@@ -357,18 +361,22 @@ impl InvitationService {
         let inviter = inviter_address(tx, invitation).await?;
         let ticket = InvitationTicket { user: edit.id, nonce: self.backend.entropy.id() };
         let link = self.backend.seal_link(INVITATION, &tables::invitation_ticket(), &ticket)?;
+
         let account = account_mut(&mut edit.user)?;
         account.enrolment_window = EnrolmentWindow::starting_at(now);
         let link_nonce = Some(ticket.nonce);
         account.invitation =
             Some(PendingInvitation { expires_at, link_nonce, is_rejected: false, is_unsent: false, ..invitation });
+
         let mut event = self.operator.event(Action::InvitationSent).address(&address);
         let names: Vec<String> = groups.names(&account.groups).into_iter().map(String::from).collect();
         event.detail = (!names.is_empty()).then(|| names.join(" "));
+
         let render = || email::invitation(self.emails.sender(), address, inviter.as_deref(), link, now);
         let email = i18n::with_language(account.language, render);
         stage_queued_email(tx, edit.id, &email)?;
         self.emails.stage(tx, email)?;
+
         tx.put(&tables::last_invitation(), &expires_at, Some(expires_at))?;
         edit.effects.audit.push(event.about(edit.id, &edit.user));
         Ok(Invitation::of(&edit.user, groups, now).ok_or(RequestRefusal::NoAccount)?)

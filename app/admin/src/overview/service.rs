@@ -145,6 +145,7 @@ impl OverviewService {
     pub async fn load(&self) -> Result<Overview> {
         self.operator.require(ReadAccounts)?;
         self.upkeep.flush_failures().await;
+
         let now = self.backend.now();
         let catalog = self.registry.current().await?;
         let statuses = [
@@ -156,6 +157,7 @@ impl OverviewService {
         ];
         let [not_enrolled, ending_soon, waiting_keys, expired, rejected] =
             self.people.first_by_status(statuses, MAX_NAMED).await?;
+
         let not_enrolled = self.repository.load_accounts(&not_enrolled.first).await?;
         let with_previous_secret = catalog.applications().filter(|it| it.has_previous_secret());
         let previous_secrets = with_previous_secret.map(|it| (it.id.clone(), it.name.clone())).collect();

@@ -121,8 +121,10 @@ impl PeopleService {
         if action.needs_group() && group.is_none() {
             return Err(GroupRefusal::NoneChosen.into());
         }
+
         let ids = distinct(people)?;
         let accounts = self.load_accounts(&ids).await?;
+
         let mut results = BulkResults::new();
         for id in ids {
             let skip = match self.apply_to_person(action, group.as_ref(), accounts.get(&id)).await {

@@ -115,6 +115,7 @@ impl AdminAuthenticator {
                 let mut state = self.local_attempts.lock();
                 *state = state.refund(state.failures);
             }
+
             if !verified? {
                 if let Err(error) = backend.count_by_network(network, FAILURE_COUNTER, &FAILURES_PER_NETWORK, now).await
                 {
@@ -123,6 +124,7 @@ impl AdminAuthenticator {
                 log(network, "wrong");
                 return Ok(false);
             }
+
             log(network, metrics::PASSED);
             *self.last_accepted.lock() = Some((hash, now + CACHE_TTL));
         }

@@ -93,6 +93,7 @@ fn form(id: String, search: String, people: AccountPage, chosen: Vec<String>, ur
         let label = t!("console-app-check", "url");
         view! { <TextField name="url" label value mono=true maxlength=2048 autocomplete="off" /> }
     });
+
     view! {
         <form method="get" action=PAGE.path() class="form" novalidate=true>
             <Hidden fields />
@@ -112,6 +113,7 @@ fn banner(answer: &Answer) -> AnyView {
         (false, true) => (Tone::Warning, t!("console-app-cannot-open-yet", name = name)),
         (false, false) => (Tone::Negative, t!("console-app-cannot-open", name = name)),
     };
+
     let reason = match &answer.verdict {
         AccessVerdict::Allowed { .. } => None,
         AccessVerdict::MailboxNotVerified | AccessVerdict::LevelTooLow { .. } | AccessVerdict::NoAuthenticator
@@ -121,6 +123,7 @@ fn banner(answer: &Answer) -> AnyView {
         }
         verdict => Some(describe_verdict(verdict, None, answer.has_unapproved_key).text),
     };
+
     let action = quiet_link(t!("console-app-check", "profile"), person_url(&answer.id));
     view! { <Banner tone action><strong>{title}</strong>" "{reason}</Banner> }.into_any()
 }

@@ -104,15 +104,18 @@ pub fn view(frame: Frame, query: &ListQuery, mut applications: Vec<ApplicationVi
         view! { <ButtonLink label=t!("console-app-add") href=paths::NEW_APPLICATION.path() icon=IconName::Plus /> }
     });
     let add = add.into_any();
+
     if applications.is_empty() {
         let text = t!("console-app-none", "text");
         let empty =
             view! { <EmptyState icon=IconName::Grid title=t!("console-app-none") text>{add}</EmptyState> }.into_any();
         return view! { <ConsolePage frame title>{empty}</ConsolePage> }.into_any();
     }
+
     applications.retain(|application| query.finds(application));
     let filters = filters(query, &applications);
     applications.retain(|application| query.show.includes(application));
+
     let table = table(&frame, query, applications);
     let actions = (review_link(&frame, None), add).into_any();
     view! { <ConsolePage frame title actions>{filters}{table}</ConsolePage> }.into_any()

@@ -220,8 +220,10 @@ pub fn proxy_view(frame: Frame, groups: Vec<GroupView>, settings: &ConnectionSet
 pub fn openid_view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
     let empty = ApplicationFields::default();
     let fields = Fields::new(&empty, &frame.flash);
+
     let name = field!(AddOpenid.kind);
     let is_public = fields.value(name, None) == PUBLIC;
+
     let card = |value: &str, hint: String| {
         let label = client_type(value == PUBLIC);
         let checked = is_public == (value == PUBLIC);
@@ -232,6 +234,7 @@ pub fn openid_view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
         card(PUBLIC, t!("console-app-client-type", "public-hint")),
     ];
     let kind = view! { <Fieldset legend=t!("console-type")>{cards}</Fieldset> };
+
     let fields = (
         fields.name(),
         fields.redirect_uris(),

@@ -165,6 +165,7 @@ fn actions(frame: &Frame, profile: &ApplicationProfile) -> AnyView {
             <a class=Kind::Outlined.class() href=href>{t!("console-app-open")}<Icon name=IconName::ArrowUpRight /></a>
         }
     });
+
     let more = can_change(frame, &profile.application).then(|| {
         let links = vec![
             NavLink::new(t!("console-app-edit"), url(paths::APPLICATION_SETTINGS, &id)),
@@ -173,6 +174,7 @@ fn actions(frame: &Frame, profile: &ApplicationProfile) -> AnyView {
         ];
         view! { <Menu id="more" label=t!("console-more") links /> }
     });
+
     view! { <ButtonLink label=t!("console-app-check") href=check kind=Kind::Outlined />{open}{more} }.into_any()
 }
 

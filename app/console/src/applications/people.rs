@@ -15,11 +15,13 @@ use crate::{Frame, paths};
 pub fn people_tab(frame: &Frame, application: &ApplicationView, search: &str, people: AdmittedPeople) -> AnyView {
     let id = &application.id;
     let review = review_link(frame, Some(id));
+
     if people.total == 0 && search.is_empty() {
         let text = path_rules_hint(application).unwrap_or_default();
         return view! { <EmptyState icon=IconName::Users title=t!("console-app-nobody") text>{review}</EmptyState> }
             .into_any();
     }
+
     let hidden = vec![("id", id.clone()), ("tab", Tab::People.name().to_owned())];
     let value = search.to_owned();
     let hint = path_rules_hint(application).map(hint_line);
@@ -39,10 +41,12 @@ fn table(id: &str, search: &str, AdmittedPeople { items, next, total, offset }: 
     if items.is_empty() {
         return no_results(t!("console-app-no-match"));
     }
+
     let summary = range_summary(offset, items.len(), total);
     let page = |cursor: &str| Tab::People.url_with(id, &[("search", search), ("cursor", cursor)]);
     let first = (offset > 0).then(|| page(""));
     let next = next.map(|cursor| NavLink::new(t!("console-next"), page(&cursor)));
+
     let columns = vec![
         Column::new(t!("console-name"), Place::FirstLine),
         Column::new(t!("console-email"), Place::WideOnly),
@@ -62,10 +66,12 @@ fn row(id: &str, admitted: AdmittedPerson) -> Vec<AnyView> {
     } else {
         describe_verdict(&verdict, None, has_unapproved_key)
     };
+
     let person_id = person.id.to_string();
     let name = person.name().to_owned();
     let href = url(paths::CHECK_ACCESS, &[("id", id), ("person", &person_id)]);
     let described = t!("console-app-check-person", name = name.as_str());
+
     vec![
         view! { <PersonLink id=person_id name is_invited /> }.into_any(),
         isolated(address),

@@ -147,6 +147,7 @@ fn hints(application: &ApplicationView, list: &SavedList, administrator_name: Op
 
     let is_radius = application.connection == ConnectionKind::Radius;
     let mut lines = Vec::new();
+
     if let Some(role) = administrator_name.filter(|_| administrators.is_none()) {
         lines.push(t!("console-sent-groups", "no-administrators", role = role));
     }
@@ -279,6 +280,7 @@ fn row_fields(position: usize, row: &SentGroup, entered: &FlashMessage, shown_at
     let value = shown_at.and_then(|at| entered.echoed_values(name).nth(at)).unwrap_or(&row.name).to_owned();
     let is_refused = SentGroup::new(row.source(), Some(&value)).is_none();
     let label = t!("console-sent-groups", "name-of", group = group.as_str());
+
     view! {
         <input
             class="input mono"

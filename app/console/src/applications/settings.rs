@@ -215,9 +215,11 @@ fn form(frame: &Frame, application: &ApplicationView) -> AnyView {
         ]
         .into_any(),
     };
+
     let is_radius = application.connection == ConnectionKind::Radius;
     let url = if is_radius { fields.instructions_link() } else { fields.start_page() };
     let fields = vec![fields.name(), fields.description(), url, connection];
+
     let form =
         view! { <FormPanel action=Change::PATH hidden label=t!("console-app-save")>{fields}</FormPanel> }.into_any();
     ((!changed.is_empty()).then(|| changes_panel(saved, &changed)), form).into_any()

@@ -94,6 +94,7 @@ impl AuditFilters {
                 days.map(|day| day.to_string())
             }
         };
+
         let category = Category::iter().find(|category| category.name() == self.action);
         Ok(AuditQuery {
             account: Some(self.account.clone()),
@@ -157,11 +158,13 @@ pub fn filter_form(filters: &AuditFilters, choices: AuditChoices, total_people: 
     let lists = filter_lists(filters, choices, total_people).map(FilterList::view);
     let clear = (!filters.is_empty())
         .then(|| view! { <ButtonLink label=t!("console-audit-clear") href=paths::AUDIT.path() kind=Kind::Quiet /> });
+
     let date = |name: &'static str, label: String, value: &str| {
         view! { <TextField name label value kind="date" presence=Presence::Optional /> }.into_any()
     };
     let [since, until] = filters.dates();
     let dates = (date("since", t!("console-audit-since"), since), date("until", t!("console-audit-until"), until));
+
     view! {
         <form method="get" action=paths::AUDIT.path() class="filters" id=FORM_ID novalidate=true>
             {search_field(filters.search.clone())}
@@ -250,12 +253,15 @@ impl FilterList<'_> {
         if !options.iter().any(|(value, _)| value == chosen) {
             options.insert(1, (chosen.to_owned(), chosen.to_owned()));
         }
+
         let options = options.into_iter().map(|(value, label)| {
             let selected = value == chosen;
             view! { <option value=value selected=selected>{label}</option> }
         });
+
         let hint = hint.map(|hint| view! { <option disabled=true>{hint}</option> });
         let is_applied = !chosen.is_empty();
+
         view! {
             <span class="chip-select">
                 <select class="chip" class:applied=is_applied name=name aria-label=label>{options.collect_view()}{hint}</select>

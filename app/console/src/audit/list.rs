@@ -50,6 +50,7 @@ fn exact_time(at: Timestamp) -> String {
 fn row(entry: &AuditEntry) -> AnyView {
     let event = &entry.event;
     let (name, tone) = mark(event.action);
+
     let times = (event.count > 1)
         .then(|| view! { " "<Badge text=t!("console-audit-times", count = i18n::number(event.count)) /> });
     let summary = view! {
@@ -57,6 +58,7 @@ fn row(entry: &AuditEntry) -> AnyView {
         <span class="event-network">{event.network.clone()}</span>
         <Icon name=IconName::ChevronDown />
     };
+
     view! {
         <li class="event">
             <time datetime=event.at.rfc3339()>{i18n::time_zone().time_of_day(event.at)}</time>

@@ -147,6 +147,7 @@ pub fn ShareBar(shares: Vec<Share>) -> impl IntoView {
         parts.push(view! { <rect data-series=share.series x=total width=share.count height="1" /> });
         total += share.count;
     }
+
     let legend = shares.into_iter().map(|Share { series, count, label, hint, href }| {
         let text = view! { <strong>{i18n::number(count)}</strong>" "{label} };
         let text = match href {
@@ -155,6 +156,7 @@ pub fn ShareBar(shares: Vec<Share>) -> impl IntoView {
         };
         view! { <li data-series=series>{text}{hint.map(hint_line)}</li> }
     });
+
     view! {
         <svg class="share-bar" viewBox=format!("0 0 {} 1", total.max(1)) preserveAspectRatio="none" aria-hidden="true">
             {parts}

@@ -28,6 +28,7 @@ pub fn GroupPicker(
     #[prop(optional)] children: Option<Children>,
 ) -> impl IntoView {
     let is_chosen = |group: &GroupView| chosen.iter().chain(&fixed).any(|name| name.eq_ignore_ascii_case(&group.name));
+
     let chip = |group: GroupView| {
         if fixed.iter().any(|name| name.eq_ignore_ascii_case(&group.name)) {
             return fixed_chip(group.name);
@@ -35,10 +36,12 @@ pub fn GroupPicker(
         let checked = is_chosen(&group);
         view! { <CheckboxChip name value=group.name.clone() label=group.name count=group.members checked /> }.into_any()
     };
+
     let none = (groups.is_empty() && children.is_none()).then(|| t!("console-no-groups"));
     let shows_all = groups.len() <= MAX_VISIBLE_GROUPS;
     let (mut visible, others): (Vec<_>, Vec<_>) = groups.into_iter().partition(|group| shows_all || is_chosen(group));
     visible.sort_by_key(|group| !is_chosen(group));
+
     view! {
         <fieldset>
             <legend>{legend}</legend>

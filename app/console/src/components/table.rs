@@ -90,6 +90,7 @@ pub fn Table(columns: Vec<Column>, rows: Vec<Vec<AnyView>>) -> impl IntoView {
         let cells = cells.map(|(cell, column)| view! { <td class=column.place.class()>{cell}</td> });
         view! { <tr>{cells.collect_view()}</tr> }
     };
+
     let rows = rows.into_iter().map(row).collect_view();
     view! {
         <div class="table">

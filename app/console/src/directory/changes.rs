@@ -50,12 +50,14 @@ pub fn changes_panel(report: &Report, invites: bool) -> Option<AnyView> {
     } else {
         (t!("console-directory-changes", "applied"), unlisted)
     };
+
     let new_groups = new_groups(report).filter(|_| !creates_groups_on_confirmation(report));
     if counts.total() == 0 && new_groups.is_none() {
         let is_only_result = report.is_preview && report.digest.is_none();
         let text = t!("console-directory-changes", "none");
         return is_only_result.then(|| view! { <Panel title><EmptyLine text /></Panel> }.into_any());
     }
+
     let lists = lists_by_kind(&report.changes, counts, rest);
     let remarks: Vec<_> = new_groups.into_iter().chain(invitations(counts, invites)).collect();
     let remarks = (!remarks.is_empty()).then(|| view! { <div class="remarks">{remarks}</div> });

@@ -52,8 +52,10 @@ fn next_run(status: &DirectoryStatus, now: Timestamp) -> String {
 pub fn test_panel(status: &DirectoryStatus, now: Timestamp) -> Option<AnyView> {
     let test = recently_requested(status, now).filter(|run| run.kind == RunKind::Test)?;
     let read = test.read.as_ref()?;
+
     let mut banners = vec![banner(Tone::Positive, t!("console-directory-test", "works"))];
     banners.extend(warnings(read).into_iter().map(|text| banner(Tone::Warning, text)));
+
     let counts = [
         (t!("console-directory-test", "entries"), read.entries),
         (t!("console-directory-test", "with-id"), read.with_id),
@@ -62,6 +64,7 @@ pub fn test_panel(status: &DirectoryStatus, now: Timestamp) -> Option<AnyView> {
     ];
     let counts = fact_list(counts.map(|(name, count)| (name, i18n::number(count).into_any())));
     let groups = (!read.members.is_empty()).then(|| groups(&read.members));
+
     let note = view! { <TimeOrNever at=test.started_at.clone() now /> }.into_any();
     let title = t!("console-directory-test");
     Some(view! { <Panel title note><div class="remarks">{banners}{counts}</div>{groups}</Panel> }.into_any())

@@ -81,6 +81,7 @@ fn details(run: &Run) -> Option<String> {
     if run.kind == RunKind::Test {
         return Some(t_count!("console-directory-entries", count = read.entries));
     }
+
     let changes = counts_in_words(run.counts.changes);
     let waiting = t_count!("console-directory-runs", "waiting", count = run.counts.waiting.total());
     Some(match (run.counts.changes.total(), run.counts.waiting.total()) {

@@ -88,9 +88,11 @@ pub fn view(frame: Frame, candidate: &Candidate) -> AnyView {
     let title = t!("console-directory-link", "question", address = candidate.address());
     let reason = kind.message();
     let facts = facts(candidate);
+
     let hidden =
         vec![(field!(LinkEntry.entry), person.entry.clone()), (field!(LinkEntry.address), candidate.address())];
     let label = t!("console-directory-link");
+
     view! {
         <ConsolePage frame title>
             <Confirmation action=LinkEntry::PATH hidden label kind=Kind::Filled cancel=super::PAGE.path()>

@@ -80,6 +80,7 @@ fn view(frame: Frame, directory: &Directory) -> AnyView {
         }
     };
     panels.push(history::panel(&status.runs, frame.now));
+
     let badge = notices::health_badge(status.health);
     let side = connection::section(status, frame.now);
     view! {

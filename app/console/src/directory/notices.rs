@@ -86,8 +86,10 @@ pub fn progress_panel(run: &Progress) -> AnyView {
         }
         None => t!("console-directory-progress", "reading"),
     };
+
     let value = total.map(|_| run.done);
     let note = kind_name(run.kind).into_any();
+
     view! {
         <Panel title=t!("console-directory-progress") note is_padded=true>
             <label for="progress">{text}</label>

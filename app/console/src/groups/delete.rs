@@ -73,10 +73,12 @@ fn confirmation(group: GroupView, members: Vec<AccountSummary>) -> AnyView {
         let href = url(paths::PEOPLE, &[("group", &group.name)]);
         view! { <li><a href=href>{t_count!("console-group-more-members", count = omitted)}</a></li> }
     });
+
     let member = |person: AccountSummary| {
         let link = account_link(&person);
         view! { <li>{link}" "<span class="quiet">{person.user_name}</span></li> }
     };
+
     let effects = if members.is_empty() {
         view! { <p>{t!("console-delete-group", "unused")}</p> }.into_any()
     } else {

@@ -91,9 +91,11 @@ pub fn edit_view(frame: Frame, GroupDetails { group, is_in_file, .. }: GroupDeta
         let warning = warning_banner(t!("console-group-rename-warning"));
         (name_field(&frame, ChangeGroup::PATH, &group.name), warning).into_any()
     };
+
     let description = description_field(&frame, ChangeGroup::PATH, group.description.as_deref().unwrap_or_default());
     let cancel = group_url(&group.id);
     let parents = parents(&group);
+
     view! {
         <ConsolePage frame title=t!("console-edit-group") parents>
             <FormPanel action=ChangeGroup::PATH hidden label=t!("console-save") cancel>{name}{description}</FormPanel>

@@ -90,6 +90,7 @@ fn form(frame: &Frame, Choices { tokens, serial, search, people }: Choices) -> A
     let out_of_reach = people.items.iter().filter(|person| !frame.may_change(person.role.is_some(), SupportAccounts));
     let unavailable = out_of_reach.map(|person| (person.id.clone(), t!("console-people-status", "has-role"))).collect();
     let chosen = if let [only] = people.items.as_slice() { vec![only.id.clone()] } else { Vec::new() };
+
     let fields = view! {
         <Filters><PeopleSearch value=search button=field!(Assign.find) /></Filters>
         <PersonPicker name=field!(Assign.account) legend=t!("console-person") people chosen unavailable />
@@ -98,6 +99,7 @@ fn form(frame: &Frame, Choices { tokens, serial, search, people }: Choices) -> A
     }
     .into_any();
     let cancel = paths::HARDWARE_TOKENS.path();
+
     view! {
         <Panel is_narrow=true is_padded=true>
             <Form action=Assign::PATH label=t!("console-assign-token") cancel>{fields}</Form>

@@ -115,7 +115,9 @@ fn row(frame: &Frame, token: InventoryToken) -> Vec<AnyView> {
         }
         Some(_) => view! { <Badge text=t!("console-token-unconfirmed") tone=Tone::Warning /> }.into_any(),
     };
+
     let assignee = token.assignee.map(|it| person_link(&it.person));
+
     let mut cells = vec![
         view! { <code>{token.serial}</code> }.into_any(),
         token.kind.to_uppercase().into_any(),

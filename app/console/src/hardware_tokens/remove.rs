@@ -77,16 +77,19 @@ async fn summarize_delete(form: DeleteToken) -> UiResult<ActionSummary> {
 pub fn take_back_view(frame: Frame, serial: String, assignee: TokenAssignee) -> AnyView {
     let TokenAssignee { person, has_confirmed, has_other_factor, .. } = assignee;
     let title = t!("console-take-back-token", "question", serial = serial.as_str());
+
     let effect = if has_confirmed {
         t!("console-take-back-token", "confirmed")
     } else {
         t!("console-take-back-token", "unconfirmed")
     };
     let warning = (has_confirmed && !has_other_factor).then(|| warning_banner(t!("console-take-back-token", "only")));
+
     let hidden = vec![(field!(TakeBack.serial), serial), (field!(TakeBack.account), person.id.to_string())];
     let label = t!("console-take-back-token", "submit");
     let link = person_link(&person);
     let user_name = person.user_name;
+
     view! {
         <ConsolePage frame title>
             <Confirmation action=TakeBack::PATH hidden label cancel=LIST.path()>

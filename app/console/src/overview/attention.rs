@@ -36,6 +36,7 @@ pub fn panel(frame: &Frame, report: &Report) -> AnyView {
         let checks = Check::VARIANTS.iter().filter(move |check| report.health.checks.severity(**check) == severity);
         checks.flat_map(move |check| describe_check(frame, report, *check))
     };
+
     let last_run = report.directory.as_ref().and_then(|directory| directory.report.as_ref());
     let tasks = [
         old_sample_history(frame, &report.overview),
@@ -52,6 +53,7 @@ pub fn panel(frame: &Frame, report: &Report) -> AnyView {
         report.overview.old_signing_keys_since.map(|since| old_signing_keys(frame, since)),
         single_administrator(frame, &report.overview.administrators),
     ];
+
     let problems =
         checks_with(Severity::Problem).chain(checks_with(Severity::Advice)).chain(tasks.into_iter().flatten());
     let items: Vec<_> = problems.map(item).collect();
@@ -188,8 +190,10 @@ fn rejected_invitations(frame: &Frame, rejected: &RejectedInvitations) -> Option
         1 => NavLink::new(t!("console-problem-rejected", "reply"), person_url(&first.id)),
         _ => show_people(StatusFilter::Rejected),
     };
+
     let count = rejected.count;
     let addresses: Vec<_> = rejected.first.iter().map(|person| person.address.ascii_address.clone()).collect();
+
     Some(Problem {
         icon: IconName::Mail,
         tone: Tone::Negative,

@@ -55,6 +55,7 @@ pub fn panel(days: Days<'_>, as_table: bool) -> AnyView {
         };
         (actions.into_any(), chart(days))
     };
+
     let note = t!("console-last-days", count = days.len()).into_any();
     view! { <Panel title=t!("console-daily-sign-ins") note actions>{content}</Panel> }.into_any()
 }
@@ -80,6 +81,7 @@ fn chart(days: Days<'_>) -> AnyView {
 
     let pitch = FULL / (days.len() as u64).max(1);
     let mut marks = Vec::new();
+
     for (index, (at, counts)) in days.iter().enumerate() {
         let centre = pitch * index as u64 + pitch / 2;
         let mut top = FULL;
@@ -90,6 +92,7 @@ fn chart(days: Days<'_>) -> AnyView {
                 marks.push(bar(series, centre - pitch / 3, top, pitch * 2 / 3, height));
             }
         }
+
         if (days.len() - 1 - index).is_multiple_of(DAYS_PER_LABEL) {
             marks.push(day_label(centre, *at));
         }

@@ -33,6 +33,7 @@ fn steps(frame: &Frame, report: &Report) -> Vec<Step> {
         step(t!("console-step-application"), frame.totals.applications > 0, paths::NEW_APPLICATION),
         step(t!("console-invite"), frame.totals.people > 1, paths::INVITE),
     ];
+
     if frame.has(Permission::ManageRoles) {
         steps.push(Step {
             label: t!("console-step-administrator"),
@@ -40,6 +41,7 @@ fn steps(frame: &Frame, report: &Report) -> Vec<Step> {
             href: add_administrator_url(),
         });
     }
+
     let href = format!("{}#backups", paths::SETTINGS.path());
     steps.push(Step { label: t!("console-step-backups"), is_done: report.backups.is_some(), href });
     steps

@@ -64,6 +64,7 @@ fn view(frame: Frame, report: &Report, as_table: bool) -> AnyView {
         figures::enrolment_panel(report.overview.coverage),
         health::panel(report, frame.now),
     ];
+
     view! {
         <ConsolePage frame title=t!("console-overview") actions>
             {checklist}

@@ -56,11 +56,13 @@ async fn propose(admin: &Administration, list_query: &ListQuery) -> Result<Optio
     let Some(action) = query("action") else { return Ok(None) };
     let action = parse(&action, "action")?;
     let group = parse_group(action, &query("to").unwrap_or_default())?;
+
     let selection = if query("all").is_some() {
         Selection::Matching { query: list_query.to_account_query(), cursor: query("cursor") }
     } else {
         Selection::People(ticked_ids(&query_string()).iter().map(|id| parse(id, "person")).collect::<Result<_, _>>()?)
     };
+
     let preview = admin.people().preview_bulk_action(action, group.as_ref(), selection).await?;
     let groups = if action.needs_group() && group.is_none() { admin.groups().list().await? } else { Vec::new() };
     let keys = if action == AccountAction::Disable {
@@ -89,6 +91,7 @@ async fn change_people(
     let admin = authorize().await?;
     let pairs = form_urlencoded::parse(page.text().as_bytes());
     let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish();
+
     match Box::pin(apply(&admin, action.text(), to.text(), &person)).await {
         Ok(report) => Ok(bulk_result::show(&report, &ListQuery::parse(&query), next.text())),
         // The page asks for the step-up, and keeps the selection and the group.

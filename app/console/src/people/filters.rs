@@ -18,9 +18,11 @@ pub fn filters(query: &ListQuery, counts: &StatusCounts, groups: &[GroupView]) -
     let statuses = |statuses: &[StatusFilter]| -> Vec<NavLink> {
         statuses.iter().map(|status| status_choice(query, *status, counts)).collect()
     };
+
     let all = query.link(t!("console-all"), "status", "").count(counts.all);
     let mut first = vec![all.current(query.status.is_empty())];
     first.extend(statuses(&[StatusFilter::ACTIVE, StatusFilter::INVITED]));
+
     let second = statuses(&[StatusFilter::DISABLED, StatusFilter::NotEnrolled]);
     let rare = statuses(&[
         StatusFilter::INVITATION_EXPIRED,

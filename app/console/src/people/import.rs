@@ -132,17 +132,20 @@ pub fn preview_view(frame: Frame, preview: ImportPreview, hidden: Vec<(&'static 
     let lede = t!("console-import", "lede").into_any();
     let parents = vec![NavLink::new(t!("console-import"), PAGE.path())];
     let facts = report_sections(&report);
+
     if people.is_empty() {
         let actions =
             view! { <ButtonLink label=t!("console-import-nobody", "button") href=PAGE.path() kind=Kind::Outlined /> };
         return view! { <ConsolePage frame title parents actions=actions.into_any()>{facts}</ConsolePage> }.into_any();
     }
+
     let label = t_count!("console-import", "send", count = people.len());
     let actions = view! {
         <ButtonLink label=t!("console-cancel") href=PAGE.path() kind=Kind::Outlined />
         <ButtonForm once=true multipart=true action=Import::PATH hidden label />
     }
     .into_any();
+
     let warning = report.external_warning(IMPORT_SUMMARY_LIMIT);
     let warning = warning.map(warning_banner);
     let table = planned_people(people);
@@ -202,11 +205,13 @@ fn report_sections(report: &InvitationReport) -> AnyView {
         let names = first_entries(names.into_iter(), IMPORT_SUMMARY_LIMIT);
         (!names.is_empty()).then(|| view! { <Section title><Tags names /></Section> }.into_any())
     };
+
     let mut items = first_entries(report.skipped.iter().map(ToString::to_string), MAX_ROWS);
     if report.already_invited > 0 {
         items.insert(0, t_count!("console-import-already-invited", count = report.already_invited));
     }
     let title = t_count!("console-bulk-skipped", count = report.skipped.len() + report.already_invited);
+
     [
         tags(t!("console-groups"), counted(&report.groups)),
         tags(t!("console-import-new-groups"), report.created_groups.clone()),

@@ -74,14 +74,17 @@ pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
         let refused = is_refused(&frame, name);
         view! { <TextField name label value presence refused autocomplete="off" /> }.into_any()
     };
+
     let address = field(field!(Invite.address), t!("console-email-address"), Presence::Required);
     let name = field(field!(Invite.name), t!("console-invite-name"), Presence::Optional);
     let grants = frame.has(ManageAccounts).then(|| group_and_user_name_fields(&frame, groups));
+
     let language = language_field(&frame);
     let last_day = frame.entered(Invite::PATH, field!(Invite.end_date), "");
     let end_date = end_date_field(&frame, field!(Invite.end_date), last_day, Presence::Optional);
     let label = t!("console-invite", "button");
     let side = alternatives(&frame);
+
     view! {
         <ConsolePage frame title=t!("console-invite-person")>
             <Columns side>

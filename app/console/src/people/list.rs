@@ -117,6 +117,7 @@ fn columns(query: &ListQuery) -> Vec<Column> {
         let direction = if is_descending { Direction::Descending } else { Direction::Ascending };
         Column::new(label, place).sortable(query.with("sort", &next.to_string()), is_current.then_some(direction))
     };
+
     vec![
         sortable(t!("console-name"), Place::FirstLine, AccountOrder::Name),
         sortable(t!("console-email"), Place::SecondLine, AccountOrder::Address),
@@ -133,11 +134,13 @@ fn cells(person: &ListedPerson, now: Timestamp) -> Vec<AnyView> {
     let end_date =
         last_moment(account.ends_at.as_deref()).map(|at| t!("console-end-date", "until", day = time::day(at)));
     let end_date = end_date.map(|text| view! { " "<span class="end-date">{text}</span> });
+
     let level = match person.level {
         _ if account.state == LifecycleState::Invited => invitation(person, now),
         Some(level) => view! { <Level level /> }.into_any(),
         None => ().into_any(),
     };
+
     vec![
         (account_link(account), role, end_date).into_any(),
         isolated(account.address.address.clone()),
@@ -153,6 +156,7 @@ fn invitation(person: &ListedPerson, now: Timestamp) -> AnyView {
     if person.account.has_unsent_invitation {
         return status(Tone::Warning, IconName::Mail, t!("console-people-invitation-not-sent"));
     }
+
     let Some(expires_at) = person.invitation_expires_at else {
         return ().into_any();
     };

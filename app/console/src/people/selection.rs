@@ -161,10 +161,12 @@ fn buttons(actions: &[AccountAction]) -> AnyView {
         };
         actions.iter().map(button).collect_view().into_any()
     };
+
     let (prominent, others) = actions.split_at(actions.len().min(PROMINENT_ACTIONS));
     let prominent = buttons(prominent);
     let others = buttons(others);
     let all = buttons(actions);
+
     view! {
         <div class="when-wide">{prominent}<Menu id="more-actions" label=t!("console-more")>{others}</Menu></div>
         <div class="when-narrow"><Menu id="actions" label=t!("console-actions")>{all}</Menu></div>

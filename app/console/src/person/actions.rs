@@ -197,6 +197,7 @@ pub fn question(action: AccountAction, context: &PersonContext, item: &str) -> O
         ),
         _ => return None,
     };
+
     Some(Question { title, warning, consequences })
 }
 

@@ -64,11 +64,13 @@ fn count(context: &PersonContext) -> AnyView {
 fn url_check(context: &PersonContext, CheckedUrl { url, verdict }: CheckedUrl) -> AnyView {
     let mut fields = context.id_field();
     fields.push(("tab", "applications".to_owned()));
+
     let result = verdict.map(|verdict| {
         let tone = if verdict.is_allowed() { Tone::Positive } else { Tone::Warning };
         let text = describe_verdict(&verdict, None, context.account().has_unapproved_key()).text;
         view! { <Banner tone>{text}</Banner> }
     });
+
     let label = t!("console-person-check-url");
     let hint = t!("console-person-check-url", "hint");
     view! {
@@ -110,6 +112,7 @@ fn row(context: &PersonContext, application: &ApplicationAccess) -> Vec<AnyView>
             context.account().has_unapproved_key(),
         ),
     };
+
     let level = (application.verdict != AccessVerdict::Public).then(|| view! { <Level level=application.level /> });
     vec![
         view! { <ApplicationLink id=application.id.clone() name=application.name.clone() /> }.into_any(),

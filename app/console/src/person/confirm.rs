@@ -40,15 +40,18 @@ pub fn view(context: &PersonContext, action: AccountAction, item: &str, keys: &[
     if action == AccountAction::Delete && context.link().is_some_and(|link| link.status == LinkStatus::Enabled) {
         return Some(deletion_obstacle(context));
     }
+
     let Question { title, warning, consequences } =
         question(action, context, item).filter(|_| is_offered(action, context))?;
     let warning = warning.map(warning_banner);
     let items = consequences.into_iter().flatten().collect();
     let services = stopping_services(&context.frame, keys);
+
     let hidden = change::fields(action, context, item);
     let label = label(action);
     let kind = button_kind(action);
     let cancel = context.back();
+
     let content = view! {
         <Confirmation action=ChangePerson::PATH hidden label kind cancel>
             {warning}

@@ -21,6 +21,7 @@ pub struct Question {
 pub fn address_confirmation(context: &PersonContext, address: &str) -> Option<Question> {
     let proposed = with_punycode(context.proposed_address().filter(|proposed| proposed.address == address)?);
     let name = context.name();
+
     let access = if context.person.requires_second_factor {
         t!("console-person-proposal", "second-factor")
     } else {
@@ -30,6 +31,7 @@ pub fn address_confirmation(context: &PersonContext, address: &str) -> Option<Qu
         LifecycleState::Invited => t!("console-person-set-address", "invited"),
         _ => t!("console-person-set-address", "hint", name = name),
     };
+
     let new_address = t!("console-person-proposal", "new-address", address = proposed);
     Some(Question {
         title: t!("console-person-proposal", "question", name = name),

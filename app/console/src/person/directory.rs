@@ -16,11 +16,13 @@ pub fn section(context: &PersonContext) -> Option<AnyView> {
         LinkStatus::Disabled => t!("console-person-directory", "disabled"),
         LinkStatus::Missing => t!("console-person-directory", "missing"),
     };
+
     let dn = distinguished_name(&link.dn);
     let id = link.entry_id.clone();
     let login_name = link.login_name.clone().map(|text| {
         view! { <Fact name=t!("console-person-directory", "login-name")><code>{text}</code></Fact> }
     });
+
     let section = view! {
         <Section title=t!("console-person-directory")>
             <Facts>

@@ -57,9 +57,11 @@ async fn set_groups(
     let admin = authorize().await?;
     admin.operator().require(ManageAccounts)?;
     let account = admin.inspection().account(&id.text()).await?;
+
     let join = difference(&group, &shown)?;
     let leave = difference(&shown, &group)?;
     admin.groups().change_memberships(&id.text(), &join, &leave).await?;
+
     let name = account.name();
     let report = match (join.is_empty(), leave.is_empty()) {
         (true, true) => t!("console-person-set-groups", "unchanged", name = name),

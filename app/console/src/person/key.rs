@@ -36,6 +36,7 @@ pub fn view(context: &PersonContext) -> Subpage {
     let name = field!(ApprovePersonKey.fingerprint);
     let value = context.frame.entered(ApprovePersonKey::PATH, name, "");
     let refused = context.is_refused(ApprovePersonKey::PATH);
+
     let text = match context.account().role {
         Some(_) => t!("console-person-approve-key", "with-role"),
         None => t!("console-person-approve-key", "text"),
@@ -43,6 +44,7 @@ pub fn view(context: &PersonContext) -> Subpage {
     let hint = t!("console-person-approve-key", "hint", name = context.name());
     let hidden = context.id_field();
     let cancel = context.back();
+
     let content = view! {
         <FormPanel action=ApprovePersonKey::PATH hidden label=t!("console-person-approve-key") cancel>
             <p>{text}</p>

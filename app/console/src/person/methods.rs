@@ -30,6 +30,7 @@ pub fn panel(context: &PersonContext) -> AnyView {
 fn factor_row(context: &PersonContext, factor: &FactorView) -> AnyView {
     let name = factor_name(factor);
     let remove = change::item_button(AccountAction::RemoveFactor, context, &factor.id, &name);
+
     let is_role_key = context.account().role.is_some() && is_key(factor);
     let badges = [
         factor.suspended.then(|| (t!("console-person-factor", "suspended"), Tone::Negative)),
@@ -40,6 +41,7 @@ fn factor_row(context: &PersonContext, factor: &FactorView) -> AnyView {
     ];
     let badges = badges.into_iter().flatten().map(|(text, tone)| view! { " "<Badge text tone /> }).collect_view();
     let title = view! { <bdi>{name}</bdi>{badges} }.into_any();
+
     let icon = icon(context, factor);
     let facts = facts(context, factor);
     view! { <Item icon title facts>{remove}</Item> }.into_any()

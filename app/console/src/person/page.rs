@@ -142,10 +142,12 @@ fn details(context: &PersonContext) -> AnyView {
     let edit = context
         .may(SupportAccounts)
         .then(|| section_link(t!("console-edit"), &title, context.url(paths::PERSON_DETAILS)));
+
     let day = |at: &str| at.parse().ok().map(|at| view! { <Day at /> }.into_any());
     let former = (!account.former_addresses.is_empty()).then(|| with_addresses(&account.former_addresses.join(", ")));
     let role = account.role.map_or_else(|| t!("console-person-role", "none"), i18n::role);
     let end_date = last_moment(account.ends_at.as_deref()).map(|at| i18n::time::full(at).into_any());
+
     let facts = [
         (t!("account-user-name"), Some(account.user_name.clone().into_any())),
         (t!("console-person-role"), Some(role.into_any())),
@@ -157,6 +159,7 @@ fn details(context: &PersonContext) -> AnyView {
         (t!("console-person-details", "id"), Some(view! { <code>{account.id.clone()}</code> }.into_any())),
     ];
     let facts = fact_list(facts.into_iter().filter_map(|(name, value)| Some((name, value?))));
+
     view! { <Section title actions=edit.into_any()>{facts}</Section> }.into_any()
 }
 
@@ -165,6 +168,7 @@ fn groups(context: &PersonContext) -> AnyView {
     let href = context.url(paths::PERSON_GROUPS);
     let change =
         context.may(ManageAccounts).then(|| section_link(t!("console-person-set-groups", "link"), &title, href));
+
     let groups = context.person.groups.iter();
     let choices: Vec<_> = groups.map(|it| NavLink::new(&it.name, group_url(&it.id)).count(it.members)).collect();
     let content = if choices.is_empty() {
@@ -172,10 +176,12 @@ fn groups(context: &PersonContext) -> AnyView {
     } else {
         view! { <div class="filters"><Chips choices /></div> }.into_any()
     };
+
     let synced = context.link().filter(|link| !link.groups.is_empty()).map(|link| {
         let names: Vec<_> = link.groups.iter().map(ToString::to_string).collect();
         let text = t!("console-person-directory", "groups", names = names.join(", "));
         hint_line(text)
     });
+
     view! { <Section title actions=change.into_any()>{content}{synced}</Section> }.into_any()
 }

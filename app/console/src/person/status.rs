@@ -43,6 +43,7 @@ pub fn banner(context: &PersonContext) -> AnyView {
             (if is_limited { Tone::Warning } else { tone }, t!("console-person-can-sign-in", name = name), text)
         }
     };
+
     let text = text.or_else(|| if items.len() == 1 { items.pop() } else { None });
     let action = remedy(context).into_any();
 

@@ -101,6 +101,7 @@ pub async fn verify<D: VerificationContext>(
     let records = context.records();
     let counter = records.attempts(context.attempts_key(kind));
     let mut tx = Transaction::new(records, now);
+
     while let Some(loaded) = stored {
         let outcome = verify_and_consume(context, factor, &loaded, submission, next, &mut tx).await;
         match counter.refund_on_error(attempt, outcome, now).await? {

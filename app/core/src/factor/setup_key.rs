@@ -103,16 +103,19 @@ impl SetupKey {
         if text.len() > MAX_INPUT_BYTES {
             return Err(SetupError::Scheme);
         }
+
         // Email clients wrap long lines, so strip control and invisible characters. A valid URI has none.
         let is_ignored = |c: char| c.is_control() || is_invisible(c);
         let cleaned = Zeroizing::new(text.chars().filter(|c| !is_ignored(*c)).collect::<String>());
         let cleaned = trim_invisible(&cleaned);
+
         if starts_with(cleaned, "otpauth-migration:") {
             return Err(SetupError::Migration);
         }
         if starts_with(cleaned, "otpauth:") {
             return Self::from_uri(cleaned);
         }
+
         let key = OathKey { secret: read_key(text)?, algorithm: Algorithm::default(), digits: 6 };
         Ok(Self {
             key,
@@ -231,6 +234,7 @@ impl Parameters {
             rest = if starts_with(entity, "&amp;") { &entity[5..] } else { &entity[1..] };
         }
         cleaned.push_str(rest);
+
         let pairs = form_urlencoded::parse(cleaned.as_bytes());
         let pair = |(name, value): (Cow<'_, str>, Cow<'_, str>)| {
             let value = Zeroizing::new(value.into_owned());

@@ -85,6 +85,7 @@ pub fn display_name(text: &str, max_chars: usize) -> Result<String, NameError> {
         return Err(NameError::Control);
     }
     let text = trim_invisible(text);
+
     let is_break = |c: char| {
         let category = c.general_category();
         c.is_control() || matches!(category, GeneralCategory::LineSeparator | GeneralCategory::ParagraphSeparator)
@@ -92,6 +93,7 @@ pub fn display_name(text: &str, max_chars: usize) -> Result<String, NameError> {
     if text.chars().any(is_break) {
         return Err(NameError::Control);
     }
+
     let name: String = text.chars().filter(|c| !is_invisible(*c)).collect();
     if name.is_empty() {
         return Err(NameError::Empty);

@@ -48,6 +48,7 @@ impl PasswordHash {
         if hash.algorithm != Algorithm::Argon2id.ident() || !is_complete {
             return Err(PasswordHashError::NotArgon2id);
         }
+
         let params = Params::try_from(&hash).map_err(|_| PasswordHashError::NotArgon2id)?;
         let min_cost = Argon2Params::CURRENT;
         if params.m_cost() < min_cost.memory_kib || params.t_cost() < min_cost.passes {
@@ -56,6 +57,7 @@ impl PasswordHash {
         if params.m_cost() > MAX_MEMORY_KIB {
             return Err(PasswordHashError::TooMuchMemory);
         }
+
         Ok(Self(hash))
     }
 

@@ -61,16 +61,19 @@ impl<'a> Creation<'a> {
 
         clock.set(schedule::time(self.now, HISTORY_DAYS, 13));
         let mut registrations = Registrations::default();
+
         for group in &GROUPS {
             clock.advance(SETUP_STEP);
             registrations.groups.insert(group.name, self.create_group(&simulation, group, &kept_groups).await?);
         }
+
         for application in &APPLICATIONS {
             clock.advance(SETUP_STEP);
             let connection = connections::openid(&origin, application.slug);
             let id = register(&simulation, application, connection, &registrations).await?;
             registrations.applications.insert(application.slug.to_owned(), id);
         }
+
         clock.advance(SETUP_STEP);
         self.register_examples(&simulation, &registrations).await?;
         registrations.tokens = import_tokens(&simulation).await?;

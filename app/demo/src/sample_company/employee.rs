@@ -59,6 +59,7 @@ impl SampleCompany {
             Arc::clone(&backend.store),
             Arc::clone(&backend.clock),
         );
+
         let signed_in = async {
             let browser = self.trusted_browser(&simulation, context, employee).await?;
             let context = SessionContext { browser, ..context.clone() };
@@ -68,6 +69,7 @@ impl SampleCompany {
             simulation.use_cases.accounts.set_language(&context, context.browser.language).await?;
             Ok::<_, engine::UseCaseError>(signed_in)
         };
+
         Box::pin(signed_in).await.map_err(|error| error.map_refusal(to_company_refusal))
     }
 

@@ -67,6 +67,7 @@ impl History {
     pub async fn play(mut self, now: Timestamp) -> Result<UserId> {
         self.clock.set(schedule::invited_at(self.person, now));
         let address = self.invite().await?;
+
         for (index, scheduled) in schedule::sign_ins(self.person, now).into_iter().enumerate() {
             self.clock.set(scheduled.at);
             let context = self.sign_in(&address, &scheduled).await?;
@@ -75,11 +76,13 @@ impl History {
             }
             self.open(&context, scheduled.application).await?;
         }
+
         let UseCases { admin, identity, .. } = &self.simulation.use_cases;
         if let Some(at) = schedule::disabled_at(self.person, now) {
             self.clock.set(at);
             admin.accounts().disable(&address).await?;
         }
+
         let found = identity.repository.find_by_address(&address, now).await?;
         Ok(found.ok_or(RequestRefusal::NoAccount)?.id)
     }

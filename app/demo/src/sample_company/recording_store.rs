@@ -48,6 +48,7 @@ impl RecordingStore {
         let records = &self.backend.records;
         let mut events = Vec::new();
         let mut kept = Vec::new();
+
         for change in std::mem::take(&mut commit.records) {
             if let Some(event) = audit::pending_event(records, &change)? {
                 events.push(event);
@@ -59,6 +60,7 @@ impl RecordingStore {
             }
             kept.push(change);
         }
+
         let expect = Expect::Revision(self.lease);
         kept.push(RecordChange { key: tables::state().untyped(), expect, operation: Operation::Check });
         commit.records = kept;
@@ -70,6 +72,7 @@ impl RecordingStore {
     fn created_by(&self, change: &RecordChange) -> Result<Option<SampleRecord>, InternalError> {
         let RecordChange { key, expect, operation: Operation::Put { value, .. } } = change else { return Ok(None) };
         let records = &self.backend.records;
+
         if let Some(id) = accounts::tables::owner(key)
             && *key == *accounts::tables::user(id)
             && *expect == Expect::Absent
@@ -78,6 +81,7 @@ impl RecordingStore {
             let names = address_of(&user)?.zip(user.account.map(|account| account.user_name));
             return Ok(names.map(|(address, user_name)| SampleRecord::Account { id, address, user_name }));
         }
+
         let Some((_, position)) = key.index_position() else { return Ok(None) };
         if *key == *applications::tables::application(position) {
             return Ok(Some(SampleRecord::Application(position.to_owned())));

@@ -19,6 +19,7 @@ pub(super) async fn remove_all(simulation: &Simulation) -> Result<Vec<GroupId>> 
     let mut accounts = Vec::new();
     let mut groups = Vec::new();
     let mut tokens = Vec::new();
+
     for record in &records {
         match record {
             SampleRecord::Account { id, address, user_name } => {
@@ -32,6 +33,7 @@ pub(super) async fn remove_all(simulation: &Simulation) -> Result<Vec<GroupId>> 
             }
         }
     }
+
     try_join_all(accounts).await?;
 
     for (record, serial) in tokens {
@@ -64,12 +66,14 @@ async fn remove_account(
     let backend = &simulation.backend;
     let address_key = accounts::tables::address(&backend.lookup, &address.normalized());
     let name_key = accounts::tables::user_name(&backend.lookup, user_name);
+
     let mut tx = backend.begin();
     loop {
         if let Some(edit) = identity.editor.edit(&mut tx, id).await? {
             let reason = DeletionReason::Requested { releases_address: true };
             deletion.stage(&mut tx, edit, reason, admin.operator().event(Action::AccountDeleted)).await?;
         }
+
         if tx.get(&address_key).await?.is_some_and(|entry| entry.user == id) {
             tx.delete(&address_key);
         }
@@ -77,6 +81,7 @@ async fn remove_account(
             tx.delete(&name_key);
         }
         tx.delete(&tables::entry(record));
+
         if tx.commit().await?.is_done() {
             return Ok(());
         }

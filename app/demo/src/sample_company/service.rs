@@ -112,12 +112,14 @@ impl SampleCompany {
             if self.load_state().await?.map(|(_, current)| current) != revision {
                 return Err(CompanyRefusal::Busy.into());
             }
+
             tx.expect(&tables::state(), revision.map_or(Expect::Absent, Expect::Revision));
             tx.put(&tables::state(), state, None)?;
             if !stage_demo_marker(&mut tx).await? {
                 tracing::error!("cannot create the sample company: a real portal uses the store");
                 return Err(CompanyRefusal::NotCreated.into());
             }
+
             self.audit.stage_sample_history(&mut tx, history).await?;
             if tx.commit().await?.is_done() {
                 return Ok(());

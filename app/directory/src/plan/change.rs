@@ -136,9 +136,11 @@ impl Change<'_> {
     pub(super) fn describe(&self) -> PlannedChange {
         let has_group = |group: &GroupName| self.account.is_some_and(|account| account.groups.contains(group));
         let name = self.after.display_name.as_deref().map(str::to_lowercase);
+
         let proposed = self.account.and_then(|account| self.after.proposed_address(&account.address));
         let is_new = |address: &&EmailAddress| self.before().and_then(|it| it.address.as_ref()) != Some(address);
         let login_name = self.account.and_then(|it| self.login_names.iter().find(|name| **name != it.user_name));
+
         PlannedChange {
             kind: self.kind(),
             person: self.person(),

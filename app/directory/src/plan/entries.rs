@@ -40,9 +40,11 @@ impl CheckedEntry {
     fn new(entry: Entry) -> Self {
         let is_valid_id = |id: &String| id.len() <= MAX_ID_BYTES && id.bytes().all(|byte| byte.is_ascii_graphic());
         let display_name = checked_display_name(entry.display_name.as_deref().unwrap_or_default());
+
         let mut groups = entry.groups;
         groups.sort();
         groups.dedup();
+
         Self {
             id: entry.id.filter(is_valid_id).unwrap_or_default(),
             dn: printable(&entry.dn, MAX_NAME_CHARS),
@@ -133,6 +135,7 @@ impl Entries {
             self.unusable.insert(entry.dn.clone(), entry);
             return;
         }
+
         match self.by_id.entry(entry.id.clone()) {
             Slot::Vacant(slot) => drop(slot.insert(entry)),
             // A paged search can return an entry twice.

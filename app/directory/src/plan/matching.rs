@@ -58,6 +58,7 @@ impl<'a, 'e> Matcher<'a, 'e> {
             resolution: situation.resolution.as_ref(),
             now: situation.now,
         };
+
         for entry in entries.unlinked(accounts) {
             matcher.claim(entry, matcher.address_of(entry));
         }
@@ -66,6 +67,7 @@ impl<'a, 'e> Matcher<'a, 'e> {
                 matcher.claim(entry, entry.address_for(account));
             }
         }
+
         matcher
     }
 
@@ -97,13 +99,16 @@ impl<'a, 'e> Matcher<'a, 'e> {
         let Some(address) = self.address_of(entry) else {
             return if is_enabled { Decision::NoAddress } else { Decision::Ignore };
         };
+
         let normalized = address.normalized();
         let account = self.accounts.get(normalized.as_str()).copied();
         let claims = self.claims.get(&normalized).copied().unwrap_or_default();
+
         // Directories keep leavers for years. They matter only if their account would otherwise stay open.
         if !is_enabled && (claims.enabled > 0 || account.is_none_or(|account| account.entry.is_some())) {
             return Decision::Ignore;
         }
+
         let is_shared = if is_enabled { claims.enabled > 1 } else { claims.disabled > 1 };
         let is_resolution =
             self.resolution.is_some_and(|it| it.entry == entry.id && it.address.normalized() == normalized);

@@ -75,9 +75,11 @@ pub fn plan<'a>(entries: &Entries, situation: &Situation<'a>) -> Plan<'a> {
         Plan { new_groups: situation.missing_groups.clone(), problems: entries.problems.clone(), ..Plan::default() };
     let matcher = Matcher::new(entries, situation);
     let names = LoginNames::new(entries, situation);
+
     for entry in entries.unlinked(situation.accounts) {
         plan.admit(entry, &matcher, &names, situation.now);
     }
+
     let adopted = plan.changes.iter().filter_map(|change| change.account);
     let adopted: HashSet<UserId> = adopted.map(|account| account.id).collect();
     for account in situation.accounts.iter().filter(|account| !adopted.contains(&account.id)) {
@@ -85,6 +87,7 @@ pub fn plan<'a>(entries: &Entries, situation: &Situation<'a>) -> Plan<'a> {
         plan.follow_login_names(account, entries, &names, situation.now);
     }
     plan.sort();
+
     let changes = std::mem::take(&mut plan.changes);
     let policy = HoldPolicy::new(&changes, entries, situation);
     plan.hold = policy.hold;
@@ -158,6 +161,7 @@ impl<'a> Plan<'a> {
             // A missing address must not keep the rest from being applied, or people could escape by deleting theirs.
             Presence::Found(entry) => self.source_entry(entry, entry.address_for(account), Some(account), now),
         };
+
         let change = Change {
             account: Some(account),
             after,
@@ -166,6 +170,7 @@ impl<'a> Plan<'a> {
             language: None,
             is_resolution: false,
         };
+
         if let Some(address) = change.after.proposed_address(&account.address) {
             self.proposals.push(Proposal { person: change.person(), address: address.to_string() });
         }
@@ -310,6 +315,7 @@ impl<'a> Plan<'a> {
             proposals: self.proposals,
             ..Report::default()
         };
+
         report.changes.extend(self.names.iter().map(LoginNameChange::describe));
         report.waiting.extend(self.waiting_names.iter().map(LoginNameChange::describe));
         report.count();

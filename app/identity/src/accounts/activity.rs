@@ -190,6 +190,7 @@ pub fn log_result<T>(
         }
         Err(UseCaseError::InternalError(_)) => metrics::INTERNAL_ERROR,
     };
+
     if success.is_attempt() {
         metrics::count_attempt(factor, result);
     }

@@ -53,6 +53,7 @@ impl Derived {
         let has_grants = account.is_some_and(|account| account.has_grants);
         let sessions = if has_grants { user.sessions.as_slice() } else { &[] };
         let proofs = sessions.iter().flat_map(|it| it.proofs.iter().map(|proof| (it.handle, proof.factor)));
+
         Self {
             unique_keys: UniqueKeys::of(user, now),
             row: PersonRow::of(user),

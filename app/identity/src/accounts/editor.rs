@@ -128,6 +128,7 @@ impl AccountEditor {
         let new_proofs = after.proofs_since(&before);
         let is_locked = after.is_locked_since(&before);
         let affects_grants = is_locked || !new_proofs.is_empty() || !effects.audit.iter().all(only_adds);
+
         let follow_up = FollowUp {
             account: id,
             ends_grants: before.has_grants && affects_grants,
@@ -332,6 +333,7 @@ impl AccountEditor {
         let key = tables::address(&self.backend.lookup, &address);
         let entry = tx.get(&key).await?.filter(|entry| owner.is_none_or(|id| id == entry.user));
         let user = tx.get(&tables::user(entry.ok_or(Refusal::AddressNotReserved)?.user)).await?.unwrap_or_default();
+
         if current_address(&user).as_ref() == Some(&address) {
             return Err(Refusal::AddressNotReserved.into());
         }
@@ -341,6 +343,7 @@ impl AccountEditor {
         if let Some(until) = owner.and(restorable_until(&user, &address, tx.now)) {
             return Err(Refusal::AddressReplaced { until }.into());
         }
+
         tx.delete(&key);
         Ok(())
     }

@@ -202,6 +202,7 @@ impl<'a> Effects<'a> {
         let Recorders { backend, emails, .. } = self.recorders;
         let Some(account) = user.account.as_ref().filter(|_| !user.is_invited()) else { return Ok(()) };
         let Some(to) = address_of(user)? else { return Ok(()) };
+
         // An attacker with mailbox access must not be able to undo a recovery, and an owner cannot undo what an
         // operator took away.
         let is_recovery = origin.session.is_some_and(|session| assurance::is_recovering(user, session, origin.at));
@@ -214,6 +215,7 @@ impl<'a> Effects<'a> {
             _ => !is_recovery && origin.source != EventSource::Operator,
         };
         let link = if is_reportable { report_link::new(backend, self.id, user, &origin, change.kind())? } else { None };
+
         let support = backend.settings.support.as_deref();
         let render = || Notification::new(emails.sender(), to, change, origin, link, support);
         self.notifications.push(i18n::with_language(account.language, render));

@@ -45,6 +45,7 @@ pub async fn announce_expiries(backend: &Backend, emails: &EmailQueue, id: UserI
                     now,
                 )
             });
+
             emails.stage(&mut tx, notice)?;
             mark_announced(account, credential.id);
         }

@@ -49,6 +49,7 @@ impl FactorEditor {
                 if user.all_factors().filter(|factor| factor.kind == *kind).count() >= limit {
                     return Err(Refusal::Suspended.into());
                 }
+
                 let mut record =
                     FactorRecord::unconfirmed(id, kind.clone(), name.to_owned(), state(user)?, effects.now);
                 record.provenance.started_by = Some(context.session.handle);
@@ -92,8 +93,10 @@ impl FactorEditor {
                 if !self.is_renamable(&factor.kind) {
                     return Err(Refusal::FixedName.into());
                 }
+
                 let old_name = std::mem::replace(&mut factor.name, name.clone());
                 let kind = factor.kind.clone();
+
                 effects.record(user, context, &kind, &AccountChange::FactorRenamed(name.clone()))?;
                 effects.add_values([AuditValue::change("name", Some(&old_name), Some(&name))]);
                 Ok(name.clone())

@@ -69,6 +69,7 @@ impl AccountEditor {
         if !is_recipient(&edit.user, &record.to)? || stored.as_ref().is_some_and(|stored| !record.replaces(stored)) {
             return Ok(false);
         }
+
         let invitation = edit.user.account.as_mut().and_then(|account| account.invitation.as_mut());
         if let Some(invitation) = invitation.filter(|invitation| !invitation.is_revoked) {
             let is_rejected = record.is_rejected();
@@ -81,6 +82,7 @@ impl AccountEditor {
                 return Ok(true);
             }
         }
+
         tx.put(&key, record, None)?;
         Ok(true)
     }

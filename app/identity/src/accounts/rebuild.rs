@@ -30,6 +30,7 @@ pub async fn rebuild_derived(
     rebuild_address(backend, audit, tx, id).await?;
     rebuild_user_name(backend, tx, id).await?;
     rebuild_login_names(backend, tx, id).await?;
+
     let Some(user) = load_account(tx, id).await? else { return Ok(()) };
     let lookup = &backend.lookup;
     // Whoever has one key in two accounts can use it in both, but as a passkey only in one.
@@ -37,6 +38,7 @@ pub async fn rebuild_derived(
     for credential in credentials {
         tx.put(&tables::credential(lookup, &credential), &CredentialEntry { user: id, is_removed: false }, None)?;
     }
+
     people::stage_row(tx, id, PersonRow::of(&user).as_ref())?;
     if user.is_administrator() {
         update_administrator_list(tx, id, true).await?;
@@ -52,6 +54,7 @@ async fn rebuild_address(
 ) -> Result<(), InternalError> {
     let Some(user) = load_account(tx, id).await? else { return Ok(()) };
     let Some(address) = current_address(&user) else { return Ok(()) };
+
     let key = tables::address(&backend.lookup, &address);
     let mut owner = id;
     if let Some(other_id) = tx.get(&key).await?.map(|entry| entry.user).filter(|other| *other != id)
@@ -61,6 +64,7 @@ async fn rebuild_address(
         let is_newer = last_written(&user) > last_written(&other);
         let (loser_id, mut loser) = if is_newer { (other_id, other) } else { (id, user) };
         owner = if is_newer { id } else { other_id };
+
         if !loser.is_disabled() {
             tracing::warn!(user = %loser_id, "a restored account has the address of a newer one, and is disabled");
             assurance::disable(&mut loser, tx.now);
@@ -69,6 +73,7 @@ async fn rebuild_address(
             put_account(tx, loser_id, &loser)?;
         }
     }
+
     tx.put(&key, &AddressEntry { user: owner, is_reserved: false }, None)
 }
 
@@ -99,6 +104,7 @@ async fn rebuild_login_name(
             }
             put_account(tx, id, &user)?;
         }
+
         tx.delete(&key);
         return Ok(());
     }
@@ -108,6 +114,7 @@ async fn rebuild_login_name(
 async fn rebuild_user_name(backend: &Backend, tx: &mut Transaction<'_>, id: UserId) -> Result<(), InternalError> {
     let Some(user) = load_account(tx, id).await? else { return Ok(()) };
     let Some(name) = user_name(&user) else { return Ok(()) };
+
     let key = tables::user_name(&backend.lookup, &name);
     let mut owner = id;
     if let Some(other_id) = tx.get(&key).await?.filter(|other| *other != id)
@@ -117,12 +124,14 @@ async fn rebuild_user_name(backend: &Backend, tx: &mut Transaction<'_>, id: User
         let keeps_name = !user.is_invited() && other.is_invited();
         let (loser_id, mut loser) = if keeps_name { (other_id, other) } else { (id, user) };
         owner = if keeps_name { id } else { other_id };
+
         if let Some(account) = &mut loser.account {
             account.user_name = user_names::random(backend);
             tx.put(&tables::user_name(&backend.lookup, &account.user_name), &loser_id, None)?;
         }
         put_account(tx, loser_id, &loser)?;
     }
+
     tx.put(&key, &owner, None)
 }
 

@@ -53,6 +53,7 @@ impl UniqueKeys {
     /// Leaves out what cannot be read, so that a corrupt factor stays removable.
     pub fn of(user: &User, now: Timestamp) -> Self {
         let Some(account) = &user.account else { return Self::default() };
+
         let reserves_addresses = account.is_permanent() || assurance::requires_second_factor(user);
         let mut addresses = BTreeMap::new();
         for (address, until) in restorable_addresses(user, now) {
@@ -60,8 +61,10 @@ impl UniqueKeys {
             addresses.insert(address, claim);
         }
         addresses.extend(current_address(user).map(|address| (address, AddressClaim::Current)));
+
         let removed = account.removed_credentials().map(|id| (id.to_vec(), CredentialClaim::Removed));
         let current = credentials(user).map(|id| (id, CredentialClaim::Current));
+
         Self {
             addresses,
             credentials: removed.chain(current).collect(),

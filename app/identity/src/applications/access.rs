@@ -48,9 +48,11 @@ impl Principal {
     pub fn of(id: UserId, user: &User, groups: &Groups, settings: &Settings) -> Result<Option<Self>, InternalError> {
         let (Some(account), Some(address)) = (&user.account, address_of(user)?) else { return Ok(None) };
         groups.check_readable(&account.groups)?;
+
         let email = user.find_by_kind(&email_code::KIND).filter(|_| user.has_proved_address());
         let usable = user.factors.iter().filter(|factor| factor.confirmed_at.is_some());
         let has_second_factor = assurance::requires_second_factor(user);
+
         Ok(Some(Self {
             id,
             address,
@@ -287,6 +289,7 @@ impl Catalog {
         let verdict = |application: &Application| {
             let (url, access) = self.explain_start(application, principal, now)?;
             let upcoming = unreachable_upcoming_level(application, principal).filter(|_| access.is_allowed());
+
             let url = application.url.clone().or(url);
             let uses_radius = application.radius().is_some();
             (url.is_some() || uses_radius).then(|| ApplicationVerdict {
@@ -299,6 +302,7 @@ impl Catalog {
                 access,
             })
         };
+
         self.applications().filter_map(verdict).collect()
     }
 
@@ -321,9 +325,11 @@ impl Catalog {
             Some(target) => self.explain_url(principal, target, now),
             None => principal.explain_application(application, now),
         };
+
         let at_target = target.and_then(|it| self.requirements(&it, &Method::get()).ok()??.first().copied());
         let requirement = at_target.unwrap_or(&application.requirement);
         let rule = requirement.for_account(principal.candidate()).unwrap_or(requirement);
+
         ApplicationAccess {
             id: application.id.clone(),
             name: application.name.clone(),
@@ -365,13 +371,16 @@ impl Catalog {
             Connection::Radius(_) => return Some((None, principal.explain_application(application, now))),
             Connection::ReverseProxy(proxy) => proxy,
         };
+
         let urls = proxy.urls().into_iter().filter(|url| proxy.hosts.first().is_some_and(|it| it.name() == url.host()));
         let mut verdicts: Vec<_> = urls.map(|url| (url.to_string(), self.explain_url(principal, &url, now))).collect();
+
         if verdicts.iter().all(|(_, verdict)| matches!(verdict, AccessVerdict::Public | AccessVerdict::NoRule))
             && application.requirements().iter().all(|requirement| requirement.members.is_empty())
         {
             return None;
         }
+
         // A public path such as `/assets` does not make the application one of the account's own.
         verdicts.retain(|(url, verdict)| *verdict != AccessVerdict::Public || url.ends_with('/'));
         let rank = |(url, verdict): &(String, AccessVerdict)| {

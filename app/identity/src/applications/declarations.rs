@@ -79,6 +79,7 @@ pub(super) fn host_id(host: &HostPattern) -> String {
 fn describe_host(gate: &GateSettings, host: &HostPattern) -> Application {
     let mut paths = Vec::new();
     let mut requirement = Requirement::NOBODY;
+
     for rule in gate.rules.iter().filter(|rule| rule.hosts.iter().any(|pattern| pattern.covers_all_of(host))) {
         let matches_all =
             rule.methods.is_empty() && (rule.paths.is_empty() || rule.paths.iter().any(PathPrefix::is_root));
@@ -86,6 +87,7 @@ fn describe_host(gate: &GateSettings, host: &HostPattern) -> Application {
             paths.extend(path_rules(rule, &rule.paths));
             continue;
         }
+
         paths.extend(path_rules(rule, &[]));
         // The last alternative is the application's own requirement.
         if let Some(last) = rule.requirement().and_then(|first| first.alternatives().last()) {
@@ -120,6 +122,7 @@ fn path_rules(rule: &Rule, paths: &[PathPrefix]) -> Vec<PathRule> {
     };
     let alternatives = rule.requirement().map(|first| first.alternatives().map(restricted).collect());
     let alternatives: Vec<PathAccess> = alternatives.unwrap_or_else(|| vec![PathAccess::Public]);
+
     let mut path_rules = Vec::new();
     let root = [PathPrefix::ROOT];
     for path in if paths.is_empty() { &root } else { paths } {

@@ -351,6 +351,7 @@ impl ApplicationFields {
         if self.level.is_some_and(|level| level != RADIUS_LEVEL) {
             return Err(InvalidField::RadiusLevel);
         }
+
         let clients = list(self.radius_clients.as_deref().unwrap_or_default(), MAX_RADIUS_CLIENTS, parse_client);
         Ok(RadiusConnection {
             clients: clients.filter(|clients| !clients.is_empty()).ok_or(InvalidField::RadiusClients)?,

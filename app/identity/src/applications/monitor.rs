@@ -77,6 +77,7 @@ impl Monitor {
             }
             tx.commit_once().await?;
         }
+
         let requests = &mut self.state.lock().requests;
         for (id, at) in noted {
             if requests.get(&id) == Some(&at) {

@@ -68,6 +68,7 @@ impl ProxyConnection {
                 rules.push(rule);
             }
         }
+
         let access = Access::Restricted(otherwise.clone());
         rules.push(Rule { hosts: self.hosts.clone(), paths: Vec::new(), methods: Vec::new(), access });
         Rules::new(rules)

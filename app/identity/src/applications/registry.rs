@@ -100,6 +100,7 @@ impl Registry {
     pub async fn refresh(&self) -> Result<Arc<Catalog>, InternalError> {
         let now = self.backend.now();
         let revision = load_revision(&self.backend).await?;
+
         if self.last_known().stored.revision != revision {
             let _loading = self.loading.lock().await;
             if self.last_known().stored.revision != revision {
@@ -107,6 +108,7 @@ impl Registry {
                 self.rebuild(|catalog| (Arc::clone(&catalog.declarations), stored));
             }
         }
+
         if self.is_outdated(&self.last_known(), now) {
             self.rebuild(|catalog| (Arc::clone(&catalog.declarations), Arc::clone(&catalog.stored)));
         }
@@ -176,6 +178,7 @@ impl Registry {
         if *self.last_known().declarations == declarations {
             return Ok(());
         }
+
         let current = self.refresh().await.unwrap_or_else(|_| self.last_known());
         let stored = Arc::clone(&current.stored);
         let changed = Catalog::new(
@@ -184,12 +187,14 @@ impl Registry {
             &self.backend.settings,
             self.backend.time_bounds().latest,
         );
+
         for application in changed.applications() {
             let known = current.host_problems(application);
             if let Some((host, problem)) = changed.host_problems(application).iter().find(|it| !known.contains(it)) {
                 return Err(ReloadError { application: application.name.clone(), problem: problem.describe(host) });
             }
         }
+
         self.declare(declarations);
         self.audit_declarations().await;
         Ok(())
@@ -235,6 +240,7 @@ impl Registry {
                     (old, None) => (Action::ApplicationRemoved, old.map(|old| old.name).unwrap_or_default()),
                 };
                 audited.extend(declared.get(&id).map(|new| (id.clone(), new.clone())));
+
                 let mut event = self.audit.event(action, Actor::SYSTEM, None).detail("configuration file");
                 // Of the former settings there is only a hash, so each event has all the new ones.
                 event.values = changed_values(None, catalog.applications().find(|it| it.id == id));
@@ -242,6 +248,7 @@ impl Registry {
                 events += event.values.len().max(1);
                 self.audit.stage(&mut tx, event.application(AuditedApplication { id: Some(id), name }))?;
             }
+
             tx.put(&key, &audited, None)?;
             // Either way, the next round reads what is left to audit.
             tx.commit().await?.ignore_conflict();

@@ -50,6 +50,7 @@ impl AuditLog {
         let now = self.backend.now();
         let mut tx = Transaction::new(&self.backend.records, now);
         let mut events = Vec::new();
+
         for StoredEvent { id, revision, event } in pending {
             // An unreadable record stays, for verification to report.
             let Some(event) = event else { continue };
@@ -58,10 +59,12 @@ impl AuditLog {
             tx.delete(&key);
             events.push(event);
         }
+
         let Some(key) = events.first().map(|event| tables::unlogged(&event.id)) else { return Ok(Some(0)) };
         let count = events.len();
         let mut quotas = self.shared.quotas.lock().draft(&events, now);
         let unlogged = Unlogged { chained_at: now, additions: self.append(&mut tx, &mut quotas, events).await? };
+
         tx.put(&key, &unlogged, Some(now + UNLOGGED_TTL))?;
         if tx.commit().await?.is_conflict() {
             return Ok(None);
@@ -102,14 +105,17 @@ impl AuditLog {
         // Both are keyed by the index of the chain.
         let mut changed = BTreeMap::<usize, Vec<Segment>>::new();
         let mut additions = BTreeMap::<usize, Segment>::new();
+
         for mut event in events {
             head.count(&event, zone);
             let index = head.choose_chain(quotas.classify(&event), &mut event);
             let chain = &mut head.chains[index];
+
             let segments = changed.entry(index).or_default();
             if segments.is_empty() {
                 segments.extend(self.newest_segment(chain).await?);
             }
+
             let packed = PackedEvent::new(event.clone())?;
             let addition = additions.entry(index).or_insert_with(|| Segment::new(chain, &event.id));
             chain.push(segments, &event, packed.clone());

@@ -63,6 +63,7 @@ impl AuditSnapshot {
 
         let key = tables::segment(name, first_id);
         let records = &self.backend.records;
+
         if first_id == chain.newest_segment
             && let Content::Record(record, _) = content
             && let Ok(mut segment) = records.open(&key, &record.value)
@@ -128,6 +129,7 @@ pub fn merge_after_restore<'a>(
     }
 
     let Some(mut value) = others.into_iter().find(|value| value.key == key) else { return segments };
+
     if let Some(mut head) = open::<Head>(sealer, &key, &value.content) {
         for (key, content) in newer.into_iter().filter(|(key, _)| tables::parse_segment(key).is_some()) {
             if let Some(segment) = open::<Segment>(sealer, key, content) {
@@ -140,6 +142,7 @@ pub fn merge_after_restore<'a>(
             record.value = sealed;
         }
     }
+
     segments.push(value);
     segments
 }

@@ -56,11 +56,13 @@ impl Failures {
                 target = Target::of(&event);
             }
         }
+
         let summaries = self.by_target.entry(target).or_default();
         let max_detailed = if self.summaries < MAX_DETAILED { MAX_DETAILED_PER_TARGET } else { 1 };
         if summaries.len() >= max_detailed && !summaries.iter().any(|summary| is_alike(summary, &event)) {
             event = without_details(event);
         }
+
         if let Some(summary) = summaries.iter_mut().find(|summary| is_alike(summary, &event)) {
             summary.count = summary.count.saturating_add(event.count);
         } else {

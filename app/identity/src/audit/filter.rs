@@ -70,6 +70,7 @@ impl TextSearch {
         let token = event.actor.token.as_ref().map(|token| &token.name);
         let address = event.address.as_ref().map(ToString::to_string);
         let punycode = event.address.as_ref().map(EmailAddress::to_punycode);
+
         let folded = [user_name, event.network.as_ref(), event.request_id.as_ref()];
         let unfolded = [
             event.application.as_ref(),
@@ -79,6 +80,7 @@ impl TextSearch {
             punycode.as_ref(),
             event.detail.as_ref(),
         ];
+
         [event.actor.id, event.subject_id()].iter().flatten().any(|id| self.accounts.contains(id))
             || application.is_some_and(|application| self.applications.contains(application))
             || event.action.name() == text

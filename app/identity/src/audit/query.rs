@@ -165,6 +165,7 @@ impl AuditLog {
                 }
             });
         }
+
         let mut found = BTreeMap::<String, AuditEvent>::new();
         let entry = |event: AuditEvent| filter.matches(&event).then(|| (event.id.clone(), event));
         let pending = pending.items.into_iter().filter_map(|stored| stored.event);
@@ -173,9 +174,11 @@ impl AuditLog {
         let head = self.head().await?;
         let chains = head.chains.iter().filter(|chain| !chain.is_empty());
         let mut readers: Vec<_> = chains.map(|chain| ChainReader::new(chain, &range)).collect();
+
         let is_search = filter.search.is_some() || filter.application.is_some();
         let max_segments = if is_search { MAX_SEARCHED_SEGMENTS } else { MAX_SEGMENTS };
         let mut segments_read = 0;
+
         while let Some(reader) = furthest_behind(&mut readers, order) {
             // All chains were read up to here.
             let front = reader.unread.front(order);
@@ -185,6 +188,7 @@ impl AuditLog {
                 next = Some(front.to_owned());
                 break;
             }
+
             found.extend(reader.read(self, order).await?.into_iter().filter_map(entry));
             segments_read += reader.last_read;
         }

@@ -225,6 +225,7 @@ impl AuditLog {
             delete(&mut tx);
             tx.put(&key, &head, None)?;
             self.stage(&mut tx, event.detail(detail))?;
+
             match tx.commit().await {
                 // Either way, the next round reads what is left to drop.
                 Ok(outcome) => outcome.ignore_conflict(),
@@ -261,13 +262,16 @@ impl AuditLog {
         let mut candidates = Vec::new();
         // Counts only the segments that exist. Otherwise a drop could cover up that somebody has removed some.
         let mut bytes = 0_u64;
+
         for (index, chain) in head.chains.iter_mut().enumerate() {
             if chain.class != class || chain.is_empty() {
                 continue;
             }
+
             let oldest = self.oldest_segments(index, &chain.name).await?;
             let first_kept = oldest.iter().find(|candidate| candidate.segment.end.sequence > chain.start.sequence);
             let start = first_kept.map_or(&chain.end, |candidate| &candidate.segment.start).clone();
+
             bytes += chain.end.bytes.saturating_sub(start.bytes);
             if start.last_id < oldest_kept {
                 chain.drop_before(&start);
@@ -280,6 +284,7 @@ impl AuditLog {
 
         candidates.sort_by(|a, b| a.segment.end.last_id.cmp(&b.segment.end.last_id));
         let mut keys = Vec::new();
+
         for Candidate { chain, segment, keys: own_keys, is_last_read } in candidates {
             let chain = &mut head.chains[chain];
             // A restore can bring back segments that were dropped during the backup. They just go.
@@ -290,6 +295,7 @@ impl AuditLog {
                 bytes = bytes.saturating_sub(segment.end.bytes - segment.start.bytes);
                 chain.drop_before(&segment.end);
             }
+
             keys.extend(own_keys);
             if is_last_read || keys.len() >= SEGMENTS_PER_COMMIT {
                 break;
@@ -301,6 +307,7 @@ impl AuditLog {
     async fn oldest_segments(&self, index: usize, chain: &str) -> Result<Vec<Candidate>, InternalError> {
         let segments = self.segments(chain, Order::Ascending, None, SEGMENTS_PER_READ).await?;
         let has_more = segments.len() == SEGMENTS_PER_READ;
+
         let mut candidates = Vec::new();
         let mut keys = Vec::new();
         for stored in segments {
@@ -314,6 +321,7 @@ impl AuditLog {
                 });
             }
         }
+
         if let Some(last) = candidates.last_mut() {
             last.is_last_read = has_more;
         }

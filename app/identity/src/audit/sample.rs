@@ -29,12 +29,14 @@ impl AuditLog {
             Some(head) => head,
             None => self.derive_head().await?,
         };
+
         for stored in self.segments(SAMPLE_CHAIN, Order::Ascending, None, MAX_SEGMENTS).await? {
             tx.delete(&tables::segment(SAMPLE_CHAIN, &stored.first_id));
         }
         if head.chain(SAMPLE_CHAIN).is_some() {
             self.stage(tx, self.event(Action::EventsDropped, Actor::SYSTEM, None).detail(SAMPLE_RESET))?;
         }
+
         head.chains.retain(|chain| chain.name != SAMPLE_CHAIN);
         head.sample_days.clear();
         for segment in add_chain(&mut head, events, &self.backend.settings.time_zone)? {

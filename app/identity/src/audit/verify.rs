@@ -65,15 +65,18 @@ impl AuditLog {
             }
             head => head?,
         };
+
         if let Some(at) = head.lost_at.filter(|at| first_id_at(*at) >= self.oldest_kept_id()) {
             result.report(format!("the log or its head was missing at {at}, so earlier events may be lost"));
         }
         self.verify_pending(&mut result).await?;
+
         for chain in &head.chains {
             self.verify_chain(chain, &mut result).await?;
             let hash = HEXLOWER.encode(&chain.end.hash);
             result.heads.push(ChainHead { chain: chain.name.clone(), sequence: chain.end.sequence, hash });
         }
+
         self.verify_head_is_current(&mut result).await?;
         Ok(result)
     }
@@ -103,11 +106,13 @@ impl AuditLog {
         while after.is_some() && reached.sequence < chain.end.sequence {
             let segments = self.segments(name, Order::Ascending, after, SEGMENTS_PER_READ).await?;
             after = segments.last().map(|stored| stored.first_id.clone());
+
             for stored in segments {
                 let Some(segment) = stored.segment else {
                     result.report(format!("{name}: the segment {} was modified", stored.first_id));
                     continue;
                 };
+
                 self.verify_link(chain, &reached, &segment.start, result).await?;
                 for (_, position) in segment.replay() {
                     result.events += u64::from(position.sequence <= chain.end.sequence);
@@ -116,6 +121,7 @@ impl AuditLog {
                     }
                     reached = position;
                 }
+
                 if reached != segment.end {
                     result.report(format!("{name}: the segment {} was modified", stored.first_id));
                     reached = segment.end;
@@ -140,11 +146,13 @@ impl AuditLog {
         if reached == next {
             return Ok(());
         }
+
         let name = &chain.name;
         if next.sequence <= reached.sequence {
             result.report(format!("{name}: entry {} does not continue the chain", next.sequence + 1));
             return Ok(());
         }
+
         // Loaded after the segments, so that it covers all that were dropped meanwhile.
         let mut head = self.stored_head().await?.unwrap_or_default();
         self.apply_drops(&mut head, chain.class);
@@ -164,6 +172,7 @@ impl AuditLog {
                 newest.extend(stored.and_then(|stored| stored.segment));
             }
         }
+
         // Loaded after the segments, so that it covers all that were appended meanwhile.
         let head = self.head().await?;
         for segment in newest {

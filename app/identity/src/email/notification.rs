@@ -320,6 +320,7 @@ impl Notification {
         if let AccountChange::FactorAdded { provider: Some(provider), .. } = change {
             content.details.push((t!("notification-provider"), (*provider).to_owned()));
         }
+
         if kind == EventKind::Disowned {
             let link = Some(format!("{}/sign-in", from.origin));
             content = Content { question: None, button: t!("notification-sign-in"), link, ..content };
@@ -393,6 +394,7 @@ impl Digest {
     pub fn add(&mut self, notification: &Notification, now: Timestamp) {
         self.since = self.since.min(now);
         self.until = self.until.max(now);
+
         match self.counts.iter_mut().find(|(kind, _)| *kind == notification.kind) {
             Some((_, count)) => *count = count.saturating_add(1),
             None => self.counts.push((notification.kind, 1)),
@@ -404,6 +406,7 @@ impl Digest {
                 self.has_more_sources = true;
             }
         }
+
         self.requested_by = notification.email.requested_by;
         self.language = notification.language;
     }
@@ -414,14 +417,17 @@ impl Digest {
             let since = from.day_and_time(self.since);
             let until = from.day_and_time(self.until);
             let when = if since == until { since } else { t!("notification-period", since = since, until = until) };
+
             let mut sources = self.sources.iter().map(i18n::event_source).collect::<Vec<_>>().join(", ");
             if self.has_more_sources {
                 sources = t!("notification-and-others", networks = sources);
             }
+
             let mut content = content(message!("notification-digest"), when, sources, self.report_link);
             for (kind, count) in self.counts {
                 content.list.push(t!("notification-occurrences", title = title(kind), count = count));
             }
+
             let to = self.to;
             let requested_by = self.requested_by;
             content.render(from, Envelope { to, created_at, ttl: NOTIFICATION_LIFETIME, requested_by })

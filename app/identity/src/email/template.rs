@@ -95,6 +95,7 @@ impl Content {
         let subject = format!("{portal}: {}", self.subject);
         let sender = &t!("mail-sender", portal = portal, origin = origin);
         let text = Secret::new(PlainText { email: self, sender }.to_string());
+
         let logo = branding.logo.as_ref().map(|logo| format!("{origin}{}", logo.path));
         let accent = branding.accent.unwrap_or(Accent::DEFAULT);
         let html = Html {
@@ -108,6 +109,7 @@ impl Content {
             language: i18n::current(),
         };
         let html = Secret::new(html.to_string());
+
         let expires_at = created_at + ttl;
         Email {
             kind: self.kind,

@@ -33,6 +33,7 @@ pub(super) fn read(text: &str) -> Result<SeedFile, Vec<FileProblem>> {
     let whole_file = |problem| vec![problem];
     let mut csv = Csv::parse(text).map_err(whole_file)?;
     let fields = [SERIAL, HEX_SEED, BASE32_SEED, TYPE, ALGORITHM, DIGITS, PERIOD, COUNTER];
+
     if let Some(header) = csv.take_header(&fields) {
         let table = csv.into_table(&header, &fields).map_err(whole_file)?;
         let is_unknown = |name: &String| !DESCRIPTIVE_COLUMNS.contains(&column_key(name).as_str());
@@ -41,12 +42,14 @@ pub(super) fn read(text: &str) -> Result<SeedFile, Vec<FileProblem>> {
         }
         return read_tokens(&table, |row| read_named_row(row).map(Some));
     }
+
     let has_users = csv.first_row().first().is_some_and(|cell| cell.replace(' ', "") == "#version:2");
     csv.remove_comments();
     if matches!(csv.first_row()[..], [_, _, _, _, _, time, ..] if time.contains(':')) {
         let table = csv.into_table(&YUBICO_COLUMNS, &[SERIAL, PUBLIC_ID, COUNTER, HEX_SEED]).map_err(whole_file)?;
         return read_tokens(&table, read_yubico_row);
     }
+
     let header = if has_users { &PRIVACYIDEA_COLUMNS[..] } else { &PRIVACYIDEA_COLUMNS[3..] };
     let table = csv.into_table(header, &[SERIAL, HEX_SEED, TYPE, DIGITS, COUNTER_OR_PERIOD]).map_err(whole_file)?;
     read_tokens(&table, |row| read_privacyidea_row(row).map(Some))
@@ -120,6 +123,7 @@ fn read_yubico_row(row: &Row<'_>) -> Result<Option<TokenSeed>, String> {
     if row.get(PUBLIC_ID).is_some() || row.get(COUNTER).is_none() || seed.expose().len() != YUBICO_SEED_BYTES {
         return Ok(None);
     }
+
     let fields = SeedFields {
         serial: row.get(SERIAL).unwrap_or_default(),
         seed,

@@ -109,6 +109,7 @@ fn has_bounded_attributes(text: &str) -> bool {
             let Some(quote @ ('"' | '\'')) = rest.next() else { continue };
             let value = rest.as_str().split(quote).next().unwrap_or_default();
             let name = tag[..index].split_whitespace().next_back().unwrap_or_default();
+
             prefixes.extend(name.strip_prefix("xmlns:"));
             count += 1;
             if count > MAX_ATTRIBUTES || prefixes.len() > MAX_ATTRIBUTES || value.len() > MAX_ATTRIBUTE_BYTES {
@@ -116,6 +117,7 @@ fn has_bounded_attributes(text: &str) -> bool {
             }
         }
     }
+
     true
 }
 
@@ -139,11 +141,13 @@ impl<'a> Keys<'a> {
         if password.is_empty() && root.descendants().any(|node| node.tag_name().name() == "EncryptedValue") {
             return Err(t!("import-password-needed"));
         }
+
         let transport = match find(root, &["EncryptionKey", "DerivedKey", "KeyDerivationMethod"]) {
             Some(method) => derive_key(method, password)?,
             None => SeedEncoding::Hex.decode(password),
         };
         let mut keys = Self { transport, mac: None };
+
         if let Some(method) = find(root, &["MACMethod"]) {
             let key = find(method, &["MACKey"]).map(|key| keys.decrypt(key)).transpose()?;
             keys.mac = Some((algorithm(method), key.unwrap_or_else(|| keys.transport.clone())));
@@ -157,12 +161,14 @@ impl<'a> Keys<'a> {
             Some(plain) => base64(plain).ok_or_else(|| invalid("Secret"))?,
             None => self.open(secret)?,
         };
+
         let format = find(key, &["AlgorithmParameters", "ResponseFormat"]);
         if let Some(encoding) = format.and_then(|it| it.attribute("Encoding")).filter(|it| *it != "DECIMAL") {
             return Err(unsupported(encoding));
         }
         let period = self.number(key, "TimeInterval")?;
         let counter = self.number(key, "Counter")?;
+
         let fields = SeedFields {
             serial,
             seed,
@@ -189,6 +195,7 @@ impl<'a> Keys<'a> {
     /// Authenticates and decrypts a value. Key wrap detects changes by itself, but CBC needs the MAC (§6.1.1).
     fn open(&self, value: Node<'_, '_>) -> Result<Bytes, String> {
         let encrypted = find(value, &["EncryptedValue"]).ok_or_else(|| invalid(value.tag_name().name()))?;
+
         if cipher_name(encrypted).ends_with("-cbc") {
             let (name, key) = self.mac.as_ref().ok_or_else(|| invalid("MACMethod"))?;
             let tag = find(value, &["ValueMAC"]).and_then(base64).ok_or_else(|| invalid("ValueMAC"))?;
@@ -202,6 +209,7 @@ impl<'a> Keys<'a> {
                 return Err(t!("import-wrong-password"));
             }
         }
+
         self.decrypt(encrypted)
     }
 
@@ -228,6 +236,7 @@ fn derive_key(method: Node<'_, '_>, password: &str) -> Result<Bytes, String> {
         let number = text_at(parameters, &[name]).and_then(|text| text.parse().ok());
         number.filter(|number| (1..=max).contains(number)).ok_or_else(|| invalid(name))
     };
+
     let salt = find(parameters, &["Salt", "Specified"]).and_then(base64).ok_or_else(|| invalid("Salt"))?;
     let derive = match find(parameters, &["PRF"]).map_or("", algorithm) {
         "" | "hmac-sha1" => pbkdf2::pbkdf2_hmac::<Sha1>,
@@ -235,6 +244,7 @@ fn derive_key(method: Node<'_, '_>, password: &str) -> Result<Bytes, String> {
         "hmac-sha512" => pbkdf2::pbkdf2_hmac::<Sha512>,
         other => return Err(unsupported(other)),
     };
+
     let mut key = vec![0; number("KeyLength", 32)? as usize];
     derive(password.as_bytes(), salt.expose(), number("IterationCount", MAX_ITERATIONS)?, &mut key);
     Ok(Secret::new(key))

@@ -70,12 +70,14 @@ impl HardwareTokens {
         let Some(token) = account.hardware_tokens.extract_if(.., |token| token.serial == serial).next() else {
             return Ok(None);
         };
+
         let key = tables::token(serial);
         if let Some(record) = tx.get(&key).await? {
             let was_used = record.was_used || !token.last_state.expose().is_empty();
             let state = record.state.merge(&token.last_state)?;
             tx.put(&key, &InventoryRecord { serial: record.serial, state, was_used, user: None }, None)?;
         }
+
         let name = user.any_factor(token.factor).map(|factor| factor.name.clone());
         if name.is_some() {
             assurance::revoke_factors(user, None, |factor| factor.id == token.factor);
@@ -91,9 +93,11 @@ impl HardwareTokens {
     pub async fn rebuild(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<()> {
         let Some(mut edit) = self.editor.edit(tx, id).await? else { return Ok(()) };
         let mut has_lost_token = false;
+
         for serial in assigned_serials(&edit.user) {
             let key = tables::token(&serial);
             let Some(record) = tx.get(&key).await?.filter(|record| record.user != Some(id)) else { continue };
+
             let mut winner = id;
             if let Some(other_id) = record.user
                 && let Some(mut other) = self.editor.edit(tx, other_id).await?
@@ -108,6 +112,7 @@ impl HardwareTokens {
                     winner = other_id;
                 }
             }
+
             let record = tx.get(&key).await?.unwrap_or(record);
             tx.put(&key, &InventoryRecord { user: Some(winner), ..record }, None)?;
         }
@@ -163,6 +168,7 @@ impl HardwareTokens {
 
         let kind = token.kind();
         let name = t!("hardware-token-name", serial = serial);
+
         let confirmed = self.editor.update(context, |user, effects| {
             let authorized_by = self.policy.authorize(AccountAction::AddFactor, context, user, effects.now)?;
             let assigned = Self::unconfirmed(user).find(|token| token.factor == factor).ok_or(Refusal::NotEnrolled)?;
@@ -170,16 +176,20 @@ impl HardwareTokens {
             if user.all_factors().filter(|it| it.kind == kind && it.confirmed_at.is_some()).count() >= limit {
                 return Err(Refusal::AlreadyEnrolled.into());
             }
+
             let state = token.clone().merge(&assigned.last_state)?.synchronise(first, second, effects.now);
             let state = state.ok_or(Refusal::Wrong { next: NextAttempt::Left(1), hint: None })?;
+
             user.factors.retain(|other| other.kind != kind || other.confirmed_at.is_some());
             let record = FactorRecord::confirmed(factor, kind.clone(), name.clone(), state, effects.now);
             let strength = assurance::add_factor(user, record, authorized_by, handle, effects.now);
             user.record_proof(handle, Proof::new(factor, strength, effects.now));
             user.save_token_state(factor);
+
             effects.resets.push(attempts.key.clone());
             effects.record(user, context, &kind, &AccountChange::enrolment(user, name.clone(), None))
         });
+
         confirmed.await?;
         Ok(factor)
     }

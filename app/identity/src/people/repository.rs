@@ -82,6 +82,7 @@ impl Bucket {
                     row.map(|row| Entry::new(record.revision, row))
                 }
             };
+
             match InternalError::skip_unreadable(entry.map(Some))? {
                 Some(entry) => self.push(id, entry),
                 None => self.unreadable.push(id),

@@ -60,8 +60,10 @@ impl UserSessions {
         if context.browser.accounts.is_empty() {
             return Ok(Vec::new());
         }
+
         let user = self.repository.load_or_default(context.session.user, self.backend.now()).await?;
         let current = user.session_origin(context.session.handle).map(|origin| (context.session.user, origin.device));
+
         let mut found = Vec::new();
         for &(id, device) in &context.browser.accounts {
             if current == Some((id, device)) {

@@ -141,6 +141,7 @@ impl UserSessions {
             origin.network = context.network.to_string();
             // If this write fails or is lost, a later request updates the time. The session can only end sooner.
             let id = context.session.user;
+
             let mut tx = Transaction::new(&self.backend.records, now);
             tx.defer();
             tx.expect(&tables::user(id), Expect::Revision(revision));
@@ -148,6 +149,7 @@ impl UserSessions {
             let written = tx.commit().await.map(WriteOutcome::ignore_conflict);
             self.backend.check_last_use_write(written)?;
         }
+
         Ok(Some(self.session_state(context, user, now)))
     }
 

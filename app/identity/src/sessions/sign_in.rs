@@ -197,6 +197,7 @@ impl UserSessions {
         account.last_sign_in = now;
         account.was_offered_passkey |= new_session.offers_passkey;
         account.trusted_browsers.renew(&signed_in_context.browser.devices, device.id, device.handle, now);
+
         if let Some(ttl) = self.backend.settings.trust_browser_for.filter(|_| new_session.trusts_browser) {
             account.trusted_browsers.add(TrustedBrowser {
                 session: new_session.entry.handle,

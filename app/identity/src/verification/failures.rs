@@ -67,10 +67,12 @@ impl Verifier {
             NextAttempt::Never => (AccountChange::FactorLocked, AuthEvent::Locked),
             _ => return Ok(()),
         };
+
         let user = self.repository.load_or_default(context.session.user, self.backend.now()).await?;
         if user.account.is_none() {
             return Ok(());
         }
+
         // Attempts are counted by kind, and an account may have several security keys.
         let factors = user.factors.iter().filter(|factor| factor.kind == *kind);
         let name = factors.map(|factor| factor.name.as_str()).collect::<Vec<_>>().join(", ");

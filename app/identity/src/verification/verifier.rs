@@ -185,6 +185,7 @@ impl VerificationContext for UserVerification<'_> {
     async fn try_unlock(&self, kind: &FactorKind, now: Timestamp) -> Result<bool> {
         let mut tx = Transaction::new(self.records(), now);
         let Some(user) = tx.get(&self.key).await? else { return Ok(false) };
+
         let throttle = self.verifier.throttle(self.request.context.session.user, kind, now).await?;
         if throttle.failures < limits::FACTOR.blocked_at {
             return Ok(true);
@@ -192,6 +193,7 @@ impl VerificationContext for UserVerification<'_> {
         if !other_factor_verified_since_failure(&user, kind, throttle) {
             return Ok(false);
         }
+
         tx.reset_attempts(engine::attempts_key(&self.key, kind));
         let before = Derived::of(&user, now);
         self.verifier.editor.save(&mut tx, self.edit(user, before, now)).await?;

@@ -38,11 +38,13 @@ impl<S: Send + Sync> FromRequest<S> for BeginRegistration {
             let user = header(request.headers(), USER_UUID)?;
             return Ok(Self(params, user.map(|user| uuid(USER_UUID, &user)).transpose()?));
         }
+
         let Json(body) = Json::<ClientRegistrationParams>::from_request(request, state).await?;
         let optional = |name, value: Option<String>| value.map(|value| text(name, &value)).transpose();
         let mut rp = body_relying_party(&body.rp_id, &body.rp_origin)?;
         rp.name = optional("rpDisplayName", body.rp_display_name)?.unwrap_or(rp.name);
         let name = text("username", &body.username)?;
+
         let params = CeremonyParams {
             rp,
             display_name: optional("userDisplayName", body.user_display_name)?.unwrap_or_else(|| name.clone()),

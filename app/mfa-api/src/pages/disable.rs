@@ -158,6 +158,7 @@ pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timesta
             .into_any()
         }
     };
+
     view! { <CardPage>{content}</CardPage> }
 }
 

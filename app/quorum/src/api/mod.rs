@@ -412,6 +412,7 @@ async fn start_session(
     let requester = Requester::identify(&creator, quorum.backend.settings.features.quorum).await?;
     let share = first_share.expose();
     let secs = ttl.unwrap_or(DEFAULT_TTL_SECS);
+
     let request = SessionRequest {
         requester: requester.as_ref(),
         share,
@@ -420,6 +421,7 @@ async fn start_session(
         threshold_and_size: (threshold, shares),
     };
     let session = quorum.begin_session(network, request).await?;
+
     Ok(Json(QuorumSession {
         id: session.id.to_string(),
         private: session.private_key,

@@ -52,12 +52,14 @@ type Preview = (Secret<String>, u64);
 async fn split_secret(#[server(flatten)] form: DealForm) -> UiResult {
     resume_sign_in().await?;
     let (quorum, network) = quorum_context().await?;
+
     if form.check.is_some() {
         return Ok(match form.key.text().parse::<SharedSecret>() {
             Ok(secret) => reply(form, None, Some(secret.code(site().now()))),
             Err(error) => reply(form, Some(FormError::new(&error.into(), site().now())), None),
         });
     }
+
     let size = parse_number(&form.size);
     let threshold = parse_number(&form.threshold);
     let Some(names) = parse_names(&form.names, size) else {
@@ -66,6 +68,7 @@ async fn split_secret(#[server(flatten)] form: DealForm) -> UiResult {
     let Some(purpose) = parse_label(form.purpose.text(), MAX_NAME_CHARS) else {
         return Ok(reply(form, Some(FormError::invalid_purpose()), None));
     };
+
     let deal = Deal { secret: form.key.text().to_owned().into(), size, threshold, recipients: parse_lines(&form.ages) };
     let requester = current_requester().await?;
     Ok(match quorum.deal(network, requester.as_ref(), deal).await {

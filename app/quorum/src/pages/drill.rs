@@ -51,6 +51,7 @@ pub async fn create_drill(prefix: Input, threshold: Input, custodians: Input) ->
         }
         result => result?,
     }
+
     match quorum.create_drill(network, prefix.text().into(), parse_number(&threshold), &parse_lines(&custodians)).await
     {
         Ok((id, _)) => Ok(Reply::redirect_to(&path(id))),

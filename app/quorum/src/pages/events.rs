@@ -61,6 +61,7 @@ async fn subscribe(
         let html = render_document(&site, "", t!("quorum-ended-title"), &[], || view! { <MissingPage missing /> });
         (missing.status(), Html(html)).into_response()
     };
+
     let Ok(id) = id.parse() else { return missing_page(Missing::UnknownSession) };
     let progress = match quorum.progress(&id).await {
         Ok(progress) => progress.to_json(),
@@ -72,6 +73,7 @@ async fn subscribe(
     let Ok(permit) = streams.quota.acquire(network) else {
         return (StatusCode::TOO_MANY_REQUESTS, [(header::RETRY_AFTER, RETRY_AFTER_SECS)]).into_response();
     };
+
     let events = Subscription { quorum, id, progress, _permit: permit }.into_events();
     let events = events.take_until(streams.shutdown.cancelled_owned()).map(Ok::<_, Infallible>);
     // Proxies that buffer responses would delay the events.

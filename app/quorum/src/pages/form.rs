@@ -125,6 +125,7 @@ impl FormError {
             | R::WrongPrivateKey
             | R::Incomplete { .. } => (message!("quorum-not-possible"), None),
         };
+
         Self::invalid(message, field)
     }
 

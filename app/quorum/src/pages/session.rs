@@ -93,11 +93,13 @@ async fn load_page() -> UiResult {
 async fn identify_viewer(id: QuorumId) -> UiResult<(Viewer, Option<NoteView>)> {
     let Some(key) = private_key() else { return Ok((Viewer::Custodian(Input::default()), None)) };
     let (quorum, network) = quorum_context().await?;
+
     let mut viewer = quorum.code(&id, network, key.expose()).await.map(Viewer::RequesterWithCode);
     let is_redeal = matches!(viewer, Err(UseCaseError::Refused(QuorumRefusal::ReplacesShares)));
     if is_redeal {
         viewer = quorum.check_redeal(&id, network, key.expose()).await.map(|()| Viewer::RequesterReadyToRedeal);
     }
+
     let refusal = match viewer {
         Ok(viewer) => return Ok((viewer, None)),
         Err(error) => error.into_refusal()?,

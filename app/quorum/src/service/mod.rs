@@ -331,12 +331,14 @@ impl Quorum {
         let Session {
             group, public_key, requester, reason, started_at, expires_at, waiting, dropped, mut redeal, ..
         } = session;
+
         // Another session may have replaced the shares first.
         if let Some(Redeal { new_shares: new_shares @ Some(_), .. }) = &mut redeal
             && self.retired_by(&group).await? != Some(*id)
         {
             *new_shares = None;
         }
+
         Ok(Progress {
             prefix: group.prefix(),
             requested_by: requester.and_then(|requester| requester.address),

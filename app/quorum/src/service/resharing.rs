@@ -76,12 +76,14 @@ impl Quorum {
 
         if redeal.new_shares.is_none() {
             let secret = self.recover_secret(id, network, private_key, true).await?;
+
             let entropy = Arc::clone(&self.backend.entropy);
             let order = WorkOrder::new(WorkPriority::Creation, network);
             let keys: Vec<_> = redeal.custodians.into_iter().map(|custodian| custodian.recipient).collect();
             let threshold_and_size = validate_threshold(redeal.threshold.into(), keys.len())?;
             let split = move || create_shares(&secret, threshold_and_size, &keys, &*entropy);
             let new_shares = self.backend.blocking_pool.execute(order, split).await??;
+
             let expires_at = self.backend.time_bounds().latest + NEW_SHARES_RETENTION;
             self.update_session(id, |session| {
                 session.store_new_shares(&new_shares, expires_at);

@@ -86,6 +86,7 @@ impl ProxyFamily {
             // Some clients send raw non-ASCII bytes. Lossy decoding is safe, as canonical values are ASCII.
             Some(String::from_utf8_lossy(value.as_bytes()))
         };
+
         let (target, method) = match self {
             Self::Forwarded => {
                 let parts = [
@@ -98,6 +99,7 @@ impl ProxyFamily {
             }
             Self::Original => (single_value("x-original-url")?.parse(), single_value("x-original-method")?),
         };
+
         Some((target.ok()?, Method::parse(&method).ok()?))
     }
 
@@ -199,6 +201,7 @@ impl ForwardAuth {
         let shared_passes: Vec<&str> = cookies::values(headers, SHARED_COOKIE).collect();
         let request =
             GateRequest { target: &target, method: &method, passes: &passes, shared_passes: &shared_passes, network };
+
         match app_password(headers) {
             Some(password) => {
                 self.gate.check_app_password(request, password.expose()).await.map_err(|error| match error {
@@ -285,6 +288,7 @@ impl ForwardAuth {
         let origin = self.site.origin();
         let who = user.as_ref().map(|user| format!("Signed in as {}. ", user.address)).unwrap_or_default();
         let groups = user.as_ref().map(|user| user.missing_groups.join(", ")).unwrap_or_default();
+
         let reason = match refusal {
             GateRefusal::Unmatched(_) => "No rule allows this request.".to_owned(),
             GateRefusal::Session(Shortfall::Account) if groups.is_empty() => {
@@ -375,6 +379,7 @@ fn allow(identity: &Identity, headers: &HeaderMap) -> Result<Response, StatusCod
     let Identity { user, email, name, groups, level } = identity;
     let groups = groups.join(",");
     let level = if user.is_empty() { String::new() } else { level.to_string() };
+
     let mut response = StatusCode::OK.into_response();
     for (name, value) in [
         ("remote-user", user),
@@ -386,6 +391,7 @@ fn allow(identity: &Identity, headers: &HeaderMap) -> Result<Response, StatusCod
         let value = HeaderValue::from_bytes(value.as_bytes()).map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)?;
         response.headers_mut().insert(HeaderName::from_static(name), value);
     }
+
     response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
     response.headers_mut().insert(header::COOKIE, without_pass(headers));
     response.headers_mut().insert(header::AUTHORIZATION, without_app_password(headers));
@@ -448,6 +454,7 @@ fn deny_app_password(family: ProxyFamily, target: &Target, refusal: AppPasswordR
         }
         AppPasswordRefusal::Gate(reason) => reason,
     };
+
     tracing::info!(target: "postern::gate", host = target.host(), reason = reason.name(), "refused");
 
     let detail = match reason {

@@ -93,6 +93,7 @@ impl Gate {
             {
                 continue;
             }
+
             let level = requirement.level;
             for host in rule.hosts.iter().map(HostPattern::to_string) {
                 match offered.iter_mut().find(|existing| existing.host == host) {
@@ -134,12 +135,14 @@ impl Gate {
 
         let entropy = &*self.backend.entropy;
         let value = AppPasswordValue::new(context.session.user, entropy.id(), entropy.id());
+
         self.editor
             .update(context, |user, effects| {
                 let level = levels.values().copied().max().unwrap_or_default();
                 self.policy.authorize(AccountAction::CreateAppPassword(level), context, user, effects.now)?;
                 let address = address_of(user)?.ok_or(Refusal::NoSession)?;
                 let account = user.account.as_mut().ok_or(Refusal::NoSession)?;
+
                 let passwords = &mut account.app_passwords;
                 if passwords.len() >= limits::MAX_APP_PASSWORDS {
                     let time = self.backend.time_bounds();
@@ -148,12 +151,14 @@ impl Gate {
                 if passwords.len() >= limits::MAX_APP_PASSWORDS {
                     return Err(Refusal::TooManyCredentials.into());
                 }
+
                 let mut password = AppPassword::new(&value, name.clone(), effects.now);
                 password.levels.clone_from(&levels);
                 password.applications.clone_from(&applications);
                 password.created_by = Some(Membership { address, groups: account.groups.clone() });
                 password.expires_at = access.ttl.map(|ttl| effects.now + ttl);
                 passwords.push(password);
+
                 effects.record(user, context, &EMAIL, &AccountChange::AppPasswordCreated(name.clone()))?;
                 effects.add_values(levels.keys().map(|host| AuditValue::new("hosts", host)));
                 Ok(())
@@ -183,20 +188,24 @@ impl Gate {
 
         let network = request.network;
         let value = password.parse::<AppPasswordValue>().ok();
+
         if let Some(value) = &value
             && let Some(mut state) = self.authenticate_app_password(value, request, &requirements, &catalog).await?
         {
             let admitted = self.admit_app_password(&catalog, request, &requirements, &state).await;
             let principal = admitted.map_err(|error| error.map_refusal(AppPasswordRefusal::Gate))?;
+
             let at_host = catalog.application_at(request.target.host());
             let application = &audited_application(at_host, request.target);
             let access = ApplicationAccess { application, by: ActorKind::AppPassword, level: state.level, network };
+
             // An app password has no session, so its first access of each day is audited.
             let name = format!("{} {}", epoch_day(state.now), application.name);
             let remember = |user: &mut User| {
                 let mut passwords = user.account.iter_mut().flat_map(|account| &mut account.app_passwords);
                 passwords.find(|password| password.id == value.id).is_some_and(|it| it.opened.insert(&name))
             };
+
             self.sessions.record_access(&mut state, access, remember).await?;
             return Ok(identity(&catalog, at_host, &state, state.level, principal));
         }

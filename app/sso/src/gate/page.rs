@@ -163,16 +163,19 @@ async fn step_up(
         GateRefusal::Session(Shortfall::Mailbox) => vec![email_code::KIND],
         _ => assurance::kinds_with_strength(state.user(), required_strength),
     };
+
     if !with.is_empty() {
         let form = RefusedForm::for_page(page.address.page(), vec![("host".into(), host.to_owned())]);
         return Ok(handle_refusal(request, form, Refusal::StepUp { with }.into()).await?);
     }
+
     if required_strength != FactorStrength::Key {
         return Ok(Reply::redirect(Page::ADD_FACTOR));
     }
     if !state.user().has_unapproved_key() {
         return Ok(Reply::redirect(Page::ADD_PASSKEY));
     }
+
     let link = (t!("gate-show-key"), Page::SECURITY);
     let text = t!("gate-key-not-approved", "text", contact = support_contact(page.site.support.as_deref()));
     let notice = page.notice(t!("gate-key-not-approved", host = host), text, link);

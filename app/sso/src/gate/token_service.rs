@@ -57,10 +57,12 @@ impl Tokens {
             let decrypt = |_: &[u8]| self.backend.records.open_text(&tables::pass(scope), value);
             self.passes.get_or_open(&key, Vec::new(), decrypt).ok()
         };
+
         let mut passes: Vec<Pass> = values.iter().filter_map(open).collect();
         // Keep only the newest cookie for each session.
         passes.sort_by_key(|pass| (pass.handle, Reverse((pass.generation, pass.issued_at))));
         passes.dedup_by_key(|pass| pass.handle);
+
         match (passes.pop(), passes.is_empty(), values.is_empty()) {
             (Some(pass), true, _) => Ok(pass),
             (Some(_), false, _) => Err(PassState::Several),

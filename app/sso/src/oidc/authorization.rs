@@ -122,11 +122,13 @@ impl Provider {
             let refusal = refusal.to_record(Some(state), None, state.now);
             self.monitor.record_refusal(&application.id, refusal, context.network).await;
         }
+
         let mut authentication = authentication?;
         if is_program {
             let fresh = assurance::fresh_strength(user, session.handle, state.now).unwrap_or_default();
             authentication.level = authentication.level.limited_to(fresh);
         }
+
         if request.confirmation == Confirmation::Needed {
             return Ok(Authorization::NeedsConfirmation);
         }
@@ -148,6 +150,7 @@ impl Provider {
         let secret = Secret::new(entropy.id::<[u8; 16]>());
         let code = Token { kind: TokenKind::Code, user: session.user, grant: entropy.id(), secret };
         let redirect_uri = Hash::of(&request.redirect_uri);
+
         let grant = Grant {
             id: code.grant,
             client_id: application.id.clone(),

@@ -33,11 +33,13 @@ pub(super) fn about(
     let mut claims = Claims::new();
     let mut add = |name: &str, value: Value| claims.insert(name.to_owned(), value);
     add("sub", json!(id));
+
     let Some(account) = &user.account else { return Ok(claims) };
     if scopes.contains(&Scope::Profile) {
         add("name", json!(account.name()));
         add("preferred_username", json!(account.user_name));
     }
+
     if scopes.contains(&Scope::Email)
         && let Some(address) = address_of(user)?
     {
@@ -46,6 +48,7 @@ pub(super) fn about(
         let is_verified = user.find_by_kind(&email_code::KIND).is_some_and(|email| email.last_used_at.is_some());
         add("email_verified", json!(is_verified));
     }
+
     // A list needs no scope. Otherwise a former administrator removes that from the request, and keeps the role.
     if let Some(application) = catalog.find(client_id)
         && (scopes.contains(&Scope::Groups) || !application.sent_groups.is_all())
@@ -76,6 +79,7 @@ impl Authentication {
         let user = state.user();
         let mut methods = Vec::new();
         let proofs = user.proofs(state.session.handle);
+
         for proof in proofs {
             let key = user.factor(proof.factor).filter(|factor| factor.kind == security_key::KIND);
             match key.map(|key| security_key::State::read(&key.state)).transpose()? {
@@ -85,6 +89,7 @@ impl Authentication {
                 None => methods.push("otp"),
             }
         }
+
         // A trusted browser has level 2, but has verified only an email code.
         let has_email = proofs.iter().any(|proof| proof.strength == FactorStrength::Mail);
         if proofs.iter().any(|proof| proof.is_passkey_sign_in || (has_email && proof.strength > FactorStrength::Mail)) {

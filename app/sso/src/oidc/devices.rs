@@ -103,9 +103,11 @@ impl Provider {
             if has_left || !grant.is_valid(id, user, &catalog, settings, now)? {
                 continue;
             }
+
             let name = application.name.clone();
             let handle = grant.device();
             let last_used_at = grant.last_used_at();
+
             if let Some(device) = devices.iter_mut().find(|device| device.handle == handle) {
                 device.last_used_at = device.last_used_at.max(last_used_at);
                 device.applications.push(name);

@@ -119,6 +119,7 @@ impl Presented {
                 if verifier.is_some_and(|verifier| !VERIFIER_LEN.contains(&verifier.len())) {
                     return Err(InvalidGrant.because("code_verifier must have 43 to 128 characters"));
                 }
+
                 Ok((Self::Code { redirect_uri, verifier: verifier.map(Hash::of) }, TokenKind::Code, code))
             }
             "refresh_token" => {
@@ -247,11 +248,13 @@ impl Provider {
                 if !is_replay {
                     self.stage_use(&mut tx, token.user, &user, user_revision, &application.id).await?;
                 }
+
                 if is_replay && kind == TokenKind::Refresh {
                     let event = self.audit.event(Action::RefreshTokenReused, Actor::ANONYMOUS, Some(client.network));
                     let event = event.application(application.audited());
                     self.audit.stage(&mut tx, event.about(token.user, &user))?;
                 }
+
                 if tx.commit().await?.is_conflict() {
                     continue;
                 }
@@ -299,6 +302,7 @@ impl Provider {
         let salt: [u8; 16] = self.backend.entropy.id();
         let hash = |kind| presented.successor(kind, &salt, &self.backend.lookup).hash();
         let access_token = hash(TokenKind::Access);
+
         grant.access_tokens.retain(|token| token.is_live(now));
         grant.access_tokens.insert(0, AccessToken { hash: access_token, scopes, expires_at: now + TOKEN_LIFETIME });
         grant.access_tokens.truncate(if application.connection.is_public() {
@@ -306,6 +310,7 @@ impl Provider {
         } else {
             MAX_ACCESS_TOKENS
         });
+
         if application.connection.is_public() || presented.kind == TokenKind::Code {
             grant.refresh_token = grant.scopes.contains(&Scope::OfflineAccess).then(|| hash(TokenKind::Refresh));
         }
@@ -348,6 +353,7 @@ impl Provider {
             "sid": grant.sid(),
             "at_hash": BASE64URL_NOPAD.encode(&Hash::of(access_token.expose()).as_bytes()[..16]),
         });
+
         let nonce = grant.nonce.clone().map(|nonce| ("nonce".to_owned(), Value::from(nonce)));
         let about = claims::about(presented.user, user, catalog, &application.id, &stored.scopes)?;
         for (name, value) in about.into_iter().chain(nonce) {

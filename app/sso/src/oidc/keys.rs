@@ -230,6 +230,7 @@ impl SigningKeys {
         let key = tables::signing_keys();
         let TimeBounds { now, earliest, latest } = self.backend.time_bounds();
         let new = self.generate(now).await?;
+
         let mut tx = Transaction::new(&self.backend.records, now);
         loop {
             // With `drop_old` nothing is read, so that a corrupt record is replaced too.
@@ -241,10 +242,13 @@ impl SigningKeys {
             if let Some(waiting) = ring.iter().skip(1).find(|keys| latest < keys.signs_from) {
                 return Ok(waiting.signs_from);
             }
+
             let withdrawn = ring.iter().rposition(|keys| keys.signs_from + RETENTION_PERIOD <= earliest).unwrap_or(0);
             ring.drain(..withdrawn);
+
             let signs_from = if ring.is_empty() { now } else { latest + PUBLICATION_PERIOD };
             ring.push(StoredKeys { signs_from, ..new.clone() });
+
             tx.put(&key, &ring, None)?;
             audit.stage(&mut tx, event.clone())?;
             if tx.commit().await?.is_done() {

@@ -126,6 +126,7 @@ impl LogoutQueue {
             "jti": BASE64URL_NOPAD.encode(&self.backend.entropy.id::<[u8; 16]>()),
             "events": { EVENT: {} },
         });
+
         if let Some(sid) = sid {
             claims["sid"] = json!(sid);
         }
@@ -161,6 +162,7 @@ impl LogoutQueue {
             };
             error.with_value(&failure.reason).record(&self.monitor, &logout.application.id, Network::LOCAL).await;
         }
+
         if matches!(delivery, Ok(()) | Err(DeliveryFailure { is_permanent: true, .. })) {
             return self.backend.finish_job(logout.job).await;
         }

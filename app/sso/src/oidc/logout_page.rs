@@ -85,6 +85,7 @@ async fn sign_out(
     let was_signed_in = request.context.is_signed_in();
     let had_accounts = !request.context.browser.accounts.is_empty();
     let application = logout.as_ref().map(|logout| logout.application.audited());
+
     request.session.end_earlier_sign_ins(&request.context, application.as_ref()).await?;
     if was_signed_in {
         request.sign_out().await?;
@@ -92,6 +93,7 @@ async fn sign_out(
     if let Some(LogoutRequest { application, hint: Some(hint), .. }) = &logout {
         provider.end_hinted_sign_in(application, hint, request.context.network).await?;
     }
+
     let reply = match logout {
         Some(LogoutRequest { application, location: Some(location), .. }) => leave(&application.name, location),
         _ => after_sign_out(request),

@@ -170,6 +170,7 @@ impl Flow<'_> {
         } else {
             Err(GateRefusal::SignIn(PassState::Invalid).into())
         };
+
         let refusal = match authorized {
             Ok(Authorization::Code(code)) => return Ok(self.respond(Ok(code))),
             Ok(Authorization::NeedsConfirmation) => return self.ask(parameters, authorization).await,
@@ -257,13 +258,16 @@ impl Flow<'_> {
         };
         fields.extend(state.as_deref().map(|state| ("state", state)));
         fields.push(("iss", self.provider.issuer()));
+
         let site = &self.request.app;
         let name = &self.application.name;
         let redirect_uri = site.relocate(redirect_uri.clone());
+
         if *is_form_post {
             let fields = fields.into_iter().map(|(name, value)| (name, value.to_owned())).collect();
             return Notice { follow: Follow::ByPost(fields), ..return_notice(name, redirect_uri) }.reply(site);
         }
+
         let location = with_query(&redirect_uri, fields);
         if self.pending_id.is_some() {
             return_notice(name, location).reply(site)
@@ -281,6 +285,7 @@ pub fn ConfirmationPage(name: String, account: String, address: String, is_nativ
     let warning = is_native.then(|| t!("oidc-confirm", "program", name = &name));
     let title = t!("oidc-confirm", name = &name);
     let lede = t!("gate-signed-in-as", address = &address);
+
     view! {
         <CardPage>
             <ApplicationIcon name />

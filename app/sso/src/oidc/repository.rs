@@ -117,6 +117,7 @@ impl GrantRepository {
     pub async fn register(&self, tx: &mut Transaction<'_>, account: UserId, new: &Grant) -> Result<(), InternalError> {
         let key = accounts::tables::grant_index(account);
         let mut index = tx.get(&key).await?.unwrap_or_default();
+
         let device = Some(new.device());
         for (limit, device, client_id) in [
             (MAX_PER_APPLICATION, device, Some(new.client_id.as_str())),
@@ -129,10 +130,12 @@ impl GrantRepository {
                 index.retain(|id| kept.contains(id) || !ids.contains(id));
             }
         }
+
         if index.client_ids.len() >= MAX_CLIENT_IDS && !index.client_ids.contains(&new.client_id) {
             let catalog = self.registry.current().await?;
             index.client_ids.retain(|id| known_client(&catalog, id).is_some());
         }
+
         index.insert(new.device(), &new.client_id, new.id);
         tx.put(&key, &index, None)
     }
@@ -166,6 +169,7 @@ impl GrantRepository {
         if grants.is_empty() {
             return Ok(());
         }
+
         let key = accounts::tables::grant_index(account);
         let catalog = self.registry.current().await?;
         let mut tx = self.backend.begin();
@@ -173,6 +177,7 @@ impl GrantRepository {
             index.retain(|id| grants.iter().all(|grant| grant.id != *id));
             tx.put(&key, &index, None)?;
             self.delete(&mut tx, account, grants, &[], &catalog)?;
+
             if tx.commit().await?.is_done() {
                 break;
             }

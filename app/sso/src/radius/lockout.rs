@@ -20,6 +20,7 @@ impl Radius {
     pub async fn unlock(&self, context: &SessionContext, application: &str) -> Result<Option<String>> {
         let catalog = self.registry.current().await?;
         let Some(application) = catalog.find(application) else { return Ok(None) };
+
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.editor.edit_own(&mut tx, context).await?;
@@ -27,12 +28,14 @@ impl Radius {
                 return Ok(None);
             }
             self.policy.authorize(AccountAction::Manage, context, &edit.user, tx.now)?;
+
             clear_application(&mut edit, &application.id);
             let source = context.network.into();
             let unlocked = Event::of_application(tx.now, EventKind::ApplicationUnlocked, source, &application.name);
             edit.effects.log_event(&unlocked)?;
             let event = edit.effects.session_event(Action::ApplicationUnlocked, &edit.user, context);
             edit.effects.audit.push(event.application(application.audited()));
+
             self.editor.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
                 return Ok(Some(application.name.clone()));

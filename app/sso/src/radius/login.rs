@@ -70,12 +70,14 @@ impl Radius {
             self.report_rejection(login, None, Rejection::UnknownUser).await;
             return Ok(Err(Rejection::UnknownUser));
         };
+
         let key = accounts::tables::user(account.id);
         let verification = Verification { radius: self, login, id: account.id, key, user: &account.user, revision };
         let refusal = match verification.verify(code).await {
             Ok(groups) => return Ok(Ok(groups)),
             Err(error) => error.into_refusal()?.0,
         };
+
         self.report_rejection(login, Some(&account), Rejection::Refused(refusal)).await;
         if refusal.is_failed_attempt() {
             self.count_failure(login, account, revision, refusal).await?;
@@ -110,6 +112,7 @@ impl Radius {
     ) -> Result<(), InternalError> {
         let failure = self.audit_event(login, Action::SignInFailed, Actor::ANONYMOUS).about(id, &user);
         self.audit.count_failure(failure);
+
         let key = accounts::tables::user(id);
         let mut tx = self.backend.begin();
         tx.expect(&key, Expect::Revision(revision));
@@ -119,6 +122,7 @@ impl Radius {
             // A stranger can cause this, so it is no use of the account. Nothing that is derived from it changes.
             tx.put(&key, &user, None)?;
             effects.stage(&mut tx)?;
+
             if tx.commit().await?.is_done() {
                 break;
             }
@@ -229,9 +233,11 @@ impl Verification<'_> {
         let now = self.login.now;
         self.check_access(self.user, now)?;
         self.check_login_rate()?;
+
         let kinds = code_kinds(self.user);
         let first_kind = kinds.first().ok_or(Refusal::NotEnrolled)?;
         let counted = engine::count_attempt(self, first_kind, now).await?;
+
         let mut refusal = RadiusRefusal::WrongCode;
         for kind in &kinds {
             match engine::verify(self, kind, &Submission::Code(code), counted.clone(), now).await {

@@ -60,6 +60,7 @@ impl<'a> Packet<'a> {
         use attribute::{MESSAGE_AUTHENTICATOR, STATE, USER_NAME, USER_PASSWORD};
         let length = usize::from(u16::from_be_bytes(datagram.get(LENGTH_FIELD)?.try_into().ok()?));
         let bytes = datagram.get(..length).filter(|_| (HEADER_LEN..=MAX_PACKET_LEN).contains(&length))?;
+
         let mut attributes = Vec::new();
         let mut start = HEADER_LEN;
         while start < length {
@@ -69,6 +70,7 @@ impl<'a> Packet<'a> {
             attributes.push((bytes[start], value.clone()));
             start = value.end;
         }
+
         let packet = Self { bytes, attributes };
         let is_repeated = |kind| packet.attributes(kind).nth(1).is_some();
         let is_ambiguous = [USER_NAME, USER_PASSWORD, STATE, MESSAGE_AUTHENTICATOR].into_iter().any(is_repeated);

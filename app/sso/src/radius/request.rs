@@ -86,6 +86,7 @@ impl<'a> Request<'a> {
         if !matches!(packet.code(), code::ACCESS_REQUEST | code::ACCOUNTING_REQUEST | code::STATUS_SERVER) {
             return Err(Discard::UnsupportedCode);
         }
+
         let mut secrets = connection.secrets().map(|secret| secret.expose().as_bytes());
         let secret = if packet.code() == code::ACCOUNTING_REQUEST {
             secrets.find(|secret| packet.has_accounting_authenticator(secret)).ok_or(Discard::WrongSecret)?
@@ -100,6 +101,7 @@ impl<'a> Request<'a> {
             let reveals_code = |secret: &&[u8]| !matches!(query(packet, secret), Query::NotACode);
             secrets.find(reveals_code).unwrap_or(connection.secret.expose().as_bytes())
         };
+
         Ok(Self { packet, secret, query: query(packet, secret) })
     }
 

@@ -197,6 +197,7 @@ impl Radius {
             Progress::Open => std::mem::replace(progress, Progress::Deciding),
             Progress::Deciding | Progress::Decided(_) => progress.clone(),
         };
+
         let first_decision = match requests.update(key, login.now, claim) {
             Progress::Open => {
                 let outcome = self.decide(request, login).await;
@@ -207,12 +208,14 @@ impl Radius {
             Progress::Deciding => None,
             Progress::Decided(decision) => Some(decision),
         };
+
         count("retransmission");
         Ok(first_decision)
     }
 
     async fn decide(&self, request: &Request<'_>, login: &Login<'_>) -> Result<Decision, InternalError> {
         let state = request.packet.attribute(attribute::STATE);
+
         let (decision, result) = match (&request.query, state) {
             (Query::Status, _) => {
                 self.backend.ping().await?;
@@ -283,8 +286,10 @@ impl Radius {
         if !self.memory.logged_problems.insert((application.map(|it| it.id.clone()), error), at) {
             return;
         }
+
         let name = application.map(|application| application.name.as_str());
         tracing::warn!(target: "postern::radius", application = name, %client, error, description, "refused a request");
+
         if let Some(application) = application {
             let refusal = RefusedRequest {
                 at,

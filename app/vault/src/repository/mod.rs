@@ -51,11 +51,13 @@ impl VaultRepository {
         let records = &self.backend.records;
         let key = keys.vault();
         let now = tx.now;
+
         for _ in 0..MAX_WRITE_ATTEMPTS {
             let Some((mut original, revision)) = records.load(&key, now).await? else {
                 tx.expect(&key, Expect::Absent);
                 return Ok(None);
             };
+
             let page_keys: Vec<_> = original.pages.iter().map(|number| keys.page(*number)).collect();
             let pages = records.load_each(&page_keys, now).await?;
             // If a storage page is missing, a concurrent write replaced it, so retry.
@@ -110,6 +112,7 @@ impl VaultRepository {
         let mut usage = 0;
         let mut deleted = 0;
         let mut seen = HashSet::new();
+
         let mut scan = store.scan(Scope::Named(VAULT.to_owned()), now).await?;
         while let Some(values) = scan.next().await? {
             for value in values {
@@ -118,6 +121,7 @@ impl VaultRepository {
                 if !seen.insert(value.key.slot().to_owned()) {
                     continue;
                 }
+
                 usage += record.usage;
                 if let Some(cutoff) = idle_cutoff.filter(|cutoff| record.last_used_at <= *cutoff) {
                     let keys = VaultKeys::containing(&value.key);

@@ -24,12 +24,14 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Json<T> {
         if !is_json && !body.is_empty() {
             return Err(Problem::from_status(StatusCode::UNSUPPORTED_MEDIA_TYPE));
         }
+
         // serde_json does not check the encoding of members that it ignores (RFC 8259 §8.1).
         let body = if body.is_empty() { "{}" } else { str::from_utf8(&body).map_err(|_| Problem::invalid_utf8())? };
         // serde would otherwise accept an array as a struct with positional fields.
         if body.trim_ascii_start().starts_with('[') {
             return Err(Problem::new(problem_kind::MALFORMED, "The body is not a JSON object."));
         }
+
         let mut parser = serde_json::Deserializer::from_str(body);
         let value = serde_path_to_error::deserialize(&mut parser).map_err(|error| Problem::malformed(&error))?;
         parser.end().map_err(|error| Problem::invalid_json(&error))?;

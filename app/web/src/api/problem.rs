@@ -125,12 +125,14 @@ impl IntoResponse for Problem {
             error: &detail,
             factors: &factors,
         };
+
         let mut response = (status, axum::Json(body)).into_response();
         let headers = response.headers_mut();
         headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/problem+json"));
         if let Some(secs) = retry_after {
             headers.insert(header::RETRY_AFTER, HeaderValue::from(secs));
         }
+
         if let Some(at) = retry_at {
             response.extensions_mut().insert(at);
         }
@@ -202,6 +204,7 @@ impl Problem {
         let path = path_error.path().to_string();
         // serde's message may quote secret values, so extract only the field name.
         let message = error.to_string();
+
         let member_after =
             |start: &str| message.strip_prefix(start).and_then(|rest| rest.split('`').next()).map(str::to_owned);
         let detail = if let Some(member) = member_after("missing field `") {

@@ -110,14 +110,17 @@ fn responses_by_status(kinds: Vec<Kind>) -> BTreeMap<String, RefOr<Response>> {
 fn response(kinds: &[Kind]) -> Response {
     let lines: Vec<String> = kinds.iter().map(|kind| format!("`{}`: {}", kind.urn(), kind.meaning)).collect();
     let urns = kinds.iter().map(|kind| kind.urn());
+
     let types = ObjectBuilder::new().schema_type(Type::String).enum_values(Some(urns));
     let constraint = ObjectBuilder::new().property("type", types);
     let schema = AllOfBuilder::new().item(Ref::from_schema_name(Body::name())).item(constraint);
     let content = Content::builder().schema(Some(schema)).build();
+
     let response = ResponseBuilder::new().description(lines.join("\n\n")).content("application/problem+json", content);
     if !kinds.iter().any(|kind| kind.retryable) {
         return response.build();
     }
+
     let seconds = ObjectBuilder::new()
         .schema_type(Type::Integer)
         .format(Some(SchemaFormat::KnownFormat(KnownFormat::Int64)))

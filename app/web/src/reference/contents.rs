@@ -51,6 +51,7 @@ impl Contents {
         items.sort_by_cached_key(|(path, _)| paths.iter().position(|other| other == *path));
 
         let mut areas: Vec<_> = tags.iter().copied().map(Area::new).collect();
+
         for (path, item) in items {
             for method in METHODS {
                 let definition = &item[method.to_lowercase()];
@@ -67,6 +68,7 @@ impl Contents {
                 });
             }
         }
+
         Self { document, areas, problems }
     }
 

@@ -41,6 +41,7 @@ pub(super) fn command(document: Document<'_>, server: &Server, operation: &Opera
             options.push(format!("-H {}", quote(&format!("{name}: {example}"))));
         }
     }
+
     if let Some(body) = body {
         let body = format!("{body:#}").replace('\n', "\n  ");
         options.extend(["-H 'content-type: application/json'".to_owned(), format!("-d {}", quote(&body))]);

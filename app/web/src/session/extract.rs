@@ -114,6 +114,7 @@ impl ActiveSession {
             StartSession::WithoutCookie => !current.has_cookie(&request.headers),
             StartSession::Always | StartSession::OrTransient => true,
         };
+
         let (context, state) = match current.resume().await.map_err(NoSession::Failed)? {
             SessionStatus::Active(context, state) => (context, state),
             _ if start == StartSession::OrTransient => {
@@ -123,6 +124,7 @@ impl ActiveSession {
             SessionStatus::SignedOut => return Err(NoSession::SignedOut),
             SessionStatus::Missing => return Err(NoSession::Missing),
         };
+
         if let Some(account) = state.as_ref().and_then(|state| state.account()) {
             i18n::set_language(account.language);
         }

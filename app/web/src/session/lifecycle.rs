@@ -393,12 +393,15 @@ impl CurrentSession {
         if !stored.is_modified() && !rotation.is_requested() {
             return Ok(None);
         }
+
         if session.generation < rotation.generation() {
             session.generation = rotation.generation();
             self.insert(&session).await?;
         }
+
         let retention = if session.kind == SessionKind::Account { EXPIRED_RETENTION } else { Duration::ZERO };
         stored.set_expiry(Some(Expiry::AtDateTime(to_date(session.expires_at + retention))));
+
         let new_id = match stored.id() {
             Some(id) if rotation.is_requested() => sessions.rotate(stored, id).await,
             Some(_) => stored.save().await.map(|()| None),

@@ -131,10 +131,12 @@ impl Submissions {
             Submitter::Session(handle) => handle.to_string(),
             Submitter::Network(_) => name.clone(),
         };
+
         let mut digest = Sha256::new_with_prefix(b"postern submission v1");
         digest.update((path.len() as u64).to_be_bytes());
         digest.update(path);
         digest.update(body);
+
         Submission {
             marker: tables::submission(&slot, &name),
             outcome: tables::outcome(&slot, &name),
@@ -178,6 +180,7 @@ impl Submissions {
                 }
                 Some((Marker::Running { .. }, revision)) => Expect::Revision(revision),
             };
+
             let running = Marker::Running { until: now + LEASE_TTL };
             let written = self.backend.records.write_deferred(marker, expect, &running, now + TOKEN_TTL, now).await?;
             if let WriteOutcome::Done(revision) = written {

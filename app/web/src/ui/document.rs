@@ -228,6 +228,7 @@ fn document(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyVie
     let fragment_script = leads_to_gate.then_some(FRAGMENT_SCRIPT);
     let person = with_context(RequestContext::person).flatten();
     let has_role = with_context(RequestContext::has_role).unwrap_or_default();
+
     let document = Document {
         portal: site.name(),
         origin: &site.origin(),

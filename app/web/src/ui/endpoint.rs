@@ -260,6 +260,7 @@ impl Endpoint<FormHandler> {
                 }
                 Err(reply) => reply.into_response(),
             };
+
             // The session is saved here already, because a retry has to get its cookie too.
             LazySession::extract(&parts)?.commit(&mut response).await?;
             Ok(response)

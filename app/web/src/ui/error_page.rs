@@ -117,14 +117,17 @@ impl ErrorPage {
     pub(super) fn view(&self, target: &str, support: Option<&str>, timeouts: SessionTimeouts) -> AnyView {
         let icon = self.icon();
         let Message { title, text } = self.explanation(timeouts);
+
         let detail = if let Self::InternalError { reference } = self {
             let reference = view! { <code class="reference">{reference.clone()}</code> };
             Some(embed(&t!("error-reference", reference = SLOT), reference))
         } else {
             self.wait_secs().map(|secs| t!("error-wait", duration = time::duration(secs)).into_any())
         };
+
         let support = support.map(|contact| view! { <p class="footnote">{t!("error-support", contact = contact)}</p> });
         let button = self.button(target);
+
         view! {
             <CardPage>
                 <Emblem icon />
@@ -184,5 +187,6 @@ pub fn error_reply(error: &UseCaseError, site: &Site, target: &str) -> Reply {
             (page, kind.status())
         }
     };
+
     page.reply(status, site, target)
 }

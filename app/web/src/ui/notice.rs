@@ -76,8 +76,10 @@ impl Notice {
             Follow::ByPost(_) => (Some("form-post.js"), ""),
         };
         let script = script.and_then(|name| site.assets.script(name)).map(|script| script.path.as_str());
+
         let page = Document { language: i18n::current().tag(), portal: site.name(), notice: self, script };
         let html = page.render().unwrap_or_default();
+
         // The text between the tags of the template's only style element.
         let style = html.split("style>").nth(1).and_then(|inside| inside.strip_suffix("</")).unwrap_or_default();
         let hash = BASE64.encode(&Sha256::digest(style));
@@ -85,6 +87,7 @@ impl Notice {
         let policy = format!(
             "default-src 'none';{scripts} style-src 'sha256-{hash}';{directives} frame-ancestors 'none'; base-uri 'none'"
         );
+
         Reply::html(html).header(header::CONTENT_SECURITY_POLICY, policy)
     }
 }

@@ -31,15 +31,18 @@ impl RefusedForm {
     /// names the object that `page` shows, and `tab` the part of it that has the form.
     pub(super) fn new(path: &str, page: Page, body: &[u8], echoed: &[&'static str]) -> Self {
         let fields = || form_urlencoded::parse(body);
+
         let mut submitted = EchoedFields::new();
         for &name in echoed {
             let mut values = fields().filter(|(field, _)| field == name).map(|(_, value)| value.into_owned());
             submitted.push((name.into(), values.next().unwrap_or_default()));
             submitted.extend(values.map(|value| (name.into(), value)));
         }
+
         let truncated = truncate_fields(submitted.clone());
         let place = truncated.iter().filter(|(name, value)| (name == "id" || name == "tab") && !value.is_empty());
         let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(place).finish();
+
         let has_only_echoed_fields = fields().all(|(name, _)| name == TOKEN_FIELD || echoed.contains(&&*name));
         Self {
             path: path.to_owned(),

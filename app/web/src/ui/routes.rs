@@ -323,6 +323,7 @@ impl Routes {
         for page in std::mem::take(&mut self.pages) {
             self = self.route(&page.path.clone(), page.into_route());
         }
+
         for form in std::mem::take(&mut self.forms) {
             let has_page = page_paths.contains(&form.path);
             let path = form.path.clone();
@@ -333,6 +334,7 @@ impl Routes {
                 self.route(&path, form.into_route(has_page))
             };
         }
+
         self.router
     }
 }

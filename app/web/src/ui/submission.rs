@@ -57,6 +57,7 @@ pub(super) async fn submit_once(
     let Some(submitter) = submitter else { return run.await };
 
     let submission = sessions.submissions.identify(submitter, request.uri.path(), body);
+
     for _ in 0..MAX_POLLS {
         match sessions.submissions.begin(&submission).await? {
             SubmissionState::Running => {
@@ -107,6 +108,7 @@ async fn store(submissions: &Submissions, submission: &Submission, lease: Lease,
     } else {
         submissions.finish(submission, lease, None).await
     };
+
     if let Err(error) = stored {
         tracing::warn!(%error, "failed to store the response to a form submission");
     }

@@ -43,6 +43,7 @@ fn check_forwarding(
     let is_client = |hop: &str| parse_hop(hop.as_bytes()).is_some_and(|ip| Network::from(ip).to_string() == *client);
     let problem =
         |cause: String| Check::Proxy.finding(Problem, cause + ", so all clients behind it share one rate limit");
+
     match (is_trusted, sender) {
         (false, None) if origin.is_https() => {
             let advice = "if that is a proxy, make it send X-Forwarded-For and add it to trusted_proxies";

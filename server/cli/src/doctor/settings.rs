@@ -12,10 +12,12 @@ pub(super) fn check(config: &Config) -> Vec<Finding> {
     let mut findings =
         vec![check_origin(&config.public_origin), check_master_keys(&config.master_keys), check_public_access(config)];
     findings.extend(config.gate.sharing_warning().map(|text| Check::SharedGateCookie.finding(Advice, text)));
+
     for path in config.exposed_secret_files() {
         let text = format!("secret file {} is accessible to other users; chmod 600 it", path.display());
         findings.push(Check::Files.finding(Advice, text));
     }
+
     if is_world_writable(&config.data_dir).unwrap_or(false) {
         let text = format!(
             "every user can put files into {}; give it to the portal's user, and chmod 700 it",
@@ -48,6 +50,7 @@ fn check_public_access(config: &Config) -> Finding {
     ];
     let abilities: Vec<_> =
         abilities.into_iter().filter_map(|(is_possible, text)| is_possible.then_some(text)).collect();
+
     if abilities.is_empty() {
         return Check::Strangers
             .finding(Good, "can create nothing, and only use vaults, quorum shares and API keys that they hold");

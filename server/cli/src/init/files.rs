@@ -75,6 +75,7 @@ fn write_secrets(draft: &Draft, layout: &Layout) -> Result<Draft> {
     for (setting, text) in draft.iter().filter(|(setting, _)| setting.secrecy == Secrecy::Public) {
         public.set(&setting.name, text);
     }
+
     for setting in SETTINGS.iter() {
         let Some(name) = &setting.file_for else { continue };
         let Some(secret) = draft.get(name) else { continue };
@@ -85,6 +86,7 @@ fn write_secrets(draft: &Draft, layout: &Layout) -> Result<Draft> {
             TemporaryFile::write(layout, secret, Access::of_secrets(layout))?.rename(&path)?;
             path
         };
+
         public.set(&setting.name, path_text(&path)?);
     }
     Ok(public)

@@ -21,6 +21,7 @@ pub(super) async fn configure(draft: &mut Draft, domain: &str) -> Result<()> {
         ask_sender(draft, domain, None)?;
         return probe(draft).await.context("cannot send emails (--smtp-url, --mail-from)");
     }
+
     let mut server = format!("smtp.{domain}:587");
     loop {
         let mut attempt = draft.clone();
@@ -29,6 +30,7 @@ pub(super) async fn configure(draft: &mut Draft, domain: &str) -> Result<()> {
         let user = ask_login(&mut url)?;
         attempt.set("smtp.url", url.as_str());
         ask_sender(&mut attempt, domain, user.as_deref())?;
+
         eprintln!("Connecting to the mail server...");
         match probe(&attempt).await {
             Ok(()) => {

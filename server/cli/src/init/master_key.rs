@@ -19,6 +19,7 @@ pub(super) const SETTING: &str = "master_key";
 /// Sets the key that was given, the one in the directory, or a new one. Returns whether it is new.
 pub(super) fn choose(draft: &mut Draft, layout: &Layout) -> Result<bool> {
     let path = layout.master_key_path();
+
     match (draft.get(SETTING), read(&path)?) {
         (Some(given), Some(_)) => check_stored(&path, given)?,
         (Some(_), None) => {}

@@ -109,6 +109,7 @@ async fn network_warnings(config: &Config) -> Vec<String> {
     if !origin.is_loopback() && lookup_host((origin.host(), origin.port())).await.is_err() {
         warnings.push(format!("{} does not resolve; add a DNS record for it", origin.host()));
     }
+
     let redirect = config.tls.as_ref().and_then(|tls| tls.redirect);
     for (setting, address) in [("address", Some(config.address)), ("tls.redirect_address", redirect)] {
         if let Some(address) = address
@@ -117,6 +118,7 @@ async fn network_warnings(config: &Config) -> Vec<String> {
             warnings.push(error.to_string());
         }
     }
+
     let trusts_only_this_machine = config.trusted_proxies.iter().all(|network| network.addr().is_loopback());
     if needs_proxy(config) && !config.address.ip().is_loopback() && trusts_only_this_machine {
         warnings.push("unless the reverse proxy connects over loopback, add its address to trusted_proxies".to_owned());

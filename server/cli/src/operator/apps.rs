@@ -210,6 +210,7 @@ fn parse_path_rule(text: &str) -> Result<PathRuleFields, String> {
     let mut words = text.split_whitespace();
     let mut rule = PathRuleFields { path: words.next().unwrap_or_default().to_owned(), ..PathRuleFields::default() };
     let list = |text: &str| text.split_terminator(',').map(str::to_owned).collect::<Vec<_>>();
+
     for word in words {
         match word.split_once('=') {
             None if word == "public" => rule.public = true,

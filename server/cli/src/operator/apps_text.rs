@@ -113,14 +113,17 @@ pub fn change(ApplicationChange { application, impact, saved, .. }: &Application
     if !impact.public_urls.is_empty() {
         notes.push(format!("Anyone can open, without signing in: {}\n", sanitize(&list(&impact.public_urls))));
     }
+
     if !impact.weaker_paths.is_empty() {
         let paths = sanitize(&list(&impact.weaker_paths));
         notes.push(format!("Warning: These paths keep a weaker rule of their own: {paths}\n"));
     }
+
     if !impact.removed_redirect_uris.is_empty() {
         let uris = sanitize(&list(&impact.removed_redirect_uris));
         notes.push(format!("Warning: This signs out everyone who signed in through: {uris}\n"));
     }
+
     if impact.accepts_weaker_proof {
         notes.push("Warning: This lowers the protection: a weaker or older sign-in is enough.\n".to_owned());
     }

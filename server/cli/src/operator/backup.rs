@@ -26,6 +26,7 @@ use crate::progress;
 pub async fn backup(portal: &dyn Portal, config: &Config, target: &Path, is_move: bool) -> Result<()> {
     let mut file = BackupFile::create(target, SystemClock.now())?;
     let after = highest_number(if target.is_dir() { target } else { parent_dir(target) });
+
     let spinner = progress::spinner("Backing up");
     let values = if is_move {
         write_and_mark_moved(portal, config, &mut file, after).await?

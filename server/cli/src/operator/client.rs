@@ -44,8 +44,10 @@ pub(super) async fn send(
             eprintln!("postern: the portal is not running; start it before you open the link");
         }
     }
+
     let services = portal.open(config).await?;
     let user = process::current_operator();
+
     let (sender, mut replies) = mpsc::channel(1);
     let replies = stream::poll_fn(move |context| replies.poll_recv(context));
     tokio::join!(Box::pin(execute(&services, request, &user, None, sender)), receive(replies, on_reply)).1

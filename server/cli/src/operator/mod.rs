@@ -96,6 +96,7 @@ pub async fn run(portal: &dyn Portal, config: &Config, request: Request, as_json
         matches!(request, Request::Audit(AuditCommand::Export { .. }) | Request::Apps(AppsCommand::Access { .. }));
     let spinner = matches!(request, Request::RotateKeys { .. }).then(|| progress::spinner("Re-encrypting"));
     let mut has_printed = false;
+
     let on_reply = |reply| {
         match (reply, &spinner) {
             (Reply::Accounts(page), _) => accounts.extend(page),
@@ -148,6 +149,7 @@ fn confirm(request: &Request, terminal: Option<impl BufRead>) -> Result<()> {
         ensure!(matches(input.trim()), "the {noun} does not match; nothing was changed");
         Ok(())
     };
+
     let (effect, account) = match request {
         Request::Accounts(AccountsCommand::Action(command)) if !command.is_confirmed => {
             let Some(effect) = actions::irreversible_effect(command.operation.action) else { return Ok(()) };
@@ -159,6 +161,7 @@ fn confirm(request: &Request, terminal: Option<impl BufRead>) -> Result<()> {
         }
         _ => return Ok(()),
     };
+
     let normalize = |name: &str| name.parse::<EmailAddress>().map_or_else(|_| name.to_owned(), |it| it.normalized());
     prompt(effect, "account", &|input| normalize(input) == normalize(&account.name))
 }

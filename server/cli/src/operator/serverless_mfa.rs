@@ -81,6 +81,7 @@ impl<'a> ServerlessMfa<'a> {
                 errors.push(format!("TOTP: {DECRYPTION_FAILED}"));
                 return Ok(Record::WithoutFactor);
             };
+
             let totp = PortableTotp {
                 uuid,
                 secret,
@@ -118,9 +119,11 @@ impl<'a> ServerlessMfa<'a> {
     fn u2f_key(&self, item: &Value, id: &str) -> Result<Option<PortableKey>, String> {
         let encrypted = ["encryptedKeyHandle", "encryptedPublicKey", "encryptedAppId"].map(|name| text(item, name));
         let [Some(handle), Some(public_key), Some(app_id)] = encrypted else { return Ok(None) };
+
         let decrypt = |encrypted| self.decrypt_text(encrypted).ok_or(DECRYPTION_FAILED);
         let bytes =
             |text: Secret<String>| BASE64URL_NOPAD.decode(text.expose().as_bytes()).map_err(|_| DECRYPTION_FAILED);
+
         Ok(Some(PortableKey {
             id: Bytes(decrypt(handle).and_then(bytes)?),
             public_key: Bytes(decrypt(public_key).and_then(bytes)?),

@@ -191,6 +191,7 @@ async fn handle_connection(stream: UnixStream, services: Arc<OperatorServices>, 
             Err(error) => _ = sender.send(Reply::Failed(Failure(format!("invalid request: {error}")))).await,
         }
     };
+
     let send_replies = async move {
         while let Some(reply) = replies.recv().await {
             if !matches!(timeout(IO_TIMEOUT, stream.write_all(json_line(&reply).as_bytes())).await, Ok(Ok(()))) {
@@ -198,6 +199,7 @@ async fn handle_connection(stream: UnixStream, services: Arc<OperatorServices>, 
             }
         }
     };
+
     tokio::join!(run_request, send_replies);
 }
 

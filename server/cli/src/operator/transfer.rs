@@ -94,12 +94,14 @@ pub(super) async fn import(
     let total = users.len();
     let mut remaining = users.into_iter();
     let bar = progress::bar("Importing", total as u64);
+
     // Always send at least one batch, so that the API client is created.
     loop {
         let users = next_batch(&mut remaining);
         let client = client.clone();
         let request = Request::Import { key: key.clone(), secret: secret.clone(), client, users, dry_run };
         report.imported += fetch::<ImportSummary>(portal, config, request).await.map_err(add_hint)?;
+
         bar.set_position((total - remaining.len()) as u64);
         if bar.is_hidden() {
             eprintln!("{} of {total} users", bar.position());
@@ -140,11 +142,13 @@ impl ImportData {
             let name = file.display();
             let file_error = |error: &dyn std::fmt::Display| anyhow!("{name}: {error}");
             let reader = open(file).map_err(|error| file_error(&error))?;
+
             let mut number = 0;
             let mut next_record = || {
                 number += 1;
                 format!("{name}, record {number}")
             };
+
             for document in Deserializer::from_reader(reader).into_iter::<Value>() {
                 let mut document = document.map_err(|error| file_error(&error))?;
                 if let Some(Value::Array(items)) = document.get_mut("Items").map(Value::take) {
@@ -234,8 +238,10 @@ impl Report {
         let ImportSummary { totp, webauthn, existing, left_out } = &self.imported;
         let users = totp + webauthn;
         let failed = unread.len() + left_out.len();
+
         let heading = if *dry_run { "Dry run, nothing was written. Can be imported" } else { "Imported" };
         let mut lines = vec![format!("{heading}: {users} users, {totp} with TOTP, {webauthn} with passkeys")];
+
         let others = [
             ("Existed already and are unchanged", *existing),
             ("Without a method", *without_factor),
@@ -243,6 +249,7 @@ impl Report {
             ("Could not be imported", failed as u64),
         ];
         lines.extend(others.iter().filter(|(_, count)| *count > 0).map(|(label, count)| format!("{label}: {count}")));
+
         lines.extend(unread.iter().map(|UnreadableRecord { record, uuid, why }| {
             let uuid = uuid.as_ref().map_or(String::new(), |uuid| format!(", {uuid}"));
             sanitize(&format!("  {record}{uuid}: {why}"))

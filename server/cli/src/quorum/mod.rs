@@ -99,12 +99,14 @@ fn deal(args: &DealArgs, portal: Option<&PortalClient>) -> Result<CommandOutput>
             write_secret(&path, share)?;
             files.push(path.display().to_string());
         }
+
         lines.extend(files.iter().map(|file| format!("  {file}")));
         json["files"] = files.into();
     } else {
         lines.extend(numbered.map(|(index, share)| format!("\nShare {index}:\n{}", share.expose().trim_end())));
         json["shares"] = json!(shares);
     }
+
     Ok(CommandOutput { json, text: lines.join("\n") })
 }
 
@@ -115,13 +117,16 @@ fn create_shares(args: &DealArgs, portal: Option<&PortalClient>) -> Result<Share
     let is_key = |line: &&str| !line.trim().is_empty() && !line.starts_with('#');
     let recipients: Vec<String> = recipients.lines().filter(is_key).map(str::to_owned).collect();
     ensure!(args.recipients.is_none() || !recipients.is_empty(), "the recipients file contains no public key");
+
     let secret = read_secret(args.secret_file.as_deref(), "Key in base32, or otpauth:// link")?;
     let size = args.shares;
     let threshold = args.threshold;
+
     if let Some(portal) = portal {
         let body = json!({ "secret_key": secret, "shares": size, "threshold": threshold, "recipients": recipients });
         return portal.fetch(Method::POST, "/shares", Some(&body));
     }
+
     let share_set = Deal { secret, size, threshold, recipients }.split(&SystemEntropy)?;
     if size > u64::from(MAX_SHARES) {
         eprintln!(
@@ -136,6 +141,7 @@ fn start_session(args: &AskArgs, portal: &PortalClient) -> Result<CommandOutput>
     let share = read_secret(args.share_file.as_deref(), SHARE_PROMPT)?;
     let body = json!({ "first_share": share, "ttl": args.ttl });
     let session: QuorumSession = portal.fetch(Method::POST, "/sessions", Some(&body))?;
+
     let mut json = json!(session);
     let next_step = if let Some(file) = &args.private_file {
         write_secret(file, &session.private)?;
@@ -145,6 +151,7 @@ fn start_session(args: &AskArgs, portal: &PortalClient) -> Result<CommandOutput>
         let instruction = "Then create codes with this private key, which must stay secret: postern quorum code";
         format!("{instruction} {}\n  {}", session.id, session.private.expose())
     };
+
     let QuorumSession { id, prefix, threshold, expires_at, .. } = &session;
     let others = threshold.saturating_sub(1);
     let link = portal.page_url(&format!("/{id}"));
@@ -205,10 +212,12 @@ fn drill(command: &DrillCommand, portal: &PortalClient) -> Result<CommandOutput>
             let share: Share = read_secret(share_file.as_deref(), SHARE_PROMPT)?.expose().parse()?;
             let QuorumDrill { challenge, custodians, .. } =
                 portal.fetch(Method::GET, &format!("/drills/{id}"), None)?;
+
             let key = DrillKey::from_share(&share);
             let public_key = key.public_key();
             let is_member = custodians.iter().any(|custodian| custodian.public_key == public_key);
             ensure!(is_member, "this share belongs to another group");
+
             let body = json!({ "public_key": public_key, "signature": key.sign(&id, &challenge) });
             let drill = portal.fetch(Method::POST, &format!("/drills/{id}/answers"), Some(&body))?;
             Ok(drill_output("Your answer was recorded. ", &drill))
@@ -232,6 +241,7 @@ fn drill_output(intro: &str, drill: &QuorumDrill) -> CommandOutput {
         "{intro}Group {prefix}: {answered} of {} custodians have answered the drill of {started_at}.",
         custodians.len()
     )];
+
     for (index, QuorumDrillCustodian { name, answered, answered_at, .. }) in custodians.iter().enumerate() {
         let last = answered_at.as_deref().unwrap_or("never");
         lines.push(format!(
@@ -240,6 +250,7 @@ fn drill_output(intro: &str, drill: &QuorumDrill) -> CommandOutput {
             if *answered { last.to_owned() } else { format!("not yet (last: {last})") }
         ));
     }
+
     CommandOutput { json: json!(drill), text: lines.join("\n") }
 }
 

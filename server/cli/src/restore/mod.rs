@@ -138,6 +138,7 @@ impl Restore<'_> {
                  another portal, or was rolled back or emptied. Nothing was changed; add --discard-newer to discard it",
             );
         }
+
         if let Some(store) = old_store.filter(|_| plan.report.used_newer_store) {
             ensure!(
                 !is_outdated(store, self.now).await?,
@@ -145,6 +146,7 @@ impl Restore<'_> {
                  first, or restore with that version"
             );
         }
+
         plan.report.problems.iter().try_for_each(|problem| require_partial_flag(self.args.partial, problem))?;
         if plan.report.dropped_log_entries > 0 {
             outln!("unreadable entries of activity logs that are left out: {}", plan.report.dropped_log_entries);
@@ -155,6 +157,7 @@ impl Restore<'_> {
                  accounts are kept"
             );
         }
+
         Ok(plan)
     }
 
@@ -177,6 +180,7 @@ impl Restore<'_> {
         let dir = &self.config.data_dir;
         let as_of = snapshot.as_of;
         let mut existing = None;
+
         if self.config.store().exists() {
             ensure!(self.args.replace, "there is a store in {} (data_dir): use --replace", dir.display());
             // A store that is in use or belongs to another user must not be mistaken for a damaged one.
@@ -184,11 +188,13 @@ impl Restore<'_> {
             existing = EmbeddedStore::open(dir).inspect_err(|error| eprintln!("postern: {error}")).ok();
             snapshot.is_move &= existing.is_some();
         }
+
         let plan = self.plan(snapshot, existing.as_ref().map(|store| store as &dyn Store)).await;
         if let Some(existing) = existing {
             existing.abandon();
         }
         let plan = plan?;
+
         let lock = (self.args.replace && self.config.store().exists()).then(|| EmbeddedStore::lock(dir));
         let lock = lock.transpose()?;
 
@@ -197,8 +203,10 @@ impl Restore<'_> {
             Err(error) if error.kind() != ErrorKind::NotFound => return Err(error.into()),
             _ => staging.make_data_dir()?,
         }
+
         let result = async {
             let outcome = self.write(plan, &staging.store().open().await?, as_of).await?;
+
             if lock.is_some() {
                 outln!("the previous store is kept as {}", EmbeddedStore::preserve(dir, self.now)?.display());
             } else if self.config.store().exists() {
@@ -209,6 +217,7 @@ impl Restore<'_> {
             Ok(outcome)
         }
         .await;
+
         // If this fails, the next restore removes the directory.
         let _ = std::fs::remove_dir_all(&staging.data_dir);
         result
@@ -230,8 +239,10 @@ impl Restore<'_> {
         };
         let report = plan.write(&*target.store(), on_progress).await?;
         drop(bar);
+
         let _spinner = progress::spinner("Updating indexes");
         let services = self.portal.open_on_store(&self.staging_config(), target, &self.master_keys).await?;
+
         let source = match (report.is_move, report.used_newer_store) {
             (true, _) => "migration",
             (false, true) => "backup and newer store",
@@ -239,6 +250,7 @@ impl Restore<'_> {
         };
         let event = services.admin.for_command(&process::current_operator()).operator().event(Action::StoreRestored);
         services.audit.record(event.detail(format!("{source}, as of {}", as_of.rfc3339()))).await?;
+
         services.maintenance.complete_restore(&report, as_of).await?;
         Ok((report, services.maintenance.store_identity().to_owned()))
     }

@@ -40,10 +40,12 @@ impl Groups {
         let mut groups = HashMap::new();
         let mut seen = HashSet::new();
         let mut pending: Vec<String> = mappings.iter().map(|mapping| mapping.dn.clone()).collect();
+
         while !pending.is_empty() {
             let mut batch = pending.split_off(pending.len().saturating_sub(CONCURRENT_REQUESTS));
             batch.retain(|text| Dn::parse(text).is_some_and(|dn| seen.insert(dn)));
             let found = try_join_all(batch.iter().map(|dn| connection.find(dn, FILTER, ATTRIBUTES))).await?;
+
             for (text, attributes) in batch.iter().zip(found) {
                 if let Some((dn, attributes)) = Dn::parse(text).zip(attributes.filter(|it| !is_ns_person(it))) {
                     let group = Group::new(&attributes, people, names);
@@ -52,6 +54,7 @@ impl Groups {
                 }
             }
         }
+
         Ok(Self(groups))
     }
 

@@ -37,6 +37,7 @@ const LOCKED_PERMANENTLY: &str = "000001010000Z";
 pub(super) async fn read(connection: &Connection, settings: &LdapSettings) -> Result<People, ReadError> {
     let mut people = People::default();
     let mut names = LoginNames::default();
+
     let add_person = |attributes: Attributes| {
         let name_in_dn = naming_value(attributes.dn(), "uid");
         let is_in_dn = name_in_dn.is_some();
@@ -47,6 +48,7 @@ pub(super) async fn read(connection: &Connection, settings: &LdapSettings) -> Re
         }
         Ok(())
     };
+
     let configured = [settings.id_attribute.as_str(), settings.address_attribute.as_str()];
     let requested = [&configured[..], ATTRIBUTES, STATUS_ATTRIBUTES].concat();
     connection.search(&settings.base_dn, &settings.user_filter, &requested, add_person).await?;

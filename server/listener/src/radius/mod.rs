@@ -58,6 +58,7 @@ impl Listener {
             let (datagram, endpoints) = self.receive().await;
             let arrived_at = Instant::now();
             let client = endpoints.remote.ip();
+
             let Some(permit) = self.admission.try_admit(client) else {
                 metrics::counter!(REQUESTS_METRIC, "result" => "overloaded").increment(1);
                 if let Some(suppressed) = overload_log.permit() {
@@ -65,6 +66,7 @@ impl Listener {
                 }
                 continue;
             };
+
             let reply = Arc::clone(self).reply(respond(endpoints.remote, datagram), endpoints, arrived_at);
             // A panic ends only this task, and releases its permit.
             tokio::spawn(reply.map(|()| drop(permit)));

@@ -64,10 +64,12 @@ impl<T> FairQueue<T> {
         if network_slots >= self.limits.per_network || subject_slots >= self.limits.per_subject {
             return Err(WorkError::ShareExceeded);
         }
+
         let is_creation = order.priority == WorkPriority::Creation;
         if self.total >= self.limits.total || (is_creation && self.creation >= self.limits.creation) {
             return Err(WorkError::QueueFull);
         }
+
         self.total += 1;
         self.creation += usize::from(is_creation);
         self.networks.update(order.network, |count| count + 1);

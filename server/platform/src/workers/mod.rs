@@ -141,6 +141,7 @@ impl WorkSlot for Slot {
     async fn run(mut self: Box<Self>, work: Work) {
         let Some(order) = self.order.take() else { return };
         let (done, completion) = oneshot::channel();
+
         let job_id = {
             let mut state = self.pool.state.lock();
             if state.stopping {
@@ -149,6 +150,7 @@ impl WorkSlot for Slot {
             }
             state.queue.push(order, Job { work, done })
         };
+
         self.pool.job_available.notify_one();
         // Dropping this future cancels the job, unless it has already started.
         let _cancel_guard = CancelOnDrop { pool: &self.pool, job_id };

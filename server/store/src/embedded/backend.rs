@@ -101,9 +101,11 @@ impl StorageBackend for Backend {
         if offset.saturating_add(out.len() as u64) > self.len()? {
             return Err(ErrorKind::UnexpectedEof.into());
         }
+
         let (in_file, beyond_file) = out.split_at_mut(distance(offset, self.file.len()?).min(out.len()));
         self.file.read(offset, in_file)?;
         beyond_file.fill(0);
+
         for (start, data) in self.overlay().iter().flat_map(|overlay| &overlay.writes) {
             let target = out.get_mut(distance(offset, *start)..);
             let source = data.get(distance(*start, offset)..);

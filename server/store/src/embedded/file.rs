@@ -182,9 +182,11 @@ impl DataFile {
             return Err(redb::Error::TransactionInProgress.into());
         }
         handle.as_ref().map_or(Ok(()), |handle| handle.backend.check())?;
+
         let size = self.storage.len()?;
         // The file grows by doubling, and the new half takes no space until it is used.
         let occupied = self.locked.metadata()?.blocks().saturating_mul(512);
+
         let open = handle.take().ok_or(redb::Error::DatabaseClosed)?;
         match catch_panic(|| open.compact(occupied)) {
             Ok((open, is_compacted)) => {

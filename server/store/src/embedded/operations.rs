@@ -223,6 +223,7 @@ impl Tables<'_> {
             let key = job_key(number);
             self.unschedule(schedule)?;
             let Some(bytes) = self.remove(&row_key::<Job>(&key))? else { continue };
+
             match Row::<Job>::decode(&bytes) {
                 Ok(Row { value: job, expires_at: Some(expires_at) }) if expires_at > time.now => {
                     let lease = job.leases.saturating_add(1);

@@ -57,6 +57,7 @@ impl EmbeddedScan {
             let (row_key, row) = entry?;
             last = Some(row_key.value().to_vec());
             let Some((tag, key)) = tables::parse_row_key(row_key.value()) else { continue };
+
             match self.read_content(&snapshot.transaction, tag, &key, row.value()) {
                 Ok(Some(content)) => {
                     bytes += match &content {
@@ -73,6 +74,7 @@ impl EmbeddedScan {
                 break;
             }
         }
+
         Ok(last.map(|last| (values, last)))
     }
 
@@ -81,6 +83,7 @@ impl EmbeddedScan {
         if self.scope != Scope::Everything && (tag != LoadedRecord::TAG || !self.scope.includes(key)) {
             return Ok(None);
         }
+
         Ok(match tag {
             LoadedRecord::TAG => Row::decode(row)?.live(self.now).map(|row| Content::Record(row.value, row.expires_at)),
             ThrottleState::TAG => {

@@ -186,6 +186,7 @@ pub(super) trait ReadRows: ReadableTable<Bytes, Bytes> {
         let after = range.after.as_deref().map(row_at);
         // No UTF-8 text contains this byte.
         let end = [&first[..], &[0xff]].concat();
+
         let start = Bound::Included(&first[..]);
         let end = Bound::Excluded(&end[..]);
         let after = after.as_deref().map(Bound::Excluded);
@@ -193,6 +194,7 @@ pub(super) trait ReadRows: ReadableTable<Bytes, Bytes> {
             Order::Ascending => (after.unwrap_or(start), end),
             Order::Descending => (start, after.unwrap_or(end)),
         })?;
+
         let mut page = Vec::new();
         while page.len() < range.limit
             && let Some(entry) = if range.order == Order::Ascending { rows.next() } else { rows.next_back() }

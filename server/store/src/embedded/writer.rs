@@ -39,6 +39,7 @@ impl Writer {
         let (queue, mut requests) = mpsc::channel(MAX_BATCH);
         let change_log = Arc::<OnceLock<_>>::default();
         let log = Arc::clone(&change_log);
+
         let thread = JoinOnDrop::spawn("store", move || {
             let mut batch = Vec::new();
             let mut is_read_only = false;
@@ -52,6 +53,7 @@ impl Writer {
                 }
             }
         })?;
+
         Ok(Self { queue, _thread: thread, change_log })
     }
 
@@ -62,6 +64,7 @@ impl Writer {
     ) -> Result<T> {
         let (result_sender, result) = oneshot::channel();
         let (commit_sender, committed) = oneshot::channel();
+
         let operation: Operation = Box::new(move |tables| {
             let writes = tables.writes;
             let result = match operation(tables) {
@@ -75,6 +78,7 @@ impl Writer {
             let _ = result_sender.send(result);
             Ok(())
         });
+
         let stopped = || unavailable("the embedded store has stopped");
         self.queue.send((operation, commit_sender)).await.map_err(|_| stopped())?;
         committed.await.map_err(|_| stopped())??;
@@ -94,11 +98,13 @@ fn commit(file: &DataFile, log: &OnceLock<Box<dyn ChangeLog>>, batch: Vec<Reques
         let changes = std::mem::take(&mut tables.changes);
         Ok(if changes.is_empty() { None } else { Some((tables.increment(LAST_COMMIT)?, changes)) })
     });
+
     let outcome = committed.map(|commit| {
         if let Some((log, (number, changes))) = log.get().zip(commit) {
             log.record(number, changes);
         }
     });
+
     for caller in callers {
         // The caller may have stopped waiting.
         let _ = caller.send(outcome.as_ref().copied().map_err(StoreError::from));

@@ -63,11 +63,13 @@ impl RedisStore {
         for key in self.probe_keys() {
             probes.push(async move { self.eval::<i64>(&scripts::PROBE, &[key], &[], Ack::Replicas).await });
         }
+
         try_join_all(probes).await.map(drop).map_err(|error| {
             let details = error.details();
             if !ACL_ERRORS.iter().any(|part| details.contains(part)) {
                 return error;
             }
+
             let records = self.names.prefix();
             let sessions = "?".repeat(SESSION_KEY_LEN);
             let message = format!(
@@ -126,6 +128,7 @@ impl RedisStore {
         let (secs, _): (u64, u64) = self.send("", Ack::Primary, time).await.map_err(to_store_error)?;
         let latency = start.elapsed();
         let skew = secs.abs_diff(now.unix_secs());
+
         let mut advice = Vec::new();
         if latency > MAX_LATENCY {
             advice.push(format!("Redis has a latency of {} ms; move it closer to the portal", latency.as_millis()));

@@ -98,6 +98,7 @@ fn take_expiry(bytes: &mut Vec<u8>, kind: &str) -> Result<Option<Timestamp>> {
 /// Decodes the reply to `GET`. Returns `None` if the value is missing or has expired.
 pub(super) fn decode(kind: Kind, reply: Option<Vec<u8>>, now: Timestamp) -> Result<Option<Content>> {
     let Some(mut value) = reply else { return Ok(None) };
+
     Ok(match kind {
         Kind::Record => {
             let revision = Revision(u64::from_be_bytes(take(&mut value, "record")?));

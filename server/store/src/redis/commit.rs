@@ -37,6 +37,7 @@ pub(super) fn encode(
             }
             Operation::Delete => args.push("delete".into()),
         }
+
         if let Some((index, position)) = key.index_position() {
             keys.push(names.index(key.slot(), index));
             args.extend([arg(1), arg(position)]);

@@ -110,6 +110,7 @@ impl RedisStore {
         let servers = config.server.hosts().iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
         let router = Box::pin(connect_with_retry(&config, settings.start_wait)).await;
         let router = router.map_err(|error| unusable(format!("{servers} (redis.url): {}", describe(&error))))?;
+
         let store = Self {
             router,
             names: KeyNames::new(&settings.prefix),
@@ -298,10 +299,12 @@ impl Store for RedisStore {
     async fn range(&self, range: &IndexRange, now: Timestamp) -> Result<Vec<(String, LoadedRecord)>> {
         let mut page = Vec::new();
         let mut after = range.after.clone();
+
         while let missing @ 1.. = range.limit - page.len() {
             let positions = self.positions(range, after.as_deref(), missing).await?;
             let keys: Vec<Key> = positions.iter().map(|position| range.key(position)).collect();
             after = positions.last().cloned();
+
             for (position, record) in positions.into_iter().zip(self.load_each(&keys, now).await?) {
                 match record {
                     Some(record) => page.push((position, record)),
@@ -372,6 +375,7 @@ impl Store for RedisStore {
         let blocked_at = arg(policy.blocked_at);
         let free = arg(policy.free_attempts);
         let ttl = arg(codec::ttl(expires_at, time.latest));
+
         let args = vec![
             time_arg(now),
             blocked_at,
@@ -382,6 +386,7 @@ impl Store for RedisStore {
             time_arg(time.earliest),
         ];
         let keys = vec![self.names.name(Kind::Count, count), self.names.name(Kind::Record, record)];
+
         let (status, number, record): (String, i64, Option<Vec<u8>>) = self.run(&scripts::ATTEMPT, keys, args).await?;
         match (status.as_str(), number) {
             ("go", failures) => Ok((

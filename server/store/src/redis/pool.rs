@@ -92,6 +92,7 @@ async fn supervise(mut connector: Box<dyn Connector>, state: &watch::Sender<Stat
             }
             Err(error) => error,
         };
+
         state.send_replace(Some(Err(error)));
         sleep(connector.retry_interval()).await;
     }

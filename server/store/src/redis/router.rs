@@ -36,6 +36,7 @@ impl Router {
             let shard = Shard { server: server.clone(), slots: vec![0..=u16::MAX], pool };
             Self { shards: watch::channel(Shards::from([shard])).1, cluster: None }
         };
+
         let router = match config.server.clone() {
             ServerConfig::Centralized { server } => single(SupervisedPool::spawn(Standalone::new(config, server))),
             ServerConfig::Sentinel { service_name, username, password, .. } => {
@@ -46,6 +47,7 @@ impl Router {
                 Self { shards: Arc::clone(&cluster).discover().await?, cluster: Some(cluster) }
             }
         };
+
         for shard in &*router.shards() {
             shard.pool.connected().await?;
         }
@@ -80,6 +82,7 @@ impl Router {
                 Ok(reply) => return Ok(reply),
                 Err(error) => error,
             };
+
             let Some(next) = Redirect::parse(&error, &target.server).filter(|_| self.is_clustered()) else {
                 return Err(error);
             };
@@ -104,6 +107,7 @@ impl Router {
             let owner = shards.iter().find(|shard| shard.owns(key));
             return Target::pooled(owner.ok_or_else(|| failure("no Redis node serves the hash slot"))?).await;
         };
+
         let is_asking = matches!(redirect, Some(Redirect::Ask(_)));
         if !is_asking {
             cluster.slot_moved.notify_one();
@@ -111,6 +115,7 @@ impl Router {
                 return Target::pooled(shard).await;
             }
         }
+
         // `ASKING` applies to the next command on its connection, so that connection cannot be shared.
         let connecting = timeout(COMMAND_TIMEOUT, Connections::open(&cluster.config, server, 1));
         let connection = connecting.await.map_err(|_| failure(MIGRATING))??;
@@ -118,6 +123,7 @@ impl Router {
             let asking = CustomCommand::new_static("ASKING", ClusterHash::Random, false);
             connection.pool.next().custom::<Value, Value>(asking, Vec::new()).await?;
         }
+
         Ok(Target { server: server.clone(), pool: connection.pool.clone(), _connection: Some(connection) })
     }
 }

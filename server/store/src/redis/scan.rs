@@ -85,6 +85,7 @@ impl Scan for RedisScan {
         }
         let Some(shard) = self.shards.get(self.finished_shards) else { return Ok(None) };
         let pool = shard.pool.get().map_err(to_store_error)?;
+
         let pattern = match &self.scope {
             Scope::Named(name) => self.names.record_pattern(name),
             Scope::Everything => self.names.pattern(),
@@ -93,6 +94,7 @@ impl Scan for RedisScan {
         let (cursor, keys): (String, Vec<Vec<u8>>) = page.map_err(to_store_error)?;
         self.finished_shards += usize::from(cursor == "0");
         self.cursor = cursor;
+
         let values = stream::iter(keys).map(|key| self.read(key)).buffer_unordered(MAX_CONCURRENT_READS);
         Ok(Some(values.try_collect::<Vec<_>>().await?.into_iter().flatten().collect()))
     }

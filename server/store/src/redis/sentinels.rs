@@ -257,6 +257,7 @@ impl Connector for Sentinel {
         if let Err(error) = client.psubscribe(FAILOVER_CHANNELS.to_vec()).await {
             return error;
         }
+
         loop {
             let text = match messages.recv().await {
                 Ok(message) => message.value.as_string().unwrap_or_default(),

@@ -131,14 +131,17 @@ pub fn device_row(device: Device, is_current: bool, trust: Option<&TrustedBrowse
     let icon = device.icon();
     let mut badges = Vec::from_iter(is_current.then(|| positive_badge(t!("account-this-device"))));
     badges.extend(trust.map(|_| badge(t!("account-trusted"))));
+
     let active = embed_time(&t!("account-last-active", time = SLOT), device.last_used_at, now);
     let mut facts = vec![active, device.network.clone().into_any()];
     facts.extend(trust.map(trusted_until));
+
     let sign_out = (!is_current).then(|| {
         let hidden = vec![(field!(SignOutDevice.device), device.handle.to_string())];
         let described = t!("account-sign-out-label", device = &name, network = &device.network);
         view! { <ButtonForm action=SignOutDevice::PATH label=t!("layout-sign-out") kind=Kind::Outlined hidden described /> }
     });
+
     view! {
         <li class="item">
             <ItemLabel icon name badges facts applications=device.applications />
@@ -210,6 +213,7 @@ pub fn AdminTokens(tokens: Vec<AdminToken>) -> impl IntoView {
         let facts = vec![scopes.join(", ").into_any(), expiry];
         view! { <li class="item"><ItemLabel icon=IconName::Terminal name=token.name facts /></li> }
     };
+
     let rows = tokens.into_iter().map(row).collect_view();
     view! {
         <Topic id="admin-tokens" title=t!("account-admin-tokens") text=t!("account-admin-tokens", "text")>

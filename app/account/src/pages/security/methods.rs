@@ -93,6 +93,7 @@ pub fn Methods(
         (t!("account-factors-text"), t!("security-email", "first"))
     };
     let email_facts = vec![view! { <Address address /> }.into_any(), email_role.into_any()];
+
     let add_passkey = (methods.iter().filter(|method| method.is_key()).count() < limits::MAX_KEYS).then(|| {
         let href = returning_to(Page::ADD_PASSKEY, PAGE);
         view! { <ButtonLink label=t!("security-add-passkey") href icon=IconName::Plus /> }
@@ -106,6 +107,7 @@ pub fn Methods(
     let mut refused_fingerprint = flash.echoed(field!(ApproveKey.fingerprint)).map(str::to_owned);
     let has_approved_key = methods.iter().any(Method::is_approved_key);
     let contact = support_contact(support.as_deref());
+
     let row = |method: &Method| {
         let approval = method.needs_approval().then(|| {
             let form = has_approved_key.then(|| approval_form(method, refused_fingerprint.take()));
@@ -115,6 +117,7 @@ pub fn Methods(
         let was_verified = matches!(flash.get(), Some(AccountOutcome::KeyVerified(id, _)) if id == method.record.id);
         method_row(method, approval, was_verified || method.needs_approval(), now)
     };
+
     let rows: Vec<_> = methods.iter().map(row).collect();
     let tokens: Vec<_> = tokens.iter().map(|serial| assigned_token(serial)).collect();
 
@@ -245,6 +248,7 @@ pub fn SuspendedMethods(methods: Vec<Method>, now: Timestamp) -> impl IntoView {
             </li>
         }
     };
+
     let rows = methods.into_iter().map(row).collect_view();
     view! {
         <Topic id="suspended" title=t!("recovery-review-title") text=t!("recovery-review-text")>

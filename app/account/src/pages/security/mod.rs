@@ -176,6 +176,7 @@ pub(super) fn SecurityPage(security: Security, now: Timestamp) -> impl IntoView 
 #[component]
 fn RecoveryCodes(codes: Option<CodesLeft>, has_method: bool) -> impl IntoView {
     let generate = |label| view! { <ButtonForm once=true action=NEW_RECOVERY_CODES label kind=Kind::Outlined /> };
+
     let row = if let Some(CodesLeft { left, total, created_at }) = codes {
         let name = t!("account-codes-left", count = left, total = total);
         let created = embed_date(&t!("account-codes-created", time = SLOT), created_at);

@@ -107,11 +107,13 @@ impl Draft {
         let draft = Self { rule: position, position, ..Self::new(application, ChangeKind::Rule) };
         let new = PathRuleFields { who: Some(Vec::new()), ..PathRuleFields::default() };
         let rule = draft.saved_rule(application).unwrap_or(&new);
+
         let admits = match (rule.public, &rule.who) {
             (true, _) => RuleAudience::Anyone,
             (false, Some(_)) => RuleAudience::Chosen,
             (false, None) => RuleAudience::Application,
         };
+
         let draft = Self {
             path: rule.path.clone(),
             method: rule.methods.clone(),
@@ -212,6 +214,7 @@ impl Draft {
         }
 
         let unchanged = ApplicationFields::default();
+
         Ok(match self.change {
             ChangeKind::Application => ApplicationFields {
                 who: Some(self.who(admin, application).await?),
@@ -279,6 +282,7 @@ impl Draft {
         let path = PathPrefix::parse(self.path.trim()).map_err(|_| RequestRefusal::invalid("path"))?;
         let level = Some(self.level()?).filter(|level| *level != INHERITED_LEVEL);
         let fresh = Some(self.fresh()?).filter(|secs| *secs != NO_FRESHNESS_LIMIT);
+
         let rule = PathRuleFields {
             path: path.to_string(),
             methods: self.method.clone(),
@@ -286,6 +290,7 @@ impl Draft {
             fresh,
             ..PathRuleFields::default()
         };
+
         match self.admits {
             Some(RuleAudience::Chosen) => Ok(PathRuleFields { who: Some(who), ..rule }),
             Some(RuleAudience::Application) if who.is_empty() => Ok(rule),

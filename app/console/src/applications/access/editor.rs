@@ -67,10 +67,12 @@ fn title(application: &ApplicationView, draft: &Draft) -> String {
 pub fn view(frame: Frame, application: &ApplicationView, draft: Draft, candidates: Candidates) -> AnyView {
     let title = title(application, &draft);
     let parents = parents(application);
+
     let remove = draft.saved_rule(application).map(|_| {
         let href = Draft { rule: draft.rule, ..Draft::new(application, ChangeKind::RemoveRule) }.review_url();
         view! { <ButtonLink label=t!("console-access-remove-rule") href kind=Kind::Danger /> }
     });
+
     let form = match draft.change {
         ChangeKind::Rule => rule_form(&frame, application, draft, candidates),
         _ => application_form(application, draft, candidates, None),
@@ -90,6 +92,7 @@ fn rule_form(frame: &Frame, application: &ApplicationView, draft: Draft, candida
     let path = view! {
         <TextField name="path" label hint value=draft.path.clone() maxlength=256 mono=true refused autocomplete="off" />
     };
+
     let legend = t!("console-access-groups-and-people");
     let hint = t!("console-access-groups-and-people", "hint");
     let fields = vec![
@@ -100,6 +103,7 @@ fn rule_form(frame: &Frame, application: &ApplicationView, draft: Draft, candida
         methods_field(&draft),
         position_field(application, &draft).into_any(),
     ];
+
     let href = application_url(&application.id);
     let secondary = view! { <ButtonLink label=t!("console-cancel") href kind=Kind::Outlined /> }.into_any();
     view! { <DraftForm draft secondary>{fields}</DraftForm> }.into_any()
@@ -117,10 +121,12 @@ fn admits_field(application: &ApplicationView, draft: &Draft) -> AnyView {
         (RuleAudience::Application, "application", same, t!("console-access-same", "hint")),
         (RuleAudience::Anyone, "anyone", t!("console-access-anyone"), t!("console-access-anyone", "hint")),
     ];
+
     let card = |(admits, value, label, hint): (RuleAudience, &str, String, String)| {
         let checked = draft.admits == Some(admits);
         view! { <RadioCard name="admits" value=value.to_owned() label hints=vec![hint] checked /> }
     };
+
     let cards = options.into_iter().map(card).collect_view();
     view! { <Fieldset legend=t!("console-access-who-can-open")>{cards}</Fieldset> }.into_any()
 }

@@ -98,6 +98,7 @@ fn settings(review: &Review) -> Option<AnyView> {
         Some(max_age) => t!("console-access-after", age = age(max_age)).into_any(),
         None => t!("console-access-fresh", "never").into_any(),
     };
+
     let mut facts = Vec::new();
     if before.settings.who != after.settings.who {
         facts.push((t!("console-access-who-can-open"), transition(who(before), who(after))));
@@ -105,6 +106,7 @@ fn settings(review: &Review) -> Option<AnyView> {
     if before.settings.fresh != after.settings.fresh {
         facts.push((t!("console-access-fresh"), transition(fresh(before), fresh(after))));
     }
+
     let at_once = (review.raises_level() && !facts.is_empty()).then(|| t!("console-access-others-at-once"));
     if let Some(upcoming) = before.upcoming_level().filter(|upcoming| Some(upcoming.level) != after.settings.level) {
         facts.push((t!("console-access-cancelled"), announcement(&before.name, upcoming).into_any()));
@@ -152,11 +154,13 @@ pub fn people(review: &Review, now: Timestamp) -> AnyView {
     ];
     let lists = lists.into_iter().filter(|(_, people)| people.total > 0);
     let mut panels: Vec<AnyView> = lists.map(|(title, people)| list(review, title, people, now)).collect();
+
     if panels.is_empty() && impact.public_urls.is_empty() && !impact.accepts_weaker_proof {
         let title = t!("console-access-nobody-affected");
         let text = t!("console-access-nobody-affected", "text");
         panels.push(view! { <Panel><EmptyState icon=IconName::Users title text /></Panel> }.into_any());
     }
+
     let notes = notes(review).into_iter().map(hint_line);
     (panels, notes.collect_view()).into_any()
 }

@@ -130,6 +130,7 @@ pub fn who_fields(
     hint: String,
 ) -> AnyView {
     let Candidates { groups, added, found } = candidates;
+
     let mut chips = vec![everyone_chip(draft.everyone)];
     chips.extend(draft.domain.iter().map(|domain| domain_chip(domain, true)));
     for (position, entry) in draft.saved_who(application).iter().enumerate() {
@@ -143,6 +144,7 @@ pub fn who_fields(
         }
     }
     chips.extend(added.into_iter().map(|person| chip("person", person.id, person.address.address, true)));
+
     let search = search_field(found.is_some());
     let chosen = draft.group.clone();
     let picker = view! { <GroupPicker name="group" legend hint groups chosen>{chips}{search}</GroupPicker> };

@@ -46,6 +46,7 @@ impl Review {
         let name = self.before.name.as_str();
         let saved_path = self.draft.saved_rule(&self.before).map(|rule| rule.path.as_str());
         let save = |title| Question { title, label: t!("console-access-save"), kind: Kind::Filled };
+
         match self.draft.change {
             ChangeKind::Application if self.raises_level() => {
                 let level = self.after.level;
@@ -113,6 +114,7 @@ pub fn view(frame: Frame, review: &Review) -> AnyView {
         let form = form(&frame, review);
         view! { {summary}<div class="columns review"><div>{people}</div><div>{form}</div></div> }.into_any()
     };
+
     let title = review.question().title;
     let parents = parents(before);
     let emblem = view! { <ApplicationIcon name=before.name.clone() /> }.into_any();
@@ -253,8 +255,10 @@ fn describe_report(report: &ChangeReport, kind: ChangeKind) -> String {
         (None, ChangeKind::RemoveRule) => t!("console-access-rule-removed"),
         (None, ChangeKind::CancelLevel) => t!("console-access-level-cancelled"),
     };
+
     let sent = report.reminders_sent;
     let failed = report.reminders_failed;
+
     let mut sentences = vec![outcome];
     sentences.extend(report.windows_opened.map(|count| t!("console-open-enrolment", "summary", count = count)));
     sentences.extend((sent > 0).then(|| t_count!("console-access-reminded", count = sent)));

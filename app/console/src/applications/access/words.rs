@@ -65,9 +65,11 @@ pub fn announcement(name: &str, UpcomingLevel { level, from }: UpcomingLevel) ->
 pub fn rules_table(application: &ApplicationView, is_editable: bool) -> AnyView {
     let settings = &application.settings;
     let own_who = settings.who.as_deref().unwrap_or_default();
+
     let row = |(position, rule): (usize, &PathRuleFields)| {
         let methods = rule.methods.join(", ");
         let methods = (!methods.is_empty()).then(|| view! { " "<span class="hint">{methods}</span> });
+
         let mut cells = vec![view! { <code dir="ltr">{rule.path.clone()}</code>{methods} }.into_any()];
         if rule.public {
             cells.extend([t!("console-access-anyone").into_any(), no_sign_in()]);
@@ -78,6 +80,7 @@ pub fn rules_table(application: &ApplicationView, is_editable: bool) -> AnyView 
         cells.extend(is_editable.then(|| edit_link(application, position, &rule.path)));
         cells
     };
+
     let mut rows: Vec<_> = settings.paths.iter().flatten().enumerate().map(row).collect();
 
     let rest = if rows.is_empty() { t!("console-access-all-paths") } else { t!("console-access-other-paths") };

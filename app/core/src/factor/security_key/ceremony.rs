@@ -164,6 +164,7 @@ pub fn verify_registration(
     let RegistrationResponse { id, raw_id, kind, response, .. } = input;
     ensure(kind == PUBLIC_KEY, KeyResponseError::TypeMismatch)?;
     parse_json::<ClientData>(&response.client_data_json.0)?.check("webauthn.create", challenge, &rp.origin)?;
+
     let data = attested_data(&response.attestation_object)?;
     let AttestedCredential { aaguid, id: signed_id, public_key } =
         AuthenticatorData::read(&data)?.attested.ok_or(KeyResponseError::Malformed)?;
@@ -171,6 +172,7 @@ pub fn verify_registration(
         !signed_id.is_empty() && id.0 == signed_id && raw_id.0 == signed_id,
         KeyResponseError::CredentialIdMismatch,
     )?;
+
     let public_key = cose::canonicalize(public_key)?;
     // The library runs its other checks with a placeholder for an RSA key that it cannot parse. That discards the
     // attestation, as a browser may (WebAuthn §5.4.7). Postern derives no trust from attestations.

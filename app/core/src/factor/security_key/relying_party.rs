@@ -52,9 +52,11 @@ impl RelyingParty {
         if !is_domain || !is_host_name(id) {
             return Err(RelyingPartyError::Id);
         }
+
         if is_android_app(origin) {
             return Ok(Self { id: id.to_owned(), name: name.to_owned(), origin: origin.to_owned() });
         }
+
         let url = Url::parse(origin).map_err(|_| RelyingPartyError::Origin)?;
         let host = url.host_str().unwrap_or_default();
         let is_secure = url.scheme() == "https" || (url.scheme() == "http" && host == "localhost");
@@ -62,6 +64,7 @@ impl RelyingParty {
         if !is_secure || !is_in_scope || !is_host_name(host) || url.origin().ascii_serialization() != origin {
             return Err(RelyingPartyError::Origin);
         }
+
         Ok(Self { id: id.to_owned(), name: name.to_owned(), origin: origin.to_owned() })
     }
 }
@@ -140,6 +143,7 @@ impl FromStr for AppId {
         if !text.bytes().all(|byte| byte.is_ascii_graphic()) {
             return Err(AppIdError::NotAUrl);
         }
+
         let url = Url::parse(text).map_err(|_| AppIdError::NotAUrl)?;
         match (url.scheme(), url.host()) {
             ("https", Some(Host::Domain(domain))) if !is_host_name(domain) => return Err(AppIdError::NotAUrl),
@@ -149,6 +153,7 @@ impl FromStr for AppId {
         if !url.username().is_empty() || url.password().is_some() {
             return Err(AppIdError::UserInfo);
         }
+
         Ok(Self { text: text.to_owned(), origin: url.origin().ascii_serialization() })
     }
 }

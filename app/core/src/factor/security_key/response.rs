@@ -261,16 +261,19 @@ impl<'a> AuthenticatorData<'a> {
         let (header, mut rest) = bytes.split_at_checked(HEADER_BYTES).ok_or(KeyResponseError::Malformed)?;
         let flags = header[32];
         ensure(flags & RESERVED == 0, KeyResponseError::ReservedFlags)?;
+
         let mut attested = None;
         if flags & ATTESTED != 0 {
             let (credential, trailing) = AttestedCredential::read(rest)?;
             attested = Some(credential);
             rest = trailing;
         }
+
         if flags & EXTENSIONS != 0 {
             let (Value::Map(_), trailing) = split_cbor(rest)? else { return Err(KeyResponseError::Malformed) };
             rest = trailing;
         }
+
         let backup_eligible = flags & BACKUP_ELIGIBLE != 0;
         let backed_up = flags & BACKED_UP != 0;
         if rest.is_empty() {

@@ -158,6 +158,7 @@ impl Commit {
         if self.records.len() + self.resets.len() + self.entries.len() + self.jobs.len() > MAX_COMMIT_SIZE {
             return invalid("it is too large");
         }
+
         let records = self.records.iter().map(|change| &change.key);
         let keys = records.clone().chain(&self.resets).chain(self.entries.iter().map(|entry| &entry.log));
         let mut placements = keys.map(Key::placement).chain(self.jobs.iter().map(|_| IDENTITY));
@@ -166,6 +167,7 @@ impl Commit {
         {
             return invalid("it mixes placements");
         }
+
         if self.records.len() > 1 && records.collect::<BTreeSet<_>>().len() < self.records.len() {
             return invalid("it names a record twice");
         }

@@ -241,12 +241,14 @@ impl Rule {
         let (Access::Restricted(first), Some(next), true) = (&mut self.access, next.requirement(), is_same) else {
             return false;
         };
+
         let is_covered = |it: &Requirement| {
             it.members.contains(&Member::Everyone) || next.members.iter().all(|member| it.members.contains(member))
         };
         if first.alternatives().any(is_covered) {
             return false;
         }
+
         let mut last = &mut first.otherwise;
         while let Some(requirement) = last {
             last = &mut requirement.otherwise;

@@ -93,6 +93,7 @@ impl<'a> CanonicalPath<'a> {
             let letters = segment.decoded.trim_end_matches('.').chars().flat_map(char::to_lowercase);
             return letters.ne(name.chars().flat_map(char::to_lowercase));
         }
+
         // Special characters may be decoded, case-folded or truncated, so compare only up to the first one.
         let mut plain = segment
             .raw

@@ -199,12 +199,14 @@ impl Requirement {
         if session.level.number() < rule.level {
             return Err(Shortfall::Level(rule.level));
         }
+
         let is_domain = |member: &Member| matches!(member, Member::Listed(AllowListEntry::Domain(_)));
         // Applications trust the address, whatever the rule admits the account by.
         let mailbox_verified_at = session.mailbox_verified_at.ok_or(Shortfall::Mailbox)?;
         if now.abs_diff(mailbox_verified_at) > MAX_MAILBOX_PROOF_AGE && rule.matches(session.account).all(is_domain) {
             return Err(Shortfall::Mailbox);
         }
+
         // If the account has a second factor, an email code never satisfies `max_age`, even in a trusted browser.
         let strength = FactorStrength::for_level(rule.level).max(if session.has_second_factor {
             FactorStrength::Code

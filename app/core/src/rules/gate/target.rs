@@ -39,11 +39,13 @@ impl Target {
             None => (authority, None),
         };
         let host = host_name(name).ok_or(InvalidTarget)?;
+
         // Browsers never send the fragment, so applications disagree about a `#`.
         let is_allowed = |byte: u8| !byte.is_ascii_control() && !matches!(byte, b' ' | b'#');
         if !path_and_query.starts_with('/') || !path_and_query.bytes().all(is_allowed) {
             return Err(InvalidTarget);
         }
+
         let default_port = if is_https { 443 } else { 80 };
         let port = port.filter(|port| *port != default_port);
         Ok(Self { is_https, host, port, path_and_query: path_and_query.to_owned() })

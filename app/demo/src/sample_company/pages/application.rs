@@ -55,6 +55,7 @@ async fn load_page() -> UiResult {
     let verifier = company.backend.lookup.name("sample verifier", &context.session.handle.to_string());
     let note = format!("{}/{id}", paths::SAMPLE_APPLICATION);
     let client = Client::new(provider.issuer(), &slug, &id, verifier);
+
     if query(SIGN_IN).is_some() {
         return Ok(Reply::redirect_to(&client.authorization_url()));
     }
@@ -103,8 +104,10 @@ fn signed_in_view(slug: &str, authorization_url: &str, session: ApplicationSessi
     let name = text("name").unwrap_or_default();
     let level =
         (level::EMAIL_CODE..=level::PASSKEY).find(|level| text("acr") == Some(&acr(*level))).unwrap_or_default();
+
     let title = t!("sample-application-hello", name = name);
     let lede = t!("sample-application-level", level = level, name = level_name(level));
+
     let (content, explanation) = match slug {
         WIKI => (Some(wiki()), wiki_explanation()),
         PAYROLL => (Some(payroll()), payroll_explanation()),
@@ -112,6 +115,7 @@ fn signed_in_view(slug: &str, authorization_url: &str, session: ApplicationSessi
         _ => (None, view! { <p>{t!("sample-application-empty")}</p> }.into_any()),
     };
     let details = details(authorization_url, session);
+
     view! {
         <Heading title lede />
         <div class="with-demo">

@@ -46,6 +46,7 @@ pub async fn sign_in_as_employee(confirmed: Option<String>) -> UiResult {
     let sessions = expect_context::<Arc<UserSessions>>();
     let authenticator = expect_context::<DemoAuthenticator>();
     let employee = company.employee().await?;
+
     let mut reply = Reply::redirect(Page::ACCOUNT);
     let mut context = request.context.clone();
     if context.session.user != employee.id {
@@ -57,10 +58,12 @@ pub async fn sign_in_as_employee(confirmed: Option<String>) -> UiResult {
             request = request.replace_with_visitor_session().await?;
             reply = reply.signed_out();
         }
+
         let signed_in = company.sign_in(&request.context, &employee).await?;
         context.session = signed_in.session.clone();
         request.session.sign_in(signed_in).await?;
     }
+
     let browser = authenticator.add(&context, browser_id(), employee.token).await?;
     Ok(with_browser_id(reply, browser))
 }

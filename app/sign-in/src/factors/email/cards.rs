@@ -131,6 +131,7 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
         }
         None => (None, ().into_any()),
     };
+
     ChallengeForm { note: view! { <Note note /> }.into_any(), form }
 }
 
@@ -160,6 +161,7 @@ pub fn CodeEntryCard(
     let tries_left = t!("email-code-attempts-left", count = sent.attempts_left);
     let attempts =
         if sent.is_invalid { view! { <strong>{tries_left}</strong> }.into_any() } else { tries_left.into_any() };
+
     let hint = view! {
         {t!("email-code-spaces")}
         " "
@@ -167,9 +169,11 @@ pub fn CodeEntryCard(
         " "
         <Countdown text=countdown!("email-code-expires") secs=sent.expires_in_secs />
     };
+
     let inbox = hooks().and_then(|hooks| hooks.inbox_panel(sent.expires_at, &verify));
     let is_demo = use_context::<Site>().is_some_and(|site| site.demo);
     let help = if is_demo { message!("email-code-need-another") } else { message!("email-code-not-received") };
+
     let form = view! {
         <PostForm once=true action=verify>
             <CodeField label=t!("email-code-code") digits=sent.digits refused=sent.is_invalid autofocus=true hint=hint.into_any()>

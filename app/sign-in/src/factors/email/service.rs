@@ -298,15 +298,18 @@ impl EmailCodes {
     async fn record_verified_address(&self, context: &SessionContext, address: EmailAddress) -> Result<Passed> {
         let handle = context.session.handle;
         let new_id = self.backend.entropy.id::<FactorId>();
+
         self.editor
             .update(context, |user, effects| {
                 let before = Privileges::for_session(user, handle, effects.now);
                 if user.account.is_some() && !has_address(user, &address)? {
                     return Err(Refusal::AddressOfAccount.into());
                 }
+
                 let time = self.backend.time_bounds_at(effects.now);
                 let factor = set_address(user, &address, Some(handle), new_id, time.latest)?;
                 user.record_proof(handle, Proof::new(factor, STRENGTH, effects.now));
+
                 let after = Privileges::for_session(user, handle, effects.now);
                 let confirmed_now = factor == new_id;
                 let event = if confirmed_now { EventKind::Enrolled } else { EventKind::Passed };

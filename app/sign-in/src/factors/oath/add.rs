@@ -85,6 +85,7 @@ async fn load_page<S: OathPage>() -> UiResult {
     let (request, service) = context::<OathService<S>>()?;
     let state = request.state().await?;
     state.require_account()?;
+
     let flash = request.flash(S::ADD_PAGE).await?.unwrap_or_default();
     let wording = S::default().enrolment_wording();
     let page = if let Status::Pending(enrolment) = service.status(&state)? {
@@ -101,6 +102,7 @@ async fn load_page<S: OathPage>() -> UiResult {
         let refusal = if has_expired { Some(&Refusal::NotEnrolled) } else { flash.refusal() };
         start_card::<S>(refusal.map(|refusal| describe(refusal, state.now, &wording)))
     };
+
     Ok(Reply::page(S::scan_message().title, SCRIPTS, page))
 }
 

@@ -179,12 +179,14 @@ impl<S: OathSetting> OathService<S> {
     /// Returns a label that no other key has, because some apps replace an entry that has the same label.
     fn default_label(&self, user: &User, name: &str) -> Result<String> {
         let owner = email_code::address_of(user)?.map_or_else(|| "visitor".to_owned(), |address| address.to_string());
+
         if user.account.is_none() {
             // The same person may have keys in an account, which this session cannot see.
             let mut tag = [0; 2];
             self.backend.entropy.fill(&mut tag);
             return Ok(format!("{owner} ({})", HEXUPPER.encode(&tag)));
         }
+
         let taken = lowercase_labels(user)?;
         // A label cannot contain a colon.
         let name = name.replace(':', "");

@@ -104,6 +104,7 @@ fn RecoveryCodesPage(
         Some(hidden) => view! { <ButtonForm once=true action=ActivateCodes::PATH label hidden /> }.into_any(),
         None => view! { <p class="next-step"><ButtonLink label href /></p> }.into_any(),
     };
+
     view! {
         <CardPage class="codes-page">
             <Emblem icon=IconName::FileText />

@@ -122,6 +122,7 @@ impl RecoveryCodeService {
                 context.session.handle,
                 effects.now,
             );
+
             effects.log(user, context, &KIND, EventKind::CodesRenewed)?;
             if !is_notified {
                 effects.notify(user, context, &AccountChange::CodesRenewed)?;
@@ -148,6 +149,7 @@ impl RecoveryCodeService {
                     matches && effects.now < next.set.created_at + limits::UNSAVED_CODES_LIFETIME
                 });
                 let next = next.ok_or(Refusal::NotConfirmed)?;
+
                 // Keep the factor ID, so that sessions authenticated with an old recovery code stay valid.
                 let renewed = record(current.id, &next.set, effects.now);
                 let strength = self.policy.authorize(AccountAction::Manage, context, user, effects.now)?;
@@ -155,6 +157,7 @@ impl RecoveryCodeService {
                 effects.record(user, context, &KIND, &AccountChange::CodesRenewed)
             })
             .await?;
+
         log(context, &KIND, AuthEvent::CodesRenewed);
         Ok(())
     }
@@ -178,6 +181,7 @@ impl RecoveryCodeService {
         let permit = self.backend.blocking_pool.reserve(work_order(request.context, WorkPriority::Verification))?;
         let verification = self.verifier.verification(request);
         let attempt = engine::count_attempt(&verification, &KIND, now).await?;
+
         let hashing = async {
             let user = attempt.user(&verification)?;
             let record = user.as_ref().and_then(|user| user.find_by_kind(&KIND));
@@ -185,6 +189,7 @@ impl RecoveryCodeService {
             let unhashed = state.hash_input(code);
             Ok(Some(permit.execute(move || unhashed.hash_with(hash_secret)).await??))
         };
+
         let hashed = engine::refund_if_unverified(&verification, &KIND, &attempt, hashing.await, now).await?;
         let Some(hashed) = hashed else {
             return engine::reject_not_enrolled(&verification, &KIND).await;

@@ -30,10 +30,12 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
         (false, false) => t!("webauthn-challenge-unsupported", "step-up"),
     };
     let unsupported = Message::new(t!("webauthn-challenge-unsupported"), advice);
+
     let banner = view! {
         <NoScript>{text}</NoScript>
         <ScriptNotes note origin=request.origin unsupported />
     };
+
     let form = view! {
         <CeremonyForm action=request.action options=request.key_options ceremony="get">
             <TrustBrowser days=request.trust_days />

@@ -109,11 +109,13 @@ impl SecurityKeys {
         let name = name.map(checked_name).transpose()?;
         let state = self.sessions.load_state(context).await?;
         self.policy.authorize(AccountAction::AddFactor, context, state.user(), state.now)?;
+
         // Registering again would overwrite a suspended passkey on its authenticator, so those are excluded too.
         let keys = all_credentials(state.user())?;
         if keys.len() >= limits::max_keys(context.is_signed_in()) {
             return Err(Refusal::TooManyCredentials.into());
         }
+
         let user_name = state.address()?.map_or_else(|| "visitor".to_owned(), |address| address.to_string());
         let entity = UserEntity {
             handle: self.user_handle(context.session.user),
@@ -121,6 +123,7 @@ impl SecurityKeys {
             display_name: user_name,
         };
         let (ceremony, options) = RegistrationCeremony::begin(self.relying_party(), entity, &keys)?;
+
         let hash = ceremony.challenge_hash();
         let registration = NamedRegistration { ceremony, name };
         let scope = (&*context.session.handle.to_string(), CeremonyKind::Registration);
@@ -166,9 +169,11 @@ impl SecurityKeys {
 
         let id = self.backend.entropy.id::<FactorId>();
         let name = name.or(initial_name);
+
         let added = self.editor.update(context, |user, effects| {
             let authorized_by = self.policy.authorize(AccountAction::AddFactor, context, user, effects.now)?;
             let name = check_new_key(user, &state, name.as_deref())?;
+
             let handle = context.session.handle;
             let before = Privileges::for_session(user, handle, effects.now);
             let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), effects.now);
@@ -177,6 +182,7 @@ impl SecurityKeys {
             if user.account.is_some() {
                 user.record_proof(handle, Proof::new(id, strength, effects.now));
             }
+
             let elevated = Privileges::for_session(user, handle, effects.now).exceed(before);
             effects.record(user, context, &KIND, &AccountChange::enrolment(user, name.clone(), state.provider()))?;
             Ok(KeyAdded { id, name, elevated })

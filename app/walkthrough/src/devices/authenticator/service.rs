@@ -71,6 +71,7 @@ impl DemoCode {
         } else {
             return Ok(None);
         };
+
         let is_pending = record.confirmed_at.is_none();
         Ok(Some(Self { factor: record.id, account: account.into(), is_pending, is_used, moving_factor, key }))
     }

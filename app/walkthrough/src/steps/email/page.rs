@@ -72,6 +72,7 @@ pub fn EmailCodePage(
     now: Timestamp,
 ) -> impl IntoView {
     let edits_address = flash.outcome() == Some(Outcome::AnotherAddress) || flash.echoed("address").is_some();
+
     match (pending, verified, flash.refusal()) {
         (Some(code), ..) if !edits_address => {
             let sent = SentCodeView::new(&code, Some(&flash), now);

@@ -89,6 +89,7 @@ fn HotpPage(status: HotpStatus, page: PageState) -> impl IntoView {
 
     let is_enrolled = matches!(status, HotpStatus::Enrolled(_));
     let layout = page.clone();
+
     let (title, lede, card) = match status {
         HotpStatus::None => (t!("hotp-label-set-up"), t!("hotp-choose-intro"), view! { <Settings page /> }.into_any()),
         HotpStatus::Pending(enrolment) => {
@@ -127,16 +128,19 @@ fn HotpPage(status: HotpStatus, page: PageState) -> impl IntoView {
 fn Settings(page: PageState) -> impl IntoView {
     let Setting { initial_count, resync_threshold, .. } = Setting::default();
     let mut is_customized = false;
+
     let mut number = |name: &str, setting, default: u64, maxlength, (label, hint): (String, String)| {
         let value = page.value(name, default);
         let refused = page.bad_setting() == Some(setting);
         is_customized |= value != default.to_string();
         view! { <TextField label name value inputmode="numeric" maxlength hint refused /> }
     };
+
     let texts = (t!("hotp-counter"), t!("hotp-counter-hint"));
     let counter = number(field!(Begin.counter), INITIAL_COUNT, initial_count, 20, texts);
     let texts = (t!("hotp-look-ahead"), t!("hotp-look-ahead-hint"));
     let look_ahead = number(field!(Begin.look_ahead), RESYNC_THRESHOLD, resync_threshold, 4, texts);
+
     let summary = t!("hotp-advanced");
     let warning = t!("hotp-advanced-warning");
     view! { <SettingsCard page action=Begin::PATH summary warning is_customized>{counter}{look_ahead}</SettingsCard> }

@@ -75,6 +75,7 @@ fn TotpPage(status: TotpStatus, page: PageState) -> impl IntoView {
 
     let is_enrolled = matches!(status, TotpStatus::Enrolled(_));
     let layout = page.clone();
+
     let (title, lede, card) = match status {
         TotpStatus::None => (t!("totp-label-set-up"), t!("totp-choose-intro"), view! { <Settings page /> }.into_any()),
         TotpStatus::Pending(enrolment) => {

@@ -114,6 +114,7 @@ pub(super) fn flash_note(flash: &FlashMessage, keys: &[Key], next: NextAttempt, 
         Some(Outcome::Removed) => Some(message!("webauthn-removed")),
         _ => None,
     };
+
     let cloned = keys.iter().find(|key| flash.refusal() == Some(&Refusal::Cloned { factor: key.record.id }));
     let wording = KeyWording { key_name: cloned.map(|key| key.record.name.clone()), in_challenge: false };
     success.map(NoteView::done).or_else(|| AnswerState::new(flash.refusal(), next, now, &wording).note)

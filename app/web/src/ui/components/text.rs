@@ -53,6 +53,7 @@ pub fn Address(#[prop(into)] address: String) -> impl IntoView {
             }
         })
         .collect_view();
+
     view! { <bdi dir="ltr">{pieces}</bdi> }
 }
 

@@ -97,8 +97,10 @@ pub fn TimeRing(left: u64, period: u64) -> impl IntoView {
     let period = period.max(1);
     // The elapsed part in degrees, clockwise from the top.
     let elapsed_degrees = 360 - 360 * left / period;
+
     let first = Rotation { from: elapsed_degrees.min(180), begin: 0, secs: left.saturating_sub(period / 2) };
     let second = Rotation { from: elapsed_degrees.saturating_sub(180), begin: first.secs, secs: left - first.secs };
+
     view! {
         <svg class="ring" viewBox="0 0 36 36" width="36" height="36" aria-hidden="true" focusable="false">
             <circle class="ring-ground" cx="18" cy="18" r="15" />

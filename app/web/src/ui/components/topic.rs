@@ -48,6 +48,7 @@ pub fn ItemLabel(
             |name: String| view! { <span><ApplicationIcon name=name.clone() /><span>{name}</span></span>" " };
         view! { <span class="item-applications">{applications.into_iter().map(application).collect_view()}</span> }
     });
+
     view! {
         <span class="item-icon"><Icon name=icon /></span>
         <span class="item-words">

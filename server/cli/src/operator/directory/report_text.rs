@@ -20,6 +20,7 @@ pub(super) fn result(RunResult { run, report }: &RunResult, invites: bool, progr
     let Some(read) = &run.read else { return String::new() };
     let mut summary = vec![format!("Read {}.", read_summary(read))];
     let Some(report) = report else { return lines(summary.into_iter().chain(members(read))) };
+
     summary.extend(counts(report, invites, program));
     let sections = [
         summary,
@@ -30,6 +31,7 @@ pub(super) fn result(RunResult { run, report }: &RunResult, invites: bool, progr
         section("Proposed addresses", report.proposals.iter().flat_map(|it| proposal(it, program)).collect()),
         next_step(report, program),
     ];
+
     let sections = sections.into_iter().filter(|section| !section.is_empty());
     sections.map(lines).collect::<Vec<_>>().join("\n")
 }

@@ -23,6 +23,7 @@ pub(super) fn status(DirectoryDetails { status, report }: &DirectoryDetails, pro
         ("to review", report.and_then(|report| to_review(report, program))),
     ];
     let fields = lines(fields.into_iter().filter_map(|(label, value)| Some(format!("{label:12}  {}", value?))));
+
     if status.runs.is_empty() {
         return fields;
     }

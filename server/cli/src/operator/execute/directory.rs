@@ -32,7 +32,9 @@ pub async fn execute(
         DirectoryCommand::Sync { dry_run, confirm } => sync_request(dry_run, confirm),
         DirectoryCommand::Link { entry, address } => DirectoryRequest::Link { entry, address },
     };
+
     let result = finish_with_progress(admin.directory().begin_run(request).await?, replies).await?;
+
     let invites = services.directory.settings().is_some_and(|settings| settings.invites);
     // The caller may have disconnected.
     let _ = replies.send(Reply::DirectoryRun(Box::new(FinishedRun { result, invites }))).await;

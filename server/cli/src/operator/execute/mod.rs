@@ -259,10 +259,12 @@ async fn invite(admin: &Administration, args: InviteArgs) -> postern_admin::Resu
     groups.sort();
     groups.dedup();
     let default_language = language.unwrap_or_default();
+
     if let [address] = addresses.as_slice() {
         let invitee = Invitee { groups, language, ends_at, ..Invitee::new(address.clone(), default_language) };
         return Ok(Output::new(&admin.invitations().invite(invitee).await?, text::invitation));
     }
+
     // Several addresses are validated as a whole, like a file.
     let tag = language.map(Language::tag).unwrap_or_default();
     let rows = addresses.iter().fold("address,language\n".to_owned(), |csv, address| format!("{csv}{address},{tag}\n"));
