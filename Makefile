@@ -14,8 +14,11 @@ TARGET := $(abspath $(or $(CARGO_TARGET_DIR),target))
 # One process runs many tests, so that they share keys and parsed documents. Many wait, so threads outnumber cores.
 CARGO_TEST := cargo test --locked --workspace --no-fail-fast
 export RUST_TEST_THREADS ?= $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
+# Modules select the tier of a Rust test, so that the name of a test never does.
+SLOW := ::slow::
+INTEROP := ::interop_tier::
 # The second run, on Redis, of HTTP tests that do not depend on the store.
-REDIS_COPIES := ::slow_redis::
+REDIS_COPIES := ::redis_copy::
 # nextest stops a system test that hangs.
 SYSTEM_RUNNER := $(shell cargo nextest --version >/dev/null 2>&1 && echo nextest run || echo test)
 SYSTEM_TESTS = cargo $(SYSTEM_RUNNER) --locked --workspace --no-fail-fast --test system -- $(SKIPPED:%=--skip %::)
@@ -68,10 +71,10 @@ test-all: setup-test-slow test lint test-slow ## Runs test, lint and test-slow, 
 
 test-slow: setup-test-slow book build ## Tests proxies, failovers, crashes, other clients and accessibility; needs micromamba
 	$(call step,licences and sources,.tools/bin/cargo-deny --locked check licenses bans sources)
-	$(call step,slow Rust tests,$(CARGO_TEST) --tests -- ::slow_ --skip $(REDIS_COPIES))
+	$(call step,slow Rust tests,$(CARGO_TEST) --tests -- $(SLOW) --skip $(REDIS_COPIES))
 	$(call step,system tests and API fuzzing$(if $(SKIPPED), except tests that need root or /dev/net/tun: $(SKIPPED)),\
 	$(DEBUG_BINARY) nice end2end/fuzz/run --seed 1 --max-examples 8 >'$(FUZZ_LOG)' 2>&1 & fuzzer=$$!; \
-	trap 'wait; cat "$(FUZZ_LOG)"' EXIT; $(SYSTEM_TESTS) --skip ::interop_; wait $$fuzzer)
+	trap 'wait; cat "$(FUZZ_LOG)"' EXIT; $(SYSTEM_TESTS) --skip $(INTEROP); wait $$fuzzer)
 	$(call step,slow browser tests,cd end2end; $(DEBUG_BINARY) npm run --silent test:slow)
 
 test-extended: setup-test-slow build ## Repeats tests on Redis and in German, and checks the rustdoc; needs micromamba
@@ -92,7 +95,7 @@ build:
 	$(call step,build,cargo build --locked --workspace --bins --tests)
 
 rust: build
-	$(call step,Rust tests,$(CARGO_TEST) --tests -- --skip ::slow_ $(ONLY))
+	$(call step,Rust tests,$(CARGO_TEST) --tests -- --skip $(SLOW) --skip $(REDIS_COPIES) $(ONLY))
 
 modules: setup-node
 	$(call step,browser modules,cd end2end; npm run --silent modules)
@@ -105,7 +108,7 @@ test-browsers: setup-test-browsers build ## Runs smoke tests in Firefox and WebK
 
 test-interop: setup-test-interop build ## Tests with real applications, 389 Directory Server and OpenVPN; needs root and micromamba
 	$(call step,applications,cd end2end; $(DEBUG_BINARY) npm run --silent test:interop)
-	$(call step,directory and VPN$(if $(SKIPPED), except those that need /dev/net/tun: $(SKIPPED)),$(SYSTEM_TESTS) ::interop_)
+	$(call step,directory and VPN$(if $(SKIPPED), except those that need /dev/net/tun: $(SKIPPED)),$(SYSTEM_TESTS) $(INTEROP))
 
 book: setup-book ## Builds the guides as a searchable book in target/book; needs micromamba
 	$(call step,book,.tools/bin/mdbook build docs)

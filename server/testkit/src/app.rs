@@ -48,7 +48,7 @@ impl Backend {
 
 /// Runs each test with each store. The test gets the [`Backend`] as its argument.
 ///
-/// The store suite shows that the stores behave alike, so the Redis copies are in a module `slow_redis`, which only
+/// The store suite shows that the stores behave alike, so the Redis copies are in a module `redis_copy`, which only
 /// `make test-extended` runs. Tests that depend on the store, such as races, begin with `mod redis;` to run in `make test`.
 #[macro_export]
 macro_rules! on_each_store {
@@ -70,7 +70,7 @@ macro_rules! on_each_store {
         }
     };
     ($($tests:tt)*) => {
-        $crate::on_each_store! { mod slow_redis; $($tests)* }
+        $crate::on_each_store! { mod redis_copy; $($tests)* }
     };
 }
 

@@ -2,7 +2,7 @@
 //!
 //! `release_fixtures/` has one folder per release, and one more with a whole [`organisation`]. To add that of the
 //! current version, extend [`RELEASES`] and run
-//! `SAVE_RELEASE_FIXTURES=1 cargo test --workspace --test integration release_fixtures::slow_current`.
+//! `SAVE_RELEASE_FIXTURES=1 cargo test --workspace --test integration release_fixtures::slow::current`.
 //! Never change a released folder.
 
 mod organisation;
@@ -423,24 +423,28 @@ async fn backup_of_every_release_signs_in_with_every_factor_on_the_embedded_stor
     }
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn slow_backup_of_every_release_signs_in_with_every_factor_on_redis() {
-    for folder in RELEASES.map(fixture) {
-        verify_backup(&folder, StoreKind::Redis).await;
-    }
-}
+mod slow {
+    use super::*;
 
-#[tokio::test(flavor = "multi_thread")]
-async fn slow_current_version_generates_fixtures_that_sign_in_with_every_factor() {
-    let generated = tempfile::tempdir().expect("a directory");
-    generate(generated.path()).await;
-    verify_store(generated.path()).await;
-    verify_backup(generated.path(), StoreKind::Embedded).await;
-    if std::env::var_os("SAVE_RELEASE_FIXTURES").is_some() {
-        let folder = fixture(env!("CARGO_PKG_VERSION"));
-        fs::create_dir(&folder).expect("this version has no fixtures yet");
-        for file in fs::read_dir(generated.path()).expect("a directory").map(|entry| entry.expect("an entry")) {
-            fs::copy(file.path(), folder.join(file.file_name())).expect("a writable directory");
+    #[tokio::test(flavor = "multi_thread")]
+    async fn backup_of_every_release_signs_in_with_every_factor_on_redis() {
+        for folder in RELEASES.map(fixture) {
+            verify_backup(&folder, StoreKind::Redis).await;
+        }
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn current_version_generates_fixtures_that_sign_in_with_every_factor() {
+        let generated = tempfile::tempdir().expect("a directory");
+        generate(generated.path()).await;
+        verify_store(generated.path()).await;
+        verify_backup(generated.path(), StoreKind::Embedded).await;
+        if std::env::var_os("SAVE_RELEASE_FIXTURES").is_some() {
+            let folder = fixture(env!("CARGO_PKG_VERSION"));
+            fs::create_dir(&folder).expect("this version has no fixtures yet");
+            for file in fs::read_dir(generated.path()).expect("a directory").map(|entry| entry.expect("an entry")) {
+                fs::copy(file.path(), folder.join(file.file_name())).expect("a writable directory");
+            }
         }
     }
 }

@@ -92,17 +92,6 @@ async fn five_wrong_passwords_throttle_the_network() {
 }
 
 #[tokio::test]
-async fn slow_wrong_passwords_never_cause_permanent_lockout() {
-    let fixture = AdminFixture::open().await;
-    for _ in 0..60 {
-        fixture.app.advance(Duration::from_mins(15));
-        assert_eq!(fixture.log_in_wrongly(CLIENT_IP).await, Ok(false));
-    }
-    fixture.app.advance(Duration::from_mins(15));
-    assert_eq!(fixture.log_in_correctly(CLIENT_IP).await, Ok(true));
-}
-
-#[tokio::test]
 async fn only_correct_credentials_are_cached_for_a_minute() {
     let fixture = AdminFixture::open().await;
     assert_eq!(fixture.log_in_correctly(CLIENT_IP).await, Ok(true));
@@ -132,16 +121,31 @@ async fn store_outage_allows_login_and_throttles_failures_globally() {
     assert_eq!(fixture.log_in_correctly(CLIENT_IP).await, Ok(true));
 }
 
-#[tokio::test]
-async fn slow_wrong_passwords_are_rate_limited_per_ipv6_48() {
-    let fixture = AdminFixture::open().await;
-    let network = |number: u32| format!("2001:db8:7:{number:x}::1");
-    for number in 0..200 {
-        assert_eq!(fixture.log_in_wrongly(&network(number)).await, Ok(false), "{number}");
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn wrong_passwords_never_cause_permanent_lockout() {
+        let fixture = AdminFixture::open().await;
+        for _ in 0..60 {
+            fixture.app.advance(Duration::from_mins(15));
+            assert_eq!(fixture.log_in_wrongly(CLIENT_IP).await, Ok(false));
+        }
+        fixture.app.advance(Duration::from_mins(15));
+        assert_eq!(fixture.log_in_correctly(CLIENT_IP).await, Ok(true));
     }
-    let until = fixture.app.now() + Duration::from_mins(10);
-    let hash_count = fixture.hash_count();
-    assert_eq!(fixture.log_in_wrongly(&network(200)).await, Err(Refusal::Throttled { until }));
-    assert_eq!(fixture.hash_count(), hash_count, "throttled attempts are not hashed");
-    assert_eq!(fixture.log_in_correctly("2001:db8:8::1").await, Ok(true), "other sites are not limited");
+
+    #[tokio::test]
+    async fn wrong_passwords_are_rate_limited_per_ipv6_48() {
+        let fixture = AdminFixture::open().await;
+        let network = |number: u32| format!("2001:db8:7:{number:x}::1");
+        for number in 0..200 {
+            assert_eq!(fixture.log_in_wrongly(&network(number)).await, Ok(false), "{number}");
+        }
+        let until = fixture.app.now() + Duration::from_mins(10);
+        let hash_count = fixture.hash_count();
+        assert_eq!(fixture.log_in_wrongly(&network(200)).await, Err(Refusal::Throttled { until }));
+        assert_eq!(fixture.hash_count(), hash_count, "throttled attempts are not hashed");
+        assert_eq!(fixture.log_in_correctly("2001:db8:8::1").await, Ok(true), "other sites are not limited");
+    }
 }

@@ -74,29 +74,6 @@ async fn person_who_is_selected_twice_gets_one_email() {
 }
 
 #[tokio::test]
-async fn slow_long_list_is_changed_in_steps_that_miss_nobody() {
-    let app = TestApp::open().await;
-    let admin = &app.portal.admin;
-    let file: Vec<String> = (0..MAX_BULK + 2).map(|number| format!("p{number}@example.org")).collect();
-    admin.invitations().import(&file.join("\n"), &[], Language::English, None).await.done();
-    let query = AccountQuery { status: Some("invited".to_owned()), ..AccountQuery::default() };
-    let mut cursor = None;
-    for expected in [(MAX_BULK, 2), (2, 0)] {
-        let selection = Selection::Matching { query: query.clone(), cursor };
-        let preview = admin.people().preview_bulk_action(AccountAction::Disable, None, selection).await.done();
-        assert_eq!((preview.entries.len(), preview.remaining), expected);
-        let people: Vec<_> = preview.entries.iter().map(|entry| entry.person.id).collect();
-        admin.people().apply_bulk_action(AccountAction::Disable, None, &people).await.done();
-        cursor = preview.next;
-    }
-    assert_eq!((cursor, admin.inspection().accounts(&query, None).await.done().total), (None, 0));
-
-    let too_many = vec![UserId::from([1; 16]); MAX_BULK + 1];
-    let refused = admin.people().apply_bulk_action(AccountAction::Disable, None, &too_many).await;
-    assert_eq!(refused.refusal(), RequestRefusal::Invalid("person".to_owned()).into());
-}
-
-#[tokio::test]
 async fn unknown_group_is_refused_and_not_created() {
     let app = TestApp::open().await;
     let bob = invite(&app, BOB).await;
@@ -190,4 +167,31 @@ async fn eleventh_reminder_in_a_day_is_refused() {
     }
     let refusal = admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal();
     assert_eq!(refusal, EmailRefusal::TooManyEmails { until: app.now() + HOUR * 24 });
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn long_list_is_changed_in_steps_that_miss_nobody() {
+        let app = TestApp::open().await;
+        let admin = &app.portal.admin;
+        let file: Vec<String> = (0..MAX_BULK + 2).map(|number| format!("p{number}@example.org")).collect();
+        admin.invitations().import(&file.join("\n"), &[], Language::English, None).await.done();
+        let query = AccountQuery { status: Some("invited".to_owned()), ..AccountQuery::default() };
+        let mut cursor = None;
+        for expected in [(MAX_BULK, 2), (2, 0)] {
+            let selection = Selection::Matching { query: query.clone(), cursor };
+            let preview = admin.people().preview_bulk_action(AccountAction::Disable, None, selection).await.done();
+            assert_eq!((preview.entries.len(), preview.remaining), expected);
+            let people: Vec<_> = preview.entries.iter().map(|entry| entry.person.id).collect();
+            admin.people().apply_bulk_action(AccountAction::Disable, None, &people).await.done();
+            cursor = preview.next;
+        }
+        assert_eq!((cursor, admin.inspection().accounts(&query, None).await.done().total), (None, 0));
+
+        let too_many = vec![UserId::from([1; 16]); MAX_BULK + 1];
+        let refused = admin.people().apply_bulk_action(AccountAction::Disable, None, &too_many).await;
+        assert_eq!(refused.refusal(), RequestRefusal::Invalid("person".to_owned()).into());
+    }
 }

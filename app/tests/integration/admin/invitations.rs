@@ -180,28 +180,6 @@ async fn repeating_an_import_completes_it_wherever_it_was_interrupted() {
 }
 
 #[tokio::test]
-async fn slow_two_hundred_invited_people_get_in_from_one_address_and_strangers_learn_nothing() {
-    let app = closed_portal().await;
-    let office = IpAddr::from([192, 0, 2, 7]);
-    import(&app, &staff(201)).await.done();
-    for address in staff(200).lines().skip(1) {
-        app.visitor_from(office).await.sign_in(address).await;
-        app.advance(HOUR / 250);
-    }
-    let sent = app.emails().await.len();
-    let stranger = app.visitor_from(office).await.request_sign_in("eve@example.org").await.done();
-    assert_eq!(app.emails().await.len(), sent, "the network's limit still applies to others");
-    let invited = app.visitor_from(office).await.request_sign_in("person200@example.org").await.done();
-    assert_eq!(app.emails().await.len(), sent + 1);
-    app.visitor_from(office).await.sign_in("person0@example.org").await;
-    assert!(stranger.is_for_known_addresses_only && invited.is_for_known_addresses_only);
-    assert_eq!((stranger.expires_at, stranger.resend_at), (invited.expires_at, invited.resend_at));
-
-    assert_eq!(find(&app, "", "staff", "not-enrolled").await.len(), 200);
-    assert_eq!(find(&app, "", "staff", "invited").await, ["person200"]);
-}
-
-#[tokio::test]
 async fn accounts_are_found_by_name_status_and_former_address() {
     let app = portal_with_domains(&["example.org", "example.net"]).await;
     let (ada, _) = with_totp(&app).await;
@@ -216,4 +194,30 @@ async fn accounts_are_found_by_name_status_and_former_address() {
     assert_eq!(find(&app, "tab rob", "", "").await, ["bob"]);
     assert_eq!(find(&app, "", "", "not-enrolled").await, ["bob"]);
     assert!(!app.store.contains_bytes(b"robert") && !app.store.contains_bytes(b"ada.byron"));
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn two_hundred_invited_people_get_in_from_one_address_and_strangers_learn_nothing() {
+        let app = closed_portal().await;
+        let office = IpAddr::from([192, 0, 2, 7]);
+        import(&app, &staff(201)).await.done();
+        for address in staff(200).lines().skip(1) {
+            app.visitor_from(office).await.sign_in(address).await;
+            app.advance(HOUR / 250);
+        }
+        let sent = app.emails().await.len();
+        let stranger = app.visitor_from(office).await.request_sign_in("eve@example.org").await.done();
+        assert_eq!(app.emails().await.len(), sent, "the network's limit still applies to others");
+        let invited = app.visitor_from(office).await.request_sign_in("person200@example.org").await.done();
+        assert_eq!(app.emails().await.len(), sent + 1);
+        app.visitor_from(office).await.sign_in("person0@example.org").await;
+        assert!(stranger.is_for_known_addresses_only && invited.is_for_known_addresses_only);
+        assert_eq!((stranger.expires_at, stranger.resend_at), (invited.expires_at, invited.resend_at));
+
+        assert_eq!(find(&app, "", "staff", "not-enrolled").await.len(), 200);
+        assert_eq!(find(&app, "", "staff", "invited").await, ["person200"]);
+    }
 }

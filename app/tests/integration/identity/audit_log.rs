@@ -221,24 +221,6 @@ async fn late_and_pending_events_are_read_once_and_in_order_while_they_are_chain
 }
 
 #[tokio::test]
-async fn slow_first_page_takes_as_many_store_calls_in_a_large_log_and_an_idle_log_is_only_read() {
-    let mut calls = Vec::new();
-    for count in [1_000, 10_000] {
-        let app = TestApp::open().await;
-        add(&app, Action::SignedIn, count).await;
-        let before = app.store.calls();
-        assert_eq!(app.portal.admin.audit().events(&AuditQuery::default(), None).await.done().items.len(), 50);
-        calls.push(app.store.calls() - before);
-
-        let before = app.store.calls();
-        chain(&app).await;
-        assert_eq!(app.store.calls() - before, 1);
-    }
-    // The newest segment may be too short for a page.
-    assert!(calls[1] <= calls[0] + 1, "{calls:?}");
-}
-
-#[tokio::test]
 async fn verification_finds_every_changed_or_removed_record() {
     let app = TestApp::open().await;
     add(&app, Action::SignedIn, 200).await;
@@ -492,4 +474,26 @@ async fn search_finds_earlier_events_by_the_current_name_of_a_person() {
     let search = |text: &str| AuditQuery { search: Some(text.to_owned()), ..action("account.created,group") };
     assert_eq!(actions(&app, &search("ess LOVE")).await, ["account.created"]);
     assert!(actions(&app, &search("hopper")).await.is_empty());
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn first_page_takes_as_many_store_calls_in_a_large_log_and_an_idle_log_is_only_read() {
+        let mut calls = Vec::new();
+        for count in [1_000, 10_000] {
+            let app = TestApp::open().await;
+            add(&app, Action::SignedIn, count).await;
+            let before = app.store.calls();
+            assert_eq!(app.portal.admin.audit().events(&AuditQuery::default(), None).await.done().items.len(), 50);
+            calls.push(app.store.calls() - before);
+
+            let before = app.store.calls();
+            chain(&app).await;
+            assert_eq!(app.store.calls() - before, 1);
+        }
+        // The newest segment may be too short for a page.
+        assert!(calls[1] <= calls[0] + 1, "{calls:?}");
+    }
 }

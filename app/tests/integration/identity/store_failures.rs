@@ -88,23 +88,6 @@ async fn committed_address_change_succeeds_despite_store_failure() {
 }
 
 #[tokio::test]
-async fn slow_committed_recovery_code_sign_in_succeeds_despite_store_failure() {
-    let set_up = async |app: &TestApp| {
-        let (ada, _, codes) = with_recovery_codes(app).await;
-        let pending_browser = app.visitor().await.begin_sign_in(ADA).await;
-        (ada, pending_browser, recovery(&codes[0]))
-    };
-    let sign_in = async |_: &TestApp, (_, pending_browser, codes): &(Visitor, Visitor, _)| {
-        pending_browser.submit_factor(codes).await.is_ok()
-    };
-    let is_used = async |app: &TestApp, (ada, _, _): &(Visitor, Visitor, _)| {
-        let events = app.portal.accounts.activity(&ada.context).await.done();
-        events.iter().any(|event| (event.kind, &event.factor) == (EventKind::SignedIn, &recovery_codes::KIND))
-    };
-    assert_result_matches_state(set_up, sign_in, is_used).await;
-}
-
-#[tokio::test]
 async fn committed_not_me_report_succeeds_despite_store_failure() {
     let set_up = async |app: &TestApp| {
         let (ada, _) = with_totp(app).await;
@@ -135,4 +118,25 @@ async fn failed_sign_up_can_be_retried_with_same_address() {
         assert!(matches!(again, Ok(SignInOutcome::SignedIn(_))), "after {calls} store calls: {again:?}");
     }
     panic!("a sign-up of more than a hundred calls");
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn committed_recovery_code_sign_in_succeeds_despite_store_failure() {
+        let set_up = async |app: &TestApp| {
+            let (ada, _, codes) = with_recovery_codes(app).await;
+            let pending_browser = app.visitor().await.begin_sign_in(ADA).await;
+            (ada, pending_browser, recovery(&codes[0]))
+        };
+        let sign_in = async |_: &TestApp, (_, pending_browser, codes): &(Visitor, Visitor, _)| {
+            pending_browser.submit_factor(codes).await.is_ok()
+        };
+        let is_used = async |app: &TestApp, (ada, _, _): &(Visitor, Visitor, _)| {
+            let events = app.portal.accounts.activity(&ada.context).await.done();
+            events.iter().any(|event| (event.kind, &event.factor) == (EventKind::SignedIn, &recovery_codes::KIND))
+        };
+        assert_result_matches_state(set_up, sign_in, is_used).await;
+    }
 }

@@ -141,22 +141,26 @@ async fn security_guarantees_hold_when_confirmations_for_a_role_are_reported() {
     }
 }
 
-#[test]
-fn slow_guarantees_hold_against_compromised_mailbox() {
-    check_thoroughly(Threat::MailboxOnly, 150);
-}
+mod slow {
+    use super::*;
 
-#[test]
-fn slow_guarantees_hold_against_relayed_codes() {
-    check_thoroughly(Threat::RelayedCodes, 200);
-}
+    #[test]
+    fn guarantees_hold_against_compromised_mailbox() {
+        check_thoroughly(Threat::MailboxOnly, 150);
+    }
 
-#[test]
-fn slow_guarantees_hold_against_a_stale_cookie() {
-    check_thoroughly(Threat::StaleCookie, 150);
-}
+    #[test]
+    fn guarantees_hold_against_relayed_codes() {
+        check_thoroughly(Threat::RelayedCodes, 200);
+    }
 
-#[test]
-fn slow_guarantees_hold_against_the_help_desk() {
-    check_thoroughly(Threat::HelpDesk, 150);
+    #[test]
+    fn guarantees_hold_against_a_stale_cookie() {
+        check_thoroughly(Threat::StaleCookie, 150);
+    }
+
+    #[test]
+    fn guarantees_hold_against_the_help_desk() {
+        check_thoroughly(Threat::HelpDesk, 150);
+    }
 }

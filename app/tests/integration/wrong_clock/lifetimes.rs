@@ -100,11 +100,15 @@ async fn report_link_from_a_clock_that_was_ahead_does_not_work() {
     assert!(!works(&ticket).await);
 }
 
-#[tokio::test]
-async fn slow_signing_keys_from_a_clock_that_was_ahead_do_not_block_a_rotation() {
-    let app = portal().await;
-    let applications = app.portal.admin.applications();
-    app.with_wrong_clock(app.now() + DECADE, applications.rotate_signing_keys(false)).await.done();
+mod slow {
+    use super::*;
 
-    assert_eq!(applications.rotate_signing_keys(false).await.done(), app.now() + HOUR * 24);
+    #[tokio::test]
+    async fn signing_keys_from_a_clock_that_was_ahead_do_not_block_a_rotation() {
+        let app = portal().await;
+        let applications = app.portal.admin.applications();
+        app.with_wrong_clock(app.now() + DECADE, applications.rotate_signing_keys(false)).await.done();
+
+        assert_eq!(applications.rotate_signing_keys(false).await.done(), app.now() + HOUR * 24);
+    }
 }

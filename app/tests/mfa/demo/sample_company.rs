@@ -173,33 +173,6 @@ async fn second_instance_leaves_the_creation_to_the_first() {
 }
 
 #[tokio::test]
-async fn slow_instance_that_has_lost_its_lease_writes_nothing_more() {
-    let app = TestApp::with(Settings { is_store_shared: true, ..demo_settings() }).await;
-    let other = app.second_instance().await;
-    let take_over = async {
-        app.advance(Duration::from_mins(2));
-        create(&other).await;
-    };
-    let (first, ()) = tokio::join!(app.portal.sample_company.create(), after(100, take_over));
-    assert!(first.is_err());
-    assert_one_company(&other).await;
-}
-
-#[tokio::test]
-async fn slow_interrupted_creation_has_marked_the_store_and_is_redone_by_the_next_use() {
-    let app = TestApp::with(demo_settings()).await;
-    app.store.fail_after(CALLS_OF_A_PART);
-    app.portal.sample_company.create().await.expect_err("an outage");
-    app.store.set_down(false);
-    assert!(count_people(&app, None).await > 0);
-    assert!(is_refused_as_real_portal(&app.store).await);
-
-    let restarted = app.second_instance().await;
-    create(&restarted).await;
-    assert_one_company(&restarted).await;
-}
-
-#[tokio::test]
 async fn reset_undoes_changes_without_doubling_the_history() {
     let app = company().await;
     let admin = &app.portal.admin;
@@ -217,34 +190,6 @@ async fn reset_undoes_changes_without_doubling_the_history() {
     assert_eq!(count_events(&app, "account.deleted").await, 1, "what the visitor did stays");
     assert_eq!(count_events(&app, "audit.events_dropped").await, 1);
     invite(&app, ADA, &[]).await;
-}
-
-#[tokio::test]
-async fn slow_own_records_keep_their_names_and_survive_a_reset_with_the_sample_groups_that_they_use() {
-    let app = TestApp::with(demo_settings()).await;
-    let own_zoe = invite(&app, ZOE, &["finance"]).await;
-    let own_wiki = register(&app, "Wiki", "group:finance").await;
-    create(&app).await;
-    let member = invite(&app, "new@alder-finch.example", &["sales"]).await;
-    app.portal.admin.hardware_tokens().assign_free("AF-1004", &member).await.done();
-    let own_forge = register(&app, "Forge", "group:engineering").await;
-    let groups = group_names(&app).await;
-    assert_eq!(groups, ["engineering", "finance", "finance-2", "it", "sales", "staff", "support"]);
-
-    reset(&app).await;
-    let admin = &app.portal.admin;
-    assert_eq!(group_names(&app).await, groups);
-    assert_eq!(count_people(&app, None).await, PEOPLE + 2);
-    assert_eq!((count_tokens(&app, true).await, count_tokens(&app, false).await), (4, 3));
-    for (id, group) in [(own_zoe, "finance"), (member, "sales")] {
-        assert_eq!(admin.inspection().account(&id).await.done().groups, [group.parse().expect("a name")]);
-    }
-    assert_eq!(admin.applications().get("Wiki").await.done().application.id, own_wiki);
-    assert!(application_names(&app).await.contains(&"Wiki 2".to_owned()));
-    let who = admin.applications().get(&own_forge).await.done().application.settings.who;
-    assert_eq!(who, Some(vec!["group:engineering".to_owned()]));
-    let employee = app.portal.sample_company.employee().await.expect("an employee");
-    assert_eq!(employee.address.to_string(), "zoe2@alder-finch.example");
 }
 
 #[tokio::test]
@@ -301,15 +246,6 @@ async fn running_demo_creates_no_company_once_a_real_portal_serves_its_store() {
 }
 
 #[tokio::test]
-async fn slow_real_portal_does_not_claim_a_store_that_got_the_company_while_it_started() {
-    let demo = TestApp::with(demo_settings()).await;
-    let real = demo.restarted(Settings::default()).await;
-    create(&demo).await;
-    assert!(matches!(real.portal.maintenance.claim_store().await, Err(OpenError::UsedByDemo)));
-    demo.portal.maintenance.claim_store().await.expect("the demo keeps its store");
-}
-
-#[tokio::test]
 async fn demo_refuses_the_restored_backup_of_a_real_portal() {
     let real = TestApp::with(Settings::default()).await;
     real.portal.maintenance.claim_store().await.expect("an unmarked store");
@@ -321,13 +257,81 @@ async fn demo_refuses_the_restored_backup_of_a_real_portal() {
     assert!(matches!(demo.portal.maintenance.claim_store().await, Err(OpenError::UsedByPortal)));
 }
 
-#[tokio::test]
-async fn slow_restore_over_a_later_reset_keeps_one_history() {
-    let app = company().await;
-    let backup = back_up(&app.portal, app.now()).await;
-    reset(&app).await;
-    let report = restore_over(&*app.store, &backup, app.now()).await.expect("a restore");
-    let restarted = app.second_instance().await;
-    restarted.portal.maintenance.complete_restore(&report, app.now()).await.done();
-    assert_one_company(&restarted).await;
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn instance_that_has_lost_its_lease_writes_nothing_more() {
+        let app = TestApp::with(Settings { is_store_shared: true, ..demo_settings() }).await;
+        let other = app.second_instance().await;
+        let take_over = async {
+            app.advance(Duration::from_mins(2));
+            create(&other).await;
+        };
+        let (first, ()) = tokio::join!(app.portal.sample_company.create(), after(100, take_over));
+        assert!(first.is_err());
+        assert_one_company(&other).await;
+    }
+
+    #[tokio::test]
+    async fn interrupted_creation_has_marked_the_store_and_is_redone_by_the_next_use() {
+        let app = TestApp::with(demo_settings()).await;
+        app.store.fail_after(CALLS_OF_A_PART);
+        app.portal.sample_company.create().await.expect_err("an outage");
+        app.store.set_down(false);
+        assert!(count_people(&app, None).await > 0);
+        assert!(is_refused_as_real_portal(&app.store).await);
+
+        let restarted = app.second_instance().await;
+        create(&restarted).await;
+        assert_one_company(&restarted).await;
+    }
+
+    #[tokio::test]
+    async fn own_records_keep_their_names_and_survive_a_reset_with_the_sample_groups_that_they_use() {
+        let app = TestApp::with(demo_settings()).await;
+        let own_zoe = invite(&app, ZOE, &["finance"]).await;
+        let own_wiki = register(&app, "Wiki", "group:finance").await;
+        create(&app).await;
+        let member = invite(&app, "new@alder-finch.example", &["sales"]).await;
+        app.portal.admin.hardware_tokens().assign_free("AF-1004", &member).await.done();
+        let own_forge = register(&app, "Forge", "group:engineering").await;
+        let groups = group_names(&app).await;
+        assert_eq!(groups, ["engineering", "finance", "finance-2", "it", "sales", "staff", "support"]);
+
+        reset(&app).await;
+        let admin = &app.portal.admin;
+        assert_eq!(group_names(&app).await, groups);
+        assert_eq!(count_people(&app, None).await, PEOPLE + 2);
+        assert_eq!((count_tokens(&app, true).await, count_tokens(&app, false).await), (4, 3));
+        for (id, group) in [(own_zoe, "finance"), (member, "sales")] {
+            assert_eq!(admin.inspection().account(&id).await.done().groups, [group.parse().expect("a name")]);
+        }
+        assert_eq!(admin.applications().get("Wiki").await.done().application.id, own_wiki);
+        assert!(application_names(&app).await.contains(&"Wiki 2".to_owned()));
+        let who = admin.applications().get(&own_forge).await.done().application.settings.who;
+        assert_eq!(who, Some(vec!["group:engineering".to_owned()]));
+        let employee = app.portal.sample_company.employee().await.expect("an employee");
+        assert_eq!(employee.address.to_string(), "zoe2@alder-finch.example");
+    }
+
+    #[tokio::test]
+    async fn real_portal_does_not_claim_a_store_that_got_the_company_while_it_started() {
+        let demo = TestApp::with(demo_settings()).await;
+        let real = demo.restarted(Settings::default()).await;
+        create(&demo).await;
+        assert!(matches!(real.portal.maintenance.claim_store().await, Err(OpenError::UsedByDemo)));
+        demo.portal.maintenance.claim_store().await.expect("the demo keeps its store");
+    }
+
+    #[tokio::test]
+    async fn restore_over_a_later_reset_keeps_one_history() {
+        let app = company().await;
+        let backup = back_up(&app.portal, app.now()).await;
+        reset(&app).await;
+        let report = restore_over(&*app.store, &backup, app.now()).await.expect("a restore");
+        let restarted = app.second_instance().await;
+        restarted.portal.maintenance.complete_restore(&report, app.now()).await.done();
+        assert_one_company(&restarted).await;
+    }
 }

@@ -188,26 +188,6 @@ async fn pages_list_each_activated_key_once_and_in_one_order() {
 }
 
 #[tokio::test]
-async fn slow_search_pauses_after_ten_thousand_keys() {
-    let app = TestApp::open().await;
-    let backend = &app.portal.backend;
-    for _ in 0..=10_000 {
-        let mut key = [0_u8; 20];
-        backend.entropy.fill(&mut key);
-        let requested = Client::new(backend.entropy.id(), key.into(), address(OUTSIDER), app.now());
-        let mut tx = backend.begin();
-        app.portal.clients.ownership.put(&mut tx, &requested).expect("a record");
-        assert!(tx.commit().await.expect("a store").is_done());
-    }
-    let keys = app.portal.admin.api_keys();
-
-    let first = keys.find(&ApiKeyFilter::default(), None).await.done();
-
-    assert!(first.items.is_empty() && first.next.is_some());
-    assert_eq!(keys.find(&ApiKeyFilter::default(), first.next).await.done().next, None);
-}
-
-#[tokio::test]
 async fn list_links_each_key_to_the_account_of_its_owner() {
     let (app, _) = portal_with_key().await;
     let keys = app.portal.admin.api_keys();
@@ -231,5 +211,29 @@ async fn search_finds_a_key_without_revealing_its_other_digits() {
     for (search, count) in [("ADA@", 1), (&shop.key[..8], 1), (shop.key.as_str(), 1), (&shop.key[..9], 0)] {
         let filter = ApiKeyFilter { search: search.to_owned(), is_suspended_only: false };
         assert_eq!(keys.find(&filter, None).await.done().items.len(), count, "{search}");
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn search_pauses_after_ten_thousand_keys() {
+        let app = TestApp::open().await;
+        let backend = &app.portal.backend;
+        for _ in 0..=10_000 {
+            let mut key = [0_u8; 20];
+            backend.entropy.fill(&mut key);
+            let requested = Client::new(backend.entropy.id(), key.into(), address(OUTSIDER), app.now());
+            let mut tx = backend.begin();
+            app.portal.clients.ownership.put(&mut tx, &requested).expect("a record");
+            assert!(tx.commit().await.expect("a store").is_done());
+        }
+        let keys = app.portal.admin.api_keys();
+
+        let first = keys.find(&ApiKeyFilter::default(), None).await.done();
+
+        assert!(first.items.is_empty() && first.next.is_some());
+        assert_eq!(keys.find(&ApiKeyFilter::default(), first.next).await.done().next, None);
     }
 }

@@ -200,23 +200,27 @@ async fn try_verify(pair: &ApiClient, id: &SubjectId, code: &str) -> Result<()> 
     caller.verify_totp(id, &code.parse().expect("a code")).await
 }
 
-#[tokio::test]
-async fn slow_random_rotations_lose_no_user_and_accept_no_code_twice() {
-    let (first, runs) = match std::env::var("POSTERN_ROTATION_SEED").ok().and_then(|seed| seed.parse().ok()) {
-        Some(seed) => (seed, 1),
-        None => (0, 60),
-    };
-    let mut disabled = 0;
-    let mut moved = 0;
-    for seed in first..first + runs {
-        let mut model = Model::begin(seed).await;
-        for step in 0..STEPS {
-            model.step = step;
-            Box::pin(model.act()).await;
-            model.assert_users_reachable().await;
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn random_rotations_lose_no_user_and_accept_no_code_twice() {
+        let (first, runs) = match std::env::var("POSTERN_ROTATION_SEED").ok().and_then(|seed| seed.parse().ok()) {
+            Some(seed) => (seed, 1),
+            None => (0, 60),
+        };
+        let mut disabled = 0;
+        let mut moved = 0;
+        for seed in first..first + runs {
+            let mut model = Model::begin(seed).await;
+            for step in 0..STEPS {
+                model.step = step;
+                Box::pin(model.act()).await;
+                model.assert_users_reachable().await;
+            }
+            disabled += usize::from(model.disabled.is_some());
+            moved += usize::from(model.owner != 0);
         }
-        disabled += usize::from(model.disabled.is_some());
-        moved += usize::from(model.owner != 0);
+        assert!(runs == 1 || (disabled > 10 && moved > 10), "low coverage: {disabled} disabled, {moved} moved");
     }
-    assert!(runs == 1 || (disabled > 10 && moved > 10), "low coverage: {disabled} disabled, {moved} moved");
 }

@@ -104,32 +104,6 @@ async fn target_of_unfinished_rotation_cannot_join_another_rotation() {
 }
 
 #[tokio::test]
-async fn slow_concurrent_opposite_rotations_have_at_most_one_winner_and_lose_no_user() {
-    let mut outcomes = BTreeSet::new();
-    for seed in 0..60 {
-        let app = TestApp::with_seed(seed).await;
-        let one = app.service(ADA).await;
-        let other = app.service(ADA).await;
-        let phones = [one.totp_user().await, other.totp_user().await];
-        app.advance(MINUTE);
-        let (forward, reverse) = tokio::join!(one.rotate_to(&other), other.rotate_to(&one));
-        let forward = is_complete(&forward);
-        let reverse = is_complete(&reverse);
-        assert!(!(forward && reverse), "both won with seed {seed}");
-        let owner = match (forward, reverse) {
-            (true, _) => vec![&other],
-            (_, true) => vec![&one],
-            _ => vec![&one, &other],
-        };
-        for (phone, service) in phones.iter().zip(owner.iter().cycle()) {
-            service.verify(&phone.id, &phone.code(app.now())).await.done();
-        }
-        outcomes.insert((forward, reverse));
-    }
-    assert!(outcomes.len() > 1, "one of the two always wins: {outcomes:?}");
-}
-
-#[tokio::test]
 async fn opposite_rotations_in_lockstep_have_one_winner_and_one_refusal() {
     let options = Options { decorate: |store, _| Arc::new(Interleaved::in_lockstep(store)), ..Options::default() };
     let app = TestApp::start(options).await;
@@ -142,27 +116,6 @@ async fn opposite_rotations_in_lockstep_have_one_winner_and_one_refusal() {
         loser,
         Err(UseCaseError::Refused(ClientRefusal::RotationUnfinished | ClientRefusal::RotatedElsewhere))
     ));
-}
-
-#[tokio::test]
-async fn slow_concurrent_chained_rotations_lose_no_user() {
-    for seed in 0..60 {
-        let app = TestApp::with_seed(seed).await;
-        let [first, second, third] = [app.service(ADA).await, app.service(ADA).await, app.service(ADA).await];
-        let phones = [first.totp_user().await, first.totp_user().await, second.totp_user().await];
-        app.advance(MINUTE);
-        let (one, other) = tokio::join!(first.rotate_to(&second), second.rotate_to(&third));
-        assert!(is_complete(&one) || is_complete(&other), "neither, with seed {seed}");
-        for phone in &phones {
-            let mut passed = 0;
-            for service in [&first, &second, &third] {
-                if is_authorized(service).await {
-                    passed += u32::from(service.verify(&phone.id, &phone.code(app.now())).await.is_ok());
-                }
-            }
-            assert_eq!(passed, 1, "with seed {seed}");
-        }
-    }
 }
 
 #[tokio::test]
@@ -372,6 +325,57 @@ async fn enrolment_acknowledged_during_rotation_is_not_lost() {
                 assert_eq!(refusal, ClientRefusal::InvalidCredentials, "with seed {seed}");
             }
             Err(UseCaseError::InternalError(error)) => panic!("{error}"),
+        }
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn concurrent_opposite_rotations_have_at_most_one_winner_and_lose_no_user() {
+        let mut outcomes = BTreeSet::new();
+        for seed in 0..60 {
+            let app = TestApp::with_seed(seed).await;
+            let one = app.service(ADA).await;
+            let other = app.service(ADA).await;
+            let phones = [one.totp_user().await, other.totp_user().await];
+            app.advance(MINUTE);
+            let (forward, reverse) = tokio::join!(one.rotate_to(&other), other.rotate_to(&one));
+            let forward = is_complete(&forward);
+            let reverse = is_complete(&reverse);
+            assert!(!(forward && reverse), "both won with seed {seed}");
+            let owner = match (forward, reverse) {
+                (true, _) => vec![&other],
+                (_, true) => vec![&one],
+                _ => vec![&one, &other],
+            };
+            for (phone, service) in phones.iter().zip(owner.iter().cycle()) {
+                service.verify(&phone.id, &phone.code(app.now())).await.done();
+            }
+            outcomes.insert((forward, reverse));
+        }
+        assert!(outcomes.len() > 1, "one of the two always wins: {outcomes:?}");
+    }
+
+    #[tokio::test]
+    async fn concurrent_chained_rotations_lose_no_user() {
+        for seed in 0..60 {
+            let app = TestApp::with_seed(seed).await;
+            let [first, second, third] = [app.service(ADA).await, app.service(ADA).await, app.service(ADA).await];
+            let phones = [first.totp_user().await, first.totp_user().await, second.totp_user().await];
+            app.advance(MINUTE);
+            let (one, other) = tokio::join!(first.rotate_to(&second), second.rotate_to(&third));
+            assert!(is_complete(&one) || is_complete(&other), "neither, with seed {seed}");
+            for phone in &phones {
+                let mut passed = 0;
+                for service in [&first, &second, &third] {
+                    if is_authorized(service).await {
+                        passed += u32::from(service.verify(&phone.id, &phone.code(app.now())).await.is_ok());
+                    }
+                }
+                assert_eq!(passed, 1, "with seed {seed}");
+            }
         }
     }
 }

@@ -225,18 +225,22 @@ async fn full_work_queue_rejects_codes_without_counting_an_attempt() {
     }
 }
 
-#[tokio::test]
-async fn slow_eleventh_recovery_code_regeneration_per_hour_is_rejected_before_hashing() {
-    let app = TestApp::open().await;
-    let (ada, _, _) = with_recovery_codes(&app).await;
-    let renew = async || app.portal.recovery_codes.generate(&ada.context).await;
-    // The initial set of codes counts towards the limit of ten per hour.
-    for _ in 1..10 {
-        renew().await.done();
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn eleventh_recovery_code_regeneration_per_hour_is_rejected_before_hashing() {
+        let app = TestApp::open().await;
+        let (ada, _, _) = with_recovery_codes(&app).await;
+        let renew = async || app.portal.recovery_codes.generate(&ada.context).await;
+        // The initial set of codes counts towards the limit of ten per hour.
+        for _ in 1..10 {
+            renew().await.done();
+        }
+        let queue = Arc::new(BusyQueue::new(WorkError::QueueFull));
+        let busy = with_queue(&app, queue.clone()).await;
+        let refusal = busy.recovery_codes.generate(&ada.context).await.refusal();
+        assert_eq!(refusal, Refusal::TooManyChanges { until: app.now() + HOUR });
+        assert_eq!(queue.refused(), 0);
     }
-    let queue = Arc::new(BusyQueue::new(WorkError::QueueFull));
-    let busy = with_queue(&app, queue.clone()).await;
-    let refusal = busy.recovery_codes.generate(&ada.context).await.refusal();
-    assert_eq!(refusal, Refusal::TooManyChanges { until: app.now() + HOUR });
-    assert_eq!(queue.refused(), 0);
 }

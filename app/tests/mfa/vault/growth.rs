@@ -34,26 +34,30 @@ async fn exhaust_limit(app: &TestApp) -> VaultRefusal {
 }
 
 #[tokio::test]
-async fn slow_network_is_limited_to_16_mib_of_vault_growth_per_day() {
-    let app = TestApp::open().await;
-    let refusal = VaultRefusal::GrowthLimitExceeded { until: app.now() + DAY };
-    assert_eq!(exhaust_limit(&app).await, refusal);
-    assert_eq!(add(&app, "small", 1, 1).await, Err(refusal.clone()), "however little it is");
-    assert_eq!(add(&app, "a", 1, 1_000).await, Ok(()), "existing entries are not growth");
-    let all = blobs(1_000);
-    app.remove_entries("a", &all.iter().map(String::as_str).collect::<Vec<_>>()).await;
-    assert_eq!(add(&app, "b", 1, 1_000).await, Ok(()));
-    assert_eq!(add(&app, "small", 1, 1).await, Err(refusal), "removal does not refund growth");
-    assert_eq!(add(&app, "elsewhere", 2, 1_000).await, Ok(()), "others are not limited");
-    app.advance(DAY);
-    assert_eq!(add(&app, "small", 1, 1_000).await, Ok(()));
-}
-
-#[tokio::test]
 async fn replacement_counts_towards_growth_limit_only_if_larger() {
     let app = TestApp::open().await;
     app.add_entries("small", &["0", "1"]).await;
     let refusal = exhaust_limit(&app).await;
     assert_eq!(app.replace_entry("small", "0", &"y".repeat(4_096), None).await, Err(refusal));
     assert_eq!(app.replace_entry("small", "0", "zero", None).await, Ok("zero".to_owned()));
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn network_is_limited_to_16_mib_of_vault_growth_per_day() {
+        let app = TestApp::open().await;
+        let refusal = VaultRefusal::GrowthLimitExceeded { until: app.now() + DAY };
+        assert_eq!(exhaust_limit(&app).await, refusal);
+        assert_eq!(add(&app, "small", 1, 1).await, Err(refusal.clone()), "however little it is");
+        assert_eq!(add(&app, "a", 1, 1_000).await, Ok(()), "existing entries are not growth");
+        let all = blobs(1_000);
+        app.remove_entries("a", &all.iter().map(String::as_str).collect::<Vec<_>>()).await;
+        assert_eq!(add(&app, "b", 1, 1_000).await, Ok(()));
+        assert_eq!(add(&app, "small", 1, 1).await, Err(refusal), "removal does not refund growth");
+        assert_eq!(add(&app, "elsewhere", 2, 1_000).await, Ok(()), "others are not limited");
+        app.advance(DAY);
+        assert_eq!(add(&app, "small", 1, 1_000).await, Ok(()));
+    }
 }

@@ -129,25 +129,6 @@ async fn conflict_is_linked_and_the_account_unlinked() {
 }
 
 #[tokio::test]
-async fn slow_schedule_repeats_a_failed_run_and_the_gauges_count_it() {
-    testkit::own_process!();
-    let settings = [
-        ("POSTERN_METRICS_ADDRESS", "127.0.0.1:0"),
-        // Nothing listens on this port.
-        ("POSTERN_LDAP_URL", "ldap://127.0.0.1:1"),
-        ("POSTERN_LDAP_BASE_DN", "dc=example,dc=org"),
-        ("POSTERN_LDAP_BIND_DN", "cn=postern,dc=example,dc=org"),
-        ("POSTERN_LDAP_BIND_PASSWORD", "secret"),
-    ];
-    let app = TestApp::with(Backend::Embedded, &settings).await;
-    let gauge = async |name| Scrape::fetch(app.metrics.expect("metrics are served")).await.sum(name, &[]);
-    until("a run has failed", async || gauge("postern_directory_consecutive_failures").await == 1).await;
-    assert_eq!(gauge("postern_directory_held").await, 1, "no run is confirmed");
-    app.advance(gauge("postern_directory_interval_seconds").await);
-    until("another run has failed", async || gauge("postern_directory_consecutive_failures").await == 2).await;
-}
-
-#[tokio::test]
 async fn gauges_follow_runs_that_the_schedule_has_not_started() {
     testkit::own_process!();
     let app = TestApp::with(Backend::Embedded, &[("POSTERN_METRICS_ADDRESS", "127.0.0.1:0")]).await;
@@ -159,4 +140,27 @@ async fn gauges_follow_runs_that_the_schedule_has_not_started() {
             && gauge("postern_directory_held").await == 0
     };
     until("the gauges show the run", is_current).await;
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn schedule_repeats_a_failed_run_and_the_gauges_count_it() {
+        testkit::own_process!();
+        let settings = [
+            ("POSTERN_METRICS_ADDRESS", "127.0.0.1:0"),
+            // Nothing listens on this port.
+            ("POSTERN_LDAP_URL", "ldap://127.0.0.1:1"),
+            ("POSTERN_LDAP_BASE_DN", "dc=example,dc=org"),
+            ("POSTERN_LDAP_BIND_DN", "cn=postern,dc=example,dc=org"),
+            ("POSTERN_LDAP_BIND_PASSWORD", "secret"),
+        ];
+        let app = TestApp::with(Backend::Embedded, &settings).await;
+        let gauge = async |name| Scrape::fetch(app.metrics.expect("metrics are served")).await.sum(name, &[]);
+        until("a run has failed", async || gauge("postern_directory_consecutive_failures").await == 1).await;
+        assert_eq!(gauge("postern_directory_held").await, 1, "no run is confirmed");
+        app.advance(gauge("postern_directory_interval_seconds").await);
+        until("another run has failed", async || gauge("postern_directory_consecutive_failures").await == 2).await;
+    }
 }

@@ -303,13 +303,6 @@ async fn pages_and_forms_allow_the_help_desk_exactly_its_part() {
 }
 
 #[tokio::test]
-async fn slow_pages_and_forms_allow_everybody_else_exactly_their_part() {
-    for role in [None, Some(Administrator), Some(Auditor)] {
-        assert_pages_and_forms_follow(role).await;
-    }
-}
-
-#[tokio::test]
 async fn pages_and_forms_ask_a_visitor_to_sign_in() {
     let portal = Portal::open(None).await;
     let mut visitor = portal.browser.clone();
@@ -386,25 +379,36 @@ async fn crawl(portal: &mut Portal) -> BTreeSet<Submission> {
     forms
 }
 
-#[tokio::test]
-async fn slow_role_is_shown_the_controls_that_it_can_use_and_no_others() {
-    for &role in ALL {
-        let mut portal = Portal::open(Some(role)).await;
-        let forms = crawl(&mut portal).await;
-        let shown: BTreeSet<_> = forms.iter().map(|(action, _)| without_query(action).to_owned()).collect();
-        let allowed = all_forms().filter(|(_, roles)| roles.contains(&role)).map(|(path, _)| path);
-        let allowed: BTreeSet<_> = allowed.collect();
-        assert_eq!(shown.difference(&allowed).collect::<Vec<_>>(), [""; 0], "{role:?}");
-        let missing = allowed.difference(&shown).filter(|path| !OCCASIONAL_FORMS.contains(&path.as_str()));
-        assert_eq!(missing.collect::<Vec<_>>(), [""; 0], "{role:?}");
-        // An administrator may do everything, which includes ending their own session.
-        if role == Administrator {
-            continue;
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn pages_and_forms_allow_everybody_else_exactly_their_part() {
+        for role in [None, Some(Administrator), Some(Auditor)] {
+            assert_pages_and_forms_follow(role).await;
         }
-        for (action, fields) in &forms {
-            let fields: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
-            let path = action.strip_prefix("/forms/admin/").expect("a form of the console");
-            assert!(may_submit(&mut portal.browser, path, &fields).await, "{role:?} {action} {fields:?}");
+    }
+
+    #[tokio::test]
+    async fn role_is_shown_the_controls_that_it_can_use_and_no_others() {
+        for &role in ALL {
+            let mut portal = Portal::open(Some(role)).await;
+            let forms = crawl(&mut portal).await;
+            let shown: BTreeSet<_> = forms.iter().map(|(action, _)| without_query(action).to_owned()).collect();
+            let allowed = all_forms().filter(|(_, roles)| roles.contains(&role)).map(|(path, _)| path);
+            let allowed: BTreeSet<_> = allowed.collect();
+            assert_eq!(shown.difference(&allowed).collect::<Vec<_>>(), [""; 0], "{role:?}");
+            let missing = allowed.difference(&shown).filter(|path| !OCCASIONAL_FORMS.contains(&path.as_str()));
+            assert_eq!(missing.collect::<Vec<_>>(), [""; 0], "{role:?}");
+            // An administrator may do everything, which includes ending their own session.
+            if role == Administrator {
+                continue;
+            }
+            for (action, fields) in &forms {
+                let fields: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
+                let path = action.strip_prefix("/forms/admin/").expect("a form of the console");
+                assert!(may_submit(&mut portal.browser, path, &fields).await, "{role:?} {action} {fields:?}");
+            }
         }
     }
 }

@@ -81,61 +81,6 @@ on_each_store! {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn slow_walkthrough_after_the_employee_has_a_session_of_its_own() {
-    let app = TestApp::demo(Backend::Embedded).await;
-    let mut browser = app.browser();
-    enter(&mut browser, EMPLOYEE).await;
-
-    for step in ["/email-code", "/totp", "/hotp", "/security-keys"] {
-        assert_eq!(browser.open(step).await.attributes("main form", "action"), [LEAVE], "{step}");
-    }
-    let front = browser.open("/").await;
-    assert_eq!(front.texts(".door-step"), ["Start here", "Step 2", "Step 3", "Step 4"]);
-
-    assert_eq!(browser.submit(&front, LEAVE, &[]).await.path, "/email-code");
-    enrol(&mut browser, "/totp").await;
-
-    // The same button in an older tab keeps the progress.
-    browser.submit(&front, LEAVE, &[]).await;
-    browser.open("/try/results").await.page(200, "You tried 1 of 4 methods");
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn slow_walkthrough_form_in_an_older_tab_asks_the_employee_to_sign_out() {
-    let app = TestApp::demo(Backend::Embedded).await;
-    let mut browser = app.browser();
-    let mut tabs = Vec::new();
-    for (step, form) in
-        [("/email-code", "send"), ("/totp", "begin"), ("/hotp", "begin"), ("/security-keys", "register")]
-    {
-        tabs.push((browser.open(step).await, format!("/forms{step}/{form}")));
-    }
-
-    enter(&mut browser, EMPLOYEE).await;
-
-    for (page, form) in tabs {
-        assert_eq!(browser.post(&page, &form, &[]).await.attributes("main form", "action"), [LEAVE], "{form}");
-    }
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn slow_journey_works_in_many_browsers_within_one_time_step_and_after_the_idle_hour() {
-    let app = TestApp::demo(Backend::Embedded).await;
-    // More than an address gets emails in an hour from one network.
-    let mut browsers: Vec<_> = (0..6).map(|_| app.browser()).collect();
-    for browser in &mut browsers {
-        enter(browser, EMPLOYEE).await;
-        open_payroll(browser).await.page(200, HELLO);
-    }
-    let browser = &mut browsers[0];
-    assert_eq!(enter(browser, EMPLOYEE).await.path, "/account");
-    let stale = browser.open("/sample-company").await;
-    app.advance(2 * 3600);
-    assert_eq!(browser.submit(&stale, EMPLOYEE, &[]).await.path, "/account");
-    open_payroll(browser).await.page(200, HELLO);
-}
-
-#[tokio::test(flavor = "multi_thread")]
 async fn one_browser_is_both_employee_and_administrator() {
     let app = TestApp::demo(Backend::Embedded).await;
     let mut browser = app.browser();
@@ -148,55 +93,6 @@ async fn one_browser_is_both_employee_and_administrator() {
     }
     browser.open("/admin").await.page(200, "Overview");
     open_tile(&mut browser, "wiki").await.page(200, HELLO);
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn slow_invitation_is_in_the_outbox_of_the_administrator_only_and_can_be_accepted() {
-    let app = TestApp::demo(Backend::Embedded).await;
-    let mut browser = app.browser();
-    enter(&mut browser, CONSOLE).await;
-    let guest = "grace@elsewhere.example";
-    browser.post_form("/forms/admin/invitations/invite", &[("address", guest), ("language", "en")]).await;
-
-    wait::until("the invitation is delivered", async || browser.open("/outbox").await.text().contains(guest)).await;
-    assert!(app.browser().open("/outbox").await.texts("article").is_empty());
-
-    let outbox = browser.open("/outbox").await;
-    let invitation = click(&mut browser, &outbox, "article a[href*='/invitation']").await;
-    browser.submit(&invitation, "/forms/invitation", &[]).await.page(200, "Add a passkey");
-
-    enrol(&mut browser, "/totp").await;
-    let back = navigate(&mut browser, "/sample-application?id=canteen&sign-in").await;
-    arrive(&mut browser, back).await.page(200, "Hello, grace");
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn slow_spare_token_is_confirmed_with_its_shown_codes_and_joins_the_demo_authenticator() {
-    let app = TestApp::demo(Backend::Embedded).await;
-    app.services().sample_company.create().await.expect("a company");
-    let mut browser = visitor(&app).await;
-    verify_email(&mut browser, "/sign-in").await;
-    app.services().admin.hardware_tokens().assign_free("AF-1004", &ADDRESS).await.expect("a spare token");
-
-    let page = browser.open("/account/hardware-token").await;
-    assert_eq!(page.texts(".demo-panel .digits").len(), 2);
-    browser.post(&page, "/forms/account/hardware-token", &[]).await;
-
-    assert_shows(&browser.open("/phone").await, "AF-1004 (demo)");
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn slow_employee_signs_in_with_her_address_and_the_demo_key_in_a_new_browser() {
-    let app = TestApp::demo(Backend::Embedded).await;
-    app.services().sample_company.create().await.expect("a company");
-    let mut browser = app.browser();
-
-    let page = browser.open("/sign-in").await;
-    let page = browser.submit(&page, forms::SEND, &[("address", ZOE)]).await;
-    let code = shown_code(&page).expect("an email");
-    let challenge = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
-
-    assert_eq!(browser.submit(&challenge, SIGN_IN_DEMO_KEY, &[]).await.texts(".account-name"), ["Zoë Martin"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -260,35 +156,6 @@ async fn changed_employee_is_reported_until_a_reset() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn slow_reset_keeps_the_figures_and_signs_the_employee_out() {
-    let app = TestApp::demo(Backend::Embedded).await;
-    let mut browser = app.browser();
-    enter(&mut browser, EMPLOYEE).await;
-    let before = figures(&mut browser).await;
-    assert_shows(&reset(&mut browser).await, "The sample company was reset");
-    assert_eq!(browser.open("/account").await.path, "/sign-in");
-    assert_eq!(figures(&mut browser).await, before);
-    assert_shows(&browser.open("/admin/audit").await, "its history was deleted from the audit log");
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn slow_reset_deletes_the_api_keys_of_sample_people_only() {
-    let app = TestApp::demo(Backend::Embedded).await;
-    let services = app.services();
-    services.sample_company.create().await.expect("a company");
-    let owners = [ZOE, ADDRESS].map(|address| address.parse::<EmailAddress>().expect("an address"));
-    for owner in &owners {
-        services.clients.create_for_operator(owner, &Actor::ANONYMOUS).await.expect("a key");
-    }
-
-    services.sample_company.reset().await.expect("a new company");
-
-    for (owner, count) in owners.iter().zip([0, 1]) {
-        assert_eq!(services.clients.list_owned(owner).await.expect("a list").len(), count, "{owner}");
-    }
-}
-
-#[tokio::test(flavor = "multi_thread")]
 async fn own_account_signs_in_to_a_sample_application_steps_up_and_signs_out() {
     let app = TestApp::demo(Backend::Embedded).await;
     app.services().sample_company.create().await.expect("a company");
@@ -343,5 +210,142 @@ async fn real_portal_has_no_sample_company() {
     }
     for form in [EMPLOYEE, CONSOLE, RESET, DEMO_KEY, SIGN_IN_DEMO_KEY] {
         assert_eq!(browser.post_form(form, &[]).await.status, 404, "{form}");
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn walkthrough_after_the_employee_has_a_session_of_its_own() {
+        let app = TestApp::demo(Backend::Embedded).await;
+        let mut browser = app.browser();
+        enter(&mut browser, EMPLOYEE).await;
+
+        for step in ["/email-code", "/totp", "/hotp", "/security-keys"] {
+            assert_eq!(browser.open(step).await.attributes("main form", "action"), [LEAVE], "{step}");
+        }
+        let front = browser.open("/").await;
+        assert_eq!(front.texts(".door-step"), ["Start here", "Step 2", "Step 3", "Step 4"]);
+
+        assert_eq!(browser.submit(&front, LEAVE, &[]).await.path, "/email-code");
+        enrol(&mut browser, "/totp").await;
+
+        // The same button in an older tab keeps the progress.
+        browser.submit(&front, LEAVE, &[]).await;
+        browser.open("/try/results").await.page(200, "You tried 1 of 4 methods");
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn walkthrough_form_in_an_older_tab_asks_the_employee_to_sign_out() {
+        let app = TestApp::demo(Backend::Embedded).await;
+        let mut browser = app.browser();
+        let mut tabs = Vec::new();
+        for (step, form) in
+            [("/email-code", "send"), ("/totp", "begin"), ("/hotp", "begin"), ("/security-keys", "register")]
+        {
+            tabs.push((browser.open(step).await, format!("/forms{step}/{form}")));
+        }
+
+        enter(&mut browser, EMPLOYEE).await;
+
+        for (page, form) in tabs {
+            assert_eq!(browser.post(&page, &form, &[]).await.attributes("main form", "action"), [LEAVE], "{form}");
+        }
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn journey_works_in_many_browsers_within_one_time_step_and_after_the_idle_hour() {
+        let app = TestApp::demo(Backend::Embedded).await;
+        // More than an address gets emails in an hour from one network.
+        let mut browsers: Vec<_> = (0..6).map(|_| app.browser()).collect();
+        for browser in &mut browsers {
+            enter(browser, EMPLOYEE).await;
+            open_payroll(browser).await.page(200, HELLO);
+        }
+        let browser = &mut browsers[0];
+        assert_eq!(enter(browser, EMPLOYEE).await.path, "/account");
+        let stale = browser.open("/sample-company").await;
+        app.advance(2 * 3600);
+        assert_eq!(browser.submit(&stale, EMPLOYEE, &[]).await.path, "/account");
+        open_payroll(browser).await.page(200, HELLO);
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn invitation_is_in_the_outbox_of_the_administrator_only_and_can_be_accepted() {
+        let app = TestApp::demo(Backend::Embedded).await;
+        let mut browser = app.browser();
+        enter(&mut browser, CONSOLE).await;
+        let guest = "grace@elsewhere.example";
+        browser.post_form("/forms/admin/invitations/invite", &[("address", guest), ("language", "en")]).await;
+
+        wait::until("the invitation is delivered", async || browser.open("/outbox").await.text().contains(guest)).await;
+        assert!(app.browser().open("/outbox").await.texts("article").is_empty());
+
+        let outbox = browser.open("/outbox").await;
+        let invitation = click(&mut browser, &outbox, "article a[href*='/invitation']").await;
+        browser.submit(&invitation, "/forms/invitation", &[]).await.page(200, "Add a passkey");
+
+        enrol(&mut browser, "/totp").await;
+        let back = navigate(&mut browser, "/sample-application?id=canteen&sign-in").await;
+        arrive(&mut browser, back).await.page(200, "Hello, grace");
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn spare_token_is_confirmed_with_its_shown_codes_and_joins_the_demo_authenticator() {
+        let app = TestApp::demo(Backend::Embedded).await;
+        app.services().sample_company.create().await.expect("a company");
+        let mut browser = visitor(&app).await;
+        verify_email(&mut browser, "/sign-in").await;
+        app.services().admin.hardware_tokens().assign_free("AF-1004", &ADDRESS).await.expect("a spare token");
+
+        let page = browser.open("/account/hardware-token").await;
+        assert_eq!(page.texts(".demo-panel .digits").len(), 2);
+        browser.post(&page, "/forms/account/hardware-token", &[]).await;
+
+        assert_shows(&browser.open("/phone").await, "AF-1004 (demo)");
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn employee_signs_in_with_her_address_and_the_demo_key_in_a_new_browser() {
+        let app = TestApp::demo(Backend::Embedded).await;
+        app.services().sample_company.create().await.expect("a company");
+        let mut browser = app.browser();
+
+        let page = browser.open("/sign-in").await;
+        let page = browser.submit(&page, forms::SEND, &[("address", ZOE)]).await;
+        let code = shown_code(&page).expect("an email");
+        let challenge = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
+
+        assert_eq!(browser.submit(&challenge, SIGN_IN_DEMO_KEY, &[]).await.texts(".account-name"), ["Zoë Martin"]);
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn reset_keeps_the_figures_and_signs_the_employee_out() {
+        let app = TestApp::demo(Backend::Embedded).await;
+        let mut browser = app.browser();
+        enter(&mut browser, EMPLOYEE).await;
+        let before = figures(&mut browser).await;
+        assert_shows(&reset(&mut browser).await, "The sample company was reset");
+        assert_eq!(browser.open("/account").await.path, "/sign-in");
+        assert_eq!(figures(&mut browser).await, before);
+        assert_shows(&browser.open("/admin/audit").await, "its history was deleted from the audit log");
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn reset_deletes_the_api_keys_of_sample_people_only() {
+        let app = TestApp::demo(Backend::Embedded).await;
+        let services = app.services();
+        services.sample_company.create().await.expect("a company");
+        let owners = [ZOE, ADDRESS].map(|address| address.parse::<EmailAddress>().expect("an address"));
+        for owner in &owners {
+            services.clients.create_for_operator(owner, &Actor::ANONYMOUS).await.expect("a key");
+        }
+
+        services.sample_company.reset().await.expect("a new company");
+
+        for (owner, count) in owners.iter().zip([0, 1]) {
+            assert_eq!(services.clients.list_owned(owner).await.expect("a list").len(), count, "{owner}");
+        }
     }
 }

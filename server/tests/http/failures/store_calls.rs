@@ -273,27 +273,6 @@ async fn fail_every_store_call(mode: FailureMode, assert: fn(&TestResponse, &str
 }
 
 #[tokio::test]
-async fn slow_store_outage_at_any_call_returns_503() {
-    fail_every_store_call(FailureMode::Unavailable, assert_unavailable).await;
-}
-
-#[tokio::test]
-async fn slow_lost_store_reply_at_any_call_returns_503() {
-    fail_every_store_call(FailureMode::ReplyLost, assert_unavailable).await;
-}
-
-#[tokio::test]
-async fn slow_store_panic_returns_500_with_logged_error_reference() {
-    fail_every_store_call(FailureMode::Panic, assert_internal_error).await;
-}
-
-#[tokio::test]
-async fn slow_corrupt_record_returns_503_and_logs_record_type() {
-    fail_every_store_call(FailureMode::Corrupt, assert_unavailable).await;
-    assert!(ErrorLog::contains("a record at user cannot be read"));
-}
-
-#[tokio::test]
 async fn session_survives_store_failure_during_id_rotation() {
     ErrorLog::install();
     for mode in [FailureMode::Unavailable, FailureMode::Panic] {
@@ -368,4 +347,29 @@ async fn store_outage_fails_readyz_but_not_healthz() {
     );
     assert_eq!(probe(&mut browser, "/readyz").await, (200, json!({ "store": "up", "mail": "up", "draining": false })));
     assert_eq!(browser.send(browser.request(Method::HEAD, "/readyz")).await.status, 200);
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn store_outage_at_any_call_returns_503() {
+        fail_every_store_call(FailureMode::Unavailable, assert_unavailable).await;
+    }
+
+    #[tokio::test]
+    async fn lost_store_reply_at_any_call_returns_503() {
+        fail_every_store_call(FailureMode::ReplyLost, assert_unavailable).await;
+    }
+
+    #[tokio::test]
+    async fn store_panic_returns_500_with_logged_error_reference() {
+        fail_every_store_call(FailureMode::Panic, assert_internal_error).await;
+    }
+
+    #[tokio::test]
+    async fn corrupt_record_returns_503_and_logs_record_type() {
+        fail_every_store_call(FailureMode::Corrupt, assert_unavailable).await;
+        assert!(ErrorLog::contains("a record at user cannot be read"));
+    }
 }

@@ -351,32 +351,36 @@ async fn shares_sent_concurrently_to_two_processes_count_once_each() {
     ada.code(&session).await.problem(410, "quorum-over");
 }
 
-#[tokio::test]
-async fn slow_retried_share_is_counted_once_after_store_failure() {
-    for mode in [FailureMode::Unavailable, FailureMode::ReplyLost] {
-        for call in 0.. {
-            let store = Arc::new(FaultyStore::default());
-            let portal = TestPortal::new(store.clone(), false).await;
-            let http = portal.browser().await;
-            let mut ada = Custodian { http, forms: false, network: None };
-            let shares = ada.deal(3, 3).await;
-            let session = ada.open_session(&shares[0]).await;
-            assert_queued(&ada.join_encrypted(&session, &shares[1]).await);
-            store.fail_at(call, mode);
-            let joined = ada.join(&session, &shares[2]).await;
-            let code = ada.code(&session).await;
-            let triggered = store.disarm();
-            for response in [&joined, &code] {
-                assert!([200, 409, 503].contains(&response.status), "{mode:?} at {call}: {response:?}");
-            }
-            assert_eq!(triggered, joined.status == 503 || code.status == 503, "{mode:?} at {call}");
-            let repeated = ada.join(&session, &shares[2]).await;
-            assert!(repeated.status == 200 || repeated.body.contains("share-twice"), "{repeated:?}");
-            let expected = expected_totp(portal.now());
-            assert_eq!(ada.code(&session).await.expect(200)["totp"], expected, "{mode:?} at {call}");
-            assert_eq!(ada.progress(&session).await.expect(200)["provided"], 3);
-            if !triggered {
-                break;
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn retried_share_is_counted_once_after_store_failure() {
+        for mode in [FailureMode::Unavailable, FailureMode::ReplyLost] {
+            for call in 0.. {
+                let store = Arc::new(FaultyStore::default());
+                let portal = TestPortal::new(store.clone(), false).await;
+                let http = portal.browser().await;
+                let mut ada = Custodian { http, forms: false, network: None };
+                let shares = ada.deal(3, 3).await;
+                let session = ada.open_session(&shares[0]).await;
+                assert_queued(&ada.join_encrypted(&session, &shares[1]).await);
+                store.fail_at(call, mode);
+                let joined = ada.join(&session, &shares[2]).await;
+                let code = ada.code(&session).await;
+                let triggered = store.disarm();
+                for response in [&joined, &code] {
+                    assert!([200, 409, 503].contains(&response.status), "{mode:?} at {call}: {response:?}");
+                }
+                assert_eq!(triggered, joined.status == 503 || code.status == 503, "{mode:?} at {call}");
+                let repeated = ada.join(&session, &shares[2]).await;
+                assert!(repeated.status == 200 || repeated.body.contains("share-twice"), "{repeated:?}");
+                let expected = expected_totp(portal.now());
+                assert_eq!(ada.code(&session).await.expect(200)["totp"], expected, "{mode:?} at {call}");
+                assert_eq!(ada.progress(&session).await.expect(200)["provided"], 3);
+                if !triggered {
+                    break;
+                }
             }
         }
     }

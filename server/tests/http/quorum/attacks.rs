@@ -17,40 +17,6 @@ fn with_ip(custodian: &Custodian, last_octet: usize) -> Custodian {
 }
 
 on_each_store! {
-    async fn slow_junk_share_flood_is_limited_and_quorum_still_completes(backend: Backend) {
-        let app = behind_a_proxy(backend).await;
-        let mut ada = with_ip(&Custodian::new(&app), 1);
-        let shares = ada.deal(3, 5).await;
-        let session = ada.open_session(&shares[0]).await;
-        // One valid share arrives before the flood.
-        assert_queued(&with_ip(&ada, 2).join_encrypted(&session, &shares[1]).await);
-        let route = format!("/sessions/{}/shares", session.id);
-        let junk = age_encrypt("junk", &session.tek);
-        let mut waiting = 0;
-        let mut full = 0;
-        let mut throttled = 0;
-        for network in 10..13 {
-            for _ in 0..125 {
-                let response = with_ip(&ada, network).post(&route, json!({ "encrypted_share": junk })).await;
-                match response.status {
-                    202 => waiting += 1,
-                    409 => full += usize::from(response.problem(409, "waiting-full").is_object()),
-                    _ => {
-                        assert!(response.retry_after() > 0);
-                        throttled += usize::from(response.problem(429, "too-many-requests").is_object());
-                    }
-                }
-            }
-        }
-        assert_eq!((waiting, throttled), (4, 195), "at most 5 are queued, and 60 processed per network");
-        assert_eq!(full, 176);
-        // Plaintext shares are still accepted. Requesting the TOTP code drains the encrypted share queue.
-        assert_joined(&with_ip(&ada, 3).join(&session, &shares[2]).await);
-        assert_eq!(ada.code(&session).await.expect(200)["totp"], expected_totp(app.unix_time()));
-        let progress = ada.progress(&session).await.expect(200);
-        assert_eq!((&progress["provided"], &progress["waiting"]), (&json!(3), &json!(0)));
-    }
-
     async fn guessed_ids_return_404_and_wrong_private_keys_are_rate_limited(backend: Backend) {
         let app = behind_a_proxy(backend).await;
         let mut ada = with_ip(&Custodian::new(&app), 1);
@@ -84,29 +50,69 @@ on_each_store! {
         app.advance(600);
         eve.post(&route, json!({ "private": "x" })).await.problem(401, "wrong");
     }
+}
 
-    async fn slow_secret_splitting_and_session_creation_are_rate_limited_per_network(backend: Backend) {
-        let app = behind_a_proxy(backend).await;
-        let mut ada = with_ip(&Custodian::new(&app), 1);
-        let shares = ada.deal(2, 2).await;
-        let split_body = json!({ "secret_key": "x", "shares": 2, "threshold": 2 });
-        let session_body = json!({ "first_share": shares[0] });
-        for _ in 1..60 {
-            ada.post("/shares", split_body.clone()).await.problem(400, "not-a-secret");
+mod slow {
+    use super::*;
+
+    on_each_store! {
+        async fn junk_share_flood_is_limited_and_quorum_still_completes(backend: Backend) {
+            let app = behind_a_proxy(backend).await;
+            let mut ada = with_ip(&Custodian::new(&app), 1);
+            let shares = ada.deal(3, 5).await;
+            let session = ada.open_session(&shares[0]).await;
+            // One valid share arrives before the flood.
+            assert_queued(&with_ip(&ada, 2).join_encrypted(&session, &shares[1]).await);
+            let route = format!("/sessions/{}/shares", session.id);
+            let junk = age_encrypt("junk", &session.tek);
+            let mut waiting = 0;
+            let mut full = 0;
+            let mut throttled = 0;
+            for network in 10..13 {
+                for _ in 0..125 {
+                    let response = with_ip(&ada, network).post(&route, json!({ "encrypted_share": junk })).await;
+                    match response.status {
+                        202 => waiting += 1,
+                        409 => full += usize::from(response.problem(409, "waiting-full").is_object()),
+                        _ => {
+                            assert!(response.retry_after() > 0);
+                            throttled += usize::from(response.problem(429, "too-many-requests").is_object());
+                        }
+                    }
+                }
+            }
+            assert_eq!((waiting, throttled), (4, 195), "at most 5 are queued, and 60 processed per network");
+            assert_eq!(full, 176);
+            // Plaintext shares are still accepted. Requesting the TOTP code drains the encrypted share queue.
+            assert_joined(&with_ip(&ada, 3).join(&session, &shares[2]).await);
+            assert_eq!(ada.code(&session).await.expect(200)["totp"], expected_totp(app.unix_time()));
+            let progress = ada.progress(&session).await.expect(200);
+            assert_eq!((&progress["provided"], &progress["waiting"]), (&json!(3), &json!(0)));
         }
-        for _ in 0..60 {
-            ada.post("/sessions", session_body.clone()).await.expect(200);
+
+        async fn secret_splitting_and_session_creation_are_rate_limited_per_network(backend: Backend) {
+            let app = behind_a_proxy(backend).await;
+            let mut ada = with_ip(&Custodian::new(&app), 1);
+            let shares = ada.deal(2, 2).await;
+            let split_body = json!({ "secret_key": "x", "shares": 2, "threshold": 2 });
+            let session_body = json!({ "first_share": shares[0] });
+            for _ in 1..60 {
+                ada.post("/shares", split_body.clone()).await.problem(400, "not-a-secret");
+            }
+            for _ in 0..60 {
+                ada.post("/sessions", session_body.clone()).await.expect(200);
+            }
+            for (route, body) in [("/shares", &split_body), ("/sessions", &session_body)] {
+                let throttled = ada.post(route, body.clone()).await;
+                throttled.problem(429, "too-many-requests");
+                assert!(throttled.retry_after() > 0);
+            }
+            with_ip(&ada, 2).open_session(&shares[1]).await;
+            app.advance(600);
+            ada.deal(2, 2).await;
+            ada.post("/sessions", session_body.clone()).await.problem(429, "too-many-requests");
+            app.advance(3_000);
+            ada.post("/sessions", session_body).await.expect(200);
         }
-        for (route, body) in [("/shares", &split_body), ("/sessions", &session_body)] {
-            let throttled = ada.post(route, body.clone()).await;
-            throttled.problem(429, "too-many-requests");
-            assert!(throttled.retry_after() > 0);
-        }
-        with_ip(&ada, 2).open_session(&shares[1]).await;
-        app.advance(600);
-        ada.deal(2, 2).await;
-        ada.post("/sessions", session_body.clone()).await.problem(429, "too-many-requests");
-        app.advance(3_000);
-        ada.post("/sessions", session_body).await.expect(200);
     }
 }

@@ -82,36 +82,40 @@ on_each_store! {
     }
 }
 
-/// The old shares are revoked permanently, so a store failure must never lose the new shares.
-#[tokio::test]
-async fn slow_custodian_replacement_recovers_from_store_failure() {
-    for mode in [FailureMode::Unavailable, FailureMode::ReplyLost] {
-        for call in 0.. {
-            let store = Arc::new(FaultyStore::default());
-            let portal = TestPortal::new(store.clone(), false).await;
-            let mut ada = portal.browser().await;
-            let mut byron = portal.browser().await;
-            let page = ada.get("/quorum/split").await;
-            let split = ada.post(&page, "/quorum/split", &[("key", KEY), ("size", "2"), ("threshold", "2")]).await;
-            let shares = split.texts("article code[role=group]");
-            let page = ada.get("/quorum/redeal").await;
-            let inputs = [("share", &*shares[0]), ("ages", &*KEYS.join("\n")), ("threshold", "2")];
-            let request_page = ada.submit(&page, "/quorum/redeal", &inputs).await;
-            let path = request_page.path.clone();
-            let replace = format!("{}/redeal", request_page.path);
-            let custodian_page = byron.get(&path).await;
-            byron.submit(&custodian_page, &format!("{path}/shares"), &[("share", &shares[1])]).await;
-            let ready = ada.get(&path).await;
-            store.fail_at(call, mode);
-            ada.post(&ready, &replace, &[]).await;
-            let triggered = store.disarm();
-            let mut page = ada.get(&path).await;
-            if page.has_form(&replace) {
-                page = ada.submit(&page, &replace, &[]).await;
-            }
-            page.page(200, "The shares were replaced");
-            if !triggered {
-                break;
+mod slow {
+    use super::*;
+
+    /// The old shares are revoked permanently, so a store failure must never lose the new shares.
+    #[tokio::test]
+    async fn custodian_replacement_recovers_from_store_failure() {
+        for mode in [FailureMode::Unavailable, FailureMode::ReplyLost] {
+            for call in 0.. {
+                let store = Arc::new(FaultyStore::default());
+                let portal = TestPortal::new(store.clone(), false).await;
+                let mut ada = portal.browser().await;
+                let mut byron = portal.browser().await;
+                let page = ada.get("/quorum/split").await;
+                let split = ada.post(&page, "/quorum/split", &[("key", KEY), ("size", "2"), ("threshold", "2")]).await;
+                let shares = split.texts("article code[role=group]");
+                let page = ada.get("/quorum/redeal").await;
+                let inputs = [("share", &*shares[0]), ("ages", &*KEYS.join("\n")), ("threshold", "2")];
+                let request_page = ada.submit(&page, "/quorum/redeal", &inputs).await;
+                let path = request_page.path.clone();
+                let replace = format!("{}/redeal", request_page.path);
+                let custodian_page = byron.get(&path).await;
+                byron.submit(&custodian_page, &format!("{path}/shares"), &[("share", &shares[1])]).await;
+                let ready = ada.get(&path).await;
+                store.fail_at(call, mode);
+                ada.post(&ready, &replace, &[]).await;
+                let triggered = store.disarm();
+                let mut page = ada.get(&path).await;
+                if page.has_form(&replace) {
+                    page = ada.submit(&page, &replace, &[]).await;
+                }
+                page.page(200, "The shares were replaced");
+                if !triggered {
+                    break;
+                }
             }
         }
     }

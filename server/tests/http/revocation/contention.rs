@@ -32,17 +32,21 @@ async fn keep_writing(browser: &Browser, instance: SocketAddr) -> JoinSet<()> {
     writers
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn slow_session_that_keeps_writing_is_ended() {
-    for ending in [Ending::Disable, Ending::Report, Ending::DisableInDirectory, Ending::SignOutOthers] {
-        let mut credentials = Box::pin(Credentials::issue(Backend::redis())).await;
-        let instance = credentials.app.start_instance().await;
-        let mut writers = keep_writing(&credentials.device, instance).await;
+mod slow {
+    use super::*;
 
-        assert!(Box::pin(credentials.works(CredentialKind::Passkey)).await, "the owner cannot sign in");
-        assert!(writers.try_join_next().is_none(), "a write has failed");
-        Box::pin(ending.apply(&mut credentials)).await;
+    #[tokio::test(flavor = "multi_thread")]
+    async fn session_that_keeps_writing_is_ended() {
+        for ending in [Ending::Disable, Ending::Report, Ending::DisableInDirectory, Ending::SignOutOthers] {
+            let mut credentials = Box::pin(Credentials::issue(Backend::redis())).await;
+            let instance = credentials.app.start_instance().await;
+            let mut writers = keep_writing(&credentials.device, instance).await;
 
-        assert!(!Box::pin(credentials.works(CredentialKind::Session)).await, "{ending:?}");
+            assert!(Box::pin(credentials.works(CredentialKind::Passkey)).await, "the owner cannot sign in");
+            assert!(writers.try_join_next().is_none(), "a write has failed");
+            Box::pin(ending.apply(&mut credentials)).await;
+
+            assert!(!Box::pin(credentials.works(CredentialKind::Session)).await, "{ending:?}");
+        }
     }
 }

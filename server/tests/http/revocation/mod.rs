@@ -59,12 +59,16 @@ async fn assert_access_ends_as_documented(backend: fn() -> Backend) {
     assert!(documented.is_empty(), "not tested: {documented:#?}");
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn slow_access_ends_as_documented_in_the_embedded_store() {
-    assert_access_ends_as_documented(|| Backend::Embedded).await;
-}
+mod slow {
+    use super::*;
 
-#[tokio::test(flavor = "multi_thread")]
-async fn slow_access_ends_as_documented_in_redis() {
-    assert_access_ends_as_documented(Backend::redis).await;
+    #[tokio::test(flavor = "multi_thread")]
+    async fn access_ends_as_documented_in_the_embedded_store() {
+        assert_access_ends_as_documented(|| Backend::Embedded).await;
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn access_ends_as_documented_in_redis() {
+        assert_access_ends_as_documented(Backend::redis).await;
+    }
 }

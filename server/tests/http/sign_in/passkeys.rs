@@ -166,16 +166,6 @@ async fn challenge_in_a_cookie_works_once_in_its_browser_for_five_minutes() {
 }
 
 #[tokio::test]
-async fn slow_passkey_starts_20_sessions_a_minute_during_a_flood() {
-    let (app, mut key) = flooded_portal().await;
-    for number in 1..=21 {
-        let mut browser = app.browser();
-        let response = get_assertion(&mut browser, &mut key).await;
-        assert_eq!(put(&mut browser, response).await.status, if number <= 20 { 200 } else { 429 });
-    }
-}
-
-#[tokio::test]
 async fn well_known_urls_point_to_sign_in_methods() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = app.browser();
@@ -234,4 +224,18 @@ async fn offered_passkey_needs_recent_code_and_then_signs_in_alone() {
     let response = get_assertion(&mut other, &mut key).await;
     put(&mut other, response).await.expect(200);
     assert_eq!(level(&mut other).await, 3);
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn passkey_starts_20_sessions_a_minute_during_a_flood() {
+        let (app, mut key) = flooded_portal().await;
+        for number in 1..=21 {
+            let mut browser = app.browser();
+            let response = get_assertion(&mut browser, &mut key).await;
+            assert_eq!(put(&mut browser, response).await.status, if number <= 20 { 200 } else { 429 });
+        }
+    }
 }

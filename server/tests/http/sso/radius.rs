@@ -63,51 +63,6 @@ async fn code_is_accepted_once_across_radius_and_http() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn slow_two_instances_accept_a_code_once_and_share_challenges() {
-    let mut portal = Portal::start(Backend::redis()).await;
-    let first = portal.client().await;
-    portal.app.start_instance().await;
-    let second = portal.client().await;
-
-    let challenge = first.exchange(&first.access_request(ADA, "", &[])).await;
-    assert_eq!(challenge.verdict, Verdict::Challenge);
-    assert_eq!(challenge.attribute(REPLY_MESSAGE), b"Code: ");
-    let reply = second.access_request(ADA, &portal.next_code(), &[(STATE, challenge.attribute(STATE))]);
-    assert_eq!(second.exchange(&reply).await.verdict, Verdict::Accept);
-
-    for _ in 0..5 {
-        let code = portal.next_code();
-        let verdicts = tokio::join!(first.log_in(ADA, &code), second.log_in(ADA, &code));
-        assert!(
-            matches!(verdicts, (Verdict::Accept, Verdict::Reject) | (Verdict::Reject, Verdict::Accept)),
-            "{verdicts:?}"
-        );
-    }
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn slow_store_outage_gives_no_response_and_keeps_the_code() {
-    let mut portal = Portal::start(Backend::Redis(RedisServer::start_durable())).await;
-    let client = portal.client().await;
-    assert_eq!(client.exchange(&client.status_request()).await.verdict, Verdict::Accept);
-    let code = portal.next_code();
-
-    portal.app.redis().stop();
-    client.send(&client.access_request(ADA, &code, &[])).await;
-    client.send(&client.status_request()).await;
-    let metrics = portal.app.metrics.expect("a listener");
-    until("both requests have failed", async || {
-        Scrape::fetch(metrics).await.sum(REQUESTS_METRIC, &[("result", INTERNAL_ERROR)]) == 2
-    })
-    .await;
-    portal.app.redis().start_again();
-    // Shutdown waits for the requests, so no response can follow.
-    portal.app.restart().await;
-    client.assert_no_response();
-    assert_eq!(portal.client().await.log_in(ADA, &code).await, Verdict::Accept);
-}
-
-#[tokio::test(flavor = "multi_thread")]
 async fn listener_is_off_by_default() {
     assert_eq!(TestApp::open(Backend::Embedded).await.radius, None);
 }
@@ -133,4 +88,53 @@ fn address_in_use_stops_the_start_and_names_the_setting() {
     let message = String::from_utf8_lossy(&output.stderr);
     assert_eq!(output.status.code(), Some(1));
     assert!(message.contains(&format!("radius.address {address}: Address already in use")), "{message}");
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn two_instances_accept_a_code_once_and_share_challenges() {
+        let mut portal = Portal::start(Backend::redis()).await;
+        let first = portal.client().await;
+        portal.app.start_instance().await;
+        let second = portal.client().await;
+
+        let challenge = first.exchange(&first.access_request(ADA, "", &[])).await;
+        assert_eq!(challenge.verdict, Verdict::Challenge);
+        assert_eq!(challenge.attribute(REPLY_MESSAGE), b"Code: ");
+        let reply = second.access_request(ADA, &portal.next_code(), &[(STATE, challenge.attribute(STATE))]);
+        assert_eq!(second.exchange(&reply).await.verdict, Verdict::Accept);
+
+        for _ in 0..5 {
+            let code = portal.next_code();
+            let verdicts = tokio::join!(first.log_in(ADA, &code), second.log_in(ADA, &code));
+            assert!(
+                matches!(verdicts, (Verdict::Accept, Verdict::Reject) | (Verdict::Reject, Verdict::Accept)),
+                "{verdicts:?}"
+            );
+        }
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn store_outage_gives_no_response_and_keeps_the_code() {
+        let mut portal = Portal::start(Backend::Redis(RedisServer::start_durable())).await;
+        let client = portal.client().await;
+        assert_eq!(client.exchange(&client.status_request()).await.verdict, Verdict::Accept);
+        let code = portal.next_code();
+
+        portal.app.redis().stop();
+        client.send(&client.access_request(ADA, &code, &[])).await;
+        client.send(&client.status_request()).await;
+        let metrics = portal.app.metrics.expect("a listener");
+        until("both requests have failed", async || {
+            Scrape::fetch(metrics).await.sum(REQUESTS_METRIC, &[("result", INTERNAL_ERROR)]) == 2
+        })
+        .await;
+        portal.app.redis().start_again();
+        // Shutdown waits for the requests, so no response can follow.
+        portal.app.restart().await;
+        client.assert_no_response();
+        assert_eq!(portal.client().await.log_in(ADA, &code).await, Verdict::Accept);
+    }
 }

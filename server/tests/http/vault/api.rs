@@ -235,17 +235,21 @@ on_each_store! {
     }
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn slow_unknown_vault_lookups_are_rate_limited() {
-    let app = TestApp::open(Backend::redis()).await;
-    let mut ada = VaultClient::new(&app, HASH);
-    ada.add(json!([entry("A")])).await.expect(200);
-    let mut attacker = VaultClient::new(&app, "nobody");
-    for _ in 0..600 {
-        assert_eq!(attacker.list().await.status, 404);
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn unknown_vault_lookups_are_rate_limited() {
+        let app = TestApp::open(Backend::redis()).await;
+        let mut ada = VaultClient::new(&app, HASH);
+        ada.add(json!([entry("A")])).await.expect(200);
+        let mut attacker = VaultClient::new(&app, "nobody");
+        for _ in 0..600 {
+            assert_eq!(attacker.list().await.status, 404);
+        }
+        let rejected = attacker.list().await;
+        rejected.problem(429, "too-many-unknown");
+        assert_eq!(rejected.retry_after(), 3_600);
+        ada.list().await.expect(200);
     }
-    let rejected = attacker.list().await;
-    rejected.problem(429, "too-many-unknown");
-    assert_eq!(rejected.retry_after(), 3_600);
-    ada.list().await.expect(200);
 }

@@ -30,23 +30,6 @@ async fn send(client: &mut VaultClient, method: Method, body: String) -> TestRes
     client.http.send(request.body(body)).await
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn slow_full_vault_is_stored_read_and_deleted_in_one_request_each() {
-    let app = TestApp::open(Backend::redis()).await;
-    let mut ada = VaultClient::new(&app, HASH);
-    let entries: Vec<String> = (0..1_000).map(|number| entry(&blob(number), "n".repeat(400).as_str())).collect();
-    let entries_json = entries.join(",");
-    let added = send(&mut ada, Method::POST, format!(r#"{{"totps":[{entries_json}]}}"#)).await;
-    assert_eq!(added.status, 200);
-    assert!(added.body == format!(r#"{{"user_created":true,"totps":[{entries_json}]}}"#), "the entries are unchanged");
-    let listed = send(&mut ada, Method::GET, String::new()).await;
-    assert!(listed.body == format!(r#"{{"totps":[{entries_json}]}}"#), "the entries are unchanged");
-    ada.replace(&blob(500), "v2.AAAA").await.expect(200);
-    let removed = send(&mut ada, Method::DELETE, format!(r#"{{"totps":[{entries_json}]}}"#)).await;
-    assert_eq!(removed.expect(200), json!({ "deleted": 999 }));
-    assert_eq!(ada.list().await.expect(200)["totps"].as_array().map(Vec::len), Some(1));
-}
-
 on_each_store! {
     async fn body_over_size_limit_returns_413(backend: Backend) {
         let app = TestApp::open(backend).await;
@@ -77,5 +60,29 @@ on_each_store! {
         }
         ada.add(json!([{ "enc_secret": "A" }])).await.expect(200);
         ada.list().await.expect(200);
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn full_vault_is_stored_read_and_deleted_in_one_request_each() {
+        let app = TestApp::open(Backend::redis()).await;
+        let mut ada = VaultClient::new(&app, HASH);
+        let entries: Vec<String> = (0..1_000).map(|number| entry(&blob(number), "n".repeat(400).as_str())).collect();
+        let entries_json = entries.join(",");
+        let added = send(&mut ada, Method::POST, format!(r#"{{"totps":[{entries_json}]}}"#)).await;
+        assert_eq!(added.status, 200);
+        assert!(
+            added.body == format!(r#"{{"user_created":true,"totps":[{entries_json}]}}"#),
+            "the entries are unchanged"
+        );
+        let listed = send(&mut ada, Method::GET, String::new()).await;
+        assert!(listed.body == format!(r#"{{"totps":[{entries_json}]}}"#), "the entries are unchanged");
+        ada.replace(&blob(500), "v2.AAAA").await.expect(200);
+        let removed = send(&mut ada, Method::DELETE, format!(r#"{{"totps":[{entries_json}]}}"#)).await;
+        assert_eq!(removed.expect(200), json!({ "deleted": 999 }));
+        assert_eq!(ada.list().await.expect(200)["totps"].as_array().map(Vec::len), Some(1));
     }
 }

@@ -37,45 +37,6 @@ async fn expect_shown_code_to_pass(browser: &mut Browser, path: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn slow_attacks_on_an_app_or_token_cost_no_attempt_and_no_code() {
-    let app = TestApp::demo(Backend::Embedded).await;
-    let mut browser = visitor(&app).await;
-    for path in ["/totp", "/hotp"] {
-        let before = enrol(&mut browser, path).await;
-
-        attack_repeatedly(&mut browser, path).await;
-
-        let after = browser.open(path).await;
-        assert_eq!(shown_code(&after), shown_code(&before));
-        assert_eq!(after.flash_message(), None);
-        app.advance(30);
-        expect_shown_code_to_pass(&mut browser, path).await;
-    }
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn slow_attacks_on_an_email_code_leave_the_next_one_usable() {
-    let app = TestApp::demo(Backend::Embedded).await;
-    let mut browser = visitor(&app).await;
-    verify_email(&mut browser, "/email-code").await;
-    app.advance(30);
-    attack_repeatedly(&mut browser, "/email-code").await;
-
-    let mut other_tabs = Vec::new();
-    for _ in 0..REPEATS {
-        other_tabs.push(browser.open("/email-code").await);
-    }
-    let page = browser.open("/email-code").await;
-    browser.submit(&page, "/forms/email-code/resend", &[]).await;
-    for tab in &other_tabs {
-        browser.submit(tab, "/forms/email-code/phishing", &[]).await;
-        browser.submit(tab, "/forms/email-code/replay", &[]).await;
-    }
-
-    expect_shown_code_to_pass(&mut browser, "/email-code").await;
-}
-
-#[tokio::test(flavor = "multi_thread")]
 async fn replayed_totp_code_is_refused_as_used_and_later_as_expired() {
     let app = TestApp::demo(Backend::Embedded).await;
     let mut browser = visitor(&app).await;
@@ -93,5 +54,48 @@ async fn real_portal_has_no_fake_site() {
     let mut browser = visitor(&app).await;
     for kind in ["email-code", "totp", "hotp"] {
         assert_eq!(browser.post_form(&format!("/forms/{kind}/phishing"), &[]).await.status, 404, "{kind}");
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn attacks_on_an_app_or_token_cost_no_attempt_and_no_code() {
+        let app = TestApp::demo(Backend::Embedded).await;
+        let mut browser = visitor(&app).await;
+        for path in ["/totp", "/hotp"] {
+            let before = enrol(&mut browser, path).await;
+
+            attack_repeatedly(&mut browser, path).await;
+
+            let after = browser.open(path).await;
+            assert_eq!(shown_code(&after), shown_code(&before));
+            assert_eq!(after.flash_message(), None);
+            app.advance(30);
+            expect_shown_code_to_pass(&mut browser, path).await;
+        }
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn attacks_on_an_email_code_leave_the_next_one_usable() {
+        let app = TestApp::demo(Backend::Embedded).await;
+        let mut browser = visitor(&app).await;
+        verify_email(&mut browser, "/email-code").await;
+        app.advance(30);
+        attack_repeatedly(&mut browser, "/email-code").await;
+
+        let mut other_tabs = Vec::new();
+        for _ in 0..REPEATS {
+            other_tabs.push(browser.open("/email-code").await);
+        }
+        let page = browser.open("/email-code").await;
+        browser.submit(&page, "/forms/email-code/resend", &[]).await;
+        for tab in &other_tabs {
+            browser.submit(tab, "/forms/email-code/phishing", &[]).await;
+            browser.submit(tab, "/forms/email-code/replay", &[]).await;
+        }
+
+        expect_shown_code_to_pass(&mut browser, "/email-code").await;
     }
 }

@@ -73,30 +73,6 @@ async fn unsafe_routes_reject_cross_origin_requests() {
     browser.get("/").await.page(200, "Four ways to prove it’s you");
 }
 
-#[tokio::test]
-async fn slow_unsafe_routes_accept_same_origin_requests() {
-    let store = Arc::new(MemoryStore::default());
-    let mut visitor = TestPortal::new(store.clone(), true).await.browser().await;
-    visitor.get("/").await.page(200, "Four ways to prove it’s you");
-    let before = store.snapshot();
-    for (method, path) in unsafe_routes().await {
-        let no_headers = path.starts_with("/api/").then_some((None, None));
-        let same_origin = [
-            (Some("same-origin"), Some(ORIGIN)),
-            (Some("same-origin"), None),
-            (Some("none"), None),
-            (None, Some(ORIGIN)),
-        ];
-        for sender in same_origin.into_iter().chain(no_headers) {
-            store.restore_snapshot(&before);
-            let response = send(&mut visitor.clone(), &method, &path, sender).await;
-            // Client API routes return 401 without credentials.
-            let rejected = if needs_credentials(&path) { vec![403, 421] } else { vec![403, 421, 401] };
-            assert!(!rejected.contains(&response.status) && response.status < 500, "{method} {path}: {response:?}");
-        }
-    }
-}
-
 on_each_store! {
     async fn cross_site_request_changes_nothing(backend: Backend) {
         let app = TestApp::open(backend).await;
@@ -215,5 +191,33 @@ on_each_store! {
         }
         // The proxy's own address is not rate limited.
         app.browser().get("/").await.page(200, "Four ways to prove it’s you");
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn unsafe_routes_accept_same_origin_requests() {
+        let store = Arc::new(MemoryStore::default());
+        let mut visitor = TestPortal::new(store.clone(), true).await.browser().await;
+        visitor.get("/").await.page(200, "Four ways to prove it’s you");
+        let before = store.snapshot();
+        for (method, path) in unsafe_routes().await {
+            let no_headers = path.starts_with("/api/").then_some((None, None));
+            let same_origin = [
+                (Some("same-origin"), Some(ORIGIN)),
+                (Some("same-origin"), None),
+                (Some("none"), None),
+                (None, Some(ORIGIN)),
+            ];
+            for sender in same_origin.into_iter().chain(no_headers) {
+                store.restore_snapshot(&before);
+                let response = send(&mut visitor.clone(), &method, &path, sender).await;
+                // Client API routes return 401 without credentials.
+                let rejected = if needs_credentials(&path) { vec![403, 421] } else { vec![403, 421, 401] };
+                assert!(!rejected.contains(&response.status) && response.status < 500, "{method} {path}: {response:?}");
+            }
+        }
     }
 }

@@ -186,11 +186,6 @@ async fn every_response_has_the_security_headers() {
 }
 
 #[tokio::test]
-async fn slow_every_demo_response_has_the_security_headers() {
-    check_all_routes(true).await;
-}
-
-#[tokio::test]
 async fn not_found_responses_have_the_security_headers() {
     let mut browser = TestPortal::new(Arc::new(MemoryStore::default()), false).await.browser().await;
     for path in
@@ -263,4 +258,13 @@ async fn referenced_assets_exist_and_are_immutable() {
     let table = route_table(true).await;
     let served: BTreeSet<String> = table.into_keys().filter(|path| path.starts_with("/assets/")).collect();
     assert!(served.is_superset(&asset_paths) && asset_paths.len() >= 4, "{asset_paths:?}");
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn every_demo_response_has_the_security_headers() {
+        check_all_routes(true).await;
+    }
 }

@@ -14,41 +14,6 @@ async fn new_portal() -> TestPortal {
 }
 
 #[tokio::test]
-async fn slow_every_operation_is_linked_with_all_its_errors_and_no_link_is_broken() {
-    let mut browser = new_portal().await.browser().await;
-    let description = browser.openapi_document().await;
-    let overview = browser.get("/api/docs").await;
-
-    let mut links = BTreeSet::new();
-    let mut targets = BTreeSet::new();
-    let mut shown_errors = 0;
-    for path in overview.attributes("aside > nav li a", "href") {
-        let page = browser.get(&path).await;
-        assert_eq!(page.status, 200, "{path}");
-        assert!(page.texts(".operation").len() <= MAX_OPERATIONS_PER_PAGE, "{path} is too long");
-        for id in page.attributes("[id]", "id") {
-            assert!(targets.insert(format!("{path}#{id}")), "{path} has {id} twice");
-        }
-        for href in page.attributes("a[href*='#']", "href") {
-            links.insert(if href.starts_with('#') { format!("{path}{href}") } else { href });
-        }
-        shown_errors += page.attributes("details .problems a", "href").len();
-    }
-    assert_eq!(links.difference(&targets).next(), None);
-
-    let listed = overview.attributes(".index li a", "id");
-    let mut errors = 0;
-    for (method, path, operation) in description.operations() {
-        assert!(listed.iter().any(|id| operation["operationId"] == *id), "{method} {path}");
-        for response in operation["responses"].as_object().expect("responses").values() {
-            errors +=
-                description.schema(response)["content"]["application/problem+json"].to_string().matches("urn:").count();
-        }
-    }
-    assert_eq!(shown_errors, errors);
-}
-
-#[tokio::test]
 async fn search_finds_operations_and_errors_that_have_every_word() {
     let mut browser = new_portal().await.browser().await;
     for (query, expected) in [
@@ -63,4 +28,45 @@ async fn search_finds_operations_and_errors_that_have_every_word() {
     let page = browser.get("/api/docs/search?q=%22%3E%3Cb%3E").await;
     assert_eq!(page.attributes("[name=q]", "value"), ["\"><b>"]);
     assert!(page.body.contains("Nothing matches"));
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn every_operation_is_linked_with_all_its_errors_and_no_link_is_broken() {
+        let mut browser = new_portal().await.browser().await;
+        let description = browser.openapi_document().await;
+        let overview = browser.get("/api/docs").await;
+
+        let mut links = BTreeSet::new();
+        let mut targets = BTreeSet::new();
+        let mut shown_errors = 0;
+        for path in overview.attributes("aside > nav li a", "href") {
+            let page = browser.get(&path).await;
+            assert_eq!(page.status, 200, "{path}");
+            assert!(page.texts(".operation").len() <= MAX_OPERATIONS_PER_PAGE, "{path} is too long");
+            for id in page.attributes("[id]", "id") {
+                assert!(targets.insert(format!("{path}#{id}")), "{path} has {id} twice");
+            }
+            for href in page.attributes("a[href*='#']", "href") {
+                links.insert(if href.starts_with('#') { format!("{path}{href}") } else { href });
+            }
+            shown_errors += page.attributes("details .problems a", "href").len();
+        }
+        assert_eq!(links.difference(&targets).next(), None);
+
+        let listed = overview.attributes(".index li a", "id");
+        let mut errors = 0;
+        for (method, path, operation) in description.operations() {
+            assert!(listed.iter().any(|id| operation["operationId"] == *id), "{method} {path}");
+            for response in operation["responses"].as_object().expect("responses").values() {
+                errors += description.schema(response)["content"]["application/problem+json"]
+                    .to_string()
+                    .matches("urn:")
+                    .count();
+            }
+        }
+        assert_eq!(shown_errors, errors);
+    }
 }

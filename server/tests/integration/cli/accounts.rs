@@ -91,11 +91,6 @@ async fn account_commands_work_on_the_embedded_store_while_no_portal_runs() {
 }
 
 #[tokio::test]
-async fn slow_account_commands_work_with_a_running_portal_on_redis() {
-    exercise_commands(&Postern::redis().with_account().await.with_frozen_clock().running());
-}
-
-#[tokio::test]
 async fn account_commands_work_on_redis_while_no_portal_runs() {
     exercise_commands(&Postern::redis().with_account().await.with_frozen_clock());
 }
@@ -251,4 +246,13 @@ async fn end_date_comes_with_invitations_and_can_be_removed() {
 
     postern.accounts(&["set-end-date", ADA, "never"]).expect("the command succeeds");
     assert!(postern.json(&["show", ADA])["ends_at"].is_null());
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn account_commands_work_with_a_running_portal_on_redis() {
+        exercise_commands(&Postern::redis().with_account().await.with_frozen_clock().running());
+    }
 }

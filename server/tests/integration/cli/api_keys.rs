@@ -47,18 +47,6 @@ async fn api_key_commands_work_on_the_embedded_store_while_no_portal_runs() {
 }
 
 #[tokio::test]
-async fn slow_api_key_commands_work_with_a_running_portal_on_redis() {
-    let (postern, key, secret) = Postern::redis().with_client().await;
-    exercise_commands(&postern.running(), &key, &secret);
-}
-
-#[tokio::test]
-async fn slow_api_key_commands_work_on_redis_while_no_portal_runs() {
-    let (postern, key, secret) = Postern::redis().with_client().await;
-    exercise_commands(&postern, &key, &secret);
-}
-
-#[tokio::test]
 async fn disabled_key_fails_authentication() {
     let (postern, key, secret) = Postern::embedded().await.with_client().await;
     assert!(postern.accepts_credentials(&key, &secret).await);
@@ -79,5 +67,21 @@ async fn created_keys_authenticate_without_activation_or_email_rate_limit() {
     for (key, secret) in [(value("API key:"), value("API secret:")), (member("key"), member("secret"))] {
         assert!(postern.accepts_credentials(key, secret).await);
         assert!(!log.contains(key) && !log.contains(secret), "{log}");
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn api_key_commands_work_with_a_running_portal_on_redis() {
+        let (postern, key, secret) = Postern::redis().with_client().await;
+        exercise_commands(&postern.running(), &key, &secret);
+    }
+
+    #[tokio::test]
+    async fn api_key_commands_work_on_redis_while_no_portal_runs() {
+        let (postern, key, secret) = Postern::redis().with_client().await;
+        exercise_commands(&postern, &key, &secret);
     }
 }

@@ -65,7 +65,11 @@ async fn commands_work_through_the_socket_of_a_running_portal() {
     Box::pin(exercise(Postern::embedded().await, true)).await;
 }
 
-#[tokio::test]
-async fn slow_commands_work_directly_on_redis() {
-    Box::pin(exercise(Postern::redis(), false)).await;
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn commands_work_directly_on_redis() {
+        Box::pin(exercise(Postern::redis(), false)).await;
+    }
 }

@@ -40,43 +40,6 @@ fn used_memory(postern: &Postern) -> u64 {
 }
 
 #[tokio::test]
-async fn slow_event_takes_at_most_200_bytes_of_redis_and_cannot_be_hidden_from_its_index() {
-    let postern = Postern::redis();
-    let (services, _store) = postern.services().await;
-    // Redis allocates scripts, statistics and buffers on first use.
-    add_sign_ins(&services, 1_000).await;
-    let before = used_memory(&postern);
-    for _ in 0..20 {
-        add_sign_ins(&services, 1_000).await;
-    }
-    let bytes = (used_memory(&postern) - before) / 20_000;
-    assert!(bytes <= 200, "{bytes}");
-
-    assert_eq!(postern.run(&["audit", "verify"], &[], &[]).0, 0);
-    let index = redis(&postern).cli(&["keys", "*:i:audit-segment/activity-0"]);
-    assert_eq!(redis(&postern).cli(&["zremrangebyrank", &index, "5", "5"]), "1");
-    let (status, output) = postern.run(&["audit", "verify"], &[], &[]);
-    assert!(status == 1 && output.contains("are missing"), "{output}");
-}
-
-#[tokio::test]
-async fn slow_redis_that_the_log_has_filled_recovers_and_keeps_account_changes() {
-    let postern = Postern::redis().with_account().await.running();
-    let (services, _store) = postern.services().await;
-    for _ in 0..50 {
-        add_sign_ins(&services, 1_000).await;
-    }
-    let max = (used_memory(&postern) - (1 << 20)).to_string();
-    assert_eq!(redis(&postern).cli(&["config", "set", "maxmemory", &max]), "OK");
-    until("Redis accepts writes", async || redis(&postern).cli(&["set", "probe", "1"]) == "OK").await;
-    let export = |action: &str| postern.run(&["audit", "export", "--action", action], &[], &[]).1;
-    until("the drop is recorded", async || export("audit.events_dropped").contains("lack of space")).await;
-    assert!(export("account.created").contains(r#""subject":"ada""#));
-    let (status, output) = postern.run(&["audit", "verify"], &[], &[]);
-    assert_eq!(status, 0, "{output}");
-}
-
-#[tokio::test]
 async fn doctor_warns_before_the_log_fills_redis() {
     let postern = Postern::redis().with_account().await;
     let (services, _store) = postern.services().await;
@@ -113,4 +76,45 @@ async fn portal_that_starts_years_ahead_keeps_the_log() {
 
     let (status, events) = postern.run(&["audit", "export"], &[], &[]);
     assert_eq!((status, events.matches(Action::SignedIn.name()).count()), (0, 3), "{events}");
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn event_takes_at_most_200_bytes_of_redis_and_cannot_be_hidden_from_its_index() {
+        let postern = Postern::redis();
+        let (services, _store) = postern.services().await;
+        // Redis allocates scripts, statistics and buffers on first use.
+        add_sign_ins(&services, 1_000).await;
+        let before = used_memory(&postern);
+        for _ in 0..20 {
+            add_sign_ins(&services, 1_000).await;
+        }
+        let bytes = (used_memory(&postern) - before) / 20_000;
+        assert!(bytes <= 200, "{bytes}");
+
+        assert_eq!(postern.run(&["audit", "verify"], &[], &[]).0, 0);
+        let index = redis(&postern).cli(&["keys", "*:i:audit-segment/activity-0"]);
+        assert_eq!(redis(&postern).cli(&["zremrangebyrank", &index, "5", "5"]), "1");
+        let (status, output) = postern.run(&["audit", "verify"], &[], &[]);
+        assert!(status == 1 && output.contains("are missing"), "{output}");
+    }
+
+    #[tokio::test]
+    async fn redis_that_the_log_has_filled_recovers_and_keeps_account_changes() {
+        let postern = Postern::redis().with_account().await.running();
+        let (services, _store) = postern.services().await;
+        for _ in 0..50 {
+            add_sign_ins(&services, 1_000).await;
+        }
+        let max = (used_memory(&postern) - (1 << 20)).to_string();
+        assert_eq!(redis(&postern).cli(&["config", "set", "maxmemory", &max]), "OK");
+        until("Redis accepts writes", async || redis(&postern).cli(&["set", "probe", "1"]) == "OK").await;
+        let export = |action: &str| postern.run(&["audit", "export", "--action", action], &[], &[]).1;
+        until("the drop is recorded", async || export("audit.events_dropped").contains("lack of space")).await;
+        assert!(export("account.created").contains(r#""subject":"ada""#));
+        let (status, output) = postern.run(&["audit", "verify"], &[], &[]);
+        assert_eq!(status, 0, "{output}");
+    }
 }

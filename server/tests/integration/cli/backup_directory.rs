@@ -63,130 +63,134 @@ async fn damaged_keys(postern: &Postern) -> Vec<Key> {
     damaged.into_iter().map(|record| record.key).collect()
 }
 
-#[tokio::test]
-async fn slow_backup_under_a_clock_that_was_ahead_does_not_hide_a_later_revocation() {
-    for (postern, ahead) in [(Postern::embedded().await, 10 * YEAR_SECS), (Postern::redis(), 7_200)] {
-        let (postern, dir) = with_directory(postern).await;
-        let now = SystemClock.now().unix_secs() + 1;
-        postern.process.set_clock(now + ahead);
-        back_up(&postern, dir.path());
-        postern.process.set_clock(now);
-        postern.accounts(&["reset-factors", ADA, "--yes"]).expect("the command succeeds");
-        back_up(&postern, dir.path());
+mod slow {
+    use super::*;
 
-        let new = Postern::without_store();
-        new.process.set_clock(now + 86_400);
-        let (status, output) = restore(&new, dir.path(), &[]);
-        assert_eq!((status, &new.json(&["list"])[0]["factors"]), (0, &json!([])), "{output}");
+    #[tokio::test]
+    async fn backup_under_a_clock_that_was_ahead_does_not_hide_a_later_revocation() {
+        for (postern, ahead) in [(Postern::embedded().await, 10 * YEAR_SECS), (Postern::redis(), 7_200)] {
+            let (postern, dir) = with_directory(postern).await;
+            let now = SystemClock.now().unix_secs() + 1;
+            postern.process.set_clock(now + ahead);
+            back_up(&postern, dir.path());
+            postern.process.set_clock(now);
+            postern.accounts(&["reset-factors", ADA, "--yes"]).expect("the command succeeds");
+            back_up(&postern, dir.path());
+
+            let new = Postern::without_store();
+            new.process.set_clock(now + 86_400);
+            let (status, output) = restore(&new, dir.path(), &[]);
+            assert_eq!((status, &new.json(&["list"])[0]["factors"]), (0, &json!([])), "{output}");
+        }
     }
-}
 
-#[tokio::test]
-async fn slow_damaged_account_is_repaired_from_the_last_intact_backup_or_removed() {
-    for postern in [Postern::embedded().await, Postern::redis()] {
-        let (mut postern, dir) = with_directory(postern).await;
-        postern.process.set("POSTERN_BACKUP_KEEP", "1");
-        let intact = back_up(&postern, dir.path());
+    #[tokio::test]
+    async fn damaged_account_is_repaired_from_the_last_intact_backup_or_removed() {
+        for postern in [Postern::embedded().await, Postern::redis()] {
+            let (mut postern, dir) = with_directory(postern).await;
+            postern.process.set("POSTERN_BACKUP_KEEP", "1");
+            let intact = back_up(&postern, dir.path());
+            let key = damage_account(&postern).await;
+            assert_eq!(damaged_keys(&postern).await, std::slice::from_ref(&key));
+            let superseded = back_up_with_status(&postern, dir.path(), 1);
+            // A damaged file makes the next backup due.
+            let bytes = std::fs::read(&superseded).expect("a file");
+            std::fs::write(&superseded, &bytes[..bytes.len() - 1]).expect("a file");
+            start_and_await_backup(&mut postern);
+            postern.process.stop();
+
+            let (status, output) = restore(&postern, dir.path(), &["--replace"]);
+            assert!(status == 0 && output.contains(&format!("{key} is taken from {}", intact.display())), "{output}");
+            assert_eq!(postern.json(&["list"])[0]["factors"], json!(["totp"]));
+            assert_eq!(damaged_keys(&postern).await, []);
+
+            damage_account(&postern).await;
+            std::fs::remove_file(intact).expect("a file");
+            let (status, output) = restore(&postern, dir.path(), &["--replace"]);
+            assert!(status == 1 && output.contains(&key.to_string()) && output.contains("--partial"), "{output}");
+            let (status, output) = restore(&postern, dir.path(), &["--replace", "--partial"]);
+            assert_eq!((status, damaged_keys(&postern).await), (0, Vec::new()), "{output}");
+            postern.accounts(&["invite", ADA]).expect("the address is free");
+        }
+    }
+
+    #[tokio::test]
+    async fn backup_before_an_upgrade_does_not_hide_a_damaged_account() {
+        let (postern, dir) = with_directory(Postern::redis()).await;
         let key = damage_account(&postern).await;
-        assert_eq!(damaged_keys(&postern).await, std::slice::from_ref(&key));
-        let superseded = back_up_with_status(&postern, dir.path(), 1);
-        // A damaged file makes the next backup due.
-        let bytes = std::fs::read(&superseded).expect("a file");
-        std::fs::write(&superseded, &bytes[..bytes.len() - 1]).expect("a file");
-        start_and_await_backup(&mut postern);
-        postern.process.stop();
+        let store = postern.process.store().await;
+        store.put(postern_backup::version_key(), "7".into(), None, SystemClock.now()).await.expect("a store");
 
-        let (status, output) = restore(&postern, dir.path(), &["--replace"]);
-        assert!(status == 0 && output.contains(&format!("{key} is taken from {}", intact.display())), "{output}");
-        assert_eq!(postern.json(&["list"])[0]["factors"], json!(["totp"]));
-        assert_eq!(damaged_keys(&postern).await, []);
+        let (status, output) = postern.run(&["upgrade"], &[], &[]);
+        assert_eq!(status, 0, "{output}");
 
-        damage_account(&postern).await;
-        std::fs::remove_file(intact).expect("a file");
-        let (status, output) = restore(&postern, dir.path(), &["--replace"]);
-        assert!(status == 1 && output.contains(&key.to_string()) && output.contains("--partial"), "{output}");
-        let (status, output) = restore(&postern, dir.path(), &["--replace", "--partial"]);
-        assert_eq!((status, damaged_keys(&postern).await), (0, Vec::new()), "{output}");
-        postern.accounts(&["invite", ADA]).expect("the address is free");
+        let (status, output) = restore(&postern, &dir.path().join("before-upgrade"), &["--check"]);
+        assert!(status == 1 && output.contains(&key.to_string()), "{output}");
     }
-}
 
-#[tokio::test]
-async fn slow_backup_before_an_upgrade_does_not_hide_a_damaged_account() {
-    let (postern, dir) = with_directory(Postern::redis()).await;
-    let key = damage_account(&postern).await;
-    let store = postern.process.store().await;
-    store.put(postern_backup::version_key(), "7".into(), None, SystemClock.now()).await.expect("a store");
+    #[tokio::test]
+    async fn damaged_newest_backup_is_passed_over_only_if_the_journal_replaces_it() {
+        for (postern, expected) in [(Postern::embedded().await, 0), (Postern::redis(), 1)] {
+            let (mut postern, dir) = with_directory(postern).await;
+            start_and_await_backup(&mut postern);
+            let newest = back_up(&postern, dir.path());
+            postern.process.stop();
+            let mut bytes = std::fs::read(&newest).expect("a file");
+            flip_last_bit(&mut bytes);
+            std::fs::write(&newest, bytes).expect("a file");
 
-    let (status, output) = postern.run(&["upgrade"], &[], &[]);
-    assert_eq!(status, 0, "{output}");
+            let (status, output) = restore(&postern, dir.path(), &["--check"]);
+            assert!(status == expected && output.contains("cannot be restored"), "{output}");
+        }
+    }
 
-    let (status, output) = restore(&postern, &dir.path().join("before-upgrade"), &["--check"]);
-    assert!(status == 1 && output.contains(&key.to_string()), "{output}");
-}
+    #[tokio::test]
+    async fn machine_that_was_started_before_the_restore_gets_the_real_portal_and_backs_it_up() {
+        let (old, dir) = with_directory(Postern::embedded().await).await;
+        back_up(&old, dir.path());
+        let mut new = Postern::without_store();
+        new.process.set("POSTERN_BACKUP_DIR", dir.path().to_str().expect("a path"));
+        new.process.set("POSTERN_BACKUP_KEEP", "1");
+        start_and_await_backup(&mut new);
+        new.process.stop();
 
-#[tokio::test]
-async fn slow_damaged_newest_backup_is_passed_over_only_if_the_journal_replaces_it() {
-    for (postern, expected) in [(Postern::embedded().await, 0), (Postern::redis(), 1)] {
-        let (mut postern, dir) = with_directory(postern).await;
+        let (status, output) = restore(&new, dir.path(), &["--replace"]);
+        assert_eq!((status, &new.json(&["list"])[0]["address"]), (0, &json!(ADA)), "{output}");
+        start_and_await_backup(&mut new);
+        assert_eq!(Catalog::read(dir.path()).expect("a directory").portals.len(), 2);
+
+        back_up(&Postern::embedded().await.with_account().await, dir.path());
+        let (status, output) = restore(&new, dir.path(), &["--check"]);
+        assert!(status == 1 && output.contains("several portals"), "{output}");
+    }
+
+    #[tokio::test]
+    async fn restore_of_an_earlier_backup_into_redis_is_followed_by_the_newest_backup() {
+        let (mut postern, dir) = with_directory(Postern::redis()).await;
+        let earlier = back_up(&postern, dir.path());
+        postern.accounts(&["delete", ADA, "--yes"]).expect("the command succeeds");
+        back_up(&postern, dir.path());
+        back_up(&postern, dir.path());
+        assert_eq!(restore(&postern, &earlier, &["--replace", "--discard-newer"]).0, 0);
+
         start_and_await_backup(&mut postern);
-        let newest = back_up(&postern, dir.path());
-        postern.process.stop();
-        let mut bytes = std::fs::read(&newest).expect("a file");
-        flip_last_bit(&mut bytes);
-        std::fs::write(&newest, bytes).expect("a file");
-
         let (status, output) = restore(&postern, dir.path(), &["--check"]);
-        assert!(status == expected && output.contains("cannot be restored"), "{output}");
-    }
-}
-
-#[tokio::test]
-async fn slow_machine_that_was_started_before_the_restore_gets_the_real_portal_and_backs_it_up() {
-    let (old, dir) = with_directory(Postern::embedded().await).await;
-    back_up(&old, dir.path());
-    let mut new = Postern::without_store();
-    new.process.set("POSTERN_BACKUP_DIR", dir.path().to_str().expect("a path"));
-    new.process.set("POSTERN_BACKUP_KEEP", "1");
-    start_and_await_backup(&mut new);
-    new.process.stop();
-
-    let (status, output) = restore(&new, dir.path(), &["--replace"]);
-    assert_eq!((status, &new.json(&["list"])[0]["address"]), (0, &json!(ADA)), "{output}");
-    start_and_await_backup(&mut new);
-    assert_eq!(Catalog::read(dir.path()).expect("a directory").portals.len(), 2);
-
-    back_up(&Postern::embedded().await.with_account().await, dir.path());
-    let (status, output) = restore(&new, dir.path(), &["--check"]);
-    assert!(status == 1 && output.contains("several portals"), "{output}");
-}
-
-#[tokio::test]
-async fn slow_restore_of_an_earlier_backup_into_redis_is_followed_by_the_newest_backup() {
-    let (mut postern, dir) = with_directory(Postern::redis()).await;
-    let earlier = back_up(&postern, dir.path());
-    postern.accounts(&["delete", ADA, "--yes"]).expect("the command succeeds");
-    back_up(&postern, dir.path());
-    back_up(&postern, dir.path());
-    assert_eq!(restore(&postern, &earlier, &["--replace", "--discard-newer"]).0, 0);
-
-    start_and_await_backup(&mut postern);
-    let (status, output) = restore(&postern, dir.path(), &["--check"]);
-    assert!(status == 0 && output.contains("-n4.backup") && output.contains("Accounts: 1."), "{output}");
-}
-
-#[tokio::test]
-async fn slow_restore_under_a_wrong_clock_is_refused_and_never_revives_a_deleted_account() {
-    let (postern, dir) = with_directory(Postern::embedded().await).await;
-    back_up(&postern, dir.path());
-    postern.accounts(&["delete", ADA, "--yes"]).expect("the command succeeds");
-
-    for wrong in [0, SystemClock.now().unix_secs() + 10 * YEAR_SECS] {
-        postern.process.set_clock(wrong);
-        let (status, output) = restore(&postern, dir.path(), &["--replace"]);
-        assert!(status == 1 && output.contains("Check the clock"), "{output}");
+        assert!(status == 0 && output.contains("-n4.backup") && output.contains("Accounts: 1."), "{output}");
     }
 
-    let (status, output) = restore(&postern, dir.path(), &["--replace", "--partial"]);
-    assert_eq!((status, postern.json(&["list"])), (0, json!([])), "{output}");
+    #[tokio::test]
+    async fn restore_under_a_wrong_clock_is_refused_and_never_revives_a_deleted_account() {
+        let (postern, dir) = with_directory(Postern::embedded().await).await;
+        back_up(&postern, dir.path());
+        postern.accounts(&["delete", ADA, "--yes"]).expect("the command succeeds");
+
+        for wrong in [0, SystemClock.now().unix_secs() + 10 * YEAR_SECS] {
+            postern.process.set_clock(wrong);
+            let (status, output) = restore(&postern, dir.path(), &["--replace"]);
+            assert!(status == 1 && output.contains("Check the clock"), "{output}");
+        }
+
+        let (status, output) = restore(&postern, dir.path(), &["--replace", "--partial"]);
+        assert_eq!((status, postern.json(&["list"])), (0, json!([])), "{output}");
+    }
 }

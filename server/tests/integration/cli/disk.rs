@@ -29,32 +29,36 @@ async fn portal_with_a_full_disk_is_backed_up_and_recovers() {
     assert_eq!(postern.json(&["list"])[0]["sessions"], 0);
 }
 
-#[tokio::test]
-async fn slow_damaged_file_is_reported_with_the_command_that_repairs_it() {
-    let postern = Postern::embedded().await.with_account().await;
-    let backup = back_up(&postern);
-    let path = postern.process.data_dir().join("postern.redb");
-    let original = std::fs::read(&path).expect("a file");
-    let truncated = [100, original.len() / 2].map(|len| original[..len].to_vec());
-    let used_pages = original.chunks(PAGE_BYTES).enumerate().filter(|(_, page)| page[0] != 0);
-    let overwritten = used_pages.map(|(number, _)| {
-        let mut damaged = original.clone();
-        // The page keeps its type, so that redb trusts the rest.
-        damaged[number * PAGE_BYTES..][2..PAGE_BYTES].fill(0xee);
-        damaged
-    });
-    let mut reported = 0;
-    for damaged in truncated.into_iter().chain(overwritten) {
-        std::fs::write(&path, &damaged).expect("a file");
-        let (status, output) = postern.run(&["accounts", "end-sessions", ADA], &[], &[]);
-        assert!(!output.contains("panicked"), "{output}");
-        if status != 0 {
-            assert!(status == 1 && output.contains("`postern restore --replace"), "{output}");
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn damaged_file_is_reported_with_the_command_that_repairs_it() {
+        let postern = Postern::embedded().await.with_account().await;
+        let backup = back_up(&postern);
+        let path = postern.process.data_dir().join("postern.redb");
+        let original = std::fs::read(&path).expect("a file");
+        let truncated = [100, original.len() / 2].map(|len| original[..len].to_vec());
+        let used_pages = original.chunks(PAGE_BYTES).enumerate().filter(|(_, page)| page[0] != 0);
+        let overwritten = used_pages.map(|(number, _)| {
+            let mut damaged = original.clone();
+            // The page keeps its type, so that redb trusts the rest.
+            damaged[number * PAGE_BYTES..][2..PAGE_BYTES].fill(0xee);
+            damaged
+        });
+        let mut reported = 0;
+        for damaged in truncated.into_iter().chain(overwritten) {
             std::fs::write(&path, &damaged).expect("a file");
-            let (status, output) = restore(&postern, &backup, &["--replace", "--partial"]);
-            assert!(status == 0 && output.contains("Restored.") && !output.contains("panicked"), "{output}");
-            reported += 1;
+            let (status, output) = postern.run(&["accounts", "end-sessions", ADA], &[], &[]);
+            assert!(!output.contains("panicked"), "{output}");
+            if status != 0 {
+                assert!(status == 1 && output.contains("`postern restore --replace"), "{output}");
+                std::fs::write(&path, &damaged).expect("a file");
+                let (status, output) = restore(&postern, &backup, &["--replace", "--partial"]);
+                assert!(status == 0 && output.contains("Restored.") && !output.contains("panicked"), "{output}");
+                reported += 1;
+            }
         }
+        assert!(reported > 4, "{reported}");
     }
-    assert!(reported > 4, "{reported}");
 }

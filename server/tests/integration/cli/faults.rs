@@ -29,7 +29,7 @@ macro_rules! faults {
             $(Check::$check)|* | Check::Version => {}
         };
 
-        mod slow_verdict_changes_when {
+        mod slow {
             $($(#[tokio::test(flavor = "multi_thread")]
             async fn $fault() {
                 Box::pin(super::$fault(super::Check::$check)).await;

@@ -218,23 +218,27 @@ impl Drop for KillOnDrop {
     }
 }
 
-#[tokio::test]
-async fn slow_blocked_log_output_does_not_block_requests() {
-    let process = Process::new(&[]);
-    // Stdout and stderr are piped but never read, so writes eventually block.
-    let child = process.command(&[]).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
-    let mut running = KillOnDrop(child.expect("the binary is built"));
-    let client = testkit::browser::client();
-    let url = format!("http://{}/healthz", process.address);
-    while client.get(&url).send().await.is_err() {
-        tokio::time::sleep(Duration::from_millis(20)).await;
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn blocked_log_output_does_not_block_requests() {
+        let process = Process::new(&[]);
+        // Stdout and stderr are piped but never read, so writes eventually block.
+        let child = process.command(&[]).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
+        let mut running = KillOnDrop(child.expect("the binary is built"));
+        let client = testkit::browser::client();
+        let url = format!("http://{}/healthz", process.address);
+        while client.get(&url).send().await.is_err() {
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
+        for n in 0..REQUESTS {
+            let response = client.get(&url).send().await.expect("it answers");
+            assert_eq!(response.status(), 200, "{n}");
+            response.bytes().await.expect("a body");
+        }
+        // Shutdown does not block on the log either.
+        send("-TERM", running.0.id());
+        assert!(running.0.wait().expect("the command finishes").success());
     }
-    for n in 0..REQUESTS {
-        let response = client.get(&url).send().await.expect("it answers");
-        assert_eq!(response.status(), 200, "{n}");
-        response.bytes().await.expect("a body");
-    }
-    // Shutdown does not block on the log either.
-    send("-TERM", running.0.id());
-    assert!(running.0.wait().expect("the command finishes").success());
 }

@@ -75,23 +75,6 @@ async fn access_review_works_between_the_upgrade_and_the_first_start() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn slow_redis_is_upgraded_only_by_the_command_and_without_instances() {
-    let folder = fixture("0.2.0");
-    let portal = Portal::empty(&folder, StoreKind::Redis).await;
-    let store = portal.process.store().await;
-    store.import(contents(&Portal::with_store_of(&folder).await).await, NOW).await.expect("a store");
-    assert_refused_unchanged(&portal, &["serve"], "run `postern upgrade`").await;
-
-    let lease = Key::new("0123456789abcdef", "instance");
-    put(&portal, lease.clone(), "").await;
-    assert_refused_unchanged(&portal, &["upgrade"], "stop the portal on all machines").await;
-
-    store.remove(&lease, NOW).await.expect("a store");
-    assert_eq!(portal.run_json(&["upgrade"])["upgraded"], true);
-    verify(portal, &folder, Source::Store).await;
-}
-
-#[tokio::test(flavor = "multi_thread")]
 async fn upgrade_names_the_setting_that_opens_a_portal_which_relied_on_open_sign_up() {
     for (sign_up, is_named) in [("", true), ("closed", false)] {
         let mut portal = Portal::with_store_of(&fixture("0.3.0")).await;
@@ -103,5 +86,26 @@ async fn upgrade_names_the_setting_that_opens_a_portal_which_relied_on_open_sign
         let message = String::from_utf8_lossy(&output.stdout);
         assert!(message.starts_with("Upgraded."), "{output:?}");
         assert_eq!(message.contains("set sign_up = \"open\""), is_named, "{message}");
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn redis_is_upgraded_only_by_the_command_and_without_instances() {
+        let folder = fixture("0.2.0");
+        let portal = Portal::empty(&folder, StoreKind::Redis).await;
+        let store = portal.process.store().await;
+        store.import(contents(&Portal::with_store_of(&folder).await).await, NOW).await.expect("a store");
+        assert_refused_unchanged(&portal, &["serve"], "run `postern upgrade`").await;
+
+        let lease = Key::new("0123456789abcdef", "instance");
+        put(&portal, lease.clone(), "").await;
+        assert_refused_unchanged(&portal, &["upgrade"], "stop the portal on all machines").await;
+
+        store.remove(&lease, NOW).await.expect("a store");
+        assert_eq!(portal.run_json(&["upgrade"])["upgraded"], true);
+        verify(portal, &folder, Source::Store).await;
     }
 }

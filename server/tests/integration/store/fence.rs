@@ -44,20 +44,24 @@ async fn writes_are_refused_once_the_version_has_changed() {
     assert_fenced(&redis.url()).await;
 }
 
-#[tokio::test]
-async fn slow_writes_to_a_cluster_are_refused_once_the_version_has_changed() {
-    let redis = RedisServer::start_cluster();
-    assert_fenced(&format!("redis-cluster://127.0.0.1:{}", redis.port())).await;
-}
+mod slow {
+    use super::*;
 
-#[tokio::test(flavor = "multi_thread")]
-async fn slow_instance_stops_without_a_write_when_the_store_is_newer() {
-    let redis = RedisServer::start();
-    let mut postern = Process::start(&[("POSTERN_REDIS_URL", &redis.url()), ("POSTERN_MASTER_KEY", MASTER_KEY)]);
-    let store = postern.store().await;
+    #[tokio::test]
+    async fn writes_to_a_cluster_are_refused_once_the_version_has_changed() {
+        let redis = RedisServer::start_cluster();
+        assert_fenced(&format!("redis-cluster://127.0.0.1:{}", redis.port())).await;
+    }
 
-    store.put(version_key(), b"99".to_vec(), None, SystemClock.now()).await.expect("a store");
+    #[tokio::test(flavor = "multi_thread")]
+    async fn instance_stops_without_a_write_when_the_store_is_newer() {
+        let redis = RedisServer::start();
+        let mut postern = Process::start(&[("POSTERN_REDIS_URL", &redis.url()), ("POSTERN_MASTER_KEY", MASTER_KEY)]);
+        let store = postern.store().await;
 
-    assert_eq!(postern.wait_for_exit(), Some(1));
-    assert_ne!(redis.cli(&["keys", "*:instance"]), "", "not even its lease is deleted");
+        store.put(version_key(), b"99".to_vec(), None, SystemClock.now()).await.expect("a store");
+
+        assert_eq!(postern.wait_for_exit(), Some(1));
+        assert_ne!(redis.cli(&["keys", "*:instance"]), "", "not even its lease is deleted");
+    }
 }

@@ -179,64 +179,6 @@ async fn hung_connection_to_a_single_server_is_replaced() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn slow_hung_connection_to_a_cluster_node_is_replaced() {
-    let server = RedisServer::start_cluster();
-    let proxy = Proxy::to(&server, Duration::ZERO).await;
-    assert_eq!(server.cli(&["config", "set", "cluster-announce-port", &proxy.port.to_string()]), "OK");
-    until("the proxy is announced", async || server.cli(&["cluster", "slots"]).contains(&proxy.port.to_string())).await;
-    assert_hung_connection_is_replaced(&format!("redis-cluster://127.0.0.1:{}", server.port()), &proxy, 4).await;
-}
-
-/// While the cluster is down for a failover, the end of the outage shows only in the slot table of the other nodes.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn slow_frozen_cluster_node_in_the_url_does_not_stop_polling_of_the_others() {
-    let server = RedisServer::start_cluster();
-    let frozen = TcpListener::bind("127.0.0.1:0").await.expect("a port");
-    let url = format!("redis-cluster://{}?node=127.0.0.1:{}", frozen.local_addr().expect("bound"), server.port());
-    let _store = RedisStore::connect(&url).await.expect("a connection");
-    assert_eq!(server.cli(&["cluster", "delslots", "0"]), "OK");
-    let poll_count = || {
-        let statistics = server.cli(&["info", "commandstats"]);
-        let (_, rest) = statistics.split_once("cmdstat_cluster|slots:calls=").expect("a poll");
-        rest.split(',').next().and_then(|calls| calls.parse::<u32>().ok()).expect("a number")
-    };
-    let polls_during_one_connection = async {
-        loop {
-            let (mut connection, _) = frozen.accept().await.expect("a connection");
-            let before = poll_count();
-            let mut discarded = tokio::io::sink();
-            tokio::select! {
-                _ = tokio::io::copy(&mut connection, &mut discarded) => {}
-                () = until("the healthy node is polled", async || poll_count() >= before + 5) => return,
-            }
-        }
-    };
-    within("polls while a connection to the frozen node hangs", polls_during_one_connection).await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn slow_hung_connection_to_a_sentinel_is_replaced() {
-    let server = RedisServer::start();
-    let dir = tempfile::tempdir().expect("a directory");
-    let file = dir.path().join("sentinel.conf");
-    std::fs::write(&file, format!("sentinel monitor postern 127.0.0.1 {} 1\n", server.port())).expect("a file");
-    let sentinel = RedisServer::start_sentinel(&file);
-    let proxy = Proxy::to(&sentinel, Duration::ZERO).await;
-    let url = format!("redis-sentinel://127.0.0.1:{}?sentinelServiceName=postern", proxy.port);
-    assert_hung_connection_is_replaced(&url, &proxy, 1).await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn slow_reset_connection_is_replaced_over_a_slow_link() {
-    let server = RedisServer::start();
-    let proxy = Proxy::to(&server, Duration::from_millis(200)).await;
-    let settings = RedisSettings { start_wait: Duration::from_mins(1), ..RedisSettings::default() };
-    let store = RedisStore::open(&format!("redis://127.0.0.1:{}/1", proxy.port), settings).await.expect("a connection");
-    assert_ne!(server.cli(&["client", "kill", "type", "normal"]), "0");
-    wait_for_recovery(&store).await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn writes_fail_while_primary_is_demoted_to_replica() {
     let node = RedisServer::start();
     let other = RedisServer::start();
@@ -263,4 +205,68 @@ async fn write_fails_if_too_few_replicas_acknowledge() {
     until("one replica acknowledges", async || one.probe().await.is_ok()).await;
     let error = two.write(write("unacknowledged"), NOW).await.expect_err("one replica").to_string();
     assert!(error.contains("1 of 2 replicas"), "{error}");
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn hung_connection_to_a_cluster_node_is_replaced() {
+        let server = RedisServer::start_cluster();
+        let proxy = Proxy::to(&server, Duration::ZERO).await;
+        assert_eq!(server.cli(&["config", "set", "cluster-announce-port", &proxy.port.to_string()]), "OK");
+        until("the proxy is announced", async || server.cli(&["cluster", "slots"]).contains(&proxy.port.to_string()))
+            .await;
+        assert_hung_connection_is_replaced(&format!("redis-cluster://127.0.0.1:{}", server.port()), &proxy, 4).await;
+    }
+
+    /// While the cluster is down for a failover, the end of the outage shows only in the slot table of the other nodes.
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn frozen_cluster_node_in_the_url_does_not_stop_polling_of_the_others() {
+        let server = RedisServer::start_cluster();
+        let frozen = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+        let url = format!("redis-cluster://{}?node=127.0.0.1:{}", frozen.local_addr().expect("bound"), server.port());
+        let _store = RedisStore::connect(&url).await.expect("a connection");
+        assert_eq!(server.cli(&["cluster", "delslots", "0"]), "OK");
+        let poll_count = || {
+            let statistics = server.cli(&["info", "commandstats"]);
+            let (_, rest) = statistics.split_once("cmdstat_cluster|slots:calls=").expect("a poll");
+            rest.split(',').next().and_then(|calls| calls.parse::<u32>().ok()).expect("a number")
+        };
+        let polls_during_one_connection = async {
+            loop {
+                let (mut connection, _) = frozen.accept().await.expect("a connection");
+                let before = poll_count();
+                let mut discarded = tokio::io::sink();
+                tokio::select! {
+                    _ = tokio::io::copy(&mut connection, &mut discarded) => {}
+                    () = until("the healthy node is polled", async || poll_count() >= before + 5) => return,
+                }
+            }
+        };
+        within("polls while a connection to the frozen node hangs", polls_during_one_connection).await;
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn hung_connection_to_a_sentinel_is_replaced() {
+        let server = RedisServer::start();
+        let dir = tempfile::tempdir().expect("a directory");
+        let file = dir.path().join("sentinel.conf");
+        std::fs::write(&file, format!("sentinel monitor postern 127.0.0.1 {} 1\n", server.port())).expect("a file");
+        let sentinel = RedisServer::start_sentinel(&file);
+        let proxy = Proxy::to(&sentinel, Duration::ZERO).await;
+        let url = format!("redis-sentinel://127.0.0.1:{}?sentinelServiceName=postern", proxy.port);
+        assert_hung_connection_is_replaced(&url, &proxy, 1).await;
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn reset_connection_is_replaced_over_a_slow_link() {
+        let server = RedisServer::start();
+        let proxy = Proxy::to(&server, Duration::from_millis(200)).await;
+        let settings = RedisSettings { start_wait: Duration::from_mins(1), ..RedisSettings::default() };
+        let store =
+            RedisStore::open(&format!("redis://127.0.0.1:{}/1", proxy.port), settings).await.expect("a connection");
+        assert_ne!(server.cli(&["client", "kill", "type", "normal"]), "0");
+        wait_for_recovery(&store).await;
+    }
 }

@@ -41,67 +41,71 @@ fn lose(replica: RedisServer, postern: &Postern) {
     primary.await_info("replication", "min_slaves_good_slaves:0");
 }
 
-#[tokio::test]
-async fn slow_reads_and_imports_are_not_confirmed_without_a_replica() {
-    let primary = RedisServer::start();
-    let replica = RedisServer::start_replica_of(&primary);
-    let store = connect(&primary).await;
-    let reads = read(&store).await;
+mod slow {
+    use super::*;
 
-    replica.pause();
-    reads.confirm().await.expect_err("no acknowledgement");
-    let value = StoredValue { key: Key::new("slot", "sum"), content: Content::Sum(1) };
-    store.import(vec![value], NOW).await.expect_err("no acknowledgement");
-}
+    #[tokio::test]
+    async fn reads_and_imports_are_not_confirmed_without_a_replica() {
+        let primary = RedisServer::start();
+        let replica = RedisServer::start_replica_of(&primary);
+        let store = connect(&primary).await;
+        let reads = read(&store).await;
 
-#[tokio::test]
-async fn slow_reads_are_not_confirmed_over_a_new_connection() {
-    let primary = RedisServer::start();
-    let _replica = RedisServer::start_replica_of(&primary);
-    let store = connect(&primary).await;
-    let reads = read(&store).await;
+        replica.pause();
+        reads.confirm().await.expect_err("no acknowledgement");
+        let value = StoredValue { key: Key::new("slot", "sum"), content: Content::Sum(1) };
+        store.import(vec![value], NOW).await.expect_err("no acknowledgement");
+    }
 
-    assert_ne!(primary.cli(&["client", "kill", "type", "normal"]), "0");
-    until("the store reconnects", async || store.probe().await.is_ok()).await;
-    reads.confirm().await.expect_err("it could be another primary");
-}
+    #[tokio::test]
+    async fn reads_are_not_confirmed_over_a_new_connection() {
+        let primary = RedisServer::start();
+        let _replica = RedisServer::start_replica_of(&primary);
+        let store = connect(&primary).await;
+        let reads = read(&store).await;
 
-#[tokio::test]
-async fn slow_reads_are_confirmed_on_a_full_redis_and_leave_no_key() {
-    let primary = RedisServer::start();
-    let _replica = RedisServer::start_replica_of(&primary);
-    let store = connect(&primary).await;
+        assert_ne!(primary.cli(&["client", "kill", "type", "normal"]), "0");
+        until("the store reconnects", async || store.probe().await.is_ok()).await;
+        reads.confirm().await.expect_err("it could be another primary");
+    }
 
-    assert_eq!(primary.cli(&["config", "set", "maxmemory", "1"]), "OK");
-    read(&store).await.confirm().await.expect("deleting must still succeed");
-    assert_eq!(primary.cli(&["dbsize"]), "0");
-}
+    #[tokio::test]
+    async fn reads_are_confirmed_on_a_full_redis_and_leave_no_key() {
+        let primary = RedisServer::start();
+        let _replica = RedisServer::start_replica_of(&primary);
+        let store = connect(&primary).await;
 
-#[tokio::test]
-async fn slow_command_with_nothing_to_do_fails_without_a_replica() {
-    let (postern, replica) = start_replicated(Postern::redis().with_account().await).await;
-    postern.accounts(&["group", "add", ADA, "staff"]).expect("a new member");
-    postern.accounts(&["group", "remove", ADA, "staff"]).expect("a member");
+        assert_eq!(primary.cli(&["config", "set", "maxmemory", "1"]), "OK");
+        read(&store).await.confirm().await.expect("deleting must still succeed");
+        assert_eq!(primary.cli(&["dbsize"]), "0");
+    }
 
-    lose(replica, &postern);
-    let error = postern.accounts(&["group", "remove", ADA, "staff"]).expect_err("no replica");
-    assert!(error.contains("replicas"), "{error}");
-    postern.accounts(&["show", ADA]).expect("reading needs no replica");
-}
+    #[tokio::test]
+    async fn command_with_nothing_to_do_fails_without_a_replica() {
+        let (postern, replica) = start_replicated(Postern::redis().with_account().await).await;
+        postern.accounts(&["group", "add", ADA, "staff"]).expect("a new member");
+        postern.accounts(&["group", "remove", ADA, "staff"]).expect("a member");
 
-#[tokio::test]
-async fn slow_request_with_nothing_to_do_gets_503_without_a_replica() {
-    let (postern, key, secret) = Postern::redis().with_client().await;
-    let (postern, replica) = start_replicated(postern).await;
-    let mut client = Browser::api_client(postern.process.address, &postern.process.origin());
-    let mut send = async |method: Method, path: &str| {
-        let request = client.request(method, path).header("x-mfa-apikey", &key).header("x-mfa-apisecret", &secret);
-        client.send(request).await.status
-    };
-    let missing_user = "/api/v1/mfa/totp/00000000-0000-4000-8000-000000000000";
-    assert_eq!(send(Method::DELETE, missing_user).await, 404);
+        lose(replica, &postern);
+        let error = postern.accounts(&["group", "remove", ADA, "staff"]).expect_err("no replica");
+        assert!(error.contains("replicas"), "{error}");
+        postern.accounts(&["show", ADA]).expect("reading needs no replica");
+    }
 
-    lose(replica, &postern);
-    assert_eq!(send(Method::DELETE, missing_user).await, 503);
-    assert_eq!(send(Method::GET, "/api/v1/mfa/totp/waiting").await, 200);
+    #[tokio::test]
+    async fn request_with_nothing_to_do_gets_503_without_a_replica() {
+        let (postern, key, secret) = Postern::redis().with_client().await;
+        let (postern, replica) = start_replicated(postern).await;
+        let mut client = Browser::api_client(postern.process.address, &postern.process.origin());
+        let mut send = async |method: Method, path: &str| {
+            let request = client.request(method, path).header("x-mfa-apikey", &key).header("x-mfa-apisecret", &secret);
+            client.send(request).await.status
+        };
+        let missing_user = "/api/v1/mfa/totp/00000000-0000-4000-8000-000000000000";
+        assert_eq!(send(Method::DELETE, missing_user).await, 404);
+
+        lose(replica, &postern);
+        assert_eq!(send(Method::DELETE, missing_user).await, 503);
+        assert_eq!(send(Method::GET, "/api/v1/mfa/totp/waiting").await, 200);
+    }
 }

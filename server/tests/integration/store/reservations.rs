@@ -83,22 +83,26 @@ async fn transaction_gets_through_faster_writers_of_another_instance() {
     assert_slow_transaction_gets_through(&records(connect(&redis).await), &records(connect(&redis).await)).await;
 }
 
-#[tokio::test]
-async fn slow_reservation_of_a_stalled_transaction_ends() {
-    let dir = tempfile::tempdir().expect("a directory");
-    let store = EmbeddedStore::open(dir.path()).expect("a store");
-    let _reservation = store.reserve(vec![key("mallory").untyped()]).await.expect("a store");
+mod slow {
+    use super::*;
 
-    assert_commit_gets_through(&store).await;
-}
+    #[tokio::test]
+    async fn reservation_of_a_stalled_transaction_ends() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let store = EmbeddedStore::open(dir.path()).expect("a store");
+        let _reservation = store.reserve(vec![key("mallory").untyped()]).await.expect("a store");
 
-#[test]
-fn slow_reservation_of_a_killed_instance_ends() {
-    let redis = RedisServer::start();
-    let runtime = || tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
-    // The task that would release the reservation is dropped with its runtime.
-    let reserve = async { connect(&redis).await.reserve(vec![key("mallory").untyped()]).await };
-    let _reservation = runtime().block_on(reserve).expect("a store");
+        assert_commit_gets_through(&store).await;
+    }
 
-    runtime().block_on(async { assert_commit_gets_through(&connect(&redis).await).await });
+    #[test]
+    fn reservation_of_a_killed_instance_ends() {
+        let redis = RedisServer::start();
+        let runtime = || tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+        // The task that would release the reservation is dropped with its runtime.
+        let reserve = async { connect(&redis).await.reserve(vec![key("mallory").untyped()]).await };
+        let _reservation = runtime().block_on(reserve).expect("a store");
+
+        runtime().block_on(async { assert_commit_gets_through(&connect(&redis).await).await });
+    }
 }

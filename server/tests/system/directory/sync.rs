@@ -149,29 +149,33 @@ async fn other_address_attribute_only_proposes_addresses() {
     assert_eq!(disabled(&postern), [""; 0]);
 }
 
-#[tokio::test]
-async fn interop_accounts_follow_389_directory_server() {
-    let server = Dirsrv::start();
-    let ada = person_dn("ada");
-    server.dsidm("user create --uid ada --cn Ada --displayName Ada --uidNumber 1 --gidNumber 1 --homeDirectory /");
-    server.dsidm("user modify ada add:mail:ada@example.org");
-    server.modify(&(person("bob", &[]) + &person("cy", &[])));
+mod interop_tier {
+    use super::*;
 
-    // A member of the group who is outside the search lists Bob as a member of their own entry.
-    let insider = "cn=insider,dc=example,dc=org";
-    let classes = "objectClass: nsPerson\nobjectClass: groupOfNames";
-    server.modify(&format!("dn: {insider}\n{classes}\ndisplayName: Insider\nmember: {}\n", person_dn("bob")));
-    server.modify(&group("staff", &[ada.clone(), insider.to_owned()]));
+    #[tokio::test]
+    async fn accounts_follow_389_directory_server() {
+        let server = Dirsrv::start();
+        let ada = person_dn("ada");
+        server.dsidm("user create --uid ada --cn Ada --displayName Ada --uidNumber 1 --gidNumber 1 --homeDirectory /");
+        server.dsidm("user modify ada add:mail:ada@example.org");
+        server.modify(&(person("bob", &[]) + &person("cy", &[])));
 
-    let postern = confirm_first_run(server.variables()).await;
-    assert_eq!(account(&postern, "ada")["groups"], json!(["staff"]));
-    assert_eq!(account(&postern, "bob")["groups"], json!([]));
+        // A member of the group who is outside the search lists Bob as a member of their own entry.
+        let insider = "cn=insider,dc=example,dc=org";
+        let classes = "objectClass: nsPerson\nobjectClass: groupOfNames";
+        server.modify(&format!("dn: {insider}\n{classes}\ndisplayName: Insider\nmember: {}\n", person_dn("bob")));
+        server.modify(&group("staff", &[ada.clone(), insider.to_owned()]));
 
-    for (action, expected) in [("lock", vec!["ada", "bob"]), ("unlock", vec![])] {
-        for uid in ["ada", "bob"] {
-            server.dsidm(&format!("account {action} {}", person_dn(uid)));
+        let postern = confirm_first_run(server.variables()).await;
+        assert_eq!(account(&postern, "ada")["groups"], json!(["staff"]));
+        assert_eq!(account(&postern, "bob")["groups"], json!([]));
+
+        for (action, expected) in [("lock", vec!["ada", "bob"]), ("unlock", vec![])] {
+            for uid in ["ada", "bob"] {
+                server.dsidm(&format!("account {action} {}", person_dn(uid)));
+            }
+            assert_eq!(sync(&postern, &[])["run"]["outcome"], "completed");
+            assert_eq!(disabled(&postern), expected);
         }
-        assert_eq!(sync(&postern, &[])["run"]["outcome"], "completed");
-        assert_eq!(disabled(&postern), expected);
     }
 }

@@ -123,24 +123,28 @@ async fn keys_are_renewed_without_another_request() {
     assert_eq!(portal.results(), ["accepted"]);
 }
 
-#[tokio::test]
-async fn interop_radius_plugin_connects_the_owner_of_a_certificate_until_she_is_disabled() {
-    let mut portal = Portal::for_pam_radius().await;
-    portal.restart_on_short_port();
-    let mut vpn = Vpn::with_radius_plugin(&portal);
-    let client = vpn.connect("ada", &portal.code()).expect("a connection");
-    vpn.server.wait_for_line(&["Username/auth-token authentication succeeded"]);
-    drop(client);
+mod interop_tier {
+    use super::*;
 
-    // Postern accepts Ada's code, and OpenVPN refuses it with Bob's certificate.
-    portal.next_step();
-    assert!(vpn.connect("bob", &portal.code()).is_none());
+    #[tokio::test]
+    async fn radius_plugin_connects_the_owner_of_a_certificate_until_she_is_disabled() {
+        let mut portal = Portal::for_pam_radius().await;
+        portal.restart_on_short_port();
+        let mut vpn = Vpn::with_radius_plugin(&portal);
+        let client = vpn.connect("ada", &portal.code()).expect("a connection");
+        vpn.server.wait_for_line(&["Username/auth-token authentication succeeded"]);
+        drop(client);
 
-    portal.next_step();
-    portal.disable_ada();
-    assert!(vpn.connect("ada", &portal.code()).is_none());
+        // Postern accepts Ada's code, and OpenVPN refuses it with Bob's certificate.
+        portal.next_step();
+        assert!(vpn.connect("bob", &portal.code()).is_none());
 
-    // The plugin reports the end of each connection, and waits for the response.
-    drop(vpn);
-    assert_eq!(portal.results(), ["accepted", "accepted", "disabled"]);
+        portal.next_step();
+        portal.disable_ada();
+        assert!(vpn.connect("ada", &portal.code()).is_none());
+
+        // The plugin reports the end of each connection, and waits for the response.
+        drop(vpn);
+        assert_eq!(portal.results(), ["accepted", "accepted", "disabled"]);
+    }
 }

@@ -208,20 +208,24 @@ async fn damaged_or_unfinished_list_of_people_hides_nobody() {
     assert!(app.portal.admin.access_review().export(None, ReviewFormat::Csv).await.is_err());
 }
 
-#[tokio::test]
-async fn slow_review_has_everybody_once_and_a_preview_the_first_thousand() {
-    let app = portal().await;
-    let admin = &app.portal.admin;
-    add(&app, json!({})).await.done();
-    let addresses: Vec<String> = (0..1_100).map(|number| format!("p{number:04}@example.org")).collect();
-    for address in &addresses {
-        let invitee = Invitee::new(address.parse().expect("an address"), Language::default());
-        admin.invitations().invite(invitee).await.done();
-    }
-    assert_eq!(app.access_review(&["email"]).await, addresses);
+mod slow {
+    use super::*;
 
-    let change = admin.applications().preview_change("Wiki", &fields(json!({ "who": [] }))).await.done();
-    let lost = change.impact.lose_access;
-    assert_eq!(lost.total, addresses.len());
-    assert!(lost.items.iter().map(|person| &person.address).eq(&addresses[..1_000]));
+    #[tokio::test]
+    async fn review_has_everybody_once_and_a_preview_the_first_thousand() {
+        let app = portal().await;
+        let admin = &app.portal.admin;
+        add(&app, json!({})).await.done();
+        let addresses: Vec<String> = (0..1_100).map(|number| format!("p{number:04}@example.org")).collect();
+        for address in &addresses {
+            let invitee = Invitee::new(address.parse().expect("an address"), Language::default());
+            admin.invitations().invite(invitee).await.done();
+        }
+        assert_eq!(app.access_review(&["email"]).await, addresses);
+
+        let change = admin.applications().preview_change("Wiki", &fields(json!({ "who": [] }))).await.done();
+        let lost = change.impact.lose_access;
+        assert_eq!(lost.total, addresses.len());
+        assert!(lost.items.iter().map(|person| &person.address).eq(&addresses[..1_000]));
+    }
 }

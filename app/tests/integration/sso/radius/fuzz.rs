@@ -224,12 +224,16 @@ fn mutated_request_is_accepted_only_with_the_right_code() {
     fuzz_service(1_000);
 }
 
-#[test]
-fn slow_codec_agrees_with_the_test_client_on_random_datagrams() {
-    fuzz_codec(40_000);
-}
+mod slow {
+    use super::*;
 
-#[test]
-fn slow_mutated_request_is_accepted_only_with_the_right_code() {
-    fuzz_service(20_000);
+    #[test]
+    fn codec_agrees_with_the_test_client_on_random_datagrams() {
+        fuzz_codec(40_000);
+    }
+
+    #[test]
+    fn mutated_request_is_accepted_only_with_the_right_code() {
+        fuzz_service(20_000);
+    }
 }

@@ -71,14 +71,18 @@ async fn other_request_with_the_same_header_does_not_get_the_accept() {
     assert_eq!(ssh.send(&other).await, Reject);
 }
 
-#[tokio::test]
-async fn slow_flood_without_a_secret_does_not_displace_an_accept() {
-    let (ssh, _, phone) = ssh_and_ada().await;
-    let legacy = Client::legacy(&ssh.app).await;
-    let request = ssh.right_request(&phone);
-    assert_eq!(ssh.send(&request).await, Accept);
-    for _ in 0..17_000 {
-        assert_eq!(legacy.send_unsigned(&legacy.request(ADA, "")).await, Challenge);
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn flood_without_a_secret_does_not_displace_an_accept() {
+        let (ssh, _, phone) = ssh_and_ada().await;
+        let legacy = Client::legacy(&ssh.app).await;
+        let request = ssh.right_request(&phone);
+        assert_eq!(ssh.send(&request).await, Accept);
+        for _ in 0..17_000 {
+            assert_eq!(legacy.send_unsigned(&legacy.request(ADA, "")).await, Challenge);
+        }
+        assert_eq!(ssh.send(&request).await, Accept);
     }
-    assert_eq!(ssh.send(&request).await, Accept);
 }

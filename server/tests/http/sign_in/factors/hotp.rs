@@ -101,20 +101,6 @@ on_each_store! {
         assert_eq!(verify(&mut browser, &phone.hotp_code(0)).await.expect(200), verify_result(true, 1));
     }
 
-    async fn slow_concurrent_wrong_hotp_codes_are_rate_limited_after_five(backend: Backend) {
-        let app = TestApp::open(backend).await;
-        let mut browser = visitor(&app).await;
-        let phone = begin(&mut browser, json!({})).await;
-        verify(&mut browser, &phone.hotp_code(0)).await.expect(200);
-        let valid_codes: Vec<String> = (0..12).map(|counter| phone.hotp_code(counter)).collect();
-        let wrong = (271_828..271_900).map(|n| format!("{n:06}")).find(|code| !valid_codes.contains(code)).expect("a code");
-        let responses = post_concurrently(&[browser.clone()], 200, "/hotp/verify", json!({ "otp": wrong })).await;
-        assert_five_were_verified(&responses);
-        verify(&mut browser, &phone.hotp_code(1)).await.problem(429, "throttled");
-        app.advance(30);
-        assert_eq!(verify(&mut browser, &phone.hotp_code(1)).await.expect(200), verify_result(true, 2));
-    }
-
     async fn hotp_is_enrolled_and_resynchronized_through_pages(backend: Backend) {
         let app = TestApp::demo(backend).await;
         let mut browser = visitor(&app).await;
@@ -173,4 +159,25 @@ async fn hotp_code_is_single_use_across_processes() {
     assert_eq!(count_accepted(&responses), 1);
     app.advance(900);
     assert_eq!(verify(&mut browser.at(second), &phone.hotp_code(42)).await.expect(200), verify_result(true, 43));
+}
+
+mod slow {
+    use super::*;
+
+    on_each_store! {
+        async fn concurrent_wrong_hotp_codes_are_rate_limited_after_five(backend: Backend) {
+            let app = TestApp::open(backend).await;
+            let mut browser = visitor(&app).await;
+            let phone = begin(&mut browser, json!({})).await;
+            verify(&mut browser, &phone.hotp_code(0)).await.expect(200);
+            let valid_codes: Vec<String> = (0..12).map(|counter| phone.hotp_code(counter)).collect();
+            let mut candidates = (271_828..271_900).map(|n| format!("{n:06}"));
+            let wrong = candidates.find(|code| !valid_codes.contains(code)).expect("a code");
+            let responses = post_concurrently(&[browser.clone()], 200, "/hotp/verify", json!({ "otp": wrong })).await;
+            assert_five_were_verified(&responses);
+            verify(&mut browser, &phone.hotp_code(1)).await.problem(429, "throttled");
+            app.advance(30);
+            assert_eq!(verify(&mut browser, &phone.hotp_code(1)).await.expect(200), verify_result(true, 2));
+        }
+    }
 }

@@ -129,23 +129,6 @@ async fn host_cookie_that_never_arrives_shows_error_instead_of_redirect_loop() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn slow_account_gets_120_codes_a_minute() {
-    let (app, _rules) = open(Backend::Embedded, &NO_SHARING).await;
-    let mut browser = signed_in(&app, ADA).await;
-    // Unlike a ticket, a return address is not counted as part of a redirect loop.
-    let ticket = portal_path(&navigate(&app, &browser, WIKI).await);
-    let path = app.browser().get(&ticket).await.location().expect("the sign-in").replace("/sign-in", "/gate");
-
-    for _ in 0..120 {
-        browser.open(&path).await.page(200, "You are signed in");
-    }
-    browser.open(&path).await.page(429, "Too many sign-ins to applications");
-
-    app.advance(60);
-    browser.open(&path).await.page(200, "You are signed in");
-}
-
-#[tokio::test(flavor = "multi_thread")]
 async fn level_3_gets_a_host_cookie_within_a_domain_that_shares_one() {
     let (app, _rules) = open(Backend::Embedded, &[]).await;
     let address = "https://root.example.org/";
@@ -161,4 +144,25 @@ async fn level_3_gets_a_host_cookie_within_a_domain_that_shares_one() {
     };
     let redeemed = follow(&code, &redirect.cookies()[0]).await;
     assert_allowed(&follow(address, &redeemed.cookies()[0]).await, ADA, "3");
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn account_gets_120_codes_a_minute() {
+        let (app, _rules) = open(Backend::Embedded, &NO_SHARING).await;
+        let mut browser = signed_in(&app, ADA).await;
+        // Unlike a ticket, a return address is not counted as part of a redirect loop.
+        let ticket = portal_path(&navigate(&app, &browser, WIKI).await);
+        let path = app.browser().get(&ticket).await.location().expect("the sign-in").replace("/sign-in", "/gate");
+
+        for _ in 0..120 {
+            browser.open(&path).await.page(200, "You are signed in");
+        }
+        browser.open(&path).await.page(429, "Too many sign-ins to applications");
+
+        app.advance(60);
+        browser.open(&path).await.page(200, "You are signed in");
+    }
 }

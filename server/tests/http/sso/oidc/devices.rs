@@ -337,28 +337,6 @@ async fn tab_beyond_20_evicts_the_least_recently_used_of_its_own_browser() {
 }
 
 #[tokio::test]
-async fn slow_grant_beyond_100_of_a_browser_evicts_the_least_recently_used_and_sends_its_logout() {
-    let (app, receiver, client, mut browser) = portal_with_logouts().await;
-    let wiki = Client::register(&app, settings("Wiki")).await;
-    let oldest = wiki.sign_in(&mut browser, &[ALL_SCOPES]).await;
-    app.advance(1);
-    let unused = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
-    app.advance(1);
-    wiki.renew(&oldest).await;
-    for number in 0..11 {
-        app.advance(MINUTE);
-        let other = Client::register(&app, settings(&format!("App {number}"))).await;
-        for _ in 0..9 {
-            client.userinfo(&unused.access).await.expect(200);
-            other.redeem(&other.code(&mut browser, &[]).await, &[]).await.expect(200);
-        }
-    }
-    client.assert_revoked(&unused).await;
-    receiver.expect_logout(&app, &client, &unused).await;
-    wiki.renew(&oldest).await;
-}
-
-#[tokio::test]
 async fn browser_gets_100_authorization_codes_in_5_minutes_and_its_account_200() {
     let (app, client, mut browser) = portal().await;
     let mut second_browser = signed_in(&app, ADA).await;
@@ -381,34 +359,60 @@ async fn browser_gets_100_authorization_codes_in_5_minutes_and_its_account_200()
     client.code(&mut browser, &[]).await;
 }
 
-#[tokio::test]
-async fn slow_tokens_in_daily_use_work_for_90_days_on_three_devices() {
-    let (app, wiki, mut laptop) = portal().await;
-    let mail = Client::register_public(&app, settings("Mail")).await;
-    let terminal = Client::register_program(&app, settings("Terminal")).await;
-    let mut in_daily_use = [
-        (&wiki, wiki.sign_in(&mut laptop, &[ALL_SCOPES]).await),
-        (&terminal, terminal.sign_in_public(&mut laptop).await),
-        (&mail, mail.sign_in_public(&mut signed_in(&app, ADA).await).await),
-    ];
-    for day in 1..=90 {
-        println!("day {day}");
-        for hours in [16, 4, 4] {
-            app.advance(hours * HOUR);
-            pass_email_step(&app, &mut laptop, ADA).await.page(200, "Your applications");
-            wiki.sign_in(&mut laptop, &[ALL_SCOPES]).await;
-        }
-        app.services().oidc.end_invalid_grants().await.expect("a store");
-        for (client, tokens) in &mut in_daily_use {
-            if day % 7 == 0 {
-                // The response is lost.
-                client.renew(tokens).await;
-                app.advance(MINUTE);
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn grant_beyond_100_of_a_browser_evicts_the_least_recently_used_and_sends_its_logout() {
+        let (app, receiver, client, mut browser) = portal_with_logouts().await;
+        let wiki = Client::register(&app, settings("Wiki")).await;
+        let oldest = wiki.sign_in(&mut browser, &[ALL_SCOPES]).await;
+        app.advance(1);
+        let unused = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
+        app.advance(1);
+        wiki.renew(&oldest).await;
+        for number in 0..11 {
+            app.advance(MINUTE);
+            let other = Client::register(&app, settings(&format!("App {number}"))).await;
+            for _ in 0..9 {
+                client.userinfo(&unused.access).await.expect(200);
+                other.redeem(&other.code(&mut browser, &[]).await, &[]).await.expect(200);
             }
-            *tokens = client.renew(tokens).await;
-            client.userinfo(&tokens.access).await.expect(200);
         }
-        assert_eq!(devices(&app).await, ["browser: Mail", "browser: Wiki", "program: Terminal"]);
+        client.assert_revoked(&unused).await;
+        receiver.expect_logout(&app, &client, &unused).await;
+        wiki.renew(&oldest).await;
     }
-    assert_eq!(session_count(&mut laptop).await, 3);
+
+    #[tokio::test]
+    async fn tokens_in_daily_use_work_for_90_days_on_three_devices() {
+        let (app, wiki, mut laptop) = portal().await;
+        let mail = Client::register_public(&app, settings("Mail")).await;
+        let terminal = Client::register_program(&app, settings("Terminal")).await;
+        let mut in_daily_use = [
+            (&wiki, wiki.sign_in(&mut laptop, &[ALL_SCOPES]).await),
+            (&terminal, terminal.sign_in_public(&mut laptop).await),
+            (&mail, mail.sign_in_public(&mut signed_in(&app, ADA).await).await),
+        ];
+        for day in 1..=90 {
+            println!("day {day}");
+            for hours in [16, 4, 4] {
+                app.advance(hours * HOUR);
+                pass_email_step(&app, &mut laptop, ADA).await.page(200, "Your applications");
+                wiki.sign_in(&mut laptop, &[ALL_SCOPES]).await;
+            }
+            app.services().oidc.end_invalid_grants().await.expect("a store");
+            for (client, tokens) in &mut in_daily_use {
+                if day % 7 == 0 {
+                    // The response is lost.
+                    client.renew(tokens).await;
+                    app.advance(MINUTE);
+                }
+                *tokens = client.renew(tokens).await;
+                client.userinfo(&tokens.access).await.expect(200);
+            }
+            assert_eq!(devices(&app).await, ["browser: Mail", "browser: Wiki", "program: Terminal"]);
+        }
+        assert_eq!(session_count(&mut laptop).await, 3);
+    }
 }

@@ -126,34 +126,38 @@ fn assert_roles(recipe: &Recipe, groups: &Value, is_administrator: bool) {
     }
 }
 
-#[tokio::test]
-async fn slow_requests_of_each_recipe_get_their_claims_and_roles() {
-    let administrators = ADMINISTRATORS.parse().expect("a group name");
-    for recipe in Recipe::all().iter().filter(|recipe| !recipe.tested) {
-        println!("replaying {}", recipe.id);
-        let replay = Replay::read(recipe);
-        let app = TestApp::open(Backend::Embedded).await;
-        app.preload_signing_keys().await;
-        let mut browser = signed_in(&app, ADA).await;
-        app.services().admin.groups().add_member(&ADA, &administrators).await.expect("an account");
-        let clients = register(&app, recipe, &replay).await;
+mod slow {
+    use super::*;
 
-        for client in &clients {
-            let tokens = replay.sign_in(client, &mut browser, Credentials::Header).await;
-            replay.assert_sufficient(client, &tokens).await;
-            assert_roles(recipe, &tokens.claims["groups"], true);
-        }
+    #[tokio::test]
+    async fn requests_of_each_recipe_get_their_claims_and_roles() {
+        let administrators = ADMINISTRATORS.parse().expect("a group name");
+        for recipe in Recipe::all().iter().filter(|recipe| !recipe.tested) {
+            println!("replaying {}", recipe.id);
+            let replay = Replay::read(recipe);
+            let app = TestApp::open(Backend::Embedded).await;
+            app.preload_signing_keys().await;
+            let mut browser = signed_in(&app, ADA).await;
+            app.services().admin.groups().add_member(&ADA, &administrators).await.expect("an account");
+            let clients = register(&app, recipe, &replay).await;
 
-        app.services().admin.groups().remove_member(&ADA, &administrators).await.expect("a member");
-        let tokens = replay.sign_in(&clients[0], &mut browser, Credentials::Body).await;
-        replay.assert_sufficient(&clients[0], &tokens).await;
-        assert_roles(recipe, &tokens.claims["groups"], false);
+            for client in &clients {
+                let tokens = replay.sign_in(client, &mut browser, Credentials::Header).await;
+                replay.assert_sufficient(client, &tokens).await;
+                assert_roles(recipe, &tokens.claims["groups"], true);
+            }
 
-        // The request passes through the browser, where its scopes can be removed.
-        let edited = Replay { scope: "openid".to_owned(), ..replay };
-        let claims = edited.sign_in(&clients[0], &mut browser, Credentials::Body).await.claims;
-        for claim in ["preferred_username", "email", "groups"] {
-            assert_eq!(claims[claim], tokens.claims[claim], "{claim} can be withheld");
+            app.services().admin.groups().remove_member(&ADA, &administrators).await.expect("a member");
+            let tokens = replay.sign_in(&clients[0], &mut browser, Credentials::Body).await;
+            replay.assert_sufficient(&clients[0], &tokens).await;
+            assert_roles(recipe, &tokens.claims["groups"], false);
+
+            // The request passes through the browser, where its scopes can be removed.
+            let edited = Replay { scope: "openid".to_owned(), ..replay };
+            let claims = edited.sign_in(&clients[0], &mut browser, Credentials::Body).await.claims;
+            for claim in ["preferred_username", "email", "groups"] {
+                assert_eq!(claims[claim], tokens.claims[claim], "{claim} can be withheld");
+            }
         }
     }
 }

@@ -258,123 +258,136 @@ impl Crawler {
 }
 
 on_each_store! {
-    async fn slow_markup_in_every_form_field_is_escaped(backend: Backend) {
-        let app = TestApp::open(backend).await;
-        let mut crawler = Crawler::default();
-
-        let mut stranger = app.browser();
-        for path in ["/quorum", "/quorum/split", "/quorum/ask", "/quorum/redeal"] {
-            crawler.page(&mut stranger, path).await;
-        }
-        let inputs = [("key", crate::quorum::api::KEY), ("size", "3"), ("threshold", "2")];
-        let split = stranger.post_form("/quorum/split", &inputs).await;
-        split.page(200, "Give out these shares now");
-        let share = split.texts("article code[role=group]")[0].trim().to_owned();
-        let reason = "<b id=planted>";
-        let created = stranger.post_form("/quorum/ask", &[("share", &share), ("why", reason), ("lifetime", "600")]).await;
-        let session = created.location().expect("a session");
-        crawler.page(&mut app.browser(), &session).await;
-        assert_no_live_markup(&stranger.get(&session).await, "the reason");
-
-        let mut guest = visitor(&app).await;
-        for path in ["/", "/sign-in", "/email-code", "/totp", "/hotp", "/security-keys", "/clients"] {
-            crawler.page(&mut guest, path).await;
-        }
-        crawler.page(&mut guest, "/clients/disable-by-secret").await;
-        request_email_code(&app, &mut guest, 1).await;
-        begin_totp(&mut guest).await;
-        guest.api_post("/hotp", json!({})).await.expect(201);
-        for path in ["/email-code", "/totp", "/hotp"] {
-            crawler.page(&mut guest, path).await;
-        }
-
-        crawler.page(&mut app.browser(), "/recover").await;
-        let mut sign_in_browser = visitor(&app).await;
-        request_sign_in_code(&app, &mut sign_in_browser, GRACE).await;
-        crawler.page(&mut sign_in_browser, "/sign-in").await;
-
-        let mut enrolled = visitor(&app).await;
-        app.advance(61);
-        verify_address(&app, &mut enrolled, app.mail.received().len() + 1).await;
-        enrol_totp(&app, &mut enrolled).await;
-        let phone = crate::sign_in::factors::hotp::begin(&mut enrolled, json!({})).await;
-        crate::sign_in::factors::hotp::verify(&mut enrolled, &phone.hotp_code(0)).await.expect(200);
-        let options = enrolled.api_post("/security-keys/registration", json!({})).await.expect(200);
-        let response = Authenticator::new(1).create(&options, &enrolled.origin, |_| {});
-        enrolled.api(reqwest::Method::PUT, "/security-keys/registration", response).await.expect(201);
-        for path in ["/", "/email-code", "/totp", "/hotp", "/security-keys", "/account/keep"] {
-            crawler.page(&mut enrolled, path).await;
-        }
-
-        let mut owner = Owner::sign_up(&app, OWNER).await;
-        testkit::account::new_recovery_codes(&mut owner.browser).await;
-        let mut pending_browser = pending_sign_in(&app, OWNER).await;
-        for path in ["/sign-in", "/sign-in?with=recovery", "/sign-in?with=access-code"] {
-            crawler.page(&mut pending_browser, path).await;
-        }
-        owner.sign_in_again(&app, OWNER).await;
-        owner.refresh(&app).await;
-        let id = factor_id(&mut owner.browser, "totp").await;
-        for path in ["/account", "/account/security", "/account/profile", "/account/address", "/account/delete", "/account/sessions"] {
-            crawler.page(&mut owner.browser, path).await;
-        }
-        for (kind, path) in [("totp", "/account/add/app"), ("hotp", "/account/add/token")] {
-            owner.browser.post_form(&format!("/forms/account/{kind}/begin"), &[]).await;
-            crawler.page(&mut owner.browser, path).await;
-        }
-        crawler.page(&mut owner.browser, &format!("/account/rename?factor={id}")).await;
-        // A saved name leads to another page, so the crawler does not see it in its field.
-        let name = "\"'><b id=planted>";
-        owner.browser.post_form("/forms/account/rename", &[("factor", &id), ("name", name)]).await;
-        let renamed = open_rename_page(&mut owner.browser).await;
-        assert_no_live_markup(&renamed, "the factor's name");
-        assert_eq!(renamed.attribute("input[name=name]", "value").as_deref(), Some(name));
-        crawler.page(&mut owner.browser, &format!("/account/remove?factor={id}")).await;
-        let page = owner.browser.open("/account/address").await;
-        owner.browser.submit(&page, forms::ADDRESS_SEND, &[("address", "ada@new.example.org")]).await;
-        crawler.page(&mut owner.browser, "/account/address").await;
-        app.advance(721);
-        owner.browser.open("/account").await;
-        crawler.page(&mut owner.browser, "/step-up").await;
-        crawler.post_forms(&mut owner.browser, &UNLINKED_FORMS).await;
-
-        let mut service = verified_visitor(&app, "service@example.org").await;
-        crawler.page(&mut service, "/clients").await;
-        let first = activate_new_key(&app, &mut service, "service@example.org").await;
-        assert!(!first.1.is_empty());
-        crawler.page(&mut service, "/clients").await;
-        let disable = service.open("/clients").await.attribute("a[href^='/clients/disable?']", "href").expect("a link");
-        crawler.page(&mut service, &disable).await;
-        crawler.page(&mut service, "/clients/rotate").await;
-        let mut third = signed_in(&app, "third@example.org").await;
-        crawler.post_forms(&mut third, &[("/forms/clients/create", &["name"])]).await;
-        assert_no_live_markup(&third.open("/clients").await, "the names of keys");
-        crawler.page(&mut third, "/account").await;
-
-        crawler.admin_console(&app).await;
-
-        let all_forms = testkit::portal::session_forms().await;
-        let uncovered: Vec<&String> = all_forms
-            .iter()
-            .filter(|path| !crawler.actions.contains(*path) && !BUTTON_ONLY_FORMS.contains(&path.as_str()))
-            .filter(|path| !path.starts_with("/forms/phone/"))
-            .collect();
-        assert!(uncovered.is_empty(), "forms that the walk does not fill in: {uncovered:?}");
-        for field in [
-            "/quorum/split key", "/quorum/split names", "/quorum/split ages", "/quorum/ask share",
-            "/forms/sign-in/send address",
-            "/forms/email-code/send address", "/forms/account/address/send address", "/forms/account/name display_name",
-            "/forms/admin/applications/add-openid redirect_uris", "/forms/admin/applications/change url",
-        ] {
-            assert!(crawler.echoed_fields.contains(field), "{field} was not given back: {:?}", crawler.echoed_fields);
-        }
-        assert!(crawler.echoed_fields.contains(&format!("{session}/shares share")), "{:?}", crawler.echoed_fields);
-    }
-
     async fn markup_in_portal_name_is_escaped_in_title(backend: Backend) {
         let app = TestApp::with(backend, &[("POSTERN_PORTAL_NAME", "A</title><b id=planted>&amp;")]).await;
         let page = app.browser().open("/").await;
         assert_no_live_markup(&page, "the name");
         assert!(page.texts("title").concat().ends_with("A</title><b id=planted>&amp;"), "{}", page.body);
+    }
+}
+
+mod slow {
+    use super::*;
+
+    on_each_store! {
+        async fn markup_in_every_form_field_is_escaped(backend: Backend) {
+            let app = TestApp::open(backend).await;
+            let mut crawler = Crawler::default();
+
+            let mut stranger = app.browser();
+            for path in ["/quorum", "/quorum/split", "/quorum/ask", "/quorum/redeal"] {
+                crawler.page(&mut stranger, path).await;
+            }
+            let inputs = [("key", crate::quorum::api::KEY), ("size", "3"), ("threshold", "2")];
+            let split = stranger.post_form("/quorum/split", &inputs).await;
+            split.page(200, "Give out these shares now");
+            let share = split.texts("article code[role=group]")[0].trim().to_owned();
+            let reason = "<b id=planted>";
+            let created =
+                stranger.post_form("/quorum/ask", &[("share", &share), ("why", reason), ("lifetime", "600")]).await;
+            let session = created.location().expect("a session");
+            crawler.page(&mut app.browser(), &session).await;
+            assert_no_live_markup(&stranger.get(&session).await, "the reason");
+
+            let mut guest = visitor(&app).await;
+            for path in ["/", "/sign-in", "/email-code", "/totp", "/hotp", "/security-keys", "/clients"] {
+                crawler.page(&mut guest, path).await;
+            }
+            crawler.page(&mut guest, "/clients/disable-by-secret").await;
+            request_email_code(&app, &mut guest, 1).await;
+            begin_totp(&mut guest).await;
+            guest.api_post("/hotp", json!({})).await.expect(201);
+            for path in ["/email-code", "/totp", "/hotp"] {
+                crawler.page(&mut guest, path).await;
+            }
+
+            crawler.page(&mut app.browser(), "/recover").await;
+            let mut sign_in_browser = visitor(&app).await;
+            request_sign_in_code(&app, &mut sign_in_browser, GRACE).await;
+            crawler.page(&mut sign_in_browser, "/sign-in").await;
+
+            let mut enrolled = visitor(&app).await;
+            app.advance(61);
+            verify_address(&app, &mut enrolled, app.mail.received().len() + 1).await;
+            enrol_totp(&app, &mut enrolled).await;
+            let phone = crate::sign_in::factors::hotp::begin(&mut enrolled, json!({})).await;
+            crate::sign_in::factors::hotp::verify(&mut enrolled, &phone.hotp_code(0)).await.expect(200);
+            let options = enrolled.api_post("/security-keys/registration", json!({})).await.expect(200);
+            let response = Authenticator::new(1).create(&options, &enrolled.origin, |_| {});
+            enrolled.api(reqwest::Method::PUT, "/security-keys/registration", response).await.expect(201);
+            for path in ["/", "/email-code", "/totp", "/hotp", "/security-keys", "/account/keep"] {
+                crawler.page(&mut enrolled, path).await;
+            }
+
+            let mut owner = Owner::sign_up(&app, OWNER).await;
+            testkit::account::new_recovery_codes(&mut owner.browser).await;
+            let mut pending_browser = pending_sign_in(&app, OWNER).await;
+            for path in ["/sign-in", "/sign-in?with=recovery", "/sign-in?with=access-code"] {
+                crawler.page(&mut pending_browser, path).await;
+            }
+            owner.sign_in_again(&app, OWNER).await;
+            owner.refresh(&app).await;
+            let id = factor_id(&mut owner.browser, "totp").await;
+            for path in [
+                "/account", "/account/security", "/account/profile", "/account/address", "/account/delete",
+                "/account/sessions",
+            ] {
+                crawler.page(&mut owner.browser, path).await;
+            }
+            for (kind, path) in [("totp", "/account/add/app"), ("hotp", "/account/add/token")] {
+                owner.browser.post_form(&format!("/forms/account/{kind}/begin"), &[]).await;
+                crawler.page(&mut owner.browser, path).await;
+            }
+            crawler.page(&mut owner.browser, &format!("/account/rename?factor={id}")).await;
+            // A saved name leads to another page, so the crawler does not see it in its field.
+            let name = "\"'><b id=planted>";
+            owner.browser.post_form("/forms/account/rename", &[("factor", &id), ("name", name)]).await;
+            let renamed = open_rename_page(&mut owner.browser).await;
+            assert_no_live_markup(&renamed, "the factor's name");
+            assert_eq!(renamed.attribute("input[name=name]", "value").as_deref(), Some(name));
+            crawler.page(&mut owner.browser, &format!("/account/remove?factor={id}")).await;
+            let page = owner.browser.open("/account/address").await;
+            owner.browser.submit(&page, forms::ADDRESS_SEND, &[("address", "ada@new.example.org")]).await;
+            crawler.page(&mut owner.browser, "/account/address").await;
+            app.advance(721);
+            owner.browser.open("/account").await;
+            crawler.page(&mut owner.browser, "/step-up").await;
+            crawler.post_forms(&mut owner.browser, &UNLINKED_FORMS).await;
+
+            let mut service = verified_visitor(&app, "service@example.org").await;
+            crawler.page(&mut service, "/clients").await;
+            let first = activate_new_key(&app, &mut service, "service@example.org").await;
+            assert!(!first.1.is_empty());
+            crawler.page(&mut service, "/clients").await;
+            let disable =
+                service.open("/clients").await.attribute("a[href^='/clients/disable?']", "href").expect("a link");
+            crawler.page(&mut service, &disable).await;
+            crawler.page(&mut service, "/clients/rotate").await;
+            let mut third = signed_in(&app, "third@example.org").await;
+            crawler.post_forms(&mut third, &[("/forms/clients/create", &["name"])]).await;
+            assert_no_live_markup(&third.open("/clients").await, "the names of keys");
+            crawler.page(&mut third, "/account").await;
+
+            crawler.admin_console(&app).await;
+
+            let all_forms = testkit::portal::session_forms().await;
+            let uncovered: Vec<&String> = all_forms
+                .iter()
+                .filter(|path| !crawler.actions.contains(*path) && !BUTTON_ONLY_FORMS.contains(&path.as_str()))
+                .filter(|path| !path.starts_with("/forms/phone/"))
+                .collect();
+            assert!(uncovered.is_empty(), "forms that the walk does not fill in: {uncovered:?}");
+            for field in [
+                "/quorum/split key", "/quorum/split names", "/quorum/split ages", "/quorum/ask share",
+                "/forms/sign-in/send address",
+                "/forms/email-code/send address", "/forms/account/address/send address",
+                "/forms/account/name display_name",
+                "/forms/admin/applications/add-openid redirect_uris", "/forms/admin/applications/change url",
+            ] {
+                let echoed = &crawler.echoed_fields;
+                assert!(echoed.contains(field), "{field} was not given back: {echoed:?}");
+            }
+            assert!(crawler.echoed_fields.contains(&format!("{session}/shares share")), "{:?}", crawler.echoed_fields);
+        }
     }
 }
